@@ -1,4 +1,4 @@
-//! How fast one goes back in time: `cargo bench --no-default-features --bench player`.
+//! Measures how fast the player seeks backward: `cargo bench --no-default-features --bench player`.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
 use conclave::playback::player::Player;
@@ -11,25 +11,25 @@ use std::time::Instant;
 fn main() {
     let Some(raft) = Algorithm::by_id("raft") else { return };
     for minutes in [10, 60, 600] {
-        let begun = Instant::now();
+        let start = Instant::now();
         let Ok(mut player) = Player::new(Recording::new(Scenario::new(raft))) else { return };
         player.advance(minutes * MINUTE);
-        let played = begun.elapsed();
+        let played = start.elapsed();
         println!(
             "{minutes} minutes of five Raft nodes: played in {played:.1?}, {} checkpoints",
-            player.checkpoints_kept()
+            player.checkpoint_count()
         );
         let mut worst = std::time::Duration::ZERO;
-        // From the end back ten minutes, to many places, and forwards again.
+        // Seek to 50 points in the last ten minutes, returning to the end each time.
         for second in 0..50 {
             let to = (minutes - 10) * MINUTE + second * SECOND * 12;
-            let begun = Instant::now();
+            let start = Instant::now();
             player.seek(to);
-            worst = worst.max(begun.elapsed());
+            worst = worst.max(start.elapsed());
             player.seek(minutes * MINUTE);
         }
-        let begun = Instant::now();
+        let start = Instant::now();
         player.step_back();
-        println!("  back up to ten minutes: worst of 50 {worst:.1?}; one step back {:.1?}", begun.elapsed());
+        println!("  back up to ten minutes: worst of 50 {worst:.1?}; one step back {:.1?}", start.elapsed());
     }
 }

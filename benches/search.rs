@@ -1,23 +1,22 @@
-//! How quickly a search finds what each rule is for, in time of one core: `cargo bench --no-default-features --bench search`. For every
-//! rule without which a promise can break, it takes the rule out and looks for a run in which one does. Then it looks as long
-//! with every rule in.
+//! Measures the single-core CPU time of counterexample searches: `cargo bench --no-default-features --bench search`. It
+//! disables each safety-critical rule in turn and searches for a violation, then searches with all rules enabled.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
 use conclave::lab::search::goal::Goal;
 use conclave::lab::search::round::Search;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::read_document;
-use conclave::share::document::without::find;
+use conclave::share::document::parse_scenario;
+use conclave::share::document::without::find_rule_mask;
 use std::time::{Duration, Instant};
 
-/// So long one rule is searched for at most.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// So long each family is searched with every rule in.
-const SOUND: Duration = Duration::from_secs(20);
+/// Time limit for the search with one rule disabled.
+const SEARCH_BUDGET: Duration = Duration::from_secs(60);
+/// Search time per protocol with all rules enabled.
+const ALL_RULES_BUDGET: Duration = Duration::from_secs(20);
 
-/// A cluster, the rules taken out of it one after the other, and how long the schedule is that the tests hold for each: its
-/// acts, and the nodes that do not start empty. Two that break nothing alone stand together.
-const CLUSTERS: &[(&str, &[(&str, usize)])] = &[
+/// Scenarios and the rules to disable in each, with the size of the matching test's schedule (its actions plus the
+/// nodes with initial state). Rules that are unsafe only in combination share an entry.
+const CASES: &[(&str, &[(&str, usize)])] = &[
     (
         "algorithm: raft",
         &[
@@ -119,18 +118,18 @@ fn main() {
     );
     println!("|---|---|---|---|---|---|");
     let (mut times, mut missed) = (Vec::new(), 0);
-    for (document, rules) in CLUSTERS {
-        let scenario = read_document(document).expect("a scenario").scenario;
-        for (switches, known) in *rules {
-            let name = format!("| {} | `{}` |", scenario.algorithm.id(), switches.replace(' ', "`, `"));
-            match hunt(&scenario, switches) {
-                Some((found, short, entries)) => {
-                    times.push(found + short);
-                    println!("{name} {found:.2?} | {short:.2?} | {entries} | {known} |");
+    for (document, rules) in CASES {
+        let scenario = parse_scenario(document).expect("a scenario").scenario;
+        for (rule_ids, test_entries) in *rules {
+            let name = format!("| {} | `{}` |", scenario.algorithm.id(), rule_ids.replace(' ', "`, `"));
+            match search_and_minimize(&scenario, rule_ids) {
+                Some((search_time, minimize_time, entries)) => {
+                    times.push(search_time + minimize_time);
+                    println!("{name} {search_time:.2?} | {minimize_time:.2?} | {entries} | {test_entries} |");
                 }
                 None => {
                     missed += 1;
-                    println!("{name} not found in {PATIENCE:?} | | | {known} |");
+                    println!("{name} not found in {SEARCH_BUDGET:?} | | | {test_entries} |");
                 }
             }
         }
@@ -139,50 +138,50 @@ fn main() {
     let (median, worst) = (times[times.len() / 2], times[times.len() - 1]);
     println!("\n{} found, {missed} not found; median {median:.2?}, worst {worst:.2?}, each on one core", times.len());
     for document in ["algorithm: raft", "algorithm: paxos", "algorithm: zab"] {
-        let scenario = read_document(document).expect("a scenario").scenario;
-        let begun = Stopwatch::start();
-        let search = Search::new(scenario, Goal::BrokenPromise, Vec::new(), 1);
-        let goes_on = || begun.elapsed() < SOUND;
-        let rounds = (0..).take_while(|_| goes_on());
-        let found = rounds.filter_map(|round| search.round(round, &goes_on)).count();
-        println!("{document}, all rules enabled: {found} violations in {SOUND:?}");
+        let scenario = parse_scenario(document).expect("a scenario").scenario;
+        let start = Stopwatch::start();
+        let search = Search::new(scenario, Goal::Violation, Vec::new(), 1);
+        let should_continue = || start.elapsed() < ALL_RULES_BUDGET;
+        let rounds = (0..).take_while(|_| should_continue());
+        let violations = rounds.filter_map(|round| search.round(round, &should_continue)).count();
+        println!("{document}, all rules enabled: {violations} violations in {ALL_RULES_BUDGET:?}");
     }
 }
 
-/// Counts the time of the processor, where the system tells it: what else the machine does makes no difference.
+/// Measures CPU time where the OS reports it, so that other load does not skew results. Falls back to wall-clock time.
 struct Stopwatch {
-    processor: Option<Duration>,
-    clock: Instant,
+    cpu_start: Option<Duration>,
+    wall_start: Instant,
 }
 
 impl Stopwatch {
     fn start() -> Stopwatch {
-        Stopwatch { processor: processor_time(), clock: Instant::now() }
+        Stopwatch { cpu_start: cpu_time(), wall_start: Instant::now() }
     }
 
     fn elapsed(&self) -> Duration {
-        match (self.processor, processor_time()) {
+        match (self.cpu_start, cpu_time()) {
             (Some(then), Some(now)) => now - then,
-            _ => self.clock.elapsed(),
+            _ => self.wall_start.elapsed(),
         }
     }
 }
 
-fn processor_time() -> Option<Duration> {
+fn cpu_time() -> Option<Duration> {
     let text = std::fs::read_to_string("/proc/self/schedstat").ok()?;
     text.split(' ').next()?.parse().ok().map(Duration::from_nanos)
 }
 
-/// How long it took to find a run and to make it short, and how many entries are left.
-fn hunt(scenario: &Scenario, switches: &str) -> Option<(Duration, Duration, usize)> {
+/// Returns the search time, the minimization time and the number of script entries that remain.
+fn search_and_minimize(scenario: &Scenario, rule_ids: &str) -> Option<(Duration, Duration, usize)> {
     let mut scenario = scenario.clone();
-    let bits = switches.split(' ').filter_map(|switch| find(switch, scenario.algorithm));
-    scenario.take_out(bits.fold(0, |all, bits| all | bits));
-    let search = Search::new(scenario, Goal::BrokenPromise, Vec::new(), 1);
-    let begun = Stopwatch::start();
-    let goes_on = || begun.elapsed() < PATIENCE;
-    let found = (0..).take_while(|_| goes_on()).find_map(|round| search.round(round, &goes_on))?;
-    let after = begun.elapsed();
-    let (short, _) = search.shorten(found);
-    Some((after, begun.elapsed() - after, short.script.len()))
+    let bits = rule_ids.split(' ').filter_map(|rule_id| find_rule_mask(rule_id, scenario.algorithm));
+    scenario.set_disabled_rules(bits.fold(0, |all, bits| all | bits));
+    let search = Search::new(scenario, Goal::Violation, Vec::new(), 1);
+    let start = Stopwatch::start();
+    let should_continue = || start.elapsed() < SEARCH_BUDGET;
+    let found = (0..).take_while(|_| should_continue()).find_map(|round| search.round(round, &should_continue))?;
+    let search_time = start.elapsed();
+    let (minimized, _) = search.minimize(found);
+    Some((search_time, start.elapsed() - search_time, minimized.script.len()))
 }

@@ -40,7 +40,7 @@ use std::process::ExitCode;
 /// Simulate leader election, inject faults, and check safety properties.
 #[derive(Parser)]
 #[command(name = "conclave-cli", version)]
-struct Arguments {
+struct Cli {
     #[command(subcommand)]
     command: Command,
 }
@@ -48,38 +48,38 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Command {
     /// Run a scenario and print a summary as JSON Lines.
-    Run(run::RunArguments),
+    Run(run::RunArgs),
     /// Export a run as an SVG image, a diagram or a transcript.
-    Export(export::ExportArguments),
+    Export(export::ExportArgs),
     /// Run an experiment over many seeds in parallel and print the results as JSON Lines or CSV.
-    Lab(lab::LabArguments),
+    Lab(lab::LabArgs),
     /// Search for a counterexample, such as a safety violation, and print it as a scenario file.
-    Search(search::SearchArguments),
+    Search(search::SearchArgs),
     /// Validate files and report problems as FILE:LINE: path: message.
-    Check(check::CheckArguments),
+    Check(check::CheckArgs),
     /// Print a URL that opens a scenario in the web app.
-    Link(link::LinkArguments),
+    Link(link::LinkArgs),
     /// Print HTML that embeds a scenario, with a fallback image and text, for use by site generators.
-    Html(html::HtmlArguments),
+    Html(html::HtmlArgs),
     /// Run as an mdBook preprocessor that turns conclave code blocks into simulations.
-    Mdbook(mdbook::MdBookArguments),
+    Mdbook(mdbook::MdBookArgs),
     /// Analyze a real cluster's logs and report each leader change and its cause, as JSON or text.
-    Log(log::LogArguments),
+    Log(log::LogArgs),
     /// Grade students' answers to an exercise and print the results as CSV.
-    Grade(grade::GradeArguments),
+    Grade(grade::GradeArgs),
 }
 
 fn main() -> ExitCode {
-    match Arguments::parse().command {
-        Command::Run(arguments) => run::run(&arguments),
-        Command::Export(arguments) => export::export(&arguments),
-        Command::Lab(arguments) => lab::lab(&arguments),
-        Command::Search(arguments) => search::search(&arguments),
-        Command::Check(arguments) => check::check(&arguments),
-        Command::Link(arguments) => link::link(&arguments),
-        Command::Html(arguments) => html::html(&arguments),
-        Command::Mdbook(arguments) => mdbook::mdbook(&arguments),
-        Command::Log(arguments) => log::log(&arguments),
-        Command::Grade(arguments) => grade::grade(&arguments),
+    match Cli::parse().command {
+        Command::Run(args) => run::run(&args),
+        Command::Export(args) => export::export(&args),
+        Command::Lab(args) => lab::lab(&args),
+        Command::Search(args) => search::search(&args),
+        Command::Check(args) => check::check(&args),
+        Command::Link(args) => link::link(&args),
+        Command::Html(args) => html::html(&args),
+        Command::Mdbook(args) => mdbook::mdbook(&args),
+        Command::Log(args) => log::log(&args),
+        Command::Grade(args) => grade::grade(&args),
     }
 }

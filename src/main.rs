@@ -4,10 +4,10 @@ use conclave::ui::app::app;
 use leptos::prelude::*;
 
 fn main() {
-    // A worker of the lab runs the same module for its functions alone: there is no page to mount.
-    if !conclave::ui::lab::entry::is_page() {
+    // Lab workers load this same module only to call its functions, and have no DOM to mount into.
+    if !conclave::ui::lab::entry::is_main_thread() {
         return;
     }
-    conclave::ui::rescue::install();
+    conclave::ui::rescue::install_panic_hook();
     mount_to_body(|| app().view());
 }

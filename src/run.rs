@@ -2,13 +2,13 @@
 
 use crate::playback::player::Moment;
 use crate::playback::recording::Recording;
-use crate::share::export::frame::Origin;
-use crate::share::export::sheet::SHEETS;
-use crate::share::export::snapshot::snapshot;
-use crate::share::json::line::line;
-use crate::share::retelling::{json_lines, play};
-use crate::share::source::Source;
-use crate::share::summary::Summary;
+use crate::share::export::frame::ExportContext;
+use crate::share::export::sheet::BUNDLED_STYLESHEETS;
+use crate::share::export::snapshot::export_snapshot;
+use crate::share::json::line::to_json_line;
+use crate::share::retelling::{export_json_lines, replay_to};
+use crate::share::source::RunSource;
+use crate::share::summary::RunSummary;
 use crate::share::theme::Theme;
 use crate::sim::time::{END_OF_TIME, Micros};
 use std::fmt;
@@ -19,7 +19,7 @@ use std::time::Duration;
 #[derive(Clone, Debug)]
 pub struct Run {
     recording: Recording,
-    address: String,
+    url: String,
     until: Moment,
 }
 
@@ -36,9 +36,9 @@ impl Run {
     /// # Errors
     /// The text is in none of these formats, or the scenario is invalid.
     pub fn read(text: &str) -> Result<Run, Error> {
-        let source = Source::read(text).map_err(Error)?;
+        let source = RunSource::parse(text).map_err(Error)?;
         let recording = source.recordings[0].clone();
-        Ok(Run { until: source.end(&recording), address: source.address, recording })
+        Ok(Run { until: source.end_moment(&recording), url: source.url, recording })
     }
 
     /// Sets the random seed.
@@ -46,7 +46,7 @@ impl Run {
     pub fn with_seed(mut self, seed: u64) -> Run {
         self.recording.scenario.seed = seed;
         // The original link no longer describes this run.
-        self.address.clear();
+        self.url.clear();
         self
     }
 
@@ -54,32 +54,32 @@ impl Run {
     #[must_use]
     pub fn until(mut self, end: Duration) -> Run {
         let at = Micros::try_from(end.as_micros()).unwrap_or(END_OF_TIME).min(END_OF_TIME);
-        self.until = Moment { at, done: u64::MAX };
+        self.until = Moment { at, steps: u64::MAX };
         self
     }
 
     /// The first million events, one JSON object per line, as printed by `conclave-cli run --events`.
     pub fn events(&self) -> String {
-        json_lines(&self.recording, self.until).expect(CHECKED).text
+        export_json_lines(&self.recording, self.until).expect(CHECKED).text
     }
 
     /// The JSON summary that `conclave-cli run` prints, without the wall-clock time. It covers leaders, leaderless time,
     /// message counts, safety violations and the final state.
     pub fn summary(&self) -> String {
-        let simulation = play(&self.recording, self.until, 0).expect(CHECKED);
-        line(&Summary::of(simulation.as_ref(), self.recording.scenario.algorithm, None))
+        let simulation = replay_to(&self.recording, self.until, 0).expect(CHECKED);
+        to_json_line(&RunSummary::new(simulation.as_ref(), self.recording.scenario.algorithm, None))
     }
 
     /// The final state of the cluster as a self-contained SVG image.
     pub fn picture(&self) -> String {
-        let simulation = play(&self.recording, self.until, crate::sim::history::BOUND).expect(CHECKED);
-        let origin = Origin::of(&self.recording, &self.address, SHEETS, Theme::Auto);
-        snapshot(simulation.as_ref(), &origin)
+        let simulation = replay_to(&self.recording, self.until, crate::sim::history::DEFAULT_CAPACITY).expect(CHECKED);
+        let origin = ExportContext::new(&self.recording, &self.url, BUNDLED_STYLESHEETS, Theme::Auto);
+        export_snapshot(simulation.as_ref(), &origin)
     }
 }
 
 /// Parsing already opened the scenario once, so opening it again cannot fail.
-const CHECKED: &str = "a run that was read can be opened";
+const CHECKED: &str = "the scenario was validated during parsing";
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,146 +1,147 @@
-//! Who may use whom: reads the `use` lines and the paths of every source file.
-#![allow(clippy::disallowed_methods, reason = "it reads the source")]
+//! Enforces the dependency rules and source conventions by scanning every source file.
+#![allow(clippy::disallowed_methods, reason = "reads the source files")]
 
 use conclave::scenarios::algorithm::Algorithm;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// From left to right: a folder uses only folders before it (and itself).
-const ROOMS: &[&str] =
+/// Each layer may depend only on itself and the layers listed before it.
+const LAYERS: &[&str] =
     &["sim", "protocols", "scenarios", "playback", "lab", "words", "picture", "share", "logs", "lessons", "ui", "cli"];
 
-/// Only the browser app names the browser.
-const BROWSER: &[&str] = &["leptos", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "plotters"];
+/// Crates that only the web app may use.
+const BROWSER_CRATES: &[&str] = &["leptos", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "plotters"];
 
-fn sources(under: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    let Ok(entries) = fs::read_dir(under) else { return found };
+fn source_files(directory: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    let Ok(entries) = fs::read_dir(directory) else { return files };
     for entry in entries.flatten() {
         let path = entry.path();
         if path.is_dir() {
-            found.extend(sources(&path));
+            files.extend(source_files(&path));
         } else if path.extension().is_some_and(|extension| extension == "rs") {
-            found.push(path);
+            files.push(path);
         }
     }
-    found.sort();
-    found
+    files.sort();
+    files
 }
 
-/// Code without comments.
-fn code(path: &Path) -> Vec<String> {
+/// The lines of a source file, with comments removed.
+fn code_lines(path: &Path) -> Vec<String> {
     let text = fs::read_to_string(path).expect("readable source");
     text.lines().map(|line| line.split("//").next().unwrap_or("").to_string()).collect()
 }
 
-fn room_of(path: &Path) -> Option<usize> {
-    let inside = path.strip_prefix("src").ok()?;
-    let first = inside.components().next()?.as_os_str().to_str()?;
+fn layer_of(path: &Path) -> Option<usize> {
+    let relative = path.strip_prefix("src").ok()?;
+    let first = relative.components().next()?.as_os_str().to_str()?;
     let name = first.strip_suffix(".rs").unwrap_or(first);
-    ROOMS.iter().position(|&room| room == name)
+    LAYERS.iter().position(|&layer| layer == name)
 }
 
 #[test]
-fn a_room_uses_only_rooms_to_its_left() {
-    let mut wrong = Vec::new();
-    for path in sources(Path::new("src")) {
-        let Some(room) = room_of(&path) else { continue };
-        for (number, line) in code(&path).iter().enumerate() {
-            for (other, name) in ROOMS.iter().enumerate() {
-                let allowed = other <= room;
-                let named = line.contains(&format!("crate::{name}::")) || line.contains(&format!("conclave::{name}::"));
-                if named && !allowed && ROOMS[room] != "cli" {
-                    wrong.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
+fn layers_depend_only_on_lower_layers() {
+    let mut violations = Vec::new();
+    for path in source_files(Path::new("src")) {
+        let Some(layer) = layer_of(&path) else { continue };
+        for (number, line) in code_lines(&path).iter().enumerate() {
+            for (other, name) in LAYERS.iter().enumerate() {
+                let allowed = other <= layer;
+                let is_used =
+                    line.contains(&format!("crate::{name}::")) || line.contains(&format!("conclave::{name}::"));
+                if is_used && !allowed && LAYERS[layer] != "cli" {
+                    violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "these reach to the right:\n{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "dependencies on a higher layer:\n{}", violations.join("\n"));
 }
 
 #[test]
-fn no_protocol_names_another() {
-    let mut wrong = Vec::new();
-    for path in sources(Path::new("src/protocols")) {
-        let Some(family) = path.components().nth(2).and_then(|part| part.as_os_str().to_str()) else { continue };
-        for line in code(&path) {
+fn protocols_do_not_depend_on_each_other() {
+    let mut violations = Vec::new();
+    for path in source_files(Path::new("src/protocols")) {
+        let Some(protocol) = path.components().nth(2).and_then(|part| part.as_os_str().to_str()) else { continue };
+        for line in code_lines(&path) {
             if let Some(after) = line.split("protocols::").nth(1)
                 && !after.starts_with("switches::")
-                && !after.starts_with(family)
-                && family != "mod.rs"
+                && !after.starts_with(protocol)
+                && protocol != "mod.rs"
             {
-                wrong.push(format!("{}: {}", path.display(), line.trim()));
+                violations.push(format!("{}: {}", path.display(), line.trim()));
             }
         }
     }
-    assert!(wrong.is_empty(), "one algorithm names another:\n{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "dependencies between protocols:\n{}", violations.join("\n"));
 }
 
 #[test]
-fn only_the_browser_app_names_the_browser() {
-    let mut wrong = Vec::new();
-    for path in sources(Path::new("src")) {
+fn only_the_web_app_uses_browser_crates() {
+    let mut violations = Vec::new();
+    for path in source_files(Path::new("src")) {
         let in_app = path.starts_with("src/ui") || path == Path::new("src/main.rs");
         if in_app {
             continue;
         }
-        for (number, line) in code(&path).iter().enumerate() {
-            if BROWSER.iter().any(|name| line.contains(&format!("{name}::"))) {
-                wrong.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
+        for (number, line) in code_lines(&path).iter().enumerate() {
+            if BROWSER_CRATES.iter().any(|name| line.contains(&format!("{name}::"))) {
+                violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
             }
         }
     }
-    assert!(wrong.is_empty(), "browser code outside the app:\n{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "browser code outside the app:\n{}", violations.join("\n"));
 }
 
 #[test]
-fn only_the_session_touches_the_player() {
-    let wrong: Vec<String> = sources(Path::new("src/ui"))
+fn ui_uses_the_player_only_through_the_session() {
+    let violations: Vec<String> = source_files(Path::new("src/ui"))
         .into_iter()
         .filter(|path| !path.starts_with("src/ui/session") && path != Path::new("src/ui/session.rs"))
-        .filter(|path| code(path).iter().any(|line| line.contains("Player")))
+        .filter(|path| code_lines(path).iter().any(|line| line.contains("Player")))
         .map(|path| path.display().to_string())
         .collect();
-    assert!(wrong.is_empty(), "the player is named outside the session: {wrong:?}");
+    assert!(violations.is_empty(), "the player is used outside the session: {violations:?}");
 }
 
 #[test]
 fn the_engine_has_no_floats_clocks_or_hash_maps() {
-    let rooms = ["sim", "protocols", "scenarios", "playback"];
+    let layers = ["sim", "protocols", "scenarios", "playback"];
     let forbidden = ["f32", "f64", "HashMap", "HashSet", "Instant::now", "SystemTime", "std::env", "std::fs"];
-    let mut wrong = Vec::new();
-    for path in rooms.iter().flat_map(|room| sources(&Path::new("src").join(room))) {
-        for (number, line) in code(&path).iter().enumerate() {
+    let mut violations = Vec::new();
+    for path in layers.iter().flat_map(|layer| source_files(&Path::new("src").join(layer))) {
+        for (number, line) in code_lines(&path).iter().enumerate() {
             let words: Vec<&str> = line.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':').collect();
             if words.iter().any(|word| forbidden.iter().any(|bad| word.ends_with(bad) && !word.ends_with("_f64"))) {
-                wrong.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
+                violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
             }
         }
     }
-    assert!(wrong.is_empty(), "not deterministic:\n{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "not deterministic:\n{}", violations.join("\n"));
 }
 
 #[test]
-fn every_file_says_what_it_is_and_contents_pages_hold_no_logic() {
-    let mut wrong = Vec::new();
-    for path in sources(Path::new("src")) {
+fn files_have_summaries_and_specific_names_and_mod_rs_has_no_functions() {
+    let mut violations = Vec::new();
+    for path in source_files(Path::new("src")) {
         let text = fs::read_to_string(&path).expect("readable source");
         if !text.starts_with("//!") {
-            wrong.push(format!("{}: the first line does not say what it is", path.display()));
+            violations.push(format!("{}: the first line does not say what it is", path.display()));
         }
         if path.ends_with("mod.rs") && text.contains("fn ") {
-            wrong.push(format!("{}: a contents page holds logic", path.display()));
+            violations.push(format!("{}: a contents page holds logic", path.display()));
         }
         let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or("");
         if ["utils", "common_utils", "helpers", "types", "misc"].contains(&name) {
-            wrong.push(format!("{}: a name for the rest", path.display()));
+            violations.push(format!("{}: a name for the rest", path.display()));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "{}", violations.join("\n"));
 }
 
-/// Ids of families and kinds that mean something else too: in documents, in answers, at the store, in the picture.
-const ORDINARY: &[&str] = &[
+/// Protocol and message IDs that have another meaning in scenario files, responses, the store or the renderer.
+const AMBIGUOUS_IDS: &[&str] = &[
     "accepted",
     "chosen",
     "diverged",
@@ -156,8 +157,8 @@ const ORDINARY: &[&str] = &[
     "timeout_now",
 ];
 
-/// Files about families, or about systems of the same names, each by its name.
-const OF_FAMILIES: &[&str] = &[
+/// Paths that may refer to a specific protocol, or to a real system with the same name.
+const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "src/protocols",
     "src/words/catalog.rs",
     "src/words/messages",
@@ -166,54 +167,54 @@ const OF_FAMILIES: &[&str] = &[
     "src/logs/systems",
 ];
 
-/// Texts in quotes.
-fn quoted(line: &str) -> impl Iterator<Item = &str> {
+fn string_literals(line: &str) -> impl Iterator<Item = &str> {
     line.split('"').skip(1).step_by(2)
 }
 
-/// A family says what its kinds of messages are for ([`Purpose`](conclave::sim::message::Purpose)) and stands in the one list in
-/// `protocols`. Code that works for all of them names none.
+/// Shared code must find protocols through the registry, and classify messages by the purpose that each protocol
+/// declares.
 #[test]
-fn shared_code_names_no_family_and_no_kind_of_message() {
-    let families: Vec<&str> = Algorithm::all().map(Algorithm::id).collect();
-    let kinds: Vec<&str> = Algorithm::all().flat_map(|family| family.kinds()).map(|kind| kind.id).collect();
-    let mut wrong = Vec::new();
-    for path in sources(Path::new("src")) {
-        if OF_FAMILIES.iter().any(|own| path.starts_with(own)) {
+fn shared_code_does_not_hard_code_protocol_or_message_ids() {
+    let protocols: Vec<&str> = Algorithm::all().map(Algorithm::id).collect();
+    let kinds: Vec<&str> = Algorithm::all().flat_map(|protocol| protocol.message_kinds()).map(|kind| kind.id).collect();
+    let mut violations = Vec::new();
+    for path in source_files(Path::new("src")) {
+        if PROTOCOL_SPECIFIC_PATHS.iter().any(|prefix| path.starts_with(prefix)) {
             continue;
         }
-        let lines = code(&path);
+        let lines = code_lines(&path);
         let end = lines.iter().position(|line| line.contains("#[cfg(test)]")).unwrap_or(lines.len());
         let reads_kinds =
-            lines.iter().any(|line| ["kind_of(", "kinds()", "kind.id"].iter().any(|read| line.contains(read)));
+            lines.iter().any(|line| ["kind_of(", "kinds()", "kind.id"].iter().any(|pattern| line.contains(pattern)));
         for (number, line) in lines[..end].iter().enumerate() {
-            let names = |ids: &[&str], of: &str, word: &str| {
-                ids.contains(&word) && (line.contains(of) || !ORDINARY.contains(&word))
+            let mentions = |ids: &[&str], context: &str, word: &str| {
+                ids.contains(&word) && (line.contains(context) || !AMBIGUOUS_IDS.contains(&word))
             };
-            let names_any = |word| names(&families, "algorithm", word) || reads_kinds && names(&kinds, "kind", word);
-            if quoted(line).any(names_any) {
-                wrong.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
+            let mentions_any =
+                |word| mentions(&protocols, "algorithm", word) || reads_kinds && mentions(&kinds, "kind", word);
+            if string_literals(line).any(mentions_any) {
+                violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
             }
         }
     }
-    assert!(wrong.is_empty(), "these know a family:\n{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "hard-coded protocol or message IDs:\n{}", violations.join("\n"));
 }
 
 #[test]
-fn there_is_one_version() {
+fn version_numbers_match_the_cargo_manifest() {
     let version = env!("CARGO_PKG_VERSION");
-    for (file, said) in [
+    for (file, expected) in [
         ("package.json", format!("\"version\": \"{version}\"")),
         ("index.html", format!("content=\"Conclave {version}\"")),
         ("assets/embed.js", format!("static version = \"{version}\"")),
     ] {
         let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{file}: {error}"));
-        assert!(text.contains(&said), "{file} should say {said}");
+        assert!(text.contains(&expected), "{file} should contain {expected}");
     }
 }
 
 #[test]
-fn files_that_contributors_are_sent_to_exist() {
+fn paths_in_the_contributing_guide_exist() {
     let guide = fs::read_to_string("CONTRIBUTING.md").expect("the guide");
     let names = guide.split('`').skip(1).step_by(2);
     let paths = names.filter(|name| name.contains('/') && !name.contains([' ', '*']) && !name.contains("://"));

@@ -1,5 +1,6 @@
-//! What must be the same natively and in wasm, to the byte. Runs in both: `cargo test --test golden`, and again with
-//! `--target wasm32-wasip1`. A new golden history is one more test here; `make golden` writes its file.
+//! Golden tests for output that must be byte-identical natively and in WebAssembly. Run them with `cargo test --test
+//! golden`, and again with `--target wasm32-wasip1`. To add a history, write a test here and generate its file with
+//! `make golden`.
 
 #[cfg(not(target_arch = "wasm32"))]
 #[path = "golden/families.rs"]
@@ -20,55 +21,55 @@ mod zookeeper;
 use conclave::sim::rng::Pcg;
 
 #[test]
-fn a_seed_draws_the_same_timeouts_everywhere() {
-    let mut chance = Pcg::new(42, 54);
-    let drawn: Vec<u64> = (0..6).map(|_| chance.between(150_000, 300_000)).collect();
-    assert_eq!(drawn, [244_547, 222_235, 259_051, 227_241, 262_291, 269_489]);
-    let wide: Vec<u64> = (0..2).map(|_| chance.between(0, 1 << 40)).collect();
+fn rng_output_is_the_same_on_every_platform() {
+    let mut rng = Pcg::new(42, 54);
+    let timeouts: Vec<u64> = (0..6).map(|_| rng.between(150_000, 300_000)).collect();
+    assert_eq!(timeouts, [244_547, 222_235, 259_051, 227_241, 262_291, 269_489]);
+    let wide: Vec<u64> = (0..2).map(|_| rng.between(0, 1 << 40)).collect();
     assert_eq!(wide, [745_184_180_426, 390_713_191_520]);
 }
 
-/// A run is told as in its golden file.
+/// Asserts that a formatted history matches its golden file.
 macro_rules! same {
     ($name:literal, $told:expr) => {
         #[cfg(not(target_arch = "wasm32"))]
-        files::same_as_file(concat!("tests/golden/", $name, ".txt"), &$told);
+        files::assert_golden(concat!("tests/golden/", $name, ".txt"), &$told);
         #[cfg(target_arch = "wasm32")]
         assert_eq!($told, include_str!(concat!("golden/", $name, ".txt")));
     };
 }
 
 #[test]
-fn raft_fails_over_as_ever() {
-    same!("raft_fail_over", raft::fail_over());
+fn raft_failover() {
+    same!("raft_fail_over", raft::failover());
 }
 
 #[test]
-fn raft_survives_a_partition_as_ever() {
+fn raft_partition() {
     same!("raft_partition", raft::partition());
 }
 
 #[test]
-fn raft_pauses_as_ever() {
+fn raft_pause_and_resume() {
     same!("raft_pauses", raft::pauses());
 }
 
 #[test]
-fn raft_loses_messages_as_ever() {
+fn raft_message_loss() {
     same!("raft_loss", raft::loss());
 }
 
 #[test]
-fn raft_changes_its_members_as_ever() {
-    same!("raft_members", raft::members());
+fn raft_membership_changes() {
+    same!("raft_members", raft::membership_changes());
 }
 
 #[test]
-fn zab_fails_over_as_ever() {
-    same!("zab_fail_over", zookeeper::zab_fail_over());
+fn zab_failover() {
+    same!("zab_fail_over", zookeeper::zab_failover());
 }
 
 #[test]
-fn the_recipe_fails_over_as_ever() {
-    same!("recipe_fail_over", zookeeper::recipe_fail_over());
+fn zookeeper_failover() {
+    same!("recipe_fail_over", zookeeper::recipe_failover());
 }

@@ -1,42 +1,42 @@
 //! Finds user-visible text that is hard-coded. The tests install a pseudo-locale in which every letter is accented, so a word in
 //! plain ASCII did not come from a catalog. This is its own test binary because catalogs are global.
-#![allow(clippy::disallowed_methods, reason = "it reads the files of the page")]
+#![allow(clippy::disallowed_methods, reason = "reads catalogs and content files")]
 
-use conclave::lessons::{interview, lesson, practice, walk::Walk, wild};
+use conclave::lessons::{interview, lesson, practice, walk::Walkthrough, wild};
 #[cfg(feature = "logs")]
 use conclave::logs::{
-    reading::{File, read},
-    reigns::reigns,
-    story::story,
+    reading::{LogFile, parse_logs},
+    reigns::find_tenures,
+    story::build_report,
 };
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
+use conclave::scenarios::catalogue::BuiltinScenario;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::read_document;
-use conclave::share::export::animated::animated;
-use conclave::share::export::frame::Origin;
-use conclave::share::export::lanes::space_time;
-use conclave::share::export::mermaid::mermaid;
-use conclave::share::export::sequence::sequence;
-use conclave::share::export::sheet::Sheets;
-use conclave::share::export::snapshot::snapshot;
-use conclave::share::export::span::Span;
-use conclave::share::export::transcript::transcript;
+use conclave::share::document::parse_scenario;
+use conclave::share::export::animated::export_animation;
+use conclave::share::export::frame::ExportContext;
+use conclave::share::export::lanes::export_spacetime;
+use conclave::share::export::mermaid::export_mermaid;
+use conclave::share::export::sequence::export_sequence;
+use conclave::share::export::sheet::Stylesheets;
+use conclave::share::export::snapshot::export_snapshot;
+use conclave::share::export::span::TimeSpan;
+use conclave::share::export::transcript::export_transcript;
 use conclave::share::theme::Theme;
 use conclave::sim::fault::Fault;
-use conclave::sim::settings::taken_out;
+use conclave::sim::settings::disabled_rule_ids;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::store::Job;
 use conclave::sim::time::{MILLISECOND, SECOND};
 use conclave::words::catalog;
-use conclave::words::event_line::event_line;
+use conclave::words::event_line::describe_event;
 use conclave::words::headline::headline;
 use conclave::words::inspect_line;
 use conclave::words::lookup::Words;
-use conclave::words::stories::told;
-use conclave::words::why::{Question, answer, of_place, of_run};
+use conclave::words::stories::localized_scenario;
+use conclave::words::why::{Question, explain, node_questions, run_question};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -49,14 +49,14 @@ const UPPER_CASE: &str = "ÁƁÇĐÉƑĞĦÍĴĶŁḾÑÓÞɊŘŠŦÚṼŴẊÝ�
 /// Accents every letter outside `{placeholders}`.
 fn accented(text: &str) -> String {
     let mut is_placeholder = false;
-    let accent = |letter: char| {
-        is_placeholder = letter == '{' || is_placeholder && letter != '}';
-        match letter {
-            'a'..='z' if !is_placeholder => LOWER_CASE.chars().nth(letter as usize - 'a' as usize),
-            'A'..='Z' if !is_placeholder => UPPER_CASE.chars().nth(letter as usize - 'A' as usize),
+    let accent = |c: char| {
+        is_placeholder = c == '{' || is_placeholder && c != '}';
+        match c {
+            'a'..='z' if !is_placeholder => LOWER_CASE.chars().nth(c as usize - 'a' as usize),
+            'A'..='Z' if !is_placeholder => UPPER_CASE.chars().nth(c as usize - 'A' as usize),
             _ => None,
         }
-        .unwrap_or(letter)
+        .unwrap_or(c)
     };
     text.chars().map(accent).collect()
 }
@@ -94,123 +94,123 @@ fn install_pseudo_locale() {
     }
 }
 
-/// Places, units, our own name, and what ZooKeeper calls its things.
-const NAMES: &[&str] = &["Store", "ms", "Conclave", "DIFF", "TRUNC", "SNAP", "czxid"];
+/// Process names, units, the product name and ZooKeeper terms.
+const UNTRANSLATED: &[&str] = &["Store", "ms", "Conclave", "DIFF", "TRUNC", "SNAP", "czxid"];
 
-/// English by its first word, with where it was found.
-struct Found {
-    english: BTreeMap<String, String>,
-    /// What is cited: clients' words, ids.
-    written: Vec<String>,
+/// Collects words that did not come from a catalog.
+struct Detector {
+    /// Each hard-coded word, with the first text that contained it.
+    hard_coded: BTreeMap<String, String>,
+    /// Words that are quoted verbatim, such as client values and IDs.
+    allowed: Vec<String>,
 }
 
-impl Default for Found {
-    fn default() -> Found {
+impl Default for Detector {
+    fn default() -> Detector {
         static INSTALLED: Once = Once::new();
         INSTALLED.call_once(install_pseudo_locale);
-        Found { english: BTreeMap::new(), written: Vec::new() }
+        Detector { hard_coded: BTreeMap::new(), allowed: Vec::new() }
     }
 }
 
-impl Found {
-    fn look(&mut self, at: &str, text: &str) {
-        let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| word.len() > 1);
-        let is_word = |word: &&str| word.chars().all(|letter| letter.is_ascii_alphabetic());
-        let is_known = |word: &str| NAMES.contains(&word) || self.written.iter().any(|written| written == word);
+impl Detector {
+    fn scan(&mut self, context: &str, text: &str) {
+        let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 1);
+        let is_word = |word: &&str| word.chars().all(|c| c.is_ascii_alphabetic());
+        let is_known = |word: &str| UNTRANSLATED.contains(&word) || self.allowed.iter().any(|allowed| allowed == word);
         let plain: Vec<&str> = words.filter(|word| is_word(word) && !is_known(word)).collect();
         for word in plain {
-            self.english.entry(word.to_owned()).or_insert_with(|| format!("{at}: {text}"));
+            self.hard_coded.entry(word.to_owned()).or_insert_with(|| format!("{context}: {text}"));
         }
     }
 
-    /// What stands between the tags of a picture, and what is read out of it.
-    fn look_at_picture(&mut self, at: &str, svg: &str) {
+    /// Scans the text nodes and `aria-label` attributes of an SVG.
+    fn scan_svg(&mut self, context: &str, svg: &str) {
         let body = svg.split_once("</style>").map_or(svg, |(_, body)| body);
         for part in body.split('<') {
             let (tag, text) = part.split_once('>').unwrap_or((part, ""));
-            self.look(at, &text.replace("&quot;", "\""));
+            self.scan(context, &text.replace("&quot;", "\""));
             if let Some((_, label)) = tag.split_once("aria-label=\"") {
-                self.look(at, &label.split('"').next().unwrap_or_default().replace("&quot;", "\""));
+                self.scan(context, &label.split('"').next().unwrap_or_default().replace("&quot;", "\""));
             }
         }
     }
 
-    fn assert_none(&self) {
-        let list: Vec<String> =
-            self.english.iter().map(|(word, where_it_was)| format!("{word}: {where_it_was}")).collect();
+    fn assert_clean(&self) {
+        let list: Vec<String> = self.hard_coded.iter().map(|(word, location)| format!("{word}: {location}")).collect();
         assert!(list.is_empty(), "{} words do not come from a catalog:\n{}", list.len(), list.join("\n"));
     }
 }
 
-/// All that can be said of this moment.
-fn look_at_moment(found: &mut Found, at: &str, words: &Words, sim: &dyn Simulation) {
-    let said = headline(words, sim);
-    found.look(at, &said.title);
-    found.look(at, &said.why);
-    let mut questions = vec![of_run(sim)];
-    questions.extend(sim.kernel().census.nodes().flat_map(|place| of_place(words, sim, place)));
-    questions.extend((0..sim.properties().len()).map(Question::Promise));
+/// Scans the headline, explanations, invariant names and inspector rows for the current state.
+fn scan_state(detector: &mut Detector, context: &str, words: &Words, sim: &dyn Simulation) {
+    let headline = headline(words, sim);
+    detector.scan(context, &headline.title);
+    detector.scan(context, &headline.details);
+    let mut questions = vec![run_question(sim)];
+    questions.extend(sim.kernel().topology.nodes().flat_map(|process| node_questions(words, sim, process)));
+    questions.extend((0..sim.invariants().len()).map(Question::Invariant));
     for question in questions {
-        let answer = answer(words, sim, question);
-        found.look(at, &answer.question);
-        answer.steps.iter().for_each(|step| found.look(at, &step.text));
+        let explanation = explain(words, sim, question);
+        detector.scan(context, &explanation.question);
+        explanation.steps.iter().for_each(|step| detector.scan(context, &step.text));
     }
-    for property in sim.properties() {
-        found.look(at, &words.name("property", property.promise.id));
+    for status in sim.invariants() {
+        detector.scan(context, &words.name("property", status.invariant.id));
     }
-    for place in sim.kernel().census.all() {
-        let page = sim.inspect(place);
-        for row in &page.rows {
-            found.look(&format!("{at}, row {}", row.id), &words.name("row", row.id));
-            found.look(&format!("{at}, row {}", row.id), &inspect_line::shown(words, &row.value));
+    for process in sim.kernel().topology.all() {
+        let inspection = sim.inspect(process);
+        for row in &inspection.rows {
+            detector.scan(&format!("{context}, row {}", row.id), &words.name("row", row.id));
+            detector.scan(&format!("{context}, row {}", row.id), &inspect_line::format_value(words, &row.value));
         }
-        if let Some(bench) = &page.bench {
-            found.look(at, &inspect_line::counted(words, bench));
+        if let Some(quorum) = &inspection.quorum {
+            detector.scan(context, &inspect_line::format_tally(words, quorum));
         }
     }
 }
 
-const SHEETS: Sheets<'static> =
-    Sheets { tokens: include_str!("../style/tokens.css"), stage: include_str!("../style/stage.css") };
+const SHEETS: Stylesheets<'static> =
+    Stylesheets { tokens: include_str!("../style/tokens.css"), stage: include_str!("../style/stage.css") };
 
-fn look_at_pictures(found: &mut Found, at: &str, recording: &Recording, player: &Player) {
-    let mut origin = Origin::of(recording, "", SHEETS, Theme::Auto);
-    // An id of ours.
-    origin.family = "";
-    found.look_at_picture(at, &snapshot(player.sim(), &origin));
-    let span = Span::around(None, None, player.now());
-    for draw in [animated, sequence, space_time] {
+fn scan_exports(detector: &mut Detector, context: &str, recording: &Recording, player: &Player) {
+    let mut origin = ExportContext::new(recording, "", SHEETS, Theme::Auto);
+    // The protocol ID is not translated.
+    origin.protocol = "";
+    detector.scan_svg(context, &export_snapshot(player.sim(), &origin));
+    let span = TimeSpan::with_defaults(None, None, player.now());
+    for draw in [export_animation, export_sequence, export_spacetime] {
         if let Ok(svg) = draw(recording, span, &origin) {
-            found.look_at_picture(at, &svg);
+            detector.scan_svg(context, &svg);
         }
     }
-    if let Ok(text) = transcript(recording, span, &origin) {
-        found.look(at, &text);
+    if let Ok(text) = export_transcript(recording, span, &origin) {
+        detector.scan(context, &text);
     }
-    if let Ok(text) = mermaid(recording, span, &origin) {
+    if let Ok(text) = export_mermaid(recording, span, &origin) {
         let labels = text.lines().filter_map(|line| line.split_once(": "));
-        labels.for_each(|(_, label)| found.look(at, label));
+        labels.for_each(|(_, label)| detector.scan(context, label));
     }
 }
 
 fn scenarios() -> Vec<(String, Scenario)> {
-    let stories = Story::all().map(|story| (story.id.to_owned(), told(story)));
-    let plain = Algorithm::all().map(|family| {
-        let mut scenario = Scenario::opening_view(family);
-        scenario.work.job = Job::Scheduler;
-        (family.id().to_owned(), scenario)
+    let builtins = BuiltinScenario::all().map(|builtin| (builtin.id.to_owned(), localized_scenario(builtin)));
+    let defaults = Algorithm::all().map(|algorithm| {
+        let mut scenario = Scenario::default_view(algorithm);
+        scenario.workload.job = Job::Scheduler;
+        (algorithm.id().to_owned(), scenario)
     });
-    stories.chain(plain).collect()
+    builtins.chain(defaults).collect()
 }
 
-/// What clients write, and the ids of rules that are taken out, word by word.
-fn cited(scenario: &Scenario) -> Vec<String> {
-    let written = scenario.script.iter().filter_map(|entry| match &entry.act {
-        Fault::Request(word, _) | Fault::Read(word, _) => Some(word.to_string()),
+/// The words in a scenario's client values and disabled rule IDs.
+fn quoted_words(scenario: &Scenario) -> Vec<String> {
+    let values = scenario.script.iter().filter_map(|entry| match &entry.action {
+        Fault::Write(word, _) | Fault::Read(word, _) => Some(word.to_string()),
         _ => None,
     });
-    let rules = taken_out(scenario.algorithm.switches(), scenario.taken_out()).map(Into::into);
-    written
+    let rules = disabled_rule_ids(scenario.algorithm.switches(), scenario.disabled_rule_mask()).map(Into::into);
+    values
         .chain(rules)
         .flat_map(|text: String| text.split([' ', '_']).map(Into::into).collect::<Vec<String>>())
         .collect()
@@ -218,43 +218,43 @@ fn cited(scenario: &Scenario) -> Vec<String> {
 
 #[test]
 fn text_about_runs_comes_from_catalogs() {
-    let mut found = Found::default();
+    let mut detector = Detector::default();
     for (id, scenario) in scenarios() {
-        found.written = cited(&scenario);
-        found.look(&id, &scenario.title);
-        found.look(&id, &scenario.about);
-        let words = Words::of(scenario.algorithm.id());
+        detector.allowed = quoted_words(&scenario);
+        detector.scan(&id, &scenario.title);
+        detector.scan(&id, &scenario.description);
+        let words = Words::for_algorithm(scenario.algorithm.id());
         let recording = Recording::new(scenario);
-        let mut player = Player::new(recording.clone()).expect("it opens");
-        for moment in [0, 150 * MILLISECOND, SECOND, 3 * SECOND, 7 * SECOND] {
-            player.seek(moment);
-            look_at_moment(&mut found, &format!("{id} at {}", moment / MILLISECOND), &words, player.sim());
+        let mut player = Player::new(recording.clone()).expect("a valid scenario");
+        for time in [0, 150 * MILLISECOND, SECOND, 3 * SECOND, 7 * SECOND] {
+            player.seek(time);
+            scan_state(&mut detector, &format!("{id} at {}", time / MILLISECOND), &words, player.sim());
         }
         for event in player.sim().history().events() {
-            found.look(&id, &event_line(&words, player.sim(), event).text);
+            detector.scan(&id, &describe_event(&words, player.sim(), event).text);
         }
-        look_at_pictures(&mut found, &id, &recording, &player);
+        scan_exports(&mut detector, &id, &recording, &player);
     }
-    found.assert_none();
+    detector.assert_clean();
 }
 
 #[cfg(feature = "logs")]
 #[test]
 fn log_reports_come_from_catalogs() {
-    let mut found = Found { written: vec!["etcd".into(), "UTC".into()], ..Found::default() };
+    let mut detector = Detector { allowed: vec!["etcd".into(), "UTC".into()], ..Detector::default() };
     let files: Vec<(String, Vec<u8>)> = ["n1", "n2", "n3"]
         .map(|name| (name.into(), fs::read(format!("tests/golden/logs/etcd-majority-lost/{name}.log")).expect("a log")))
         .into();
-    let files: Vec<File> = files.iter().map(|(name, bytes)| File { name, bytes }).collect();
-    let record = read(&files, 0).expect("logs of etcd");
-    let story = story(&record, &reigns(&record));
-    story.lines.iter().chain(&story.cause).for_each(|line| found.look("a log", line));
-    found.assert_none();
+    let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
+    let record = parse_logs(&files, 0).expect("logs of etcd");
+    let report = build_report(&record, &find_tenures(&record));
+    report.lines.iter().chain(&report.causes).for_each(|line| detector.scan("a log", line));
+    detector.assert_clean();
 }
 
 #[test]
 fn scenario_file_errors_come_from_catalogs() {
-    let mut found = Found::default();
+    let mut detector = Detector::default();
     let documents = [
         "{",
         "[1, 2",
@@ -267,30 +267,30 @@ fn scenario_file_errors_come_from_catalogs() {
         r#"{"algorithm": "paxos", "initial": {"1": {"promised": 3}}}"#,
     ];
     for document in documents {
-        let problems = read_document(document).map(|_| document).expect_err("it is refused");
-        for problem in problems {
-            // Fields and values are cited.
-            let outside: Vec<&str> = problem.message.split('"').step_by(2).collect();
+        let errors = parse_scenario(document).map(|_| document).expect_err("invalid input");
+        for error in errors {
+            // Field names and values are quoted verbatim.
+            let unquoted: Vec<&str> = error.message.split('"').step_by(2).collect();
             // A list of ids follows "expected one of".
-            let outside: Vec<&str> = outside.iter().filter_map(|part| part.split("óñé óƒ").next()).collect();
-            found.look(document, &outside.join(" "));
+            let unquoted: Vec<&str> = unquoted.iter().filter_map(|part| part.split("óñé óƒ").next()).collect();
+            detector.scan(document, &unquoted.join(" "));
         }
     }
-    found.assert_none();
+    detector.assert_clean();
 }
 
-/// A content file with everything accented that its German overlay translates.
-fn text(path: &str) -> String {
+/// Loads a content file and accents every string that its German overlay translates.
+fn accented_content(path: &str) -> String {
     let read = |path: &str| -> Value {
         serde_json::from_str(&fs::read_to_string(path).unwrap_or_else(|_| panic!("no {path}"))).expect("JSON")
     };
-    let mut english = read(path);
-    accent_translated(&mut english, &read(&path.replace("assets/", "locales/de/content/").replace(".en.", ".")));
-    english.to_string()
+    let mut content = read(path);
+    accent_translated(&mut content, &read(&path.replace("assets/", "locales/de/content/").replace(".en.", ".")));
+    content.to_string()
 }
 
-fn accent_translated(english: &mut Value, overlay: &Value) {
-    match english {
+fn accent_translated(content: &mut Value, overlay: &Value) {
+    match content {
         Value::String(text) if overlay.is_string() => *text = accented(text),
         Value::Object(fields) => fields.iter_mut().for_each(|(key, value)| accent_translated(value, &overlay[key])),
         Value::Array(items) => {
@@ -303,61 +303,70 @@ fn accent_translated(english: &mut Value, overlay: &Value) {
     }
 }
 
-fn look_at_walk(found: &mut Found, at: &str, walk: &Walk) {
-    for stop in walk.stops().unwrap_or_else(|message| panic!("{at}: {message}")) {
-        found.look(at, &stop.title);
-        found.look(at, &stop.caption);
+fn scan_walkthrough(detector: &mut Detector, context: &str, walkthrough: &Walkthrough) {
+    for stop in walkthrough.resolve_stops().unwrap_or_else(|message| panic!("{context}: {message}")) {
+        detector.scan(context, &stop.title);
+        detector.scan(context, &stop.caption);
     }
 }
 
 #[test]
 fn values_filled_into_lessons_come_from_catalogs() {
-    // What clients write in them, and read again.
-    let mut found = Found { written: ["red", "blue", "green"].map(String::from).to_vec(), ..Found::default() };
-    for card in lesson::read_index(&text("assets/lessons/index.en.json")).expect("a list") {
-        let told = lesson::read_lesson(&text(&format!("assets/lessons/{}.en.json", card.id))).expect("a lesson");
-        look_at_walk(&mut found, &card.id, &told.walk);
-        let teacher = &told.teacher;
-        let answers = teacher.questions.iter().flat_map(|(question, answer)| [question, answer]);
-        let all = teacher.goals.iter().chain(&teacher.mistakes).chain(&teacher.left_out).chain(answers);
-        all.chain([&card.title, &card.about, &teacher.open_play]).for_each(|it| found.look(&card.id, it));
+    // The values that clients write and read in the lessons.
+    let mut detector = Detector { allowed: ["red", "blue", "green"].map(String::from).to_vec(), ..Detector::default() };
+    for card in lesson::parse_index(&accented_content("assets/lessons/index.en.json")).expect("a list") {
+        let lesson =
+            lesson::parse_lesson(&accented_content(&format!("assets/lessons/{}.en.json", card.id))).expect("a lesson");
+        scan_walkthrough(&mut detector, &card.id, &lesson.walkthrough);
+        let teacher = &lesson.teacher;
+        let answers = teacher.questions.iter().flat_map(|(question, explanation)| [question, explanation]);
+        let all = teacher.goals.iter().chain(&teacher.mistakes).chain(&teacher.omissions).chain(answers);
+        all.chain([&card.title, &card.about, &teacher.free_play]).for_each(|text| detector.scan(&card.id, text));
     }
-    for card in wild::read_index(&text("assets/wild/index.en.json")).expect("a list") {
-        let system = wild::read_system(&text(&format!("assets/wild/{}.en.json", card.id))).expect("a system");
-        system.stories.iter().for_each(|story| look_at_walk(&mut found, &card.id, &story.walk));
+    for card in wild::parse_index(&accented_content("assets/wild/index.en.json")).expect("a list") {
+        let system =
+            wild::parse_system(&accented_content(&format!("assets/wild/{}.en.json", card.id))).expect("a system");
+        system
+            .case_studies
+            .iter()
+            .for_each(|case_study| scan_walkthrough(&mut detector, &card.id, &case_study.walkthrough));
         // Product names and citations are not translated.
-        let all = [&card.about, &system.kind, &system.elects, &system.fence, &system.open, &system.happened];
-        all.into_iter().chain([&system.fail_over, &system.as_read]).for_each(|it| found.look(&card.id, it));
-        system.simplified.iter().for_each(|it| found.look(&card.id, it));
+        let all = [&card.about, &system.kind, &system.election, &system.fencing, &system.risks, &system.incident];
+        all.into_iter().chain([&system.failover, &system.based_on]).for_each(|text| detector.scan(&card.id, text));
+        system.simplifications.iter().for_each(|text| detector.scan(&card.id, text));
     }
-    let book = interview::read_book(&text("assets/interview/index.en.json")).expect("a book");
-    for card in book.questions {
-        let asked = interview::read_question(&text(&format!("assets/interview/{}.en.json", card.id))).expect("a card");
-        look_at_walk(&mut found, &card.id, &asked.walk);
-        let all = asked.hints.iter().chain(&asked.points).chain(asked.follow_ups.iter().flat_map(|(q, a)| [q, a]));
-        all.chain([&asked.question, &asked.strong, &asked.wrong]).for_each(|it| found.look(&card.id, it));
+    let index = interview::parse_index(&accented_content("assets/interview/index.en.json")).expect("a book");
+    for card in index.questions {
+        let question =
+            interview::parse_card(&accented_content(&format!("assets/interview/{}.en.json", card.id))).expect("a card");
+        scan_walkthrough(&mut detector, &card.id, &question.walkthrough);
+        let all =
+            question.hints.iter().chain(&question.points).chain(question.follow_ups.iter().flat_map(|(q, a)| [q, a]));
+        all.chain([&question.question, &question.strong_answer, &question.misconception])
+            .for_each(|text| detector.scan(&card.id, text));
     }
-    let situations = practice::read_situations(&text("assets/lessons/practice.en.json")).expect("situations");
+    let situations =
+        practice::parse_situations(&accented_content("assets/lessons/practice.en.json")).expect("situations");
     for n in 0..40 {
-        let Ok(dealt) = practice::deal(&situations, "", 0, n) else { continue };
-        found.look("practice", &dealt.story);
-        let question = dealt.question;
-        found.look("practice", &question.ask);
+        let Ok(generated) = practice::generate(&situations, "", 0, n) else { continue };
+        detector.scan("practice", &generated.intro);
+        let question = generated.question;
+        detector.scan("practice", &question.prompt);
         question
             .choices
             .iter()
-            .flat_map(|it| [&it.name, &it.small, &it.verdict])
-            .for_each(|it| found.look("practice", it));
-        question.chain.iter().for_each(|(_, it)| found.look("practice", it));
+            .flat_map(|text| [&text.label, &text.detail, &text.feedback])
+            .for_each(|text| detector.scan("practice", text));
+        question.causes.iter().for_each(|(_, step)| detector.scan("practice", step));
     }
-    found.assert_none();
+    detector.assert_clean();
 }
 
 #[test]
 fn hard_coded_english_is_detected() {
-    let mut found = Found::default();
-    found.look("here", "ɱářķéđ N1 Store 12 ms");
-    assert!(found.english.is_empty());
-    found.look_at_picture("here", "<svg><text class=\"a\">Nobody leads</text></svg>");
-    assert_eq!(found.english.keys().collect::<Vec<_>>(), ["Nobody", "leads"]);
+    let mut detector = Detector::default();
+    detector.scan("here", "ɱářķéđ N1 Store 12 ms");
+    assert!(detector.hard_coded.is_empty());
+    detector.scan_svg("here", "<svg><text class=\"a\">Nobody leads</text></svg>");
+    assert_eq!(detector.hard_coded.keys().collect::<Vec<_>>(), ["Nobody", "leads"]);
 }

@@ -1,8 +1,8 @@
-//! Makes what a browser loads out of the module that the compiler wrote.
+//! Post-processes the compiler's wasm output for the browser.
 //!
 //! ```text
 //! conclave-module bind MODULE FOLDER NAME   writes NAME.js and NAME_bg.wasm, by wasm-bindgen
-//! conclave-module cut MODULE FOLDER NAME    writes NAME.wasm, still to be bound, and the parts that it fetches
+//! conclave-module cut MODULE FOLDER NAME    writes NAME.wasm (not yet bound) and its lazily loaded chunks
 //! ```
 #![expect(clippy::disallowed_methods, reason = "a tool reads its arguments and files")]
 
@@ -22,7 +22,7 @@ fn main() -> Result<()> {
 }
 
 fn bind(module: &Path, folder: &Path, name: &str) -> Result<()> {
-    // What the linker exports is how parts share the memory and the table of the page.
+    // Chunks use the linker's exports to share the main module's memory and function table.
     Bindgen::new()
         .input_path(module)
         .out_name(name)

@@ -1,37 +1,39 @@
 //! `conclave-cli check`: validates files and reports each problem with its location.
 
-use crate::printing::remark;
-use crate::reading::{Unread, located, read, refuse, warning};
-use conclave::share::document::{Problem, check as check_document};
-use conclave::share::source::Source;
+use crate::printing::print_stderr;
+use crate::reading::{ReadError, format_problem, format_warning, read_text, report_errors};
+use conclave::share::document::{DocumentError, validate as check_document};
+use conclave::share::source::RunSource;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct CheckArguments {
+pub struct CheckArgs {
     /// Scenario, experiment, exercise or scene files (JSON or YAML), or files containing a link. Use - for standard input.
     #[arg(required = true)]
     files: Vec<String>,
 }
 
-pub fn check(arguments: &CheckArguments) -> ExitCode {
+pub fn check(args: &CheckArgs) -> ExitCode {
     let mut errors = Vec::new();
-    for file in &arguments.files {
-        match examine(file) {
-            Ok(doubts) => doubts.iter().for_each(|doubt| remark(warning(file, 0, doubt))),
-            Err(problems) => errors.extend(problems.iter().map(|problem| located(file, 0, problem))),
+    for file in &args.files {
+        match check_file(file) {
+            Ok(warnings) => warnings.iter().for_each(|problem| print_stderr(format_warning(file, 0, problem))),
+            Err(problems) => errors.extend(problems.iter().map(|problem| format_problem(file, 0, problem))),
         }
     }
-    if errors.is_empty() { ExitCode::SUCCESS } else { refuse(&errors) }
+    if errors.is_empty() { ExitCode::SUCCESS } else { report_errors(&errors) }
 }
 
-fn examine(file: &str) -> Result<Vec<Problem>, Vec<Problem>> {
-    let whole = |message: String| Problem { line: 1, path: String::new(), message };
-    let text = read(file).map_err(|error| match error {
-        Unread::File(error) => vec![whole(error.to_string())],
-        Unread::Text(problem) => vec![problem],
+fn check_file(file: &str) -> Result<Vec<DocumentError>, Vec<DocumentError>> {
+    let file_error = |message: String| DocumentError { line: 1, path: String::new(), message };
+    let text = read_text(file).map_err(|error| match error {
+        ReadError::Io(error) => vec![file_error(error.to_string())],
+        ReadError::Content(problem) => vec![problem],
     })?;
-    if Source::is_like(&text) {
-        return Source::read(&text).map(|_| Vec::new()).map_err(|problems| problems.into_iter().map(whole).collect());
+    if RunSource::is_reference(&text) {
+        return RunSource::parse(&text)
+            .map(|_| Vec::new())
+            .map_err(|problems| problems.into_iter().map(file_error).collect());
     }
-    check_document(&text).map(|(_, doubts)| doubts)
+    check_document(&text).map(|(_, warnings)| warnings)
 }

@@ -1,10 +1,10 @@
-//! Which column of a table has the names, and which the links.
+//! Detects which columns of a submissions table hold the names and the links.
 
-use crate::answers::Answer;
-use conclave::share::exercise::answer::is_like;
+use crate::answers::Submission;
+use conclave::share::exercise::answer::looks_like_run;
 
-/// What the column of names is called, the best first.
-const NAMES: &[&str] = &[
+/// Known headers of the name column, in order of preference.
+const NAME_HEADERS: &[&str] = &[
     "name",
     "full name",
     "student",
@@ -45,9 +45,9 @@ const NAMES: &[&str] = &[
     "studente",
     "étudiante",
 ];
-const FIRST_NAMES: &[&str] =
+const FIRST_NAME_HEADERS: &[&str] =
     &["first name", "given name", "forename", "firstname", "vorname", "prénom", "nome", "nombre"];
-const LAST_NAMES: &[&str] = &[
+const LAST_NAME_HEADERS: &[&str] = &[
     "last name",
     "surname",
     "family name",
@@ -58,7 +58,7 @@ const LAST_NAMES: &[&str] = &[
     "apellido",
     "apellidos",
 ];
-const LINKS: &[&str] = &[
+const LINK_HEADERS: &[&str] = &[
     "link",
     "links",
     "answer",
@@ -86,103 +86,111 @@ const LINKS: &[&str] = &[
     "链接",
     "リンク",
 ];
-/// A title above the header takes no more rows.
-const MOST_TITLES: usize = 20;
+/// How many leading rows to search for the header, which may follow a title.
+const MAX_HEADER_ROWS: usize = 20;
 
 pub struct Columns {
-    /// Rows above the first answer.
-    skipped: usize,
-    /// One, a first and a last name, or none.
+    /// Number of rows before the first submission.
+    header_rows: usize,
+    /// One column, two for a first and a last name, or none.
     names: Vec<usize>,
     link: usize,
 }
 
 impl Columns {
-    pub fn find(rows: &[Vec<String>]) -> Columns {
-        let above = rows.iter().take(MOST_TITLES).take_while(|row| !row.iter().any(|cell| is_like(cell)));
-        let answer = rows.iter().find(|row| row.iter().any(|cell| is_like(cell)));
-        let is_head = |row: &[String]| is_header(row) || answer.is_some_and(|answer| heads_numbers(row, answer));
-        let heads: Vec<(usize, usize)> =
-            above.enumerate().filter(|(_, row)| is_head(row)).map(|(index, row)| (index, row.len())).collect();
-        // A title has one cell.
-        let header = heads.iter().find(|(_, cells)| *cells > 1).or(heads.first()).map(|&(index, _)| index);
-        let skipped = header.map_or(0, |header| header + 1);
-        let heads: Vec<String> =
-            header.map(|header| rows[header].iter().map(|cell| head(cell)).collect()).unwrap_or_default();
-        let rows = &rows[skipped..];
-        let link = link_column(rows, &heads);
-        Columns { skipped, names: name_columns(rows, &heads, link), link }
+    pub fn detect(rows: &[Vec<String>]) -> Columns {
+        let preamble = rows.iter().take(MAX_HEADER_ROWS).take_while(|row| !row.iter().any(|cell| looks_like_run(cell)));
+        let first_submission = rows.iter().find(|row| row.iter().any(|cell| looks_like_run(cell)));
+        let is_header_row = |row: &[String]| {
+            is_header(row) || first_submission.is_some_and(|submission| is_form_header(row, submission))
+        };
+        let candidates: Vec<(usize, usize)> =
+            preamble.enumerate().filter(|(_, row)| is_header_row(row)).map(|(index, row)| (index, row.len())).collect();
+        // Prefer a row with several cells, because a title has only one.
+        let header = candidates.iter().find(|(_, cells)| *cells > 1).or(candidates.first()).map(|&(index, _)| index);
+        let header_rows = header.map_or(0, |header| header + 1);
+        let headers: Vec<String> =
+            header.map(|header| rows[header].iter().map(|cell| normalize_header(cell)).collect()).unwrap_or_default();
+        let rows = &rows[header_rows..];
+        let link = link_column(rows, &headers);
+        Columns { header_rows, names: name_columns(rows, &headers, link), link }
     }
 
-    pub fn answers(&self, rows: &[Vec<String>]) -> Vec<Answer> {
-        rows[self.skipped..].iter().map(|row| self.answer(row)).collect()
+    pub fn submissions(&self, rows: &[Vec<String>]) -> Vec<Submission> {
+        rows[self.header_rows..].iter().map(|row| self.submission(row)).collect()
     }
 
-    fn answer(&self, row: &[String]) -> Answer {
+    fn submission(&self, row: &[String]) -> Submission {
         let cell = |column: usize| row.get(column).map_or("", String::as_str);
-        let is_link = |column: &usize| is_like(cell(*column));
-        // A comma in a name that nobody put in quotes moves what follows it to the right.
-        let moved = (self.link + 1..row.len()).find(is_link).filter(|_| !is_link(&self.link));
-        let (link, more) = match moved {
+        let is_link = |column: &usize| looks_like_run(cell(*column));
+        // An unquoted comma in a name shifts the remaining cells to the right.
+        let shifted = (self.link + 1..row.len()).find(is_link).filter(|_| !is_link(&self.link));
+        let (link, offset) = match shifted {
             Some(column) => (column, column - self.link),
             None => (self.link, 0),
         };
         let name = match self.names.as_slice() {
-            [name] if more > 0 && *name < self.link => row[*name..=*name + more].join(", "),
+            [name] if offset > 0 && *name < self.link => row[*name..=*name + offset].join(", "),
             names => names.iter().map(|&name| cell(name)).filter(|name| !name.is_empty()).collect::<Vec<_>>().join(" "),
         };
-        Answer { name, link: cell(link).to_owned() }
+        Submission { name, link: cell(link).to_owned() }
     }
 }
 
-/// `Your name:` is `name`.
-fn head(cell: &str) -> String {
-    let plain = cell.to_lowercase().replace(['_', '-'], " ");
-    let plain = plain.trim_matches(|letter: char| !letter.is_alphanumeric());
-    let plain = ["your ", "the ", "student's "].iter().find_map(|word| plain.strip_prefix(word)).unwrap_or(plain);
-    plain.split_whitespace().collect::<Vec<_>>().join(" ")
+/// Normalizes a header for matching, so that `Your name:` becomes `name`.
+fn normalize_header(cell: &str) -> String {
+    let normalized = cell.to_lowercase().replace(['_', '-'], " ");
+    let normalized = normalized.trim_matches(|c: char| !c.is_alphanumeric());
+    let normalized =
+        ["your ", "the ", "student's "].iter().find_map(|word| normalized.strip_prefix(word)).unwrap_or(normalized);
+    normalized.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 fn is_header(row: &[String]) -> bool {
-    row.iter()
-        .map(|cell| head(cell))
-        .any(|head| [NAMES, FIRST_NAMES, LAST_NAMES, LINKS].iter().any(|known| known.contains(&head.as_str())))
+    row.iter().map(|cell| normalize_header(cell)).any(|header| {
+        [NAME_HEADERS, FIRST_NAME_HEADERS, LAST_NAME_HEADERS, LINK_HEADERS]
+            .iter()
+            .any(|known| known.contains(&header.as_str()))
+    })
 }
 
-/// Forms write their questions above the answers, and a time or a number first: `Timestamp` above `2026/12/01 9:00:00`.
-fn heads_numbers(row: &[String], answer: &[String]) -> bool {
-    let begins_with_digit = |cell: &String| cell.starts_with(|first: char| first.is_ascii_digit());
-    let has_digit = |cell: &String| cell.contains(|letter: char| letter.is_ascii_digit());
-    let has_head = row.first().is_some_and(|cell| !cell.is_empty() && !has_digit(cell));
-    let has_number = answer.first().is_some_and(|cell| begins_with_digit(cell) && !is_like(cell));
-    has_head && has_number && row.iter().filter(|cell| !cell.is_empty()).count() > 1
+/// Recognizes a form's header row by a label above a timestamp or number: `Timestamp` above `2026/12/01 9:00:00`.
+fn is_form_header(row: &[String], submission: &[String]) -> bool {
+    let starts_with_digit = |cell: &String| cell.starts_with(|first: char| first.is_ascii_digit());
+    let has_digit = |cell: &String| cell.contains(|c: char| c.is_ascii_digit());
+    let has_label = row.first().is_some_and(|cell| !cell.is_empty() && !has_digit(cell));
+    let has_number = submission.first().is_some_and(|cell| starts_with_digit(cell) && !looks_like_run(cell));
+    has_label && has_number && row.iter().filter(|cell| !cell.is_empty()).count() > 1
 }
 
-/// The column with the most links, or the one that is called so.
-fn link_column(rows: &[Vec<String>], heads: &[String]) -> usize {
-    let columns = rows.iter().map(Vec::len).max().unwrap_or(0).max(heads.len());
-    let is_called =
-        |column: usize| heads.get(column).is_some_and(|head| head.split(' ').any(|word| LINKS.contains(&word)));
-    let links = |column: usize| rows.iter().filter(|row| row.get(column).is_some_and(|cell| is_like(cell))).count();
-    // Without any links they would stand behind the names.
-    let order = |column: usize| (links(column), is_called(column), column == 1, std::cmp::Reverse(column));
-    (0..columns).max_by_key(|&column| order(column)).unwrap_or(1)
-}
-
-fn name_columns(rows: &[Vec<String>], heads: &[String], link: usize) -> Vec<usize> {
-    let called = |known: &[&str]| {
-        known.iter().find_map(|name| heads.iter().position(|head| head == name)).filter(|&column| column != link)
+/// The column with the most links. A matching header breaks ties.
+fn link_column(rows: &[Vec<String>], headers: &[String]) -> usize {
+    let columns = rows.iter().map(Vec::len).max().unwrap_or(0).max(headers.len());
+    let has_link_header = |column: usize| {
+        headers.get(column).is_some_and(|header| header.split(' ').any(|word| LINK_HEADERS.contains(&word)))
     };
-    let mut parts: Vec<usize> = [called(FIRST_NAMES), called(LAST_NAMES)].into_iter().flatten().collect();
+    let link_count =
+        |column: usize| rows.iter().filter(|row| row.get(column).is_some_and(|cell| looks_like_run(cell))).count();
+    // If nothing else decides, assume that the links follow the names in the second column.
+    let rank = |column: usize| (link_count(column), has_link_header(column), column == 1, std::cmp::Reverse(column));
+    (0..columns).max_by_key(|&column| rank(column)).unwrap_or(1)
+}
+
+fn name_columns(rows: &[Vec<String>], headers: &[String], link: usize) -> Vec<usize> {
+    let find_header = |known: &[&str]| {
+        known.iter().find_map(|name| headers.iter().position(|header| header == name)).filter(|&column| column != link)
+    };
+    let mut parts: Vec<usize> =
+        [find_header(FIRST_NAME_HEADERS), find_header(LAST_NAME_HEADERS)].into_iter().flatten().collect();
     parts.dedup();
     if parts.len() == 2 {
         parts.sort_unstable();
         return parts;
     }
-    if let Some(name) = called(NAMES).or(parts.first().copied()) {
+    if let Some(name) = find_header(NAME_HEADERS).or(parts.first().copied()) {
         return vec![name];
     }
-    // Names differ, and are neither numbers, times nor addresses.
+    // Fall back to the column with the most distinct values that are not numbers, times, email addresses or links.
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let distinct = |column: usize| {
         let mut names: Vec<&String> =
@@ -191,15 +199,19 @@ fn name_columns(rows: &[Vec<String>], heads: &[String], link: usize) -> Vec<usiz
         names.dedup();
         names.len()
     };
-    // `What is your name?`
-    let is_asked = |column: usize| heads.get(column).is_some_and(|head| head.split(' ').any(|word| word == "name"));
-    let found = (0..columns)
+    // Matches form questions such as `What is your name?`.
+    let asks_for_name =
+        |column: usize| headers.get(column).is_some_and(|header| header.split(' ').any(|word| word == "name"));
+    let best = (0..columns)
         .filter(|&column| column != link)
-        .max_by_key(|&column| (distinct(column), is_asked(column), std::cmp::Reverse(column)));
-    found.into_iter().collect()
+        .max_by_key(|&column| (distinct(column), asks_for_name(column), std::cmp::Reverse(column)));
+    best.into_iter().collect()
 }
 
 fn is_name(cell: &str) -> bool {
     let digits = cell.chars().filter(char::is_ascii_digit).count();
-    cell.chars().any(char::is_alphabetic) && !cell.contains('@') && !is_like(cell) && digits * 2 < cell.chars().count()
+    cell.chars().any(char::is_alphabetic)
+        && !cell.contains('@')
+        && !looks_like_run(cell)
+        && digits * 2 < cell.chars().count()
 }

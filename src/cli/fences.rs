@@ -1,56 +1,56 @@
-//! Fenced blocks of a language in Markdown.
+//! Finds fenced code blocks in Markdown.
 
-/// A block, from the line of its fence to that of the closing one.
-pub struct Fence<'a> {
-    /// From 0.
+/// A fenced code block, including its opening and closing fence lines.
+pub struct CodeBlock<'a> {
+    /// Zero-based line number of the opening fence.
     pub first_line: usize,
-    pub lines: usize,
-    /// What stands before the fence on its line: spaces in a list, `> ` in a quotation.
-    pub before: &'a str,
+    pub line_count: usize,
+    /// The text before the opening fence: indentation in a list, or `> ` in a block quote.
+    pub prefix: &'a str,
     pub text: String,
 }
 
-pub fn fences<'a>(markdown: &'a str, language: &str) -> Vec<Fence<'a>> {
-    let mut found = Vec::new();
+pub fn find_code_blocks<'a>(markdown: &'a str, language: &str) -> Vec<CodeBlock<'a>> {
+    let mut blocks = Vec::new();
     let mut lines = markdown.lines().enumerate();
     while let Some((first_line, line)) = lines.next() {
         let fence = line.trim_start_matches([' ', '\t', '>']);
-        let before = &line[..line.len() - fence.len()];
-        let marks = marks(fence);
-        if marks.len() < 3 {
+        let prefix = &line[..line.len() - fence.len()];
+        let marker = fence_marker(fence);
+        if marker.len() < 3 {
             continue;
         }
-        let named = fence[marks.len()..].trim_start().split([' ', '\t', ',', '{']).next().unwrap_or("");
+        let block_language = fence[marker.len()..].trim_start().split([' ', '\t', ',', '{']).next().unwrap_or("");
         let mut text = String::new();
-        let mut count = 1;
+        let mut line_count = 1;
         for (_, line) in lines.by_ref() {
-            count += 1;
-            let inside = without(line, before);
-            let end = inside.trim();
-            if end.starts_with(marks) && self::marks(end) == end {
+            line_count += 1;
+            let content = strip_line_prefix(line, prefix);
+            let end = content.trim();
+            if end.starts_with(marker) && fence_marker(end) == end {
                 break;
             }
-            text.push_str(inside);
+            text.push_str(content);
             text.push('\n');
         }
-        if named == language {
-            found.push(Fence { first_line, lines: count, before, text });
+        if block_language == language {
+            blocks.push(CodeBlock { first_line, line_count: line_count, prefix, text });
         }
     }
-    found
+    blocks
 }
 
-/// The backticks or tildes that a line begins with.
-fn marks(line: &str) -> &str {
+/// The run of backticks or tildes at the start of a line.
+fn fence_marker(line: &str) -> &str {
     let mark = line.chars().next().filter(|mark| ['`', '~'].contains(mark));
     let rest = mark.map_or(line, |mark| line.trim_start_matches(mark));
     &line[..line.len() - rest.len()]
 }
 
-/// The line without as much of what stands before the fence as it has.
-fn without<'a>(line: &'a str, before: &str) -> &'a str {
-    let is_before = |&(at, c): &(usize, char)| at < before.len() && [' ', '\t', '>'].contains(&c);
-    let end = line.char_indices().take_while(is_before).last().map_or(0, |(at, c)| at + c.len_utf8());
+/// Strips leading indentation and `>` characters, up to the length of `prefix`.
+fn strip_line_prefix<'a>(line: &'a str, prefix: &str) -> &'a str {
+    let is_prefix = |&(at, c): &(usize, char)| at < prefix.len() && [' ', '\t', '>'].contains(&c);
+    let end = line.char_indices().take_while(is_prefix).last().map_or(0, |(at, c)| at + c.len_utf8());
     &line[end..]
 }
 
@@ -59,14 +59,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_blocks_of_the_language_are_found() {
+    fn finds_only_blocks_in_the_given_language() {
         let text = "a\n```conclave\nx: 1\n\n  y\n```\n````md\n```conclave\nno\n```\n````\n- b\n\n  ~~~ conclave\n  z\n  ~~~\n> ```conclave\n> q\n> ```\n";
-        let found: Vec<(usize, usize, &str, String)> = fences(text, "conclave")
+        let blocks: Vec<(usize, usize, &str, String)> = find_code_blocks(text, "conclave")
             .into_iter()
-            .map(|fence| (fence.first_line, fence.lines, fence.before, fence.text))
+            .map(|block| (block.first_line, block.line_count, block.prefix, block.text))
             .collect();
         assert_eq!(
-            found,
+            blocks,
             [(1, 5, "", "x: 1\n\n  y\n".into()), (13, 3, "  ", "z\n".into()), (16, 3, "> ", "q\n".into())]
         );
     }

@@ -1,10 +1,10 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
-use crate::answers::{Answer, read_answers};
-use crate::printing::{ended, print_text, remark};
-use crate::reading::{read, read_bytes, refuse};
+use crate::answers::{Submission, parse_submissions};
+use crate::printing::{exit_code, print_stderr, print_text};
+use crate::reading::{read_bytes, read_text, report_errors};
 use conclave::playback::recording::Recording;
-use conclave::share::document::read_exercise;
+use conclave::share::document::parse_exercise;
 use conclave::share::exercise::{Exercise, answer};
 use conclave::t;
 use conclave::words::messages::exercises as say;
@@ -12,73 +12,79 @@ use std::io;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct GradeArguments {
+pub struct GradeArgs {
     /// The exercise file (JSON or YAML), with the fields base, allow, goal and par.
     exercise: String,
     /// A CSV file with a student's name and answer link in each row. Use - for standard input.
     answers: String,
 }
 
-pub fn grade(arguments: &GradeArguments) -> ExitCode {
-    let GradeArguments { exercise: file, answers } = arguments;
-    let exercise = match read(file)
+pub fn grade(args: &GradeArgs) -> ExitCode {
+    let GradeArgs { exercise: file, answers } = args;
+    let exercise = match read_text(file)
         .map_err(|error| vec![error.to_string()])
-        .and_then(|text| read_exercise(&text).map_err(|problems| problems.iter().map(ToString::to_string).collect()))
+        .and_then(|text| parse_exercise(&text).map_err(|problems| problems.iter().map(ToString::to_string).collect()))
     {
         Ok(exercise) => exercise,
         Err(problems) => {
-            return refuse(&problems.iter().map(|problem| format!("{file}: {problem}")).collect::<Vec<_>>());
+            return report_errors(&problems.iter().map(|problem| format!("{file}: {problem}")).collect::<Vec<_>>());
         }
     };
-    let table = match read_bytes(answers).and_then(read_answers) {
+    let table = match read_bytes(answers).and_then(parse_submissions) {
         Ok(table) => table,
-        Err(problem) => return refuse(&[format!("{answers}: {problem}")]),
+        Err(problem) => return report_errors(&[format!("{answers}: {problem}")]),
     };
-    for doubt in &table.remarks {
-        remark(format_args!("{answers}: {doubt}"));
+    for problem in &table.warnings {
+        print_stderr(format_args!("{answers}: {problem}"));
     }
-    if exercise.judge(&exercise.untouched(exercise.base.seed)).is_ok() {
-        remark(t!("grade-file-trivial-goal", file));
+    if exercise.evaluate(&exercise.baseline_run(exercise.base.seed)).is_ok() {
+        print_stderr(t!("grade-file-trivial-goal", file));
     }
-    match rows(&exercise, &table.answers) {
+    match grade_to_csv(&exercise, &table.submissions) {
         Ok(rows) => print_text(rows),
-        Err(error) => ended(Err(error)),
+        Err(error) => exit_code(Err(error)),
     }
 }
 
-fn rows(exercise: &Exercise, answers: &[Answer]) -> io::Result<Vec<u8>> {
+fn grade_to_csv(exercise: &Exercise, submissions: &[Submission]) -> io::Result<Vec<u8>> {
     let mut out = csv::Writer::from_writer(Vec::new());
     out.write_record(["name", "solved", "faults", "problem", "same_as"])?;
-    let mut earlier: Vec<(Recording, String)> = Vec::new();
-    for (row, Answer { name, link }) in answers.iter().enumerate() {
-        let (faults, problem, same_as) = match answer::read(link) {
+    let mut seen: Vec<(Recording, String)> = Vec::new();
+    for (row, Submission { name, link }) in submissions.iter().enumerate() {
+        let (faults, problem, same_as) = match answer::parse_submission(link) {
             Ok(run) => {
-                let mark = exercise.mark(&run);
+                let result = exercise.grade(&run);
                 let run = without_titles(run);
-                let same_as = earlier.iter().find(|(known, _)| *known == run).map(|(_, name)| name.clone());
+                let same_as = seen.iter().find(|(other, _)| *other == run).map(|(_, name)| name.clone());
                 if same_as.is_none() {
-                    let called = if name.is_empty() { say::row(row + 1) } else { name.clone() };
-                    earlier.push((run, called));
+                    let label = if name.is_empty() { say::row_label(row + 1) } else { name.clone() };
+                    seen.push((run, label));
                 }
-                (mark.faults.to_string(), mark.problem, same_as.unwrap_or_default())
+                (result.faults.to_string(), result.failure, same_as.unwrap_or_default())
             }
             Err(problem) => (String::new(), Some(problem), String::new()),
         };
         let solved = if problem.is_none() { "yes" } else { "no" };
-        out.write_record([&text(name), solved, &faults, &text(&problem.unwrap_or_default()), &text(&same_as)])?;
+        out.write_record([
+            &escape_formula(name),
+            solved,
+            &faults,
+            &escape_formula(&problem.unwrap_or_default()),
+            &escape_formula(&same_as),
+        ])?;
     }
     out.into_inner().map_err(csv::IntoInnerError::into_error)
 }
 
-/// What was done in which set-up: how it is called, and what was looked at, makes no other answer.
+/// Clears the title and description, so that they do not hide duplicate submissions.
 fn without_titles(mut run: Recording) -> Recording {
     run.scenario.title.clear();
-    run.scenario.about.clear();
+    run.scenario.description.clear();
     run
 }
 
-/// A cell that no spreadsheet takes for a formula.
-fn text(cell: &str) -> String {
+/// Escapes a cell so that spreadsheets do not evaluate it as a formula.
+fn escape_formula(cell: &str) -> String {
     let is_formula =
         cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) || cell.starts_with(['\t', '\r']);
     if is_formula { format!("'{cell}") } else { cell.to_owned() }

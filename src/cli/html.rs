@@ -1,15 +1,15 @@
 //! `conclave-cli html`: prints HTML that embeds a scenario, with an image and text as a fallback for readers without
 //! JavaScript.
 
-use crate::printing::{print_text, remark};
-use crate::reading::{Unread, located, read, refuse, warning};
-use conclave::share::document::{Problem, check_run};
-use conclave::share::snippets::illustrated;
-use conclave::share::source::Source;
+use crate::printing::{print_stderr, print_text};
+use crate::reading::{ReadError, format_problem, format_warning, read_text, report_errors};
+use conclave::share::document::{DocumentError, validate_scenario};
+use conclave::share::snippets::element_with_fallback;
+use conclave::share::source::RunSource;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct HtmlArguments {
+pub struct HtmlArgs {
     /// A scenario file (JSON or YAML). Use - for standard input.
     file: String,
     /// URL of the web app, either absolute or relative to the page that will contain the HTML.
@@ -23,28 +23,29 @@ pub struct HtmlArguments {
     above: u32,
 }
 
-pub fn html(arguments: &HtmlArguments) -> ExitCode {
-    let name = arguments.name.as_ref().unwrap_or(&arguments.file);
-    let text = read(&arguments.file).map_err(|error| match error {
-        Unread::File(error) => vec![whole(error.to_string())],
-        Unread::Text(problem) => vec![problem],
+pub fn html(args: &HtmlArgs) -> ExitCode {
+    let name = args.name.as_ref().unwrap_or(&args.file);
+    let text = read_text(&args.file).map_err(|error| match error {
+        ReadError::Io(error) => vec![file_error(error.to_string())],
+        ReadError::Content(problem) => vec![problem],
     });
-    match text.and_then(|text| simulation(&text, name, arguments.above, &arguments.site)) {
+    match text.and_then(|text| embed_html(&text, name, args.above, &args.site)) {
         Ok(html) => print_text(format!("{html}\n")),
         Err(problems) => {
-            let lines: Vec<String> = problems.iter().map(|one| located(name, arguments.above, one)).collect();
-            refuse(&lines)
+            let lines: Vec<String> = problems.iter().map(|problem| format_problem(name, args.above, problem)).collect();
+            report_errors(&lines)
         }
     }
 }
 
-fn whole(message: String) -> Problem {
-    Problem { line: 1, path: String::new(), message }
+fn file_error(message: String) -> DocumentError {
+    DocumentError { line: 1, path: String::new(), message }
 }
 
-/// The element for a document that stands in a file below so many lines. What is doubtful is said on standard error.
-pub fn simulation(text: &str, file: &str, above: u32, site: &str) -> Result<String, Vec<Problem>> {
-    let (recording, doubts) = check_run(text)?;
-    doubts.iter().for_each(|doubt| remark(warning(file, above, doubt)));
-    illustrated(&Source::of_document(recording), site, text).map_err(|message| vec![whole(message)])
+/// Builds the embed HTML for a scenario that starts `line_offset` lines into `file`. Prints warnings to standard error.
+pub fn embed_html(text: &str, file: &str, line_offset: u32, site: &str) -> Result<String, Vec<DocumentError>> {
+    let (recording, warnings) = validate_scenario(text)?;
+    warnings.iter().for_each(|problem| print_stderr(format_warning(file, line_offset, problem)));
+    element_with_fallback(&RunSource::from_recording(recording), site, text)
+        .map_err(|message| vec![file_error(message)])
 }

@@ -1,28 +1,28 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
-use crate::printing::ended;
-use crate::reading::{read, read_rows as read_file, refuse};
-use conclave::lab::batch::run_on;
+use crate::printing::exit_code;
+use crate::reading::{read_text, read_utf8 as read_file, report_errors};
+use conclave::lab::batch::run_seeds;
 use conclave::lab::experiment::Experiment;
 use conclave::lab::samples::Samples;
-use conclave::lab::trial::Bench;
-use conclave::share::document::{Problem, read_experiment};
-use conclave::share::json::line::line;
-use conclave::share::lab_rows::{header, read_rows, write_seed};
-use conclave::share::lab_summary::LabLine;
+use conclave::lab::trial::TrialRunner;
+use conclave::share::document::{DocumentError, parse_experiment};
+use conclave::share::json::line::to_json_line;
+use conclave::share::lab_rows::{csv_header, parse_csv, write_csv_rows};
+use conclave::share::lab_summary::LabSummaryLine;
 use rayon::prelude::*;
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-/// Seeds that one core runs in one go.
-const PORTION: u64 = 64;
+/// Number of seeds per unit of parallel work.
+const BATCH_SIZE: u64 = 64;
 
 #[derive(clap::Args)]
-pub struct LabArguments {
+pub struct LabArgs {
     /// An experiment file (JSON or YAML). Use - for standard input.
     file: String,
     /// Number of seeds to run, overriding the value in the file.
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=conclave::lab::experiment::MOST_TRIALS))]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=conclave::lab::experiment::MAX_TRIALS))]
     trials: Option<u64>,
     /// Inclusive range of seeds to run, such as 1..1000. Use it to split an experiment across machines.
     #[arg(long, value_parser = parse_seeds, conflicts_with = "trials")]
@@ -37,88 +37,88 @@ pub struct LabArguments {
 }
 
 fn parse_seeds(text: &str) -> Result<(u64, u64), String> {
-    let ends = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
-    let ends = ends.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
-    match ends {
-        Some((first, last)) if first <= last && last - first < conclave::lab::experiment::MOST_TRIALS => {
+    let bounds = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
+    let bounds = bounds.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
+    match bounds {
+        Some((first, last)) if first <= last && last - first < conclave::lab::experiment::MAX_TRIALS => {
             Ok((first, last))
         }
         _ => Err("expected a range of whole numbers from low to high, such as 1..1000".into()),
     }
 }
 
-pub fn lab(arguments: &LabArguments) -> ExitCode {
-    let text = match read(&arguments.file) {
+pub fn lab(args: &LabArgs) -> ExitCode {
+    let text = match read_text(&args.file) {
         Ok(text) => text,
-        Err(message) => return refuse(&[format!("{}: {message}", arguments.file)]),
+        Err(message) => return report_errors(&[format!("{}: {message}", args.file)]),
     };
-    let experiment = match read_experiment(&text) {
+    let experiment = match parse_experiment(&text) {
         Ok(experiment) => experiment,
-        Err(problems) => return refuse(&problems),
+        Err(problems) => return report_errors(&problems),
     };
-    let first = arguments.seeds.map_or(experiment.first_seed, |(first, _)| first);
-    let trials = match (arguments.seeds, arguments.trials) {
+    let first = args.seeds.map_or(experiment.first_seed, |(first, _)| first);
+    let trials = match (args.seeds, args.trials) {
         (Some((first, last)), _) => last - first + 1,
         (None, trials) => trials.unwrap_or(experiment.trials),
     };
-    let samples = match arguments.rows.is_empty() {
-        true => run(&experiment, first, trials),
-        false => match join(&experiment, &arguments.rows) {
+    let samples = match args.rows.is_empty() {
+        true => run_trials(&experiment, first, trials),
+        false => match merge_csv_files(&experiment, &args.rows) {
             Ok(samples) => samples,
-            Err(message) => return refuse(&[message]),
+            Err(message) => return report_errors(&[message]),
         },
     };
-    ended(print(&experiment, &samples, arguments.csv))
+    exit_code(print_results(&experiment, &samples, args.csv))
 }
 
-/// Portions are run by whichever core is free, and put back in order.
-fn run(experiment: &Experiment, first: u64, trials: u64) -> Samples {
-    let portions: Vec<(usize, u64)> = (0..experiment.cases.len())
-        .flat_map(|case| (0..trials.div_ceil(PORTION)).map(move |portion| (case, portion * PORTION)))
+/// Runs batches of seeds in parallel and collects the samples in seed order.
+fn run_trials(experiment: &Experiment, first: u64, trials: u64) -> Samples {
+    let batches: Vec<(usize, u64)> = (0..experiment.cases.len())
+        .flat_map(|case| (0..trials.div_ceil(BATCH_SIZE)).map(move |batch| (case, batch * BATCH_SIZE)))
         .collect();
-    let run = |&(case, from): &(usize, u64)| {
-        // The document was checked: its cases can be opened.
-        let mut bench = Bench::new(&experiment.cases[case]).ok()?;
-        Some((case, run_on(&mut bench, experiment, first + from, PORTION.min(trials - from))))
+    let run_batch = |&(case, from): &(usize, u64)| {
+        // This cannot fail, because parsing validated every case.
+        let mut bench = TrialRunner::new(&experiment.cases[case]).ok()?;
+        Some((case, run_seeds(&mut bench, experiment, first + from, BATCH_SIZE.min(trials - from))))
     };
-    let read: Vec<Option<(usize, Vec<u64>)>> = portions.par_iter().map(run).collect();
+    let results: Vec<Option<(usize, Vec<u64>)>> = batches.par_iter().map(run_batch).collect();
     let mut samples = Samples::empty(experiment, first);
-    for (case, readings) in read.into_iter().flatten() {
-        readings.chunks(experiment.metrics.len()).for_each(|one| samples.push(case, one));
+    for (case, readings) in results.into_iter().flatten() {
+        readings.chunks(experiment.metrics.len()).for_each(|trial| samples.push(case, trial));
     }
     samples
 }
 
-/// What several runs printed, as one.
-fn join(experiment: &Experiment, files: &[String]) -> Result<Samples, String> {
-    let mut all: Option<Samples> = None;
+/// Merges the measurements from files saved with `--csv`.
+fn merge_csv_files(experiment: &Experiment, files: &[String]) -> Result<Samples, String> {
+    let mut merged: Option<Samples> = None;
     for file in files {
         let text = read_file(file).map_err(|message| format!("{file}: {message}"))?;
-        let part = read_rows(experiment, &text).map_err(|problem: Problem| format!("{file}: {problem}"))?;
-        match &mut all {
-            None => all = Some(part),
-            Some(all) => all.append(&part).map_err(|error| format!("{file}: {error}"))?,
+        let samples = parse_csv(experiment, &text).map_err(|problem: DocumentError| format!("{file}: {problem}"))?;
+        match &mut merged {
+            None => merged = Some(samples),
+            Some(merged) => merged.append(&samples).map_err(|error| format!("{file}: {error}"))?,
         }
     }
-    all.ok_or_else(|| "no rows to read".into())
+    merged.ok_or_else(|| "no rows to read".into())
 }
 
-fn print(experiment: &Experiment, samples: &Samples, csv: bool) -> io::Result<()> {
+fn print_results(experiment: &Experiment, samples: &Samples, csv: bool) -> io::Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
     if csv {
-        writeln!(out, "{}", header(experiment))?;
+        writeln!(out, "{}", csv_header(experiment))?;
         let mut rows = String::new();
         for seed in samples.first_seed..samples.first_seed + samples.trials() {
             rows.clear();
-            write_seed(experiment, samples, seed, &mut rows);
+            write_csv_rows(experiment, samples, seed, &mut rows);
             out.write_all(rows.as_bytes())?;
         }
         return out.flush();
     }
     for case in 0..experiment.cases.len() {
         for metric in 0..experiment.metrics.len() {
-            if let Some(found) = LabLine::of(experiment, samples, case, metric) {
-                writeln!(out, "{}", line(&found))?;
+            if let Some(summary) = LabSummaryLine::new(experiment, samples, case, metric) {
+                writeln!(out, "{}", to_json_line(&summary))?;
             }
         }
     }

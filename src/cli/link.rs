@@ -1,12 +1,12 @@
 //! `conclave-cli link`: prints a URL that opens a scenario in the web app.
 
 use crate::printing::print_text;
-use crate::reading::refuse;
-use crate::source::source;
+use crate::reading::report_errors;
+use crate::source::load_source;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct LinkArguments {
+pub struct LinkArgs {
     /// A scenario file (JSON or YAML) or the name of a built-in scenario such as raft-split-vote. Use - for standard
     /// input.
     file: String,
@@ -15,9 +15,9 @@ pub struct LinkArguments {
     base: String,
 }
 
-pub fn link(arguments: &LinkArguments) -> ExitCode {
-    match source(&arguments.file) {
-        Ok(source) => print_text(format!("{}\n", source.address_at(&arguments.base))),
-        Err(problems) => refuse(&problems),
+pub fn link(args: &LinkArgs) -> ExitCode {
+    match load_source(&args.file) {
+        Ok(source) => print_text(format!("{}\n", source.absolute_url(&args.base))),
+        Err(problems) => report_errors(&problems),
     }
 }

@@ -1,18 +1,18 @@
 //! `conclave-cli log`: analyzes a real cluster's logs and reports each leader change and its cause.
 
-use crate::printing::ended;
-use crate::reading::{read_bytes, refuse};
-use conclave::logs::observed::Observed;
-use conclave::logs::observed::promises::Promise;
-use conclave::logs::observed::run::lines_with;
-use conclave::logs::reading::{File, Unreadable, read};
-use conclave::logs::record::Record;
-use conclave::logs::reigns::{Reign, reigns};
-use conclave::logs::story::{Story, story};
-use conclave::logs::summary::Summary;
-use conclave::logs::trace::trace;
-use conclave::share::export::sheet::SHEETS;
-use conclave::share::json::line::line;
+use crate::printing::exit_code;
+use crate::reading::{read_bytes, report_errors};
+use conclave::logs::observed::ObservedRun;
+use conclave::logs::observed::promises::ObservedInvariant;
+use conclave::logs::observed::run::render_trace_with;
+use conclave::logs::reading::{LogError, LogFile, parse_logs};
+use conclave::logs::record::ClusterLog;
+use conclave::logs::reigns::{Tenure, find_tenures};
+use conclave::logs::story::{Report, build_report};
+use conclave::logs::summary::LogSummary;
+use conclave::logs::trace::trace_lines;
+use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
+use conclave::share::json::line::to_json_line;
 use conclave::share::theme::Theme;
 use conclave::t;
 use conclave::words::messages::logs as say;
@@ -21,7 +21,7 @@ use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 #[derive(clap::Args)]
-pub struct LogArguments {
+pub struct LogArgs {
     /// Log files, either one per member or combined, optionally gzipped. Use - for standard input.
     #[arg(required = true)]
     files: Vec<String>,
@@ -45,64 +45,68 @@ pub struct LogArguments {
     mermaid: bool,
 }
 
-pub fn log(arguments: &LogArguments) -> ExitCode {
+pub fn log(args: &LogArgs) -> ExitCode {
     let mut files = Vec::new();
-    for name in &arguments.files {
+    for name in &args.files {
         match read_bytes(name) {
             Ok(bytes) => files.push((name, bytes)),
-            Err(error) => return refuse(&[format!("{name}: {error}")]),
+            Err(error) => return report_errors(&[format!("{name}: {error}")]),
         }
     }
-    let files: Vec<File> = files.iter().map(|(name, bytes)| File { name, bytes }).collect();
+    let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).ok().and_then(|now| i64::try_from(now.as_micros()).ok());
-    let record = match read(&files, now.unwrap_or(0)) {
+    let record = match parse_logs(&files, now.unwrap_or(0)) {
         Ok(record) => record,
-        Err(Unreadable::NothingRecognised) => return refuse(&[t!("logs-error-unrecognized")]),
-        Err(Unreadable::NoTimes(system)) => return refuse(&[say::no_times(system)]),
-        Err(Unreadable::NoLeadership(system)) => return refuse(&[say::no_leadership(system)]),
+        Err(LogError::UnknownFormat) => return report_errors(&[t!("logs-error-unrecognized")]),
+        Err(LogError::NoTimestamps(system)) => return report_errors(&[say::no_timestamps(system)]),
+        Err(LogError::NoLeadership(system)) => return report_errors(&[say::no_leadership(system)]),
     };
-    ended(print(&record, arguments))
+    exit_code(print_analysis(&record, args))
 }
 
-fn print(record: &Record, arguments: &LogArguments) -> io::Result<()> {
+fn print_analysis(record: &ClusterLog, args: &LogArgs) -> io::Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
-    let reigns = reigns(record);
-    let story = story(record, &reigns);
-    if arguments.text {
-        for line in story.lines.iter().chain(broken(record, &reigns, &story).iter().flatten()) {
-            // Names come from the logs: none may command a terminal.
+    let terms = find_tenures(record);
+    let report = build_report(record, &terms);
+    if args.text {
+        for line in report.lines.iter().chain(violations(record, &terms, &report).iter().flatten()) {
+            // Names come from untrusted logs, so replace control characters that a terminal would interpret.
             writeln!(out, "{}", line.replace(char::is_control, "\u{fffd}"))?;
         }
         return out.flush();
     }
-    if arguments.svg || arguments.animated_svg || arguments.sequence || arguments.mermaid {
-        if let Some(run) = Observed::read(&lines_with(record, &reigns, &story)) {
-            let (at, window) = (run.first_moment(), run.first_window());
-            let drawn = match arguments {
-                LogArguments { animated_svg: true, .. } => run.moving_picture(window, &SHEETS, Theme::Auto),
-                LogArguments { sequence: true, .. } => run.sequence(window, &SHEETS, Theme::Auto),
-                LogArguments { mermaid: true, .. } => run.mermaid(window),
-                _ => run.picture((at, run.events_until(at)), window, &SHEETS, Theme::Auto),
+    if args.svg || args.animated_svg || args.sequence || args.mermaid {
+        if let Some(run) = ObservedRun::parse(&render_trace_with(record, &terms, &report)) {
+            let (at, window) = (run.initial_time(), run.initial_range());
+            let diagram = match args {
+                LogArgs { animated_svg: true, .. } => run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Auto),
+                LogArgs { sequence: true, .. } => {
+                    run.export_sequence_diagram(window, &BUNDLED_STYLESHEETS, Theme::Auto)
+                }
+                LogArgs { mermaid: true, .. } => run.export_mermaid(window),
+                _ => run.export_snapshot((at, run.events_until(at)), window, &BUNDLED_STYLESHEETS, Theme::Auto),
             };
-            write!(out, "{drawn}")?;
+            write!(out, "{diagram}")?;
         }
         return out.flush();
     }
-    if arguments.events {
-        for event in trace(record, &reigns) {
-            writeln!(out, "{}", line(&event))?;
+    if args.events {
+        for event in trace_lines(record, &terms) {
+            writeln!(out, "{}", to_json_line(&event))?;
         }
     }
-    let mut summary = Summary::of(record, &reigns, &story);
-    summary.broken = broken(record, &reigns, &story);
-    writeln!(out, "{}", line(&summary))?;
+    let mut summary = LogSummary::new(record, &terms, &report);
+    summary.violations = violations(record, &terms, &report);
+    writeln!(out, "{}", to_json_line(&summary))?;
     out.flush()
 }
 
-/// The promises that the logs show to be broken; None where they hold nothing by which one could be checked.
-fn broken(record: &Record, reigns: &[Reign], story: &Story) -> Option<Vec<String>> {
-    let promises = Observed::read(&lines_with(record, reigns, story))?.promises();
-    let broken =
-        |promise: &Promise| Some(t!("report-violation", property = promise.text, evidence = promise.broken.as_ref()?));
-    (!promises.is_empty()).then(|| promises.iter().filter_map(broken).collect())
+/// Describes each invariant violation in the logs. Returns `None` if the logs have too little data to check any
+/// invariant.
+fn violations(record: &ClusterLog, terms: &[Tenure], report: &Report) -> Option<Vec<String>> {
+    let invariants = ObservedRun::parse(&render_trace_with(record, terms, report))?.check_invariants();
+    let describe_violation = |invariant: &ObservedInvariant| {
+        Some(t!("report-violation", property = invariant.text, evidence = invariant.violation.as_ref()?))
+    };
+    (!invariants.is_empty()).then(|| invariants.iter().filter_map(describe_violation).collect())
 }

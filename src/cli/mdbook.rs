@@ -1,108 +1,109 @@
 //! `conclave-cli mdbook`: turns the scenarios in a book's chapters into simulations. mdBook sends the whole book as
 //! JSON and reads the result back.
 
-use crate::fences::fences;
-use crate::html::simulation;
-use crate::printing::{print_text, remark};
-use crate::reading::{BAD_INPUT, located};
-use conclave::share::document::Problem;
+use crate::fences::find_code_blocks;
+use crate::html::embed_html;
+use crate::printing::{print_stderr, print_text};
+use crate::reading::{EXIT_BAD_INPUT, format_problem};
+use conclave::share::document::DocumentError;
 use serde_json::Value;
 use std::io;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct MdBookArguments {
+pub struct MdBookArgs {
     #[command(subcommand)]
-    question: Option<Question>,
+    question: Option<MdBookCommand>,
 }
 
 #[derive(clap::Subcommand)]
-enum Question {
+enum MdBookCommand {
     /// Exit with status 0 if the renderer is supported, or 1 if it is not.
     Supports { renderer: String },
 }
 
-pub fn mdbook(arguments: &MdBookArguments) -> ExitCode {
-    if let Some(Question::Supports { renderer }) = &arguments.question {
+pub fn mdbook(args: &MdBookArgs) -> ExitCode {
+    if let Some(MdBookCommand::Supports { renderer }) = &args.question {
         return ExitCode::from(u8::from(renderer != "html"));
     }
     let (context, mut book): (Value, Value) = match serde_json::from_reader(io::stdin().lock()) {
-        Ok(handed_over) => handed_over,
+        Ok(input) => input,
         Err(error) => {
-            remark(format_args!(
+            print_stderr(format_args!(
                 "expected a book from mdBook on standard input; add [preprocessor.conclave] to book.toml ({error})"
             ));
-            return ExitCode::from(BAD_INPUT);
+            return ExitCode::from(EXIT_BAD_INPUT);
         }
     };
     let config = &context["config"];
-    let text = |value: &Value, absent: &str| value.as_str().unwrap_or(absent).to_owned();
-    let mut work = Work {
-        folder: text(&config["book"]["src"], "src"),
-        site: text(&config["preprocessor"]["conclave"]["site"], "conclave/"),
-        is_good: true,
+    let string_or = |value: &Value, default: &str| value.as_str().unwrap_or(default).to_owned();
+    let mut preprocessor = Preprocessor {
+        source_dir: string_or(&config["book"]["src"], "src"),
+        site: string_or(&config["preprocessor"]["conclave"]["site"], "conclave/"),
+        is_ok: true,
     };
-    // Before mdBook 0.5 they were called sections.
+    // Before mdBook 0.5, `items` was called `sections`.
     for items in ["items", "sections"] {
-        work.chapters(book.get_mut(items));
+        preprocessor.process_chapters(book.get_mut(items));
     }
-    if !work.is_good {
-        return ExitCode::from(BAD_INPUT);
+    if !preprocessor.is_ok {
+        return ExitCode::from(EXIT_BAD_INPUT);
     }
     print_text(book.to_string())
 }
 
-struct Work {
-    /// Where the chapters lie.
-    folder: String,
-    /// Where Conclave lives, as seen from the first page of the book, or a whole address.
+struct Preprocessor {
+    /// The book's source directory.
+    source_dir: String,
+    /// URL of the web app, either absolute or relative to the book's root.
     site: String,
-    is_good: bool,
+    is_ok: bool,
 }
 
-impl Work {
-    fn chapters(&mut self, items: Option<&mut Value>) {
+impl Preprocessor {
+    fn process_chapters(&mut self, items: Option<&mut Value>) {
         let items = items.and_then(Value::as_array_mut);
         for chapter in items.into_iter().flatten().filter_map(|item| item.get_mut("Chapter")) {
             if let (Some(path), Some(markdown)) = (chapter["path"].as_str(), chapter["content"].as_str()) {
                 let file = chapter["source_path"].as_str().unwrap_or(path);
-                let made = self.made(markdown, &format!("{}/{file}", self.folder), path.matches('/').count());
-                chapter["content"] = made.into();
+                let content =
+                    self.process_markdown(markdown, &format!("{}/{file}", self.source_dir), path.matches('/').count());
+                chapter["content"] = content.into();
             }
-            self.chapters(chapter.get_mut("sub_items"));
+            self.process_chapters(chapter.get_mut("sub_items"));
         }
     }
 
-    /// The chapter with a simulation for every document.
-    fn made(&mut self, markdown: &str, file: &str, depth: usize) -> String {
+    /// Replaces each `conclave` code block in a chapter with an embedded simulation.
+    fn process_markdown(&mut self, markdown: &str, file: &str, depth: usize) -> String {
         let lines: Vec<&str> = markdown.lines().collect();
         let mut out = String::new();
         let mut copied = 0;
         let copy = |from: usize, until: usize, out: &mut String| {
             lines[from..until].iter().for_each(|line| *out += &format!("{line}\n"));
         };
-        for fence in fences(markdown, "conclave") {
-            copy(copied, fence.first_line, &mut out);
-            let above = fence.first_line as u32 + 1;
-            match self.simulation(&fence.text, file, above, depth) {
+        for block in find_code_blocks(markdown, "conclave") {
+            copy(copied, block.first_line, &mut out);
+            let line_offset = block.first_line as u32 + 1;
+            match self.embed(&block.text, file, line_offset, depth) {
                 Ok(html) => {
                     let lines = format!("\n{html}\n");
-                    lines.lines().for_each(|line| out += &format!("{}{line}\n", fence.before));
-                    out += &format!("{}\n", fence.before);
+                    lines.lines().for_each(|line| out += &format!("{}{line}\n", block.prefix));
+                    out += &format!("{}\n", block.prefix);
                 }
                 Err(problems) => {
-                    self.is_good = false;
-                    problems.iter().for_each(|problem| remark(located(file, above, problem)));
+                    self.is_ok = false;
+                    problems.iter().for_each(|problem| print_stderr(format_problem(file, line_offset, problem)));
                 }
             }
-            copied = fence.first_line + fence.lines;
+            copied = block.first_line + block.line_count;
         }
         copy(copied, lines.len(), &mut out);
         out
     }
 
-    fn simulation(&self, text: &str, file: &str, above: u32, depth: usize) -> Result<String, Vec<Problem>> {
-        let way_up = if self.site.contains("://") || self.site.starts_with('/') { 0 } else { depth };
-        simulation(text, file, above, &format!("{}{}", "../".repeat(way_up), self.site))
+    fn embed(&self, text: &str, file: &str, line_offset: u32, depth: usize) -> Result<String, Vec<DocumentError>> {
+        let levels_up = if self.site.contains("://") || self.site.starts_with('/') { 0 } else { depth };
+        embed_html(text, file, line_offset, &format!("{}{}", "../".repeat(levels_up), self.site))
     }
 }

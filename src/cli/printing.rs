@@ -1,28 +1,28 @@
-//! Printing. Whoever reads what a command prints may stop before its end, like `head`: then the command ends too, quietly,
-//! and that is no failure of it. `print!` and its kin would panic instead; `clippy` keeps them out of the command line.
+//! Output helpers. A closed pipe, as with `| head`, ends the command quietly and successfully. `print!` would panic
+//! instead, so Clippy forbids it in the CLI.
 
 use std::fmt::Display;
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-/// A whole text on standard output.
+/// Writes the text to standard output and returns the exit code.
 pub fn print_text(text: impl AsRef<[u8]>) -> ExitCode {
     let mut out = io::stdout().lock();
-    ended(out.write_all(text.as_ref()).and_then(|()| out.flush()))
+    exit_code(out.write_all(text.as_ref()).and_then(|()| out.flush()))
 }
 
-/// What came of printing, as the command's exit code.
-pub fn ended(printed: io::Result<()>) -> ExitCode {
-    match printed {
+/// Converts the result of writing to standard output into an exit code. A broken pipe counts as success.
+pub fn exit_code(result: io::Result<()>) -> ExitCode {
+    match result {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            remark(format_args!("cannot write to standard output: {error}"));
+            print_stderr(format_args!("cannot write to standard output: {error}"));
             ExitCode::FAILURE
         }
         _ => ExitCode::SUCCESS,
     }
 }
 
-/// A line on standard error.
-pub fn remark(line: impl Display) {
+/// Writes a line to standard error, ignoring write errors.
+pub fn print_stderr(line: impl Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }

@@ -1,89 +1,88 @@
-//! Reading what the command line is given, and saying what is wrong with it.
+//! Reads input files and reports their problems.
 
-use crate::printing::remark;
-use conclave::share::document::Problem;
-use conclave::share::json::reader::LONGEST;
+use crate::printing::print_stderr;
+use conclave::share::document::DocumentError;
+use conclave::share::json::reader::MAX_INPUT_BYTES;
 use conclave::share::saved;
 use conclave::t;
 use std::fs::File;
 use std::io::{self, Read};
 use std::process::ExitCode;
 
-/// The document, or the arguments, cannot be used.
-pub const BAD_INPUT: u8 = 2;
+/// Exit code for an invalid file or invalid arguments.
+pub const EXIT_BAD_INPUT: u8 = 2;
 
-/// A file, or standard input for `-`; not more of it than this.
-fn bytes(file: &str, most: u64) -> io::Result<Vec<u8>> {
+/// Reads at most `limit` bytes from a file, or from standard input for `-`.
+fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     match file {
-        "-" => io::stdin().lock().take(most).read_to_end(&mut bytes),
-        file => File::open(file)?.take(most).read_to_end(&mut bytes),
+        "-" => io::stdin().lock().take(limit).read_to_end(&mut bytes),
+        file => File::open(file)?.take(limit).read_to_end(&mut bytes),
     }?;
     Ok(bytes)
 }
 
-/// The text of a document or a link.
-pub fn read(file: &str) -> Result<String, Unread> {
-    // In UTF-16 every letter takes two bytes.
-    let most = 2 * LONGEST + 2;
-    let mut bytes = bytes(file, most as u64 + 1).map_err(Unread::File)?;
-    let is_whole = bytes.len() <= most;
-    bytes.truncate(if is_whole { most } else { 4_000 });
-    let text = saved::text(bytes).map_err(Unread::Text);
-    if is_whole {
+/// Reads and decodes a size-limited text file, such as a scenario file or a saved link.
+pub fn read_text(file: &str) -> Result<String, ReadError> {
+    // Allow for UTF-16, which takes two bytes per character plus a byte order mark.
+    let limit = 2 * MAX_INPUT_BYTES + 2;
+    let mut bytes = read_up_to(file, limit as u64 + 1).map_err(ReadError::Io)?;
+    let fits = bytes.len() <= limit;
+    bytes.truncate(if fits { limit } else { 4_000 });
+    let text = saved::decode_text(bytes).map_err(ReadError::Content);
+    if fits {
         return text;
     }
     let message = match text {
-        Err(Unread::Text(problem)) if problem.line == 1 => problem.message,
-        text => match text.ok().and_then(|text| saved::something_else(&text)) {
-            Some(what) => t!("files-not-a-scenario", format = what),
-            None => t!("error-input-too-large", megabytes = LONGEST >> 20),
+        Err(ReadError::Content(problem)) if problem.line == 1 => problem.message,
+        text => match text.ok().and_then(|text| saved::detect_text_format(&text)) {
+            Some(format) => t!("files-not-a-scenario", format),
+            None => t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20),
         },
     };
-    Err(Unread::Text(Problem { line: 1, path: String::new(), message }))
+    Err(ReadError::Content(DocumentError { line: 1, path: String::new(), message }))
 }
 
-/// All of a file, or of standard input for `-`.
+/// Reads a whole file, or standard input for `-`.
 pub fn read_bytes(file: &str) -> Result<Vec<u8>, String> {
-    bytes(file, u64::MAX).map_err(|error| error.to_string())
+    read_up_to(file, u64::MAX).map_err(|error| error.to_string())
 }
 
-/// Rows that were printed before, however many.
-pub fn read_rows(file: &str) -> Result<String, String> {
+/// Reads a UTF-8 file of any size, such as saved lab measurements.
+pub fn read_utf8(file: &str) -> Result<String, String> {
     String::from_utf8(read_bytes(file)?).map_err(|_| t!("files-not-utf8").into())
 }
 
-pub enum Unread {
-    /// There is none, or it cannot be opened.
-    File(io::Error),
-    /// It is no text.
-    Text(Problem),
+pub enum ReadError {
+    Io(io::Error),
+    /// The content is not text or is too large.
+    Content(DocumentError),
 }
 
-impl std::fmt::Display for Unread {
+impl std::fmt::Display for ReadError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Unread::File(error) => error.fmt(f),
-            Unread::Text(problem) => problem.fmt(f),
+            ReadError::Io(error) => error.fmt(f),
+            ReadError::Content(problem) => problem.fmt(f),
         }
     }
 }
 
-/// `FILE:LINE: path: message`, as editors and build servers read it. `before` are the lines above the document.
-pub fn located(file: &str, before: u32, problem: &Problem) -> String {
-    let Problem { line, path, message } = problem;
-    let way = if path.is_empty() { String::new() } else { format!("{path}: ") };
-    format!("{file}:{}: {way}{message}", before + line)
+/// Formats a problem as `FILE:LINE: path: message` for editors and CI. `line_offset` is added to the line number.
+pub fn format_problem(file: &str, line_offset: u32, problem: &DocumentError) -> String {
+    let DocumentError { line, path, message } = problem;
+    let path_prefix = if path.is_empty() { String::new() } else { format!("{path}: ") };
+    format!("{file}:{}: {path_prefix}{message}", line_offset + line)
 }
 
-/// The same for what is only doubtful.
-pub fn warning(file: &str, before: u32, problem: &Problem) -> String {
+/// Formats a problem like `format_problem`, with a `warning:` prefix on the message.
+pub fn format_warning(file: &str, line_offset: u32, problem: &DocumentError) -> String {
     let message = format!("warning: {}", problem.message);
-    located(file, before, &Problem { message, ..problem.clone() })
+    format_problem(file, line_offset, &DocumentError { message, ..problem.clone() })
 }
 
-/// One line per problem.
-pub fn refuse(problems: &[impl std::fmt::Display]) -> ExitCode {
-    problems.iter().for_each(remark);
-    ExitCode::from(BAD_INPUT)
+/// Prints each problem to standard error and returns `EXIT_BAD_INPUT`.
+pub fn report_errors(problems: &[impl std::fmt::Display]) -> ExitCode {
+    problems.iter().for_each(print_stderr);
+    ExitCode::from(EXIT_BAD_INPUT)
 }

@@ -1,19 +1,19 @@
 //! `conclave-cli run`: runs a scenario and prints its events and summary.
 
-use crate::printing::{ended, remark};
-use crate::reading::refuse;
-use crate::source::source;
+use crate::printing::{exit_code, print_stderr};
+use crate::reading::report_errors;
+use crate::source::load_source;
 use conclave::playback::player::Moment;
 use conclave::playback::recording::Recording;
-use conclave::scenarios::scenario::OpenError;
+use conclave::scenarios::scenario::ScenarioError;
 use conclave::scenarios::script::Trigger;
-use conclave::share::document::{parse_span, span_text, write_document};
-use conclave::share::event_lines::{EventLine, Head};
-use conclave::share::json::line::add_line;
-use conclave::share::retelling::{play, retell};
-use conclave::share::shiviz::Clocks;
-use conclave::share::source::Source;
-use conclave::share::summary::Summary;
+use conclave::share::document::{duration_to_string, format_scenario_json, parse_duration};
+use conclave::share::event_lines::{DisabledRulesLine, EventLine};
+use conclave::share::json::line::append_json_line;
+use conclave::share::retelling::{replay_events, replay_to};
+use conclave::share::shiviz::ShivizWriter;
+use conclave::share::source::RunSource;
+use conclave::share::summary::RunSummary;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::Micros;
 use conclave::t;
@@ -23,12 +23,12 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 #[derive(clap::Args)]
-pub struct RunArguments {
+pub struct RunArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input.
     file: String,
     /// Simulated time to stop at, such as 500ms, 10s or 2min. [default: the link's stop time or position, or 10s]
-    #[arg(long, value_parser = parse_span)]
+    #[arg(long, value_parser = parse_duration)]
     until: Option<Micros>,
     /// Override the scenario's random seed.
     #[arg(long)]
@@ -44,111 +44,112 @@ pub struct RunArguments {
     document: bool,
 }
 
-pub fn run(arguments: &RunArguments) -> ExitCode {
-    let source = match source(&arguments.file) {
+pub fn run(args: &RunArgs) -> ExitCode {
+    let source = match load_source(&args.file) {
         Ok(source) => source,
-        Err(problems) => return refuse(&problems),
+        Err(problems) => return report_errors(&problems),
     };
-    source.doubts.iter().for_each(|doubt| remark(format_args!("warning: {}", doubt.message)));
-    let mut printer = Printer { out: BufWriter::new(io::stdout().lock()), line: Vec::new() };
+    source.warnings.iter().for_each(|problem| print_stderr(format_args!("warning: {}", problem.message)));
+    let mut printer = Printer { out: BufWriter::new(io::stdout().lock()), buffer: Vec::new() };
     for (index, recording) in source.recordings.iter().enumerate() {
-        let until = match arguments.until {
-            Some(at) => Moment { at, done: u64::MAX },
-            None => source.end(recording),
+        let until = match args.until {
+            Some(at) => Moment { at, steps: u64::MAX },
+            None => source.end_moment(recording),
         };
         let mut recording = recording.clone();
-        if let Some(seed) = arguments.seed {
+        if let Some(seed) = args.seed {
             recording.scenario.seed = seed;
         }
-        match print(&recording, until, arguments, source.link.is_some(), &mut printer) {
+        match print_run(&recording, until, args, source.link.is_some(), &mut printer) {
             Ok(Ok(simulation)) => {
-                tell_what_is_left(&source, &recording, until.at, arguments);
-                tell_difference(&source, index, &recording, simulation.as_deref(), arguments);
+                warn_if_script_unfinished(&source, &recording, until.at, args);
+                warn_if_replay_differs(&source, index, &recording, simulation.as_deref(), args);
             }
-            Ok(Err(error)) => return refuse(&[conclave::words::messages::misfits::cannot_open(&error)]),
-            Err(error) => return ended(Err(error)),
+            Ok(Err(error)) => {
+                return report_errors(&[conclave::words::messages::misfits::describe_scenario_error(&error)]);
+            }
+            Err(error) => return exit_code(Err(error)),
         }
     }
     ExitCode::SUCCESS
 }
 
-/// Says on standard error if the run ended before something that its script does, and nobody had asked for that.
-fn tell_what_is_left(source: &Source, recording: &Recording, end: Micros, arguments: &RunArguments) {
-    let is_asked_for =
-        arguments.until.is_some() || arguments.document || source.link.is_some() || source.view.stop.is_some();
+/// Warns if the default duration ended the run before the script's last timed entry.
+fn warn_if_script_unfinished(source: &RunSource, recording: &Recording, end: Micros, args: &RunArgs) {
+    let is_intentional = args.until.is_some() || args.document || source.link.is_some() || source.view.stop.is_some();
     let starts = recording.scenario.script.iter().map(|entry| match entry.trigger {
         Trigger::At(from, _) => from,
         _ => 0,
     });
-    if let Some(last) = starts.max().filter(|&last| last > end && !is_asked_for) {
-        remark(t!("notice-run-ends-early", end = span_text(end), last = span_text(last)));
+    if let Some(last) = starts.max().filter(|&last| last > end && !is_intentional) {
+        print_stderr(t!("notice-run-ends-early", end = duration_to_string(end), last = duration_to_string(last)));
     }
 }
 
-/// Says on standard error if the run is not the one that was sent.
-fn tell_difference(
-    source: &Source,
+/// Warns if replaying a link did not reproduce the run that was shared.
+fn warn_if_replay_differs(
+    source: &RunSource,
     index: usize,
     recording: &Recording,
     simulation: Option<&dyn Simulation>,
-    arguments: &RunArguments,
+    args: &RunArgs,
 ) {
     if let (Some(link), Some(simulation)) = (&source.link, simulation)
         && source.view.stop.is_none()
-        && arguments.until.is_none()
-        && arguments.seed.is_none()
-        && let Some(said) = link.difference(index, recording, simulation)
+        && args.until.is_none()
+        && args.seed.is_none()
+        && let Some(message) = link.divergence_message(index, recording, simulation)
     {
-        remark(said);
+        print_stderr(message);
     }
 }
 
-/// Prints a run as the arguments want it. Answers with the simulation at its end, if its history was kept.
-#[allow(clippy::type_complexity, reason = "two ways to fail")]
-fn print(
+/// Simulates a run and prints it in the requested format. Returns the final simulation, or `None` for `--document`.
+#[allow(clippy::type_complexity, reason = "I/O errors and scenario errors are handled separately")]
+fn print_run(
     recording: &Recording,
     until: Moment,
-    arguments: &RunArguments,
+    args: &RunArgs,
     is_link: bool,
     printer: &mut Printer<impl Write>,
-) -> io::Result<Result<Option<Box<dyn Simulation>>, OpenError>> {
-    if arguments.document {
-        write!(printer.out, "{}", write_document(recording))?;
+) -> io::Result<Result<Option<Box<dyn Simulation>>, ScenarioError>> {
+    if args.document {
+        write!(printer.out, "{}", format_scenario_json(recording))?;
         printer.out.flush()?;
         return Ok(Ok(None));
     }
-    let begun = Instant::now();
+    let start = Instant::now();
     let algorithm = recording.scenario.algorithm;
-    let mut outcome = Ok(());
-    let simulation = if arguments.events || arguments.shiviz {
-        let mut clocks = Clocks::new(recording);
-        if arguments.shiviz {
-            write!(printer.out, "{}", Clocks::head())?;
-        } else if let Some(head) = Head::of(recording) {
+    let mut write_result = Ok(());
+    let simulation = if args.events || args.shiviz {
+        let mut clocks = ShivizWriter::new(recording);
+        if args.shiviz {
+            write!(printer.out, "{}", ShivizWriter::header())?;
+        } else if let Some(head) = DisabledRulesLine::from_recording(recording) {
             printer.print(&head)?;
         }
-        retell(recording, until, &mut |event, simulation| {
-            outcome = if arguments.shiviz {
+        replay_events(recording, until, &mut |event, simulation| {
+            write_result = if args.shiviz {
                 let mut text = String::new();
-                clocks.write(event, simulation, &mut text);
+                clocks.write_event(event, simulation, &mut text);
                 write!(printer.out, "{text}")
             } else {
-                printer.print(&EventLine::of(event, simulation, algorithm))
+                printer.print(&EventLine::new(event, simulation, algorithm))
             };
-            outcome.is_ok()
+            write_result.is_ok()
         })
     } else {
-        // The digest of a link's history is checked; a document needs none, and runs faster without.
-        play(recording, until, usize::from(is_link))
+        // Only a link needs the history, to verify its digest. Runs are faster without it.
+        replay_to(recording, until, usize::from(is_link))
     };
-    outcome?;
+    write_result?;
     let simulation = match simulation {
         Ok(simulation) => simulation,
         Err(error) => return Ok(Err(error)),
     };
-    if !arguments.shiviz {
-        let wall = u64::try_from(begun.elapsed().as_millis()).unwrap_or(u64::MAX);
-        printer.print(&Summary::of(simulation.as_ref(), algorithm, Some(wall)))?;
+    if !args.shiviz {
+        let wall_ms = u64::try_from(start.elapsed().as_millis()).unwrap_or(u64::MAX);
+        printer.print(&RunSummary::new(simulation.as_ref(), algorithm, Some(wall_ms)))?;
     }
     printer.out.flush()?;
     Ok(Ok(Some(simulation)))
@@ -156,14 +157,14 @@ fn print(
 
 struct Printer<W: Write> {
     out: W,
-    /// Kept, for there may be millions.
-    line: Vec<u8>,
+    /// Reused between lines, because a run can print millions of them.
+    buffer: Vec<u8>,
 }
 
 impl<W: Write> Printer<W> {
     fn print(&mut self, value: &impl Serialize) -> io::Result<()> {
-        self.line.clear();
-        add_line(value, &mut self.line);
-        self.out.write_all(&self.line)
+        self.buffer.clear();
+        append_json_line(value, &mut self.buffer);
+        self.out.write_all(&self.buffer)
     }
 }

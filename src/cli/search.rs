@@ -1,50 +1,50 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
-use crate::printing::{print_text, remark};
-use crate::reading::{read, refuse};
-use crate::source::{source, source_and_faults};
+use crate::printing::{print_stderr, print_text};
+use crate::reading::{read_text, report_errors};
+use crate::source::{load_source, load_source_and_faults};
 use conclave::lab::search::goal::Goal;
-use conclave::lab::search::odds::{Odds, odds, turning_point};
-use conclave::lab::search::round::{LONGEST, Search};
-use conclave::lab::search::shorten::reaches;
+use conclave::lab::search::odds::{Likelihood, estimate_likelihoods, turning_point};
+use conclave::lab::search::round::{MAX_RUN_TIME, Search};
+use conclave::lab::search::shorten::time_to_goal;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::goals::{read_goal, why_never};
-use conclave::share::document::without::{find, unknown_rule};
-use conclave::share::document::{parse_span, write_document};
-use conclave::share::found::Found;
+use conclave::share::document::goals::{parse_search_goal, why_unreachable};
+use conclave::share::document::without::{find_rule_mask, unknown_rule_message};
+use conclave::share::document::{format_scenario_json, parse_duration};
+use conclave::share::found::CounterexampleReport;
 use conclave::sim::time::Micros;
 use conclave::t;
 use conclave::words::lookup::Words;
-use conclave::words::messages::misfits::cannot_open;
+use conclave::words::messages::misfits::describe_scenario_error;
 use conclave::words::messages::search as say;
-use conclave::words::numbers::instant;
+use conclave::words::numbers::format_instant;
 use rayon::prelude::*;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// Nothing was found in time.
-const NOT_FOUND: u8 = 1;
-/// Of a long story only the end is told.
-const MOST_LINES: usize = 40;
-/// So often, in microseconds, it says that it still searches.
-const NEWS: Micros = 2_000_000;
+/// Exit code for a search that found no counterexample.
+const EXIT_NOT_FOUND: u8 = 1;
+/// Only the last steps of a longer counterexample are printed.
+const MAX_STEPS_SHOWN: usize = 40;
+/// Wall-clock time between progress messages.
+const PROGRESS_INTERVAL: Micros = 2_000_000;
 
 #[derive(clap::Args)]
-pub struct SearchArguments {
+pub struct SearchArgs {
     /// A scenario file (JSON or YAML), a link in quotes, or the name of a built-in scenario such as raft-split-vote.
     /// Use - for standard input. The file's "faults" field limits which faults the search injects.
     file: String,
     /// The outcome to search for: "violation", "two writers", "lost write", "stale read", "leaderless for 5s",
     /// "split vote twice", or any "when" condition of a script.
-    #[arg(long = "for", value_name = "GOAL", value_parser = read_wanted)]
-    wanted: Wanted,
+    #[arg(long = "for", value_name = "GOAL", value_parser = parse_goal_arg)]
+    wanted: GoalArg,
     /// Disable a rule before searching, by name (no_log_check) or by number. Can be repeated.
     #[arg(long, value_name = "ID", value_delimiter = ',')]
     without: Vec<String>,
     /// Time limit for the search, in wall-clock time.
-    #[arg(long, value_parser = parse_span, default_value = "60s")]
+    #[arg(long, value_parser = parse_duration, default_value = "60s")]
     budget: Micros,
     /// Random seed for the search. The same seed finds the same counterexample.
     #[arg(long, default_value_t = 1)]
@@ -55,137 +55,150 @@ pub struct SearchArguments {
     found: Vec<String>,
 }
 
-/// What is searched for, and the words in which it was asked for.
+/// The parsed `--for` argument and its original text.
 #[derive(Clone)]
-struct Wanted {
+struct GoalArg {
     goal: Goal,
-    words: String,
+    text: String,
 }
 
-fn read_wanted(words: &str) -> Result<Wanted, String> {
-    Ok(Wanted { goal: read_goal(words)?, words: words.into() })
+fn parse_goal_arg(text: &str) -> Result<GoalArg, String> {
+    Ok(GoalArg { goal: parse_search_goal(text)?, text: text.into() })
 }
 
-pub fn search(arguments: &SearchArguments) -> ExitCode {
-    let (source, faults) = match source_and_faults(&arguments.file) {
-        Ok(read) => read,
-        Err(problems) => return refuse(&problems),
+pub fn search(args: &SearchArgs) -> ExitCode {
+    let (source, faults) = match load_source_and_faults(&args.file) {
+        Ok(input) => input,
+        Err(problems) => return report_errors(&problems),
     };
-    let Recording { mut scenario, interventions } = source.recordings[0].clone();
+    let Recording { mut scenario, actions: interventions } = source.recordings[0].clone();
     if !interventions.is_empty() {
-        return refuse(&[t!("error-base-has-interventions")]);
+        return report_errors(&[t!("error-base-has-interventions")]);
     }
-    let mut bits = scenario.taken_out();
-    for name in &arguments.without {
-        match find(name, scenario.algorithm) {
-            Some(found) => bits |= found,
-            None => return refuse(&[format!("--without {name}: {}", unknown_rule(name, scenario.algorithm))]),
+    let mut disabled = scenario.disabled_rule_mask();
+    for name in &args.without {
+        match find_rule_mask(name, scenario.algorithm) {
+            Some(rule_bits) => disabled |= rule_bits,
+            None => {
+                return report_errors(&[format!(
+                    "--without {name}: {}",
+                    unknown_rule_message(name, scenario.algorithm)
+                )]);
+            }
         }
     }
-    scenario.take_out(bits);
-    if !arguments.found.is_empty() {
-        return match shortest(&arguments.found, &scenario, arguments.wanted.goal) {
-            Ok(Some((short, at))) => print(short, at, &arguments.wanted),
+    scenario.set_disabled_rules(disabled);
+    if !args.found.is_empty() {
+        return match shortest_of_files(&args.found, &scenario, args.wanted.goal) {
+            Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.wanted),
             Ok(None) => {
-                remark(say::no_search_succeeded(arguments.found.len()));
-                ExitCode::from(NOT_FOUND)
+                print_stderr(say::no_search_succeeded(args.found.len()));
+                ExitCode::from(EXIT_NOT_FOUND)
             }
-            Err(problems) => refuse(&problems),
+            Err(problems) => report_errors(&problems),
         };
     }
-    if let Some(why) = why_never(arguments.wanted.goal, &Words::of(scenario.algorithm.id())) {
-        remark(why);
-        return ExitCode::from(NOT_FOUND);
+    if let Some(reason) = why_unreachable(args.wanted.goal, &Words::for_algorithm(scenario.algorithm.id())) {
+        print_stderr(reason);
+        return ExitCode::from(EXIT_NOT_FOUND);
     }
-    let own_entries = scenario.script.len();
-    let search = Search::new(scenario, arguments.wanted.goal, faults, arguments.seed);
-    let begun = Instant::now();
-    let elapsed = || u64::try_from(begun.elapsed().as_micros()).unwrap_or(u64::MAX);
-    let (round, found) = match first_found(&search, arguments.budget, &elapsed) {
+    let base_entries = scenario.script.len();
+    let search = Search::new(scenario, args.wanted.goal, faults, args.seed);
+    let start = Instant::now();
+    let elapsed = || u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX);
+    let (round, found) = match search_in_parallel(&search, args.budget, &elapsed) {
         Ok(found) => found,
         Err(rounds) => {
-            remark(say::not_found(rounds, elapsed()));
-            return ExitCode::from(NOT_FOUND);
+            print_stderr(say::cli_not_found(rounds, elapsed()));
+            return ExitCode::from(EXIT_NOT_FOUND);
         }
     };
-    let entries = found.script.len() - own_entries;
-    let (short, at) = search.shorten(found);
-    remark(say::found(round, elapsed(), entries, short.script.len() - own_entries, at));
-    print(short, at, &arguments.wanted)
+    let entries = found.script.len() - base_entries;
+    let (minimized, at) = search.minimize(found);
+    print_stderr(say::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
+    print_counterexample(minimized, at, &args.wanted)
 }
 
-/// The document on standard output, its story on standard error.
-fn print(short: Scenario, at: Micros, wanted: &Wanted) -> ExitCode {
-    match Found::tell(short.clone(), at, &wanted.words) {
+/// Prints the scenario file to standard output and its explanation to standard error.
+fn print_counterexample(minimized: Scenario, at: Micros, goal_arg: &GoalArg) -> ExitCode {
+    match CounterexampleReport::new(minimized.clone(), at, &goal_arg.text) {
         Ok(found) => {
-            tell(&found, &odds(&short, wanted.goal, at));
-            print_text(write_document(&found.recording))
+            print_steps(&found, &estimate_likelihoods(&minimized, goal_arg.goal, at));
+            print_text(format_scenario_json(&found.recording))
         }
-        Err(error) => refuse(&[cannot_open(&error)]),
+        Err(error) => report_errors(&[describe_scenario_error(&error)]),
     }
 }
 
-/// The first round that finds something, whichever core was quicker; else how many there were.
-fn first_found(search: &Search, budget: Micros, elapsed: &(dyn Fn() -> Micros + Sync)) -> Result<(u64, Scenario), u64> {
+/// Returns the lowest-numbered successful round, regardless of thread timing. On timeout, returns the number of rounds
+/// tried.
+fn search_in_parallel(
+    search: &Search,
+    budget: Micros,
+    elapsed: &(dyn Fn() -> Micros + Sync),
+) -> Result<(u64, Scenario), u64> {
     let cores = rayon::current_num_threads() as u64;
-    let (mut next, mut news) = (0, NEWS);
+    let (mut next, mut next_report) = (0, PROGRESS_INTERVAL);
     while elapsed() < budget {
         let earliest = AtomicU64::new(u64::MAX);
-        let run = |round: u64| {
-            let goes_on = || elapsed() < budget && round < earliest.load(Ordering::Relaxed);
-            let found = search.round(round, &goes_on)?;
+        let run_round = |round: u64| {
+            let should_continue = || elapsed() < budget && round < earliest.load(Ordering::Relaxed);
+            let found = search.round(round, &should_continue)?;
             earliest.fetch_min(round, Ordering::Relaxed);
             Some((round, found))
         };
-        let found: Vec<Option<(u64, Scenario)>> = (next..next + cores).into_par_iter().map(run).collect();
-        if let Some(first) = found.into_iter().flatten().next() {
+        let results: Vec<Option<(u64, Scenario)>> = (next..next + cores).into_par_iter().map(run_round).collect();
+        if let Some(first) = results.into_iter().flatten().next() {
             return Ok(first);
         }
         next += cores;
-        if elapsed() > news {
-            remark(say::searching(next, elapsed()));
-            news = elapsed() + NEWS;
+        if elapsed() > next_report {
+            print_stderr(say::cli_progress(next, elapsed()));
+            next_report = elapsed() + PROGRESS_INTERVAL;
         }
     }
     Err(next)
 }
 
-/// Of what other searches found in this cluster, the run with the fewest entries, and when it happens in it.
-fn shortest(files: &[String], cluster: &Scenario, goal: Goal) -> Result<Option<(Scenario, Micros)>, Vec<String>> {
-    let (mut all, mut problems) = (Vec::new(), Vec::new());
+/// Of the saved counterexamples in `files`, returns the one with the fewest script entries and the time it meets the
+/// goal.
+fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Option<(Scenario, Micros)>, Vec<String>> {
+    let (mut candidates, mut problems) = (Vec::new(), Vec::new());
     for file in files {
-        if read(file).is_ok_and(|text| text.trim().is_empty()) {
+        if read_text(file).is_ok_and(|text| text.trim().is_empty()) {
             continue;
         }
-        let found = match source(file) {
+        let found = match load_source(file) {
             Ok(source) => source.recordings[0].scenario.clone(),
-            Err(wrong) => {
-                problems.extend(wrong.into_iter().map(|problem| format!("{file}: {problem}")));
+            Err(errors) => {
+                problems.extend(errors.into_iter().map(|problem| format!("{file}: {problem}")));
                 continue;
             }
         };
-        let is_same = found.algorithm == cluster.algorithm && found.taken_out() == cluster.taken_out();
-        match reaches(&found, goal, 2 * LONGEST).filter(|_| is_same) {
-            Some(at) => all.push((found, at)),
+        let is_same = found.algorithm == base.algorithm && found.disabled_rule_mask() == base.disabled_rule_mask();
+        match time_to_goal(&found, goal, 2 * MAX_RUN_TIME).filter(|_| is_same) {
+            Some(at) => candidates.push((found, at)),
             None => problems.push(format!("{file}: {}", t!("search-cli-mismatch"))),
         }
     }
     if !problems.is_empty() {
         return Err(problems);
     }
-    if !all.is_empty() {
-        remark(say::shortest_of_searches(all.len(), files.len()));
+    if !candidates.is_empty() {
+        print_stderr(say::shortest_of_searches(candidates.len(), files.len()));
     }
-    Ok(all.into_iter().min_by_key(|(found, at)| (found.script.len(), *at)))
+    Ok(candidates.into_iter().min_by_key(|(found, at)| (found.script.len(), *at)))
 }
 
-/// What happened, step by step, and until when it could have gone well.
-fn tell(found: &Found, odds: &[Odds]) {
-    let left_out = found.steps.len().saturating_sub(MOST_LINES);
-    if left_out > 0 {
-        remark(say::lines_omitted(left_out));
+/// Prints the counterexample's steps, its outcome, and the last time at which the outcome was still avoidable.
+fn print_steps(found: &CounterexampleReport, odds: &[Likelihood]) {
+    let omitted = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
+    if omitted > 0 {
+        print_stderr(say::lines_omitted(omitted));
     }
-    found.steps[left_out..].iter().for_each(|line| remark(format_args!("{:>9} ms  {}", instant(line.at), line.text)));
-    remark(format_args!("{}. {}", found.end.title, found.end.why));
-    remark(say::avoidable_until(turning_point(odds)));
+    found.steps[omitted..]
+        .iter()
+        .for_each(|line| print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text)));
+    print_stderr(format_args!("{}. {}", found.outcome.title, found.outcome.details));
+    print_stderr(say::avoidable_until(turning_point(odds)));
 }

@@ -1,30 +1,31 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
-use crate::reading::read;
-use conclave::share::document::goals::read_faults;
-use conclave::share::source::Source;
+use crate::reading::read_text;
+use conclave::share::document::goals::parse_search_faults;
+use conclave::share::source::RunSource;
 use std::path::Path;
 
 /// # Errors
-/// It is none of these, or it is one that cannot be used; a sentence per problem.
-pub fn source(argument: &str) -> Result<Source, Vec<String>> {
-    Source::read(&text(argument)?)
+/// The argument is not a file, a link or a built-in scenario, or its content is invalid.
+pub fn load_source(argument: &str) -> Result<RunSource, Vec<String>> {
+    RunSource::parse(&resolve_text(argument)?)
 }
 
-/// The same, with the ids of the acts that its document lets a search use; none if it does not say.
-pub fn source_and_faults(argument: &str) -> Result<(Source, Vec<&'static str>), Vec<String>> {
-    let text = text(argument)?;
-    let source = Source::read(&text)?;
-    // An address, or the name of a story, has none.
-    let faults = if Source::is_like(&text) { Vec::new() } else { read_faults(&text).unwrap_or_default() };
+/// Like `load_source`, but also returns the action ids in the file's `faults` field, which may be empty.
+pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static str>), Vec<String>> {
+    let text = resolve_text(argument)?;
+    let source = RunSource::parse(&text)?;
+    // URLs and built-in scenario names have no `faults` field.
+    let faults =
+        if RunSource::is_reference(&text) { Vec::new() } else { parse_search_faults(&text).unwrap_or_default() };
     Ok((source, faults))
 }
 
-fn text(argument: &str) -> Result<String, Vec<String>> {
+fn resolve_text(argument: &str) -> Result<String, Vec<String>> {
     if argument == "-" || Path::new(argument).exists() {
-        return read(argument).map_err(|error| vec![format!("{argument}: {error}")]);
+        return read_text(argument).map_err(|error| vec![format!("{argument}: {error}")]);
     }
-    match Source::is_like(argument) {
+    match RunSource::is_reference(argument) {
         true => Ok(argument.into()),
         false => Err(vec![format!("{argument}: no such file, and not a link or a built-in scenario")]),
     }

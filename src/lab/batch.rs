@@ -1,9 +1,9 @@
-//! Works through an experiment a few trials at a time, so that whoever runs it can show how far it is, and stop.
+//! Runs an experiment in small batches, so that the caller can report progress and cancel.
 
 use super::experiment::Experiment;
 use super::samples::Samples;
-use super::trial::Bench;
-use crate::scenarios::scenario::OpenError;
+use super::trial::TrialRunner;
+use crate::scenarios::scenario::ScenarioError;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Progress {
@@ -11,53 +11,52 @@ pub struct Progress {
     pub total: u64,
 }
 
-/// The readings of one case for these seeds, `count` of them from `first` on, seed by seed and metric by metric.
-/// Every run of the lab goes through here.
+/// Runs one case with `count` consecutive seeds. The values are ordered by seed, then by metric.
 ///
 /// # Errors
-/// The scenario cannot be opened.
-pub fn run_case(experiment: &Experiment, case: usize, first: u64, count: u64) -> Result<Vec<u64>, OpenError> {
+/// Fails if the scenario is invalid.
+pub fn run_case(experiment: &Experiment, case: usize, first_seed: u64, count: u64) -> Result<Vec<u64>, ScenarioError> {
     let Some(case) = experiment.cases.get(case) else { return Ok(Vec::new()) };
-    let mut bench = Bench::new(case)?;
-    Ok(run_on(&mut bench, experiment, first, count))
+    let mut runner = TrialRunner::new(case)?;
+    Ok(run_seeds(&mut runner, experiment, first_seed, count))
 }
 
-/// The same on a bench that is kept.
-pub fn run_on(bench: &mut Bench, experiment: &Experiment, first: u64, count: u64) -> Vec<u64> {
-    let mut readings = Vec::with_capacity(count as usize * experiment.metrics.len());
-    for seed in first..first.saturating_add(count) {
-        let reading = bench.run(seed);
-        readings.extend(experiment.metrics.iter().map(|&metric| reading.of(metric)));
+/// Like `run_case`, but reuses a `TrialRunner`.
+pub fn run_seeds(runner: &mut TrialRunner, experiment: &Experiment, first_seed: u64, count: u64) -> Vec<u64> {
+    let mut values = Vec::with_capacity(count as usize * experiment.metrics.len());
+    for seed in first_seed..first_seed.saturating_add(count) {
+        let result = runner.run(seed);
+        values.extend(experiment.metrics.iter().map(|&metric| result.value(metric)));
     }
-    readings
+    values
 }
 
-/// A whole experiment on one core.
+/// Runs a whole experiment incrementally on one thread.
 pub struct Batch<'a> {
     experiment: &'a Experiment,
-    benches: Vec<Bench>,
+    runners: Vec<TrialRunner>,
     samples: Samples,
-    /// Trials done, over all cases: seed by seed, and within a seed case by case.
+    /// Trials completed across all cases. Every case runs with one seed before the next seed starts.
     done: u64,
     total: u64,
 }
 
 impl<'a> Batch<'a> {
     /// # Errors
-    /// A scenario cannot be opened.
-    pub fn new(experiment: &'a Experiment, first_seed: u64, trials: u64) -> Result<Batch<'a>, OpenError> {
-        let benches = experiment.cases.iter().map(Bench::new).collect::<Result<Vec<_>, _>>()?;
-        let total = trials * benches.len() as u64;
-        Ok(Batch { experiment, benches, samples: Samples::empty(experiment, first_seed), done: 0, total })
+    /// Fails if a scenario is invalid.
+    pub fn new(experiment: &'a Experiment, first_seed: u64, trials: u64) -> Result<Batch<'a>, ScenarioError> {
+        let runners = experiment.cases.iter().map(TrialRunner::new).collect::<Result<Vec<_>, _>>()?;
+        let total = trials * runners.len() as u64;
+        Ok(Batch { experiment, runners, samples: Samples::empty(experiment, first_seed), done: 0, total })
     }
 
-    /// Runs up to this many trials more.
-    pub fn work(&mut self, most: u64) -> Progress {
-        let cases = self.benches.len() as u64;
-        for _ in 0..most.min(self.total - self.done) {
+    /// Runs up to `max_trials` more trials.
+    pub fn run(&mut self, max_trials: u64) -> Progress {
+        let cases = self.runners.len() as u64;
+        for _ in 0..max_trials.min(self.total - self.done) {
             let (case, seed) = ((self.done % cases) as usize, self.samples.first_seed + self.done / cases);
-            let readings = run_on(&mut self.benches[case], self.experiment, seed, 1);
-            self.samples.push(case, &readings);
+            let values = run_seeds(&mut self.runners[case], self.experiment, seed, 1);
+            self.samples.push(case, &values);
             self.done += 1;
         }
         Progress { done: self.done, total: self.total }

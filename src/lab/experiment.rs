@@ -1,98 +1,104 @@
-//! An experiment: cases that differ in something, the same seeds for each, and what is read off every run.
+//! An experiment runs several cases with the same seeds and measures the same metrics in each run.
 
 use super::metric::Metric;
 use crate::playback::recording::Recording;
 use crate::scenarios::scenario::Scenario;
 use crate::sim::time::{Micros, SECOND};
 
-/// More are refused, so that no document can ask for the impossible.
-pub const MOST_TRIALS: u64 = 10_000_000;
-pub const MOST_CASES: usize = 400;
+/// Keeps an experiment file from requesting an infeasible amount of work.
+pub const MAX_TRIALS: u64 = 10_000_000;
+pub const MAX_CASES: usize = 400;
 
-/// The moment from which a run is measured.
+/// When measurement starts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Since {
+pub enum MeasureFrom {
     Start,
-    /// When this entry of the script runs.
+    /// When the script entry with this index runs.
     Entry(usize),
 }
 
-/// The moment at which a run is over.
+/// When measurement ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Until {
-    /// Somebody leads who did not lead before.
+pub enum MeasureUntil {
+    /// A new leader is elected.
     Elected,
-    /// A majority follows a leader elected since.
-    Followed,
-    /// The store accepted a write of a leader elected since.
+    /// A quorum follows a new leader.
+    QuorumFollows,
+    /// The store accepts a write from a new leader.
     Written,
-    /// The limit.
+    /// The time limit is reached.
     End,
 }
 
-/// How every run of a case is measured.
+/// Defines how each run of a case is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Plan {
-    pub since: Since,
-    pub until: Until,
-    /// The run goes on for so long after that.
+pub struct MeasurementPlan {
+    pub since: MeasureFrom,
+    pub until: MeasureUntil,
+    /// How long the run continues after `until`.
     pub settle: Micros,
-    /// Counted from `since`. What has not happened by then is censored.
+    /// Time limit, counted from `since`. Metrics still pending at the limit are censored.
     pub limit: Micros,
-    /// Which of the family's kinds count as messages: bit k stands for kind k.
-    pub kinds: u64,
+    /// The protocol's message kinds to count. Bit k selects kind k.
+    pub kind_mask: u64,
 }
 
-impl Default for Plan {
-    fn default() -> Plan {
-        Plan { since: Since::Start, until: Until::Elected, settle: 0, limit: 100 * SECOND, kinds: u64::MAX }
+impl Default for MeasurementPlan {
+    fn default() -> MeasurementPlan {
+        MeasurementPlan {
+            since: MeasureFrom::Start,
+            until: MeasureUntil::Elected,
+            settle: 0,
+            limit: 100 * SECOND,
+            kind_mask: u64::MAX,
+        }
     }
 }
 
-/// One curve, or one row.
+/// One curve in a plot, or one row in a table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Series {
     pub name: String,
-    /// An earlier name that saved CSV rows may use.
-    pub formerly: Option<String>,
+    /// A former name that saved CSV files may use.
+    pub alias: Option<String>,
 }
 
-/// One place on the axis along which the experiment goes.
+/// One value of the experiment's independent variable.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Point {
     pub name: String,
-    /// An earlier name that saved CSV rows may use.
-    pub formerly: Option<String>,
-    /// Its place on the axis, if it is a number: microseconds, parts per million or a count.
+    /// A former name that saved CSV files may use.
+    pub alias: Option<String>,
+    /// Numeric position on the axis, if any: microseconds, parts per million or a count.
     pub x: Option<u64>,
 }
 
-/// A scenario and how it is measured. Its seed does not matter: every trial brings its own.
+/// A scenario and its measurement plan. Each trial overrides the scenario's seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Case {
     pub series: usize,
     pub point: usize,
     pub scenario: Scenario,
-    pub plan: Plan,
+    pub plan: MeasurementPlan,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Experiment {
     pub title: String,
-    pub about: String,
+    pub description: String,
     pub metrics: Vec<Metric>,
-    /// How many seeds, and the first one.
+    /// Number of seeds per case.
     pub trials: u64,
     pub first_seed: u64,
     pub series: Vec<Series>,
     pub points: Vec<Point>,
-    /// Series by series, point by point.
+    /// Ordered by series, then by point.
     pub cases: Vec<Case>,
-    pub show: super::show::Show,
+    pub display: super::show::DisplayConfig,
 }
 
 impl Experiment {
-    /// `Raft, 5` or whichever of the two names there are.
+    /// Joins the series and point names, as in `Raft, 5`, omitting an empty one.
     pub fn case_name(&self, case: usize) -> String {
         let Some(case) = self.cases.get(case) else { return String::new() };
         let (series, point) = (&self.series[case.series].name, &self.points[case.point].name);
@@ -103,9 +109,9 @@ impl Experiment {
         }
     }
 
-    /// The rules that are taken out in the runs of a case.
-    pub fn taken_out(&self, case: usize) -> Vec<&'static str> {
-        self.cases.get(case).map_or_else(Vec::new, |case| Recording::new(case.scenario.clone()).taken_out())
+    /// IDs of the rules that a case disables.
+    pub fn disabled_rules(&self, case: usize) -> Vec<&'static str> {
+        self.cases.get(case).map_or_else(Vec::new, |case| Recording::new(case.scenario.clone()).disabled_rules())
     }
 
     pub fn case_at(&self, series: usize, point: usize) -> Option<usize> {
@@ -113,6 +119,6 @@ impl Experiment {
     }
 
     pub fn metric(&self, metric: Metric) -> Option<usize> {
-        self.metrics.iter().position(|&known| known == metric)
+        self.metrics.iter().position(|&candidate| candidate == metric)
     }
 }

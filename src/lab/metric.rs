@@ -1,9 +1,9 @@
-//! What can be read off a run. Each is one whole number: microseconds, a count, or yes and no.
+//! The metrics of a run. Each value is an integer: microseconds, a count or a boolean.
 
-/// A run that did not get there before its limit. Larger than any reading, so that sorting puts such runs last.
+/// Marks a run that hit its time limit first. Sorts after every real value.
 pub const CENSORED: u64 = u64::MAX;
-/// A run in which the moment to count from never came.
-pub const NEVER_BEGAN: u64 = u64::MAX - 1;
+/// Marks a run in which measurement never started.
+pub const NOT_STARTED: u64 = u64::MAX - 1;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
@@ -11,52 +11,52 @@ pub enum Unit {
     Time,
     Count,
     /// 0 or 1.
-    YesNo,
+    Boolean,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Metric {
-    /// Until somebody stands for election, or leads without having stood.
+    /// Time until a node becomes a candidate, or becomes leader directly.
     Detected,
-    /// Until a live node leads that did not lead before.
+    /// Time until a new leader is elected.
     NewLeader,
-    /// Until a majority follows a leader elected since.
-    Followed,
-    /// Until the store accepts a write of a leader elected since.
+    /// Time until a quorum follows a new leader.
+    QuorumFollows,
+    /// Time until the store accepts a write from a new leader.
     FirstWrite,
-    /// Reigns begun: terms, ballots, epochs.
-    Reigns,
-    /// More than one reign was needed.
-    Split,
-    /// Messages between places other than the store, or those kinds of them that the experiment names.
+    /// Number of terms (or ballots or epochs) started.
+    Terms,
+    /// Whether more than one term was needed.
+    SplitVote,
+    /// Number of protocol messages of the kinds that the plan selects. Excludes store traffic.
     Messages,
-    /// No live, unpaused leader was followed by a majority.
+    /// Time without a running leader that a quorum follows.
     Leaderless,
-    /// Two or more live nodes believed they led.
+    /// Time during which at least two live nodes acted as leader.
     TwoLeaders,
-    /// Two or more live nodes believed they led at some moment.
-    TwoLed,
-    /// How often somebody took office.
+    /// Whether two live nodes ever acted as leader at once.
+    HadTwoLeaders,
+    /// Number of times that a node became leader.
     Leaders,
     /// Writes that the store accepted.
-    Accepted,
-    /// Writes that the store refused for their token.
-    Refused,
-    /// Writes that destroyed, or were done behind, another leader's work.
-    Corrupted,
-    /// A client's write waited and nothing was committed.
+    AcceptedWrites,
+    /// Writes that the store rejected because of their fencing token.
+    RejectedWrites,
+    /// Accepted writes that were stale or overwrote another leader's work.
+    CorruptedWrites,
+    /// Time during which a client write was pending and nothing was committed.
     Uncommitted,
-    /// Clients' writes that were answered as written.
-    Written,
-    /// Clients' writes that were refused.
-    Denied,
-    /// Clients' writes of which nobody can say whether they will last.
-    Unknown,
-    /// Clients' writes that got no answer.
-    Unanswered,
-    /// Clients' writes that were answered as written, and are gone.
+    /// Client writes that were acknowledged.
+    AckedRequests,
+    /// Client writes that were rejected.
+    RejectedRequests,
+    /// Client writes with an indeterminate outcome.
+    UnknownRequests,
+    /// Client writes that got no response.
+    UnansweredRequests,
+    /// Client writes that were acknowledged and then lost.
     LostWrites,
-    /// Clients' reads that were answered as no order of what clients did allows.
+    /// Client reads that violate linearizability.
     StaleReads,
 }
 
@@ -64,57 +64,57 @@ impl Metric {
     pub const ALL: [Metric; 21] = [
         Metric::Detected,
         Metric::NewLeader,
-        Metric::Followed,
+        Metric::QuorumFollows,
         Metric::FirstWrite,
-        Metric::Reigns,
-        Metric::Split,
+        Metric::Terms,
+        Metric::SplitVote,
         Metric::Messages,
         Metric::Leaderless,
         Metric::TwoLeaders,
-        Metric::TwoLed,
+        Metric::HadTwoLeaders,
         Metric::Leaders,
-        Metric::Accepted,
-        Metric::Refused,
-        Metric::Corrupted,
+        Metric::AcceptedWrites,
+        Metric::RejectedWrites,
+        Metric::CorruptedWrites,
         Metric::Uncommitted,
-        Metric::Written,
-        Metric::Denied,
-        Metric::Unknown,
-        Metric::Unanswered,
+        Metric::AckedRequests,
+        Metric::RejectedRequests,
+        Metric::UnknownRequests,
+        Metric::UnansweredRequests,
         Metric::LostWrites,
         Metric::StaleReads,
     ];
 
-    /// Stable id, used in documents, addresses and by `words`.
+    /// Stable ID used in experiment files, URLs and text lookups.
     pub fn id(self) -> &'static str {
         match self {
             Metric::Detected => "detected",
             Metric::NewLeader => "new_leader",
-            Metric::Followed => "followed",
+            Metric::QuorumFollows => "followed",
             Metric::FirstWrite => "first_write",
-            Metric::Reigns => "reigns",
-            Metric::Split => "split",
+            Metric::Terms => "reigns",
+            Metric::SplitVote => "split",
             Metric::Messages => "messages",
             Metric::Leaderless => "leaderless",
             Metric::TwoLeaders => "two_leaders",
-            Metric::TwoLed => "two_led",
+            Metric::HadTwoLeaders => "two_led",
             Metric::Leaders => "leaders",
-            Metric::Accepted => "accepted_writes",
-            Metric::Refused => "refused_writes",
-            Metric::Corrupted => "corrupted_writes",
+            Metric::AcceptedWrites => "accepted_writes",
+            Metric::RejectedWrites => "refused_writes",
+            Metric::CorruptedWrites => "corrupted_writes",
             Metric::Uncommitted => "uncommitted",
-            Metric::Written => "written_requests",
-            Metric::Denied => "refused_requests",
-            Metric::Unknown => "unknown_requests",
-            Metric::Unanswered => "unanswered_requests",
+            Metric::AckedRequests => "written_requests",
+            Metric::RejectedRequests => "refused_requests",
+            Metric::UnknownRequests => "unknown_requests",
+            Metric::UnansweredRequests => "unanswered_requests",
             Metric::LostWrites => "lost_writes",
             Metric::StaleReads => "stale_reads",
         }
     }
 
-    /// Also accepts `terms`, the standard name for `reigns`.
+    /// Looks up a metric by ID. Accepts `terms` as an alias for `reigns`.
     pub fn by_id(id: &str) -> Option<Metric> {
-        let id = if id == "terms" { Metric::Reigns.id() } else { id };
+        let id = if id == "terms" { Metric::Terms.id() } else { id };
         Metric::ALL.into_iter().find(|metric| metric.id() == id)
     }
 
@@ -122,24 +122,35 @@ impl Metric {
         match self {
             Metric::Detected
             | Metric::NewLeader
-            | Metric::Followed
+            | Metric::QuorumFollows
             | Metric::FirstWrite
             | Metric::Leaderless
             | Metric::Uncommitted
             | Metric::TwoLeaders => Unit::Time,
-            Metric::Split | Metric::TwoLed => Unit::YesNo,
+            Metric::SplitVote | Metric::HadTwoLeaders => Unit::Boolean,
             _ => Unit::Count,
         }
     }
 
-    /// Says nothing where no client writes.
-    pub fn is_of_clients(self) -> bool {
-        use Metric::{Denied, LostWrites, StaleReads, Unanswered, Uncommitted, Unknown, Written};
-        matches!(self, Uncommitted | Written | Denied | Unknown | Unanswered | LostWrites | StaleReads)
+    /// Whether the metric is only meaningful when clients send requests.
+    pub fn is_client_metric(self) -> bool {
+        use Metric::{
+            AckedRequests, LostWrites, RejectedRequests, StaleReads, UnansweredRequests, Uncommitted, UnknownRequests,
+        };
+        matches!(
+            self,
+            Uncommitted
+                | AckedRequests
+                | RejectedRequests
+                | UnknownRequests
+                | UnansweredRequests
+                | LostWrites
+                | StaleReads
+        )
     }
 
-    /// Waits for something that may not happen in time.
+    /// Whether the metric waits for an event that may not happen within the time limit.
     pub fn can_be_censored(self) -> bool {
-        matches!(self, Metric::Detected | Metric::NewLeader | Metric::Followed | Metric::FirstWrite)
+        matches!(self, Metric::Detected | Metric::NewLeader | Metric::QuorumFollows | Metric::FirstWrite)
     }
 }

@@ -1,61 +1,62 @@
-//! How an experiment is shown, and what it is held against. Runs do not depend on it.
+//! Plot options and reference data for an experiment. They do not affect its runs.
 
 use serde::Deserialize;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Plot {
-    /// The share of runs that got there within a time: one curve per case.
+    /// The fraction of runs that finished by each time, with one curve per case.
     #[default]
-    Share,
-    /// A metric against the points: one curve per series.
+    #[serde(rename = "share")]
+    Cdf,
+    /// A metric at each point, with one curve per series.
     Curve,
-    /// Two metrics against each other: one dot per point.
+    /// One metric against another, with one dot per point.
     TradeOff,
-    /// A row per case, a column per metric.
+    /// One row per case and one column per metric.
     Table,
 }
 
-/// A published or measured line to draw beside ours.
+/// Published or measured data to plot next to the simulated results.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reference {
     pub name: String,
     pub source: String,
-    /// The case or series it belongs to, by name; empty if to none.
-    pub beside: String,
+    /// Name of the corresponding case or series, or empty.
+    pub compared_to: String,
     pub points: ReferencePoints,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReferencePoints {
-    /// x in the units of the axis; y in microseconds, thousandths, or thousandths of the runs.
-    Given(Vec<(u64, u64)>),
-    /// A formula of [`super::formula`], by its id, evaluated at the points.
+    /// (x, y) pairs. x is in axis units. y is in microseconds, or in thousandths of a count or of the runs.
+    Inline(Vec<(u64, u64)>),
+    /// The ID of a formula in `formulas`, evaluated at each point.
     Formula(String),
-    /// A file of measured times: its rows whose `run` is this, its column.
+    /// Measured times from `column` of a file, in the rows that match `run`.
     Measured { file: String, run: String, column: String },
 }
 
-/// A setting that the page offers to change: the way to it in the document, its name, and how far a slider goes; a
-/// setting without that has none.
+/// A setting that the user can change in the web app. `path` locates it in the experiment file. It gets a slider only
+/// if `max` is set.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Knob {
+pub struct AdjustableSetting {
     pub path: String,
     pub name: String,
-    pub most: Option<u64>,
+    pub max: Option<u64>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Show {
+pub struct DisplayConfig {
     pub plot: Plot,
-    pub x_name: String,
-    pub y_name: String,
+    pub x_label: String,
+    pub y_label: String,
     pub log_x: bool,
     pub log_y: bool,
-    /// The series, or the case, drawn in wax.
-    pub ours: String,
+    /// Name of the series or case drawn in the accent color.
+    pub highlighted: String,
     pub references: Vec<Reference>,
-    pub knobs: Vec<Knob>,
-    /// What to know before believing it: simplifications, differences. A paragraph each.
+    pub adjustable: Vec<AdjustableSetting>,
+    /// Caveats, such as simplifications and differences from the source, one paragraph each.
     pub notes: Vec<String>,
 }

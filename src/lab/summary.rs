@@ -1,48 +1,48 @@
-//! The numbers of one metric of one case.
+//! Summary statistics for one metric of one case.
 
-use super::metric::{CENSORED, Metric, NEVER_BEGAN, Unit};
+use super::metric::{CENSORED, Metric, NOT_STARTED, Unit};
 use super::statistics::{self, Interval};
 
-/// The quantiles that are given, in thousandths.
+/// The reported quantiles, in thousandths.
 pub const QUANTILES: [u64; 7] = [50, 250, 500, 750, 900, 990, 999];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Summary {
-    /// Runs that count: those in which the moment to count from came.
+    /// Number of runs in which measurement started.
     pub runs: u64,
-    /// Of these, how many did not get there before the limit.
+    /// Number of `runs` that hit the time limit.
     pub censored: u64,
-    /// Runs that do not count.
-    pub never_began: u64,
-    /// In thousandths; the mean of the others only, if some are censored.
+    /// Number of runs excluded because measurement never started.
+    pub not_started: u64,
+    /// Mean of the uncensored values, in thousandths.
     pub mean: Option<u64>,
-    pub least: Option<u64>,
-    /// The largest that is known.
-    pub most: Option<u64>,
-    /// By [`QUANTILES`]; `None` where it lies among the censored.
+    pub min: Option<u64>,
+    /// The largest uncensored value.
+    pub max: Option<u64>,
+    /// One value per entry in `QUANTILES`, or `None` if censored.
     pub quantiles: [Option<u64>; QUANTILES.len()],
-    /// 95 % confidence.
+    /// 95% confidence interval for the median.
     pub median_interval: Option<Interval>,
-    /// For yes and no: 95 % confidence, in parts per million.
-    pub share_interval: Option<(u64, u64)>,
+    /// 95% confidence interval for a boolean metric, in parts per million.
+    pub proportion_interval: Option<(u64, u64)>,
 }
 
 impl Summary {
-    pub fn of(metric: Metric, readings: &[u64]) -> Summary {
-        let sorted = sorted(readings);
-        let known = &sorted[..sorted.partition_point(|&reading| reading < CENSORED)];
-        let yes_no = metric.unit() == Unit::YesNo;
-        let hits = known.iter().filter(|&&reading| reading > 0).count() as u64;
+    pub fn new(metric: Metric, values: &[u64]) -> Summary {
+        let sorted = sorted_values(values);
+        let uncensored = &sorted[..sorted.partition_point(|&value| value < CENSORED)];
+        let is_boolean = metric.unit() == Unit::Boolean;
+        let hits = uncensored.iter().filter(|&&value| value > 0).count() as u64;
         Summary {
             runs: sorted.len() as u64,
-            censored: (sorted.len() - known.len()) as u64,
-            never_began: (readings.len() - sorted.len()) as u64,
-            mean: statistics::mean_thousandths(known.iter().copied()),
-            least: known.first().copied(),
-            most: known.last().copied(),
-            quantiles: QUANTILES.map(|share| statistics::quantile(&sorted, share)),
+            censored: (sorted.len() - uncensored.len()) as u64,
+            not_started: (values.len() - sorted.len()) as u64,
+            mean: statistics::mean_thousandths(uncensored.iter().copied()),
+            min: uncensored.first().copied(),
+            max: uncensored.last().copied(),
+            quantiles: QUANTILES.map(|permille| statistics::quantile(&sorted, permille)),
             median_interval: statistics::quantile_interval(&sorted, 500),
-            share_interval: yes_no.then(|| statistics::share_interval(hits, known.len() as u64)),
+            proportion_interval: is_boolean.then(|| statistics::wilson_interval(hits, uncensored.len() as u64)),
         }
     }
 
@@ -50,16 +50,16 @@ impl Summary {
         self.quantile(500)
     }
 
-    /// One of [`QUANTILES`].
-    pub fn quantile(&self, thousandths: u64) -> Option<u64> {
-        let index = QUANTILES.iter().position(|&known| known == thousandths)?;
+    /// Returns `None` if the quantile is censored or not in `QUANTILES`.
+    pub fn quantile(&self, permille: u64) -> Option<u64> {
+        let index = QUANTILES.iter().position(|&candidate| candidate == permille)?;
         self.quantiles[index]
     }
 }
 
-/// The readings that count, in order; the censored last.
-pub fn sorted(readings: &[u64]) -> Vec<u64> {
-    let mut sorted: Vec<u64> = readings.iter().copied().filter(|&reading| reading != NEVER_BEGAN).collect();
+/// Sorts the values with censored ones last, dropping `NOT_STARTED`.
+pub fn sorted_values(values: &[u64]) -> Vec<u64> {
+    let mut sorted: Vec<u64> = values.iter().copied().filter(|&value| value != NOT_STARTED).collect();
     sorted.sort_unstable();
     sorted
 }
@@ -69,18 +69,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn censored_runs_count_and_runs_that_never_began_do_not() {
-        let summary = Summary::of(Metric::NewLeader, &[30, CENSORED, 10, NEVER_BEGAN, 20]);
-        assert_eq!((summary.runs, summary.censored, summary.never_began), (4, 1, 1));
-        assert_eq!((summary.least, summary.most, summary.mean), (Some(10), Some(30), Some(20_000)));
+    fn counts_censored_runs_but_not_unstarted_ones() {
+        let summary = Summary::new(Metric::NewLeader, &[30, CENSORED, 10, NOT_STARTED, 20]);
+        assert_eq!((summary.runs, summary.censored, summary.not_started), (4, 1, 1));
+        assert_eq!((summary.min, summary.max, summary.mean), (Some(10), Some(30), Some(20_000)));
         assert_eq!((summary.median(), summary.quantile(990)), (Some(20), None));
-        assert_eq!(summary.share_interval, None);
+        assert_eq!(summary.proportion_interval, None);
     }
 
     #[test]
-    fn a_share_comes_with_its_interval() {
-        let readings: Vec<u64> = (0..20).map(|n| u64::from(n < 8)).collect();
-        let summary = Summary::of(Metric::Split, &readings);
-        assert_eq!((summary.mean, summary.share_interval), (Some(400), Some((218_807, 613_419))));
+    fn boolean_metric_has_proportion_interval() {
+        let values: Vec<u64> = (0..20).map(|n| u64::from(n < 8)).collect();
+        let summary = Summary::new(Metric::SplitVote, &values);
+        assert_eq!((summary.mean, summary.proportion_interval), (Some(400), Some((218_807, 613_419))));
     }
 }

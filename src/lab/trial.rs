@@ -1,147 +1,147 @@
-//! Runs one case with one seed after another, and reads off every metric.
+//! Runs one case with one seed and measures every metric.
 
-use super::experiment::{Case, Plan, Since, Until};
-use super::metric::{CENSORED, Metric, NEVER_BEGAN};
-use crate::playback::director::{Director, Next};
+use super::experiment::{Case, MeasureFrom, MeasureUntil, MeasurementPlan};
+use super::metric::{CENSORED, Metric, NOT_STARTED};
+use crate::playback::director::{NextStep, Scheduler};
 use crate::playback::recording::Recording;
-use crate::scenarios::scenario::OpenError;
-use crate::sim::clients::Tally;
+use crate::scenarios::scenario::ScenarioError;
+use crate::sim::clients::WriteCounts;
 use crate::sim::kernel::Kernel;
-use crate::sim::linearizability::judge;
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::measures::Status;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MINUTE, Micros};
 
-/// So long a run may take until the moment to count from comes.
-pub const LONGEST_PRELUDE: Micros = 10 * MINUTE;
+/// How long a trial waits for measurement to start.
+pub const MAX_WARMUP: Micros = 10 * MINUTE;
 
-/// What one run showed. Times count from the moment the plan names; `None` if it did not happen in time.
+/// The metrics of one trial. Times are relative to `started_at`, and `None` means that the time limit was reached
+/// first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Reading {
-    pub began: bool,
-    /// When the moment to count from was, in the run's own time.
-    pub since: Micros,
+pub struct TrialResult {
+    pub started: bool,
+    /// Simulated time at which measurement started.
+    pub started_at: Micros,
     pub detected: Option<Micros>,
     pub new_leader: Option<Micros>,
-    pub followed: Option<Micros>,
+    pub quorum_follows: Option<Micros>,
     pub first_write: Option<Micros>,
-    pub reigns: u64,
+    pub terms: u64,
     pub messages: u64,
     pub leaderless: Micros,
     pub two_leaders: Micros,
     pub leaders: u64,
     pub accepted: u64,
-    pub refused: u64,
+    pub rejected: u64,
     pub corrupted: u64,
-    /// Clients' writes: how they ended, and how long one waited while nothing was committed.
-    pub requests: Tally,
+    /// Client writes, counted by outcome.
+    pub requests: WriteCounts,
     pub uncommitted: Micros,
     pub stale_reads: u64,
 }
 
-impl Reading {
-    /// The number that stands for this metric; [`CENSORED`] or [`NEVER_BEGAN`] where there is none.
-    pub fn of(&self, metric: Metric) -> u64 {
-        if !self.began {
-            return NEVER_BEGAN;
+impl TrialResult {
+    /// The value of `metric`, or `CENSORED` or `NOT_STARTED` if there is none.
+    pub fn value(&self, metric: Metric) -> u64 {
+        if !self.started {
+            return NOT_STARTED;
         }
         match metric {
             Metric::Detected => self.detected.unwrap_or(CENSORED),
             Metric::NewLeader => self.new_leader.unwrap_or(CENSORED),
-            Metric::Followed => self.followed.unwrap_or(CENSORED),
+            Metric::QuorumFollows => self.quorum_follows.unwrap_or(CENSORED),
             Metric::FirstWrite => self.first_write.unwrap_or(CENSORED),
-            Metric::Reigns => self.reigns,
-            Metric::Split => u64::from(self.reigns > 1),
+            Metric::Terms => self.terms,
+            Metric::SplitVote => u64::from(self.terms > 1),
             Metric::Messages => self.messages,
             Metric::Leaderless => self.leaderless,
             Metric::TwoLeaders => self.two_leaders,
-            Metric::TwoLed => u64::from(self.two_leaders > 0),
+            Metric::HadTwoLeaders => u64::from(self.two_leaders > 0),
             Metric::Leaders => self.leaders,
-            Metric::Accepted => self.accepted,
-            Metric::Refused => self.refused,
-            Metric::Corrupted => self.corrupted,
+            Metric::AcceptedWrites => self.accepted,
+            Metric::RejectedWrites => self.rejected,
+            Metric::CorruptedWrites => self.corrupted,
             Metric::Uncommitted => self.uncommitted,
-            Metric::Written => self.requests.written,
-            Metric::Denied => self.requests.refused,
-            Metric::Unknown => self.requests.unknown,
-            Metric::Unanswered => self.requests.unanswered,
+            Metric::AckedRequests => self.requests.written,
+            Metric::RejectedRequests => self.requests.rejected,
+            Metric::UnknownRequests => self.requests.unknown,
+            Metric::UnansweredRequests => self.requests.unanswered,
             Metric::LostWrites => self.requests.lost,
             Metric::StaleReads => self.stale_reads,
         }
     }
 }
 
-/// A case made ready: a world that is started anew with every seed.
-pub struct Bench {
+/// Runs the trials of one case, reusing a single simulation.
+pub struct TrialRunner {
     simulation: Box<dyn Simulation>,
-    director: Director,
-    plan: Plan,
+    scheduler: Scheduler,
+    plan: MeasurementPlan,
 }
 
-/// The world's counters at the moment to count from.
+/// A snapshot of the simulation's cumulative counters.
 #[derive(Clone, Copy, Default)]
-struct Mark {
+struct Counters {
     at: Micros,
     tenures: usize,
-    reign: u64,
+    term: u64,
     messages: u64,
     leaderless: Micros,
     two_leaders: Micros,
     accepted: u64,
-    refused: u64,
+    rejected: u64,
     corrupted: u64,
-    requests: Tally,
+    requests: WriteCounts,
     uncommitted: Micros,
     stale_reads: usize,
 }
 
-impl Bench {
+impl TrialRunner {
     /// # Errors
-    /// The scenario cannot be opened.
-    pub fn new(case: &Case) -> Result<Bench, OpenError> {
+    /// Fails if the scenario is invalid.
+    pub fn new(case: &Case) -> Result<TrialRunner, ScenarioError> {
         let mut simulation = case.scenario.open()?;
-        simulation.judge_promises(false);
-        let director = Director::new(&Recording::new(case.scenario.clone()));
-        Ok(Bench { simulation, director, plan: case.plan })
+        simulation.set_invariant_checks(false);
+        let scheduler = Scheduler::new(&Recording::new(case.scenario.clone()));
+        Ok(TrialRunner { simulation, scheduler, plan: case.plan })
     }
 
-    /// One run.
-    pub fn run(&mut self, seed: u64) -> Reading {
+    pub fn run(&mut self, seed: u64) -> TrialResult {
         let (sim, plan) = (self.simulation.as_mut(), self.plan);
         sim.restart(seed);
-        self.director.restart(seed);
-        let mut reading = Reading::default();
-        let mut mark = None;
-        let mut until = LONGEST_PRELUDE;
-        if plan.since == Since::Start {
-            // What was sent while booting counts; terms found on disks do not.
-            let mark_of_start = Mark { reign: newest_reign(sim.kernel()), ..Mark::default() };
+        self.scheduler.restart(seed);
+        let mut result = TrialResult::default();
+        let mut baseline = None;
+        let mut until = MAX_WARMUP;
+        if plan.since == MeasureFrom::Start {
+            // Count the messages sent during boot, but not the terms loaded from disk.
+            let initial = Counters { term: highest_term(sim.kernel()), ..Counters::default() };
             until = plan.limit;
-            reading.began = true;
-            reading.note_standings(sim.kernel(), &mark_of_start);
-            mark = Some(mark_of_start);
+            result.started = true;
+            result.record_roles(sim.kernel(), &initial);
+            baseline = Some(initial);
         }
         let mut is_over = false;
-        while let Some(next) = self.director.next(sim, &[]).filter(|&(at, _)| at <= until) {
-            let touched = self.director.take(sim, &[], next);
-            match (&mark, next.1) {
-                (None, Next::Script(entry)) if plan.since == Since::Entry(entry) => {
+        while let Some(next) = self.scheduler.peek(sim, &[]).filter(|&(at, _)| at <= until) {
+            let changes = self.scheduler.execute(sim, &[], next);
+            match (&baseline, next.1) {
+                (None, NextStep::Script(entry)) if plan.since == MeasureFrom::Entry(entry) => {
                     let now = sim.now();
-                    let taken = Mark::of(sim.kernel(), &plan);
-                    reading.began = true;
-                    reading.since = now;
+                    let counters = Counters::capture(sim.kernel(), &plan);
+                    result.started = true;
+                    result.started_at = now;
                     until = now.saturating_add(plan.limit);
-                    mark = Some(taken);
+                    baseline = Some(counters);
                 }
-                (Some(mark), _) => {
-                    if touched.standings {
-                        reading.note_standings(sim.kernel(), mark);
+                (Some(baseline), _) => {
+                    if changes.role_states {
+                        result.record_roles(sim.kernel(), baseline);
                     }
-                    if reading.first_write.is_none() && sim.kernel().store.damage.accepted > mark.accepted {
-                        reading.note_write(sim.kernel(), mark);
+                    if result.first_write.is_none() && sim.kernel().store.stats.accepted > baseline.accepted {
+                        result.record_write(sim.kernel(), baseline);
                     }
-                    if !is_over && reading.is_over(plan.until) {
+                    if !is_over && result.is_over(plan.until) {
                         is_over = true;
                         until = until.min(sim.now().saturating_add(plan.settle));
                         if plan.settle == 0 {
@@ -152,91 +152,98 @@ impl Bench {
                 (None, _) => {}
             }
         }
-        let Some(mark) = mark else { return reading };
+        let Some(baseline) = baseline else { return result };
         let end = if is_over && plan.settle == 0 { sim.now() } else { until };
-        sim.wait_until(end);
-        reading.note_counts(sim.kernel(), &mark, &plan);
-        reading
+        sim.advance_to(end);
+        result.record_counts(sim.kernel(), &baseline, &plan);
+        result
     }
 }
 
-impl Reading {
-    fn is_over(&self, until: Until) -> bool {
+impl TrialResult {
+    fn is_over(&self, until: MeasureUntil) -> bool {
         match until {
-            Until::Elected => self.new_leader.is_some(),
-            Until::Followed => self.followed.is_some(),
-            Until::Written => self.first_write.is_some(),
-            Until::End => false,
+            MeasureUntil::Elected => self.new_leader.is_some(),
+            MeasureUntil::QuorumFollows => self.quorum_follows.is_some(),
+            MeasureUntil::Written => self.first_write.is_some(),
+            MeasureUntil::End => false,
         }
     }
 
-    fn note_standings(&mut self, kernel: &Kernel, mark: &Mark) {
-        let since = kernel.now - mark.at;
-        let nodes = usize::from(kernel.census.nodes);
+    fn record_roles(&mut self, kernel: &Kernel, baseline: &Counters) {
+        let elapsed = kernel.now - baseline.at;
+        let nodes = usize::from(kernel.topology.nodes);
         if self.detected.is_none() {
-            let stands =
-                |slot: usize| kernel.statuses[slot] == Status::Up && kernel.standings[slot].role == Role::Candidate;
-            if (0..nodes).any(stands) || kernel.measures.tenures.len() > mark.tenures {
-                self.detected = Some(since);
+            let is_candidate =
+                |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Candidate;
+            if (0..nodes).any(is_candidate) || kernel.metrics.tenures.len() > baseline.tenures {
+                self.detected = Some(elapsed);
             }
         }
-        if self.new_leader.is_none() && kernel.measures.tenures.len() > mark.tenures {
-            self.new_leader = Some(since);
+        if self.new_leader.is_none() && kernel.metrics.tenures.len() > baseline.tenures {
+            self.new_leader = Some(elapsed);
         }
-        let has_new = kernel.measures.tenures.len() > mark.tenures;
-        if self.followed.is_none() && has_new && kernel.measures.majority_is_led() {
-            self.followed = Some(since);
+        let has_new_leader = kernel.metrics.tenures.len() > baseline.tenures;
+        if self.quorum_follows.is_none() && has_new_leader && kernel.metrics.has_quorum_leader() {
+            self.quorum_follows = Some(elapsed);
         }
     }
 
-    /// The store accepted something: was it of a leader elected since?
-    fn note_write(&mut self, kernel: &Kernel, mark: &Mark) {
-        let newcomer = |place| kernel.measures.tenures.iter().skip(mark.tenures).any(|tenure| tenure.place == place);
-        let since = kernel.store.rows.iter().rev().take_while(|row| row.at >= mark.at);
-        let accepted = |row: &&crate::sim::store::Row| row.outcome != crate::sim::store::Outcome::Refused;
-        let first = since.filter(accepted).filter(|row| newcomer(row.writer)).last();
-        self.first_write = first.map(|row| row.at - mark.at);
+    /// Records the first write that the store accepted from a leader elected after `baseline`, if any.
+    fn record_write(&mut self, kernel: &Kernel, baseline: &Counters) {
+        let is_new_leader =
+            |process| kernel.metrics.tenures.iter().skip(baseline.tenures).any(|tenure| tenure.process == process);
+        let recent_rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= baseline.at);
+        let is_accepted =
+            |row: &&crate::sim::store::LedgerEntry| row.outcome != crate::sim::store::WriteOutcome::Rejected;
+        let first = recent_rows.filter(is_accepted).filter(|row| is_new_leader(row.writer)).last();
+        self.first_write = first.map(|row| row.at - baseline.at);
     }
 
-    fn note_counts(&mut self, kernel: &Kernel, mark: &Mark, plan: &Plan) {
-        let end = Mark::of(kernel, plan);
-        self.reigns = end.reign.saturating_sub(mark.reign);
-        self.messages = end.messages - mark.messages;
-        self.leaderless = end.leaderless - mark.leaderless;
-        self.two_leaders = end.two_leaders - mark.two_leaders;
-        self.leaders = (end.tenures - mark.tenures) as u64;
-        self.accepted = end.accepted - mark.accepted;
-        self.refused = end.refused - mark.refused;
-        self.corrupted = end.corrupted - mark.corrupted;
-        self.requests = end.requests.since(mark.requests);
-        self.uncommitted = end.uncommitted - mark.uncommitted;
-        self.stale_reads = end.stale_reads.saturating_sub(mark.stale_reads) as u64;
+    fn record_counts(&mut self, kernel: &Kernel, baseline: &Counters, plan: &MeasurementPlan) {
+        let end = Counters::capture(kernel, plan);
+        self.terms = end.term.saturating_sub(baseline.term);
+        self.messages = end.messages - baseline.messages;
+        self.leaderless = end.leaderless - baseline.leaderless;
+        self.two_leaders = end.two_leaders - baseline.two_leaders;
+        self.leaders = (end.tenures - baseline.tenures) as u64;
+        self.accepted = end.accepted - baseline.accepted;
+        self.rejected = end.rejected - baseline.rejected;
+        self.corrupted = end.corrupted - baseline.corrupted;
+        self.requests = end.requests.since(baseline.requests);
+        self.uncommitted = end.uncommitted - baseline.uncommitted;
+        self.stale_reads = end.stale_reads.saturating_sub(baseline.stale_reads) as u64;
     }
 }
 
-impl Mark {
-    fn of(kernel: &Kernel, plan: &Plan) -> Mark {
-        let family = kernel.tallies.len() - crate::sim::leader_work::STORE_KINDS.len();
-        let counted = |&(kind, _): &(usize, _)| plan.kinds >> kind.min(63) & 1 == 1;
-        let damage = kernel.store.damage;
-        Mark {
+impl Counters {
+    fn capture(kernel: &Kernel, plan: &MeasurementPlan) -> Counters {
+        let protocol_kinds = kernel.counts_by_kind.len() - crate::sim::leader_work::STORE_KINDS.len();
+        let is_counted = |&(kind, _): &(usize, _)| plan.kind_mask >> kind.min(63) & 1 == 1;
+        let damage = kernel.store.stats;
+        Counters {
             at: kernel.now,
-            tenures: kernel.measures.tenures.len(),
-            reign: newest_reign(kernel),
-            messages: kernel.tallies[..family].iter().enumerate().filter(counted).map(|(_, tally)| tally.sent).sum(),
-            leaderless: kernel.measures.majority_leaderless,
-            two_leaders: kernel.measures.multi_leader,
+            tenures: kernel.metrics.tenures.len(),
+            term: highest_term(kernel),
+            messages: kernel.counts_by_kind[..protocol_kinds]
+                .iter()
+                .enumerate()
+                .filter(is_counted)
+                .map(|(_, tally)| tally.sent)
+                .sum(),
+            leaderless: kernel.metrics.majority_leaderless,
+            two_leaders: kernel.metrics.multi_leader,
             accepted: damage.accepted,
-            refused: damage.refused,
+            rejected: damage.rejected,
             corrupted: damage.corrupted,
-            requests: kernel.clients.tally(),
-            uncommitted: kernel.clients.uncommitted(kernel.now),
-            stale_reads: judge(&kernel.clients).stale.len(),
+            requests: kernel.clients.write_counts(),
+            uncommitted: kernel.clients.stall_time(kernel.now),
+            stale_reads: check_linearizability(&kernel.clients).stale_reads.len(),
         }
     }
 }
 
-fn newest_reign(kernel: &Kernel) -> u64 {
-    let standings = kernel.standings.iter().filter_map(|standing| standing.reign);
-    standings.map(|reign| reign.number).max().unwrap_or(0)
+fn highest_term(kernel: &Kernel) -> u64 {
+    let terms = kernel.role_states.iter().filter_map(|role_state| role_state.term);
+    terms.map(|term| term.number).max().unwrap_or(0)
 }

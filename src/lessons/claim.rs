@@ -1,4 +1,4 @@
-//! What must be true of a run at a moment: a fact by name, and what it is compared with.
+//! Claims: assertions about the state of a run, used as stop conditions and to check lesson text.
 
 use super::lookup::{Fact, lookup};
 use crate::share::json::reader::{Json, Value};
@@ -7,121 +7,124 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use std::cmp::Ordering;
 
-/// `"N3.term": 2`, `"sent.vote_request": "> 4"`, `"leader": "!= N1"`, `"N2.commit": "= leader.commit"`.
+/// Compares a fact with a literal or another fact: `"N3.term": 2`, `"leader": "!= N1"`, `"N2.commit": "=
+/// leader.commit"`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim {
     pub path: String,
-    relation: Relation,
-    wanted: Wanted,
+    operator: Operator,
+    expected: Operand,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Relation {
-    Is,
-    IsNot,
-    Below,
-    AtMost,
-    Above,
-    AtLeast,
+enum Operator {
+    Equal,
+    NotEqual,
+    Less,
+    LessOrEqual,
+    Greater,
+    GreaterOrEqual,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Wanted {
-    /// As [`Fact::plain`] spells it.
-    Text(String),
-    /// Another fact.
+enum Operand {
+    /// A value in the form that `Fact::to_claim_text` returns.
+    Literal(String),
+    /// The path of another fact.
     Path(String),
 }
 
-/// In the order in which they are tried: the longer first.
-const RELATIONS: [(&str, Relation); 6] = [
-    ("!=", Relation::IsNot),
-    ("<=", Relation::AtMost),
-    (">=", Relation::AtLeast),
-    ("<", Relation::Below),
-    (">", Relation::Above),
-    ("=", Relation::Is),
+/// Two-character operators come first, so that `<=` is not parsed as `<`.
+const OPERATORS: [(&str, Operator); 6] = [
+    ("!=", Operator::NotEqual),
+    ("<=", Operator::LessOrEqual),
+    (">=", Operator::GreaterOrEqual),
+    ("<", Operator::Less),
+    (">", Operator::Greater),
+    ("=", Operator::Equal),
 ];
 
-/// All claims of an object, as a field of a text.
+/// Deserializes a JSON object of claims, for use with `deserialize_with`.
 ///
 /// # Errors
-/// As [`Claim::read_all`].
+/// See `Claim::parse_all`.
 pub fn claims<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Claim>, D::Error> {
-    Claim::read_all(&Json::deserialize(deserializer)?).map_err(D::Error::custom)
+    Claim::parse_all(&Json::deserialize(deserializer)?).map_err(D::Error::custom)
 }
 
 impl Claim {
-    /// All claims of an object.
+    /// Parses each member of a JSON object as a claim.
     ///
     /// # Errors
-    /// A sentence that names what is no claim.
-    pub fn read_all(json: &Json) -> Result<Vec<Claim>, String> {
+    /// The JSON is not an object, or a member is not a number, boolean or string.
+    pub fn parse_all(json: &Json) -> Result<Vec<Claim>, String> {
         let Value::Map(members) = &json.value else {
-            return Err(format!("claims must be an object, not {} (line {})", json.kind(), json.line));
+            return Err(format!("claims must be an object, not {} (line {})", json.type_name(), json.line));
         };
-        members.iter().map(|member| Claim::read(&member.name, &member.json)).collect()
+        members.iter().map(|member| Claim::parse(&member.name, &member.json)).collect()
     }
 
-    fn read(path: &str, json: &Json) -> Result<Claim, String> {
-        let (relation, wanted) = match &json.value {
-            Value::Number(number) => (Relation::Is, Wanted::Text(number.clone())),
-            Value::Flag(flag) => (Relation::Is, Wanted::Text(if *flag { "yes" } else { "no" }.into())),
-            Value::Text(text) => read_text(text),
-            _ => return Err(format!("\"{path}\" cannot be compared with {} (line {})", json.kind(), json.line)),
+    fn parse(path: &str, json: &Json) -> Result<Claim, String> {
+        let (operator, expected) = match &json.value {
+            Value::Number(number) => (Operator::Equal, Operand::Literal(number.clone())),
+            Value::Bool(flag) => (Operator::Equal, Operand::Literal(if *flag { "yes" } else { "no" }.into())),
+            Value::String(text) => parse_comparison(text),
+            _ => return Err(format!("\"{path}\" cannot be compared with {} (line {})", json.type_name(), json.line)),
         };
-        Ok(Claim { path: path.to_owned(), relation, wanted })
+        Ok(Claim { path: path.to_owned(), operator, expected })
     }
 
-    /// Whether it is true now. A fact that does not exist makes no claim true.
+    /// Whether the claim is true now. A claim about an unknown fact is always false.
     pub fn holds(&self, sim: &dyn Simulation) -> bool {
-        self.judge(sim).unwrap_or(false)
+        self.evaluate(sim).unwrap_or(false)
     }
 
-    fn judge(&self, sim: &dyn Simulation) -> Option<bool> {
-        let found = lookup(sim, &self.path)?;
-        let wanted = match &self.wanted {
-            Wanted::Text(text) => text.clone(),
-            Wanted::Path(path) => lookup(sim, path)?.plain(),
+    fn evaluate(&self, sim: &dyn Simulation) -> Option<bool> {
+        let actual = lookup(sim, &self.path)?;
+        let expected = match &self.expected {
+            Operand::Literal(text) => text.clone(),
+            Operand::Path(path) => lookup(sim, path)?.to_claim_text(),
         };
-        let order = compare(&found.plain(), &wanted);
-        Some(match self.relation {
-            Relation::Is => order == Ordering::Equal,
-            Relation::IsNot => order != Ordering::Equal,
-            Relation::Below => order == Ordering::Less,
-            Relation::AtMost => order != Ordering::Greater,
-            Relation::Above => order == Ordering::Greater,
-            Relation::AtLeast => order != Ordering::Less,
+        let order = compare(&actual.to_claim_text(), &expected);
+        Some(match self.operator {
+            Operator::Equal => order == Ordering::Equal,
+            Operator::NotEqual => order != Ordering::Equal,
+            Operator::Less => order == Ordering::Less,
+            Operator::LessOrEqual => order != Ordering::Greater,
+            Operator::Greater => order == Ordering::Greater,
+            Operator::GreaterOrEqual => order != Ordering::Less,
         })
     }
 
-    /// What was claimed and what was found, for whoever writes the text.
-    pub fn report(&self, sim: &dyn Simulation) -> String {
-        let found = lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact: Fact| fact.plain());
-        let sign = RELATIONS.iter().find(|(_, relation)| *relation == self.relation).map_or("=", |(sign, _)| sign);
-        let wanted = match &self.wanted {
-            Wanted::Text(text) | Wanted::Path(text) => text,
+    /// Reports the expected and actual values to the lesson's author.
+    pub fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
+        let actual =
+            lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact: Fact| fact.to_claim_text());
+        let symbol =
+            OPERATORS.iter().find(|(_, operator)| *operator == self.operator).map_or("=", |(symbol, _)| symbol);
+        let expected = match &self.expected {
+            Operand::Literal(text) | Operand::Path(text) => text,
         };
-        format!("expected {} {sign} {wanted}, found {found}", self.path)
+        format!("expected {} {symbol} {expected}, found {actual}", self.path)
     }
 }
 
-/// `"> 4"` is a relation and a number or a path; anything else is the text itself.
-fn read_text(text: &str) -> (Relation, Wanted) {
-    let Some((rest, relation)) =
-        RELATIONS.iter().find_map(|&(sign, relation)| text.strip_prefix(sign).map(|rest| (rest.trim(), relation)))
+/// Splits text such as `> 4` into an operator and an operand. Text without an operator is tested for equality.
+fn parse_comparison(text: &str) -> (Operator, Operand) {
+    let Some((rest, operator)) =
+        OPERATORS.iter().find_map(|&(symbol, operator)| text.strip_prefix(symbol).map(|rest| (rest.trim(), operator)))
     else {
-        return (Relation::Is, Wanted::Text(text.to_owned()));
+        return (Operator::Equal, Operand::Literal(text.to_owned()));
     };
     let is_path = rest.contains('.') || matches!(rest, "leader" | "winner" | "target" | "quorum" | "nodes" | "reign");
-    let wanted = if is_path { Wanted::Path(rest.to_owned()) } else { Wanted::Text(rest.to_owned()) };
-    (relation, wanted)
+    let expected = if is_path { Operand::Path(rest.to_owned()) } else { Operand::Literal(rest.to_owned()) };
+    (operator, expected)
 }
 
-/// As numbers where both are, else as texts.
-fn compare(one: &str, other: &str) -> Ordering {
-    match (one.parse::<u64>(), other.parse::<u64>()) {
-        (Ok(one), Ok(other)) => one.cmp(&other),
-        _ => one.cmp(other),
+/// Compares numerically if both values are numbers, and as strings otherwise.
+fn compare(left: &str, right: &str) -> Ordering {
+    match (left.parse::<u64>(), right.parse::<u64>()) {
+        (Ok(left), Ok(right)) => left.cmp(&right),
+        _ => left.cmp(right),
     }
 }

@@ -1,23 +1,23 @@
-//! The list of exercises that come with the page.
+//! The index of built-in exercises.
 
-use super::reading::{Mistake, read_list};
+use super::reading::{ContentError, parse_list};
 use serde::Deserialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Card {
+pub struct ExerciseSummary {
     pub id: String,
     pub title: String,
     pub about: String,
-    /// 1 to 3.
+    /// Difficulty, from 1 to 3.
     pub level: u64,
-    /// The family's id.
-    pub family: String,
+    #[serde(rename = "family")]
+    pub algorithm: String,
 }
 
-/// Reads `exercises/index`.
+/// Parses `exercises/index`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_index(file: &str) -> Result<Vec<Card>, Mistake> {
-    read_list(file, "exercises")
+/// The file is malformed.
+pub fn parse_index(text: &str) -> Result<Vec<ExerciseSummary>, ContentError> {
+    parse_list(text, "exercises")
 }

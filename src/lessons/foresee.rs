@@ -1,4 +1,5 @@
-//! Predict, then run: questions about what comes next. Every answer is found by running a copy of this very run.
+//! Multiple-choice questions that ask the learner to predict what a run does next. The correct answer is found by
+//! forking the run and simulating ahead.
 
 mod copy;
 mod nodes;
@@ -6,90 +7,94 @@ mod outcomes;
 mod reads;
 mod toss;
 
-pub use toss::is_a_toss;
+pub use toss::depends_on_randomness;
 
 use crate::playback::recording::Recording;
 use crate::sim::event::EventId;
 use crate::sim::time::{MINUTE, Micros};
 use crate::words::rule_text::RuleText;
 
-/// So far ahead an outcome is looked for, unless the question says otherwise.
+/// Default limit on how far ahead to simulate for an outcome.
 pub const HORIZON: Micros = 2 * MINUTE;
-/// No question has more answers to choose among.
-pub const MOST_CHOICES: usize = 4;
+pub const MAX_CHOICES: usize = 4;
 
-/// A moment of a run: the time, and how many events had happened.
+/// A position in a run: the simulated time and the number of events so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Moment {
     pub at: Micros,
     pub events: u64,
 }
 
-/// One answer to choose.
+/// One option of a multiple-choice question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    pub name: String,
-    /// What can be seen of it now.
-    pub small: String,
-    /// What came of it, to be read after answering.
-    pub verdict: String,
+    pub label: String,
+    /// Secondary text shown under the label, such as a node's current state.
+    pub detail: String,
+    /// Explanation shown after the learner answers.
+    pub feedback: String,
 }
 
-/// A question about a run, with its answer.
+/// A prediction question with its answer and explanation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
-    pub ask: String,
+    pub prompt: String,
     pub choices: Vec<Choice>,
-    /// The index of the right one.
-    pub right: usize,
-    /// The event that decided it, if one did.
-    pub decisive: Option<EventId>,
-    /// That event in a sentence.
-    pub line: String,
-    /// The rule that decided it.
+    /// Index into `choices`.
+    pub correct: usize,
+    /// First event of the simulation step that decided the outcome, if there is one.
+    pub deciding_step: Option<EventId>,
+    /// One-line description of `deciding_step`.
+    pub event_text: String,
+    /// The protocol rule that decided the outcome.
     pub rule: Option<RuleText>,
-    /// What led to it, back in time: events and sentences.
-    pub chain: Vec<(Option<EventId>, String)>,
-    /// When the outcome stands.
-    pub until: Micros,
+    /// The causal chain behind the outcome, newest first, as events and their descriptions.
+    pub causes: Vec<(Option<EventId>, String)>,
+    /// The simulated time at which the outcome is known.
+    pub resolved_at: Micros,
 }
 
-/// Asks what `kind` says of this run at this moment: `winner`, `first`, `write`, `read`, `votes`, `next`, `leaders 1s`,
-/// `store`, `how_long`.
+/// Builds a question about what happens after `moment`. `kind` is one of `KINDS`, and `leaders` also accepts a
+/// duration, as in `leaders 1s`.
 ///
 /// # Errors
-/// The kind is not known, or at this moment there is nothing of the kind to ask.
-pub fn ask(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, String> {
-    answered(copy::Copy::at(recording, moment)?, kind)
+/// The kind is unknown or does not apply at this moment.
+pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, String> {
+    question_for(copy::Fork::at(recording, moment)?, kind)
 }
 
-/// The same, had chance fallen otherwise from that moment on: where the answer hangs on that, nobody can know it.
+/// Builds a question from a fork whose RNG is reseeded at `moment`, to test whether the answer is predictable.
 ///
 /// # Errors
-/// As [`ask`].
-pub fn ask_with_other_luck(recording: &Recording, moment: Moment, kind: &str, luck: u64) -> Result<Question, String> {
-    let mut copy = copy::Copy::at(recording, moment)?;
-    copy.sim.draw_anew(luck);
-    answered(copy, kind)
+/// See `build_question`.
+pub fn build_question_reseeded(
+    recording: &Recording,
+    moment: Moment,
+    kind: &str,
+    seed: u64,
+) -> Result<Question, String> {
+    let mut fork = copy::Fork::at(recording, moment)?;
+    fork.sim.reseed(seed);
+    question_for(fork, kind)
 }
 
-fn answered(copy: copy::Copy, kind: &str) -> Result<Question, String> {
-    let (kind, detail) = kind.split_once(' ').unwrap_or((kind, ""));
+fn question_for(fork: copy::Fork, kind: &str) -> Result<Question, String> {
+    let (kind, argument) = kind.split_once(' ').unwrap_or((kind, ""));
     let question = match kind {
-        "winner" => outcomes::winner(copy),
-        "first" => outcomes::first(copy),
-        "write" => outcomes::write(copy),
-        "read" => reads::read(copy),
-        "votes" => outcomes::votes(copy),
-        "next" => outcomes::next(copy),
-        "leaders" => outcomes::leaders(copy, detail),
-        "store" => outcomes::store(copy),
-        "how_long" => outcomes::how_long(copy),
+        "winner" => outcomes::winner(fork),
+        "first" => outcomes::first(fork),
+        "write" => outcomes::write(fork),
+        "read" => reads::read(fork),
+        "votes" => outcomes::votes(fork),
+        "next" => outcomes::next(fork),
+        "leaders" => outcomes::leaders(fork, argument),
+        "store" => outcomes::store(fork),
+        "how_long" => outcomes::how_long(fork),
         _ => Err(t!("predict-error-unknown-kind", kind)),
     }?;
-    let sound = (2..=MOST_CHOICES).contains(&question.choices.len()) && question.right < question.choices.len();
-    if sound { Ok(question) } else { Err(t!("predict-error-one-choice").into()) }
+    let is_valid = (2..=MAX_CHOICES).contains(&question.choices.len()) && question.correct < question.choices.len();
+    if is_valid { Ok(question) } else { Err(t!("predict-error-one-choice").into()) }
 }
 
-/// The kinds that [`ask`] knows.
+/// The question kinds that `build_question` accepts.
 pub const KINDS: &[&str] = &["winner", "first", "write", "read", "votes", "next", "leaders", "store", "how_long"];

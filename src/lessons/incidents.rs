@@ -1,80 +1,86 @@
-//! What happens to real clusters, as their owners tell it, each with a run and the settings behind it. Runs and
-//! settings are those of the systems in the wild and of the interview cards.
+//! Troubleshooting guides for common production incidents. Each borrows its runs and settings from a real system's page
+//! or from an interview card.
 
-use super::reading::{Mistake, read, read_list};
-use super::walk::Walk;
-use super::wild::{Default, Story};
+use super::reading::{ContentError, parse_content, parse_list};
+use super::walk::Walkthrough;
+use super::wild::{CaseStudy, DefaultSetting};
 use serde::Deserialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Incident {
     pub id: String,
-    /// In the words of whoever it happened to.
+    /// The symptom as an operator would report it.
     pub title: String,
     pub about: String,
-    /// The text that has the run: `wild/etcd`.
+    /// Path of the content file that holds the runs, such as `wild/etcd`.
     pub from: String,
-    /// Which of its runs, and which one shows the same with the change.
+    /// Index of the run that reproduces the incident. `fixed_run` shows the same situation with the remedy applied.
     pub run: usize,
-    pub mended: Option<usize>,
+    #[serde(rename = "mended")]
+    pub fixed_run: Option<usize>,
     #[serde(default)]
-    pub look: Vec<String>,
-    pub change: Vec<Change>,
-    /// An experiment that sets the remedies side by side; empty if there is none.
+    #[serde(rename = "look")]
+    pub checks: Vec<String>,
+    #[serde(rename = "change")]
+    pub remedies: Vec<Remedy>,
+    /// Id of a lab experiment that compares the remedies, or empty.
     #[serde(default)]
     pub lab: String,
-    /// How `conclave-cli log` is called on the logs of this system; empty if it cannot read them.
+    /// The `conclave-cli log` command line for this system's logs, or empty if they are not supported.
     #[serde(default)]
-    pub log: String,
+    #[serde(rename = "log")]
+    pub log_command: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Change {
-    /// A setting, as the system calls it.
+pub struct Remedy {
+    /// The setting's name in the real system.
     pub name: String,
-    pub to: String,
+    #[serde(rename = "to")]
+    pub advice: String,
 }
 
-/// The runs of a text, each with its title, and the settings that it names: with a link, and as shipped.
+/// The titled runs in a content file, and its settings as (name with documentation link, default value).
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Source {
-    pub runs: Vec<(String, Walk)>,
+pub struct IncidentSource {
+    pub runs: Vec<(String, Walkthrough)>,
     pub settings: Vec<(String, String)>,
 }
 
-/// Reads `incidents/index`.
+/// Parses `incidents/index`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_incidents(file: &str) -> Result<Vec<Incident>, Mistake> {
-    read_list(file, "incidents")
+/// The file is malformed.
+pub fn parse_incidents(text: &str) -> Result<Vec<Incident>, ContentError> {
+    parse_list(text, "incidents")
 }
 
-/// A system, with stories and settings, or an interview card, which is one story.
+/// A real system's file, with case studies and settings, or an interview card, which is a single case study.
 #[derive(Deserialize)]
 struct SourceFile {
-    stories: Option<Vec<Story>>,
+    #[serde(rename = "stories")]
+    case_studies: Option<Vec<CaseStudy>>,
     #[serde(default)]
-    defaults: Vec<Default>,
+    defaults: Vec<DefaultSetting>,
 }
 
-/// Reads the runs and settings of a system or of an interview card.
+/// Parses the runs and settings from a real system's file or an interview card.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_source(file: &str) -> Result<Source, Mistake> {
-    let SourceFile { stories, defaults } = read(file)?;
-    let stories = stories.map_or_else(|| read(file).map(|card: Story| vec![card]), Ok)?;
-    Ok(Source {
-        runs: stories.into_iter().map(|Story { title, walk }| (title, walk)).collect(),
-        settings: defaults.into_iter().map(|Default { name, value, .. }| (name, value)).collect(),
+/// The file is malformed.
+pub fn parse_incident_source(text: &str) -> Result<IncidentSource, ContentError> {
+    let SourceFile { case_studies, defaults } = parse_content(text)?;
+    let case_studies = case_studies.map_or_else(|| parse_content(text).map(|card: CaseStudy| vec![card]), Ok)?;
+    Ok(IncidentSource {
+        runs: case_studies.into_iter().map(|CaseStudy { title, walkthrough }| (title, walkthrough)).collect(),
+        settings: defaults.into_iter().map(|DefaultSetting { name, value, .. }| (name, value)).collect(),
     })
 }
 
-impl Source {
-    /// A setting by the name that the system gives it: with its link, and as shipped.
+impl IncidentSource {
+    /// Finds a setting by its name in the real system. Returns the linked name and the default value.
     pub fn setting(&self, name: &str) -> Option<&(String, String)> {
-        let written = format!("[{name}](");
-        self.settings.iter().find(|(known, _)| known == name || known.starts_with(&written))
+        let link_prefix = format!("[{name}](");
+        self.settings.iter().find(|(label, _)| label == name || label.starts_with(&link_prefix))
     }
 }

@@ -1,50 +1,53 @@
-//! Interview cards: a question, hints, the points of a good answer, the common wrong one, and the run that shows it.
+//! Interview preparation: question cards, mock interviews and the cheat sheet.
 
-use super::reading::{Mistake, read, read_list, spoken};
-use super::walk::Walk;
+use super::reading::{ContentError, parse_content, parse_list, qa_pairs};
+use super::walk::Walkthrough;
 use serde::{Deserialize, Deserializer};
 
-/// A line of the list of questions.
+/// An entry in the list of interview cards.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Card {
+pub struct CardSummary {
     pub id: String,
     pub title: String,
 }
 
-/// One question, as its file tells it.
+/// An interview question with hints, a model answer, a common misconception and a run that demonstrates it.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Question {
+pub struct InterviewCard {
     pub title: String,
     pub question: String,
     #[serde(default)]
     pub hints: Vec<String>,
-    /// What an answer should mention, each to be ticked.
+    /// Checklist of points that an answer should cover.
     #[serde(default)]
     pub points: Vec<String>,
-    /// A whole answer in sentences, as one would say it in about 90 seconds.
-    pub aloud: String,
-    pub strong: String,
-    pub wrong: String,
-    #[serde(deserialize_with = "spoken")]
+    /// A complete answer that takes about 90 seconds to say.
+    #[serde(rename = "aloud")]
+    pub model_answer: String,
+    #[serde(rename = "strong")]
+    pub strong_answer: String,
+    #[serde(rename = "wrong")]
+    pub misconception: String,
+    #[serde(deserialize_with = "qa_pairs")]
     pub follow_ups: Vec<(String, String)>,
-    /// More of them: what interviewers were heard to ask.
-    #[serde(default, deserialize_with = "spoken")]
-    asked: Vec<(String, String)>,
+    /// Follow-up questions reported from real interviews. `parse_card` moves them into `follow_ups`.
+    #[serde(default, deserialize_with = "qa_pairs")]
+    #[serde(rename = "asked")]
+    extra_follow_ups: Vec<(String, String)>,
     pub sources: String,
-    /// A lesson in which the rule in question is taken out; empty if there is none.
+    /// Id of a lesson that disables the relevant rule, or empty.
     #[serde(default)]
     pub lesson: String,
-    /// An experiment that sets the answers side by side; empty if there is none.
+    /// Id of a lab experiment that compares the alternatives, or empty.
     #[serde(default)]
     pub lab: String,
-    /// The run that shows it.
     #[serde(rename = "*")]
-    pub walk: Walk,
+    pub walkthrough: Walkthrough,
 }
 
-/// A timed mock interview: prompts, one after the other.
+/// A sequence of timed prompts.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Mock {
+pub struct MockInterview {
     pub id: String,
     pub title: String,
     pub about: String,
@@ -53,93 +56,102 @@ pub struct Mock {
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Prompt {
-    pub say: String,
+    #[serde(rename = "say")]
+    pub text: String,
     pub seconds: u64,
-    /// What the interviewer listens for.
+    /// Points that the interviewer listens for.
     #[serde(default)]
-    pub listen: Vec<String>,
-    /// A question whose card goes deeper; may be empty.
+    #[serde(rename = "listen")]
+    pub rubric: Vec<String>,
+    /// Id of an interview card that covers the topic in depth, or empty.
     #[serde(default)]
-    pub see: String,
+    #[serde(rename = "see")]
+    pub card_id: String,
 }
 
-/// A line of the cheat sheet's table. The measured columns come from the experiment `lab/cheat-sheet`; a test writes them.
+/// A row of the cheat sheet's comparison table. A test generates the measured columns from `lab/cheat-sheet`.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Row {
+pub struct TradeOffRow {
     pub name: String,
     pub idea: String,
-    /// How much there is to get wrong: low, medium, high.
+    /// Implementation complexity: low, medium or high.
     pub complexity: String,
     pub consistency: String,
-    pub fence: String,
+    #[serde(rename = "fence")]
+    pub fencing: String,
     pub used_by: String,
-    pub fail_over: Measured,
-    pub messages: Measured,
-    /// In how many runs an old leader did damage at the store: after a cut, and after a pause.
-    pub cut_off: Measured,
-    pub paused: Measured,
+    #[serde(rename = "fail_over")]
+    pub failover: Measurement,
+    pub messages: Measurement,
+    /// How many runs had a stale leader damage the store after a partition. `pause_damage` counts the same after a
+    /// pause.
+    #[serde(rename = "cut_off")]
+    pub partition_damage: Measurement,
+    #[serde(rename = "paused")]
+    pub pause_damage: Measurement,
 }
 
-/// A number from the lab, and the address of a run behind it.
+/// A lab result and the URL of a run that illustrates it.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[serde(from = "(String, String)")]
-pub struct Measured {
+pub struct Measurement {
     pub text: String,
-    pub run: String,
+    #[serde(rename = "run")]
+    pub url: String,
 }
 
-/// Everything that the list page and the cheat sheet need.
+/// The content of the interview overview page and the cheat sheet.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Book {
-    pub questions: Vec<Card>,
-    pub mocks: Vec<Mock>,
+pub struct InterviewIndex {
+    pub questions: Vec<CardSummary>,
+    pub mocks: Vec<MockInterview>,
     #[serde(deserialize_with = "facts")]
     pub facts: Vec<(String, Vec<String>)>,
-    /// What to read next.
     #[serde(default)]
-    pub reading: Vec<String>,
+    #[serde(rename = "reading")]
+    pub further_reading: Vec<String>,
 }
 
-/// Reads `interview/index`.
+/// Parses `interview/index`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_book(file: &str) -> Result<Book, Mistake> {
-    read(file)
+/// The file is malformed.
+pub fn parse_index(text: &str) -> Result<InterviewIndex, ContentError> {
+    parse_content(text)
 }
 
 #[derive(Deserialize)]
-struct Fact {
+struct FactGroup {
     title: String,
     #[serde(default)]
     lines: Vec<String>,
 }
 
 fn facts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, Vec<String>)>, D::Error> {
-    let list: Vec<Fact> = Vec::deserialize(deserializer)?;
-    Ok(list.into_iter().map(|Fact { title, lines }| (title, lines)).collect())
+    let list: Vec<FactGroup> = Vec::deserialize(deserializer)?;
+    Ok(list.into_iter().map(|FactGroup { title, lines }| (title, lines)).collect())
 }
 
-/// Reads the file of one question.
+/// Parses an interview card's file.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_question(file: &str) -> Result<Question, Mistake> {
-    let mut question: Question = read(file)?;
-    question.follow_ups.append(&mut question.asked);
-    Ok(question)
+/// The file is malformed.
+pub fn parse_card(text: &str) -> Result<InterviewCard, ContentError> {
+    let mut card: InterviewCard = parse_content(text)?;
+    card.follow_ups.append(&mut card.extra_follow_ups);
+    Ok(card)
 }
 
-/// Reads `interview/trade-off`.
+/// Parses `interview/trade-off`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_trade_off(file: &str) -> Result<Vec<Row>, Mistake> {
-    read_list(file, "rows")
+/// The file is malformed.
+pub fn parse_trade_offs(text: &str) -> Result<Vec<TradeOffRow>, ContentError> {
+    parse_list(text, "rows")
 }
 
-impl From<(String, String)> for Measured {
-    fn from((text, run): (String, String)) -> Measured {
-        Measured { text, run }
+impl From<(String, String)> for Measurement {
+    fn from((text, url): (String, String)) -> Measurement {
+        Measurement { text, url }
     }
 }

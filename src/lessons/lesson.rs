@@ -1,69 +1,73 @@
-//! A lesson as its file tells it: a recording, its steps, and notes for whoever teaches with it.
+//! Guided lessons. A lesson is a walkthrough of a recorded run, with captions and notes for teachers.
 
-use super::reading::{Mistake, read, read_list, spoken};
-use super::still::Still;
-use super::walk::Walk;
+use super::reading::{ContentError, parse_content, parse_list, qa_pairs};
+use super::still::Thumbnail;
+use super::walk::Walkthrough;
 use serde::Deserialize;
 
-/// A line of the list of lessons.
+/// An entry in the list of lessons.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Card {
+pub struct LessonSummary {
     pub id: String,
     pub title: String,
     pub about: String,
-    /// `start`, `five` or `breaking`.
+    /// The column of the lesson list: `start`, `five` or `breaking`.
     pub column: String,
-    /// The family's id.
-    pub family: String,
+    #[serde(rename = "family")]
+    pub algorithm: String,
     pub minutes: u64,
-    /// Ids of lessons that should come first.
+    /// Ids of lessons to take first.
     #[serde(default)]
-    pub needs: Vec<String>,
-    /// The step of its key moment, counted from 1, and the picture of it.
-    pub key: u64,
-    pub still: Still,
+    #[serde(rename = "needs")]
+    pub prerequisites: Vec<String>,
+    /// The 1-based number of the step that the thumbnail shows.
+    #[serde(rename = "key")]
+    pub key_step: u64,
+    #[serde(rename = "still")]
+    pub thumbnail: Thumbnail,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Lesson {
     pub title: String,
     #[serde(rename = "*")]
-    pub walk: Walk,
-    pub teacher: Teacher,
+    pub walkthrough: Walkthrough,
+    pub teacher: TeacherNotes,
 }
 
-/// Notes for whoever teaches with it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
-pub struct Teacher {
+pub struct TeacherNotes {
     pub minutes: u64,
     #[serde(default)]
     pub goals: Vec<String>,
     #[serde(default)]
     pub mistakes: Vec<String>,
-    #[serde(deserialize_with = "spoken")]
+    #[serde(deserialize_with = "qa_pairs")]
     pub questions: Vec<(String, String)>,
     #[serde(default)]
-    pub left_out: Vec<String>,
-    /// What to try by hand afterwards.
+    #[serde(rename = "left_out")]
+    pub omissions: Vec<String>,
+    /// Suggested experiments to try after the lesson.
     #[serde(default)]
-    pub open_play: String,
-    /// What the lesson rests on.
+    #[serde(rename = "open_play")]
+    pub free_play: String,
+    /// Citations for the lesson's content.
     #[serde(default)]
     pub sources: String,
 }
 
-/// Reads `lessons/index`.
+/// Parses `lessons/index`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_index(file: &str) -> Result<Vec<Card>, Mistake> {
-    read_list(file, "lessons")
+/// The file is malformed.
+pub fn parse_index(text: &str) -> Result<Vec<LessonSummary>, ContentError> {
+    parse_list(text, "lessons")
 }
 
-/// Reads the file of one lesson.
+/// Parses a lesson's file.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_lesson(file: &str) -> Result<Lesson, Mistake> {
-    read(file)
+/// The file is malformed.
+pub fn parse_lesson(text: &str) -> Result<Lesson, ContentError> {
+    parse_content(text)
 }

@@ -1,97 +1,97 @@
-//! Facts of a run by name: `leader`, `N3.term`, `leader.log`, `store.refused`, `sent.vote_request`, `target1`.
-//! Claims are judged by them and captions are filled in from them, so that neither can drift from the run.
+//! Queries the state of a run by path, such as `leader`, `N3.term`, `store.refused` or `sent.vote_request`. Claims and
+//! captions both use these facts, which keeps lesson text consistent with the simulation.
 
 mod of_place;
 
 use super::verdicts;
-use crate::sim::clients::Clients;
-use crate::sim::event::What;
-use crate::sim::fault::Who;
-use crate::sim::flights::Tally;
-use crate::sim::linearizability::judge;
+use crate::sim::clients::ClientHistory;
+use crate::sim::event::EventKind;
+use crate::sim::fault::Target;
+use crate::sim::flights::MessageCounts;
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
-use crate::sim::request::Answer;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
+use crate::sim::request::Response;
 use crate::sim::rule::Reason;
 use crate::sim::settings::{Field, Settings, Value};
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Outcome, Row};
+use crate::sim::store::{LedgerEntry, WriteOutcome};
 use crate::sim::time::{MILLISECOND, Micros};
-use crate::words::event_line::kind_of;
-use crate::words::numbers::{grouped, listed, span};
-use crate::words::reads::found;
-use of_place::of_place;
-pub use of_place::{impatient, named};
+use crate::words::event_line::message_kind;
+use crate::words::numbers::{format_duration, format_nodes, format_number};
+use crate::words::reads::read_value;
+use of_place::process_fact;
+pub use of_place::{next_to_time_out, resolve_name};
 
-/// What a look-up answers.
+/// The value of a path in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fact {
     Number(u64),
-    /// As claims spell it; captions show it unchanged.
+    /// Text in the form that claims use.
     Text(String),
-    /// It exists and is empty: nobody leads, nothing was refused.
-    Nothing,
+    /// The path is valid but has no value now, such as `leader` during an election.
+    Empty,
 }
 
 impl Fact {
-    /// As a caption shows it.
-    pub fn shown(&self) -> String {
+    /// Formats the fact for a caption.
+    pub fn to_display_text(&self) -> String {
         match self {
-            Fact::Number(number) => grouped(*number),
+            Fact::Number(number) => format_number(*number),
             Fact::Text(text) => text.clone(),
-            Fact::Nothing => t!("number-no-nodes").into(),
+            Fact::Empty => t!("number-no-nodes").into(),
         }
     }
 
-    /// As a claim spells it.
-    pub fn plain(&self) -> String {
+    /// Formats the fact for comparison in a claim.
+    pub fn to_claim_text(&self) -> String {
         match self {
             Fact::Number(number) => number.to_string(),
             Fact::Text(text) => text.clone(),
-            Fact::Nothing => "none".into(),
+            Fact::Empty => "none".into(),
         }
     }
 }
 
-/// The fact with this name; `None` if there is no such fact.
+/// Returns the fact at `path`, or `None` if the path is unknown.
 pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
     let kernel = sim.kernel();
     let (head, rest) = path.split_once('.').unwrap_or((path, ""));
-    let measures = &kernel.measures;
+    let measures = &kernel.metrics;
     match (head, rest) {
         ("now", "") => number(sim.now() / MILLISECOND),
-        ("nodes", "") => number(u64::from(kernel.census.nodes)),
+        ("nodes", "") => number(u64::from(kernel.topology.nodes)),
         ("quorum", "") => number(kernel.members.quorum() as u64),
         ("up", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Up)),
         ("down", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
         ("down", "list") => list(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
-        ("leaders", _) => counted(rest, with_role(sim, Role::Leader)),
-        ("candidates", _) => counted(rest, with_role(sim, Role::Candidate)),
-        ("followers", _) => counted(rest, followers(sim)),
-        ("reign", "") => reign(nodes(sim).filter_map(|node| sim.inspect(node).standing.reign).max()),
+        ("leaders", _) => count_or_list(rest, nodes_with_role(sim, Role::Leader)),
+        ("candidates", _) => count_or_list(rest, nodes_with_role(sim, Role::Candidate)),
+        ("followers", _) => count_or_list(rest, followers(sim)),
+        ("reign", "") => term(nodes(sim).filter_map(|node| sim.inspect(node).role_state.term).max()),
         ("tenures", "") => number(measures.tenures.len() as u64),
-        ("leaderless", "") => text(span(rounded(leaderless(sim)))),
-        ("two_leaders", "") => text(span(rounded(measures.multi_leader))),
+        ("leaderless", "") => text(format_duration(floor_to_ms(leaderless_time(sim)))),
+        ("two_leaders", "") => text(format_duration(floor_to_ms(measures.multi_leader))),
         ("two_leaders", "ms") => number(measures.multi_leader / MILLISECOND),
-        ("acts", "") => number(sim.history().acts.len() as u64),
-        ("elections", "") => number(elections(sim)),
-        ("answers", "stale") => number(judge(&kernel.clients).stale.len() as u64),
-        ("answers", "found") => Some(last_found(&kernel.clients).map_or(Fact::Nothing, Fact::Text)),
-        ("answers", kind) => number(answers(sim, kind)),
-        ("told", id) => number(told(sim, id)),
-        ("sent", kind) => tally(sim, kind, |tally| tally.sent),
-        ("lost", kind) => tally(sim, kind, |tally| tally.lost),
-        ("delivered", kind) => tally(sim, kind, |tally| tally.delivered),
-        ("flying", kind) => number(flying(sim, kind)),
-        ("step", what) => step(sim, what),
-        ("store", what) => store(sim, what),
-        ("promise", id) => verdicts::promise(sim, id).map(|verdict| Fact::Text(verdict.into())),
-        ("broken", "") => number(verdicts::broken(sim)),
-        ("setting", what) => setting_of_family(sim, what),
-        ("wires", what) => setting(&kernel.network.wires, what),
-        ("work", what) => setting(&kernel.work, what),
-        _ => of_place(sim, head, rest),
+        ("acts", "") => number(sim.history().actions.len() as u64),
+        ("elections", "") => number(election_count(sim)),
+        ("answers", "stale") => number(check_linearizability(&kernel.clients).stale_reads.len() as u64),
+        ("answers", "found") => Some(last_read_value(&kernel.clients).map_or(Fact::Empty, Fact::Text)),
+        ("answers", kind) => number(response_count(sim, kind)),
+        ("told", id) => number(note_count(sim, id)),
+        ("sent", kind) => message_count(sim, kind, |tally| tally.sent),
+        ("lost", kind) => message_count(sim, kind, |tally| tally.lost),
+        ("delivered", kind) => message_count(sim, kind, |tally| tally.delivered),
+        ("flying", kind) => number(in_flight_count(sim, kind)),
+        ("step", key) => step_fact(sim, key),
+        ("store", key) => store_fact(sim, key),
+        ("promise", id) => verdicts::invariant_status_id(sim, id).map(|status_id| Fact::Text(status_id.into())),
+        ("broken", "") => number(verdicts::violation_count(sim)),
+        ("setting", key) => protocol_setting(sim, key),
+        ("wires", key) => setting(&kernel.network.config, key),
+        ("work", key) => setting(&kernel.workload, key),
+        _ => process_fact(sim, head, rest),
     }
 }
 
@@ -103,257 +103,259 @@ fn text(text: String) -> Option<Fact> {
     Some(Fact::Text(text))
 }
 
-fn place(place: Option<Place>) -> Fact {
-    place.map_or(Fact::Nothing, |place| Fact::Text(place.to_string()))
+fn process(process: Option<ProcessId>) -> Fact {
+    process.map_or(Fact::Empty, |process| Fact::Text(process.to_string()))
 }
 
-fn reign(reign: Option<Reign>) -> Option<Fact> {
-    Some(match reign {
-        None => Fact::Nothing,
-        Some(Reign { number, by: 0 }) => Fact::Number(number),
-        Some(reign) => Fact::Text(reign.to_string()),
+fn term(term: Option<Term>) -> Option<Fact> {
+    Some(match term {
+        None => Fact::Empty,
+        Some(Term { number, node: 0 }) => Fact::Number(number),
+        Some(term) => Fact::Text(term.to_string()),
     })
 }
 
-fn count(places: impl Iterator<Item = Place>) -> Option<Fact> {
-    number(places.count() as u64)
+fn count(processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
+    number(processes.count() as u64)
 }
 
-fn list(places: impl Iterator<Item = Place>) -> Option<Fact> {
-    let places: Vec<Place> = places.collect();
-    if places.is_empty() { Some(Fact::Nothing) } else { text(listed(&places)) }
+fn list(processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
+    let processes: Vec<ProcessId> = processes.collect();
+    if processes.is_empty() { Some(Fact::Empty) } else { text(format_nodes(&processes)) }
 }
 
-/// `leaders` counts, `leaders.list` names.
-fn counted(rest: &str, places: impl Iterator<Item = Place>) -> Option<Fact> {
+/// Counts the processes (`leaders`), or lists them if `rest` is `list` (`leaders.list`).
+fn count_or_list(rest: &str, processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
     match rest {
-        "" => count(places),
-        "list" => list(places),
+        "" => count(processes),
+        "list" => list(processes),
         _ => None,
     }
 }
 
-fn nodes(sim: &dyn Simulation) -> impl Iterator<Item = Place> + use<> {
-    sim.kernel().census.nodes().collect::<Vec<_>>().into_iter()
+fn nodes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
+    sim.kernel().topology.nodes().collect::<Vec<_>>().into_iter()
 }
 
-pub fn status(sim: &dyn Simulation, place: Place) -> Status {
-    sim.kernel().statuses[sim.kernel().census.slot(place)]
+pub fn status(sim: &dyn Simulation, process: ProcessId) -> Status {
+    sim.kernel().statuses[sim.kernel().topology.slot(process)]
 }
 
-pub fn with_role(sim: &dyn Simulation, role: Role) -> impl Iterator<Item = Place> {
+pub fn nodes_with_role(sim: &dyn Simulation, role: Role) -> impl Iterator<Item = ProcessId> {
     let kernel = sim.kernel();
-    let fits = move |&node: &Place| {
-        status(sim, node) != Status::Down && kernel.standings[kernel.census.slot(node)].role == role
+    let is_match = move |&node: &ProcessId| {
+        status(sim, node) != Status::Down && kernel.role_states[kernel.topology.slot(node)].role == role
     };
-    nodes(sim).filter(fits)
+    nodes(sim).filter(is_match)
 }
 
-/// Live nodes that follow the newest leader.
-fn followers(sim: &dyn Simulation) -> impl Iterator<Item = Place> {
+/// Live nodes that follow the most recent leader.
+fn followers(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> {
     let kernel = sim.kernel();
-    let leader = kernel.resolve(Who::Leader);
-    let follows = move |&node: &Place| {
+    let leader = kernel.resolve(Target::Leader);
+    let is_follower = move |&node: &ProcessId| {
         leader.is_some()
             && leader != Some(node)
             && status(sim, node) != Status::Down
-            && kernel.standings[kernel.census.slot(node)].follows == leader
+            && kernel.role_states[kernel.topology.slot(node)].leader == leader
     };
-    nodes(sim).filter(follows)
+    nodes(sim).filter(is_follower)
 }
 
-fn rounded(span: Micros) -> Micros {
-    span / MILLISECOND * MILLISECOND
+fn floor_to_ms(duration: Micros) -> Micros {
+    duration / MILLISECOND * MILLISECOND
 }
 
-/// Since the run began, the present stretch counted in.
-fn leaderless(sim: &dyn Simulation) -> Micros {
-    let mut measures = sim.kernel().measures.clone();
+/// Total time without a leader, including any period still in progress.
+fn leaderless_time(sim: &dyn Simulation) -> Micros {
+    let mut measures = sim.kernel().metrics.clone();
     measures.advance(sim.now());
     measures.leaderless
 }
 
-fn elections(sim: &dyn Simulation) -> u64 {
-    let stands = |what: &What| matches!(what, What::Became(standing) if standing.role == Role::Candidate);
-    sim.history().events().filter(|event| stands(&event.what)).count() as u64
+fn election_count(sim: &dyn Simulation) -> u64 {
+    let is_candidacy = |event_kind: &EventKind| matches!(event_kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate);
+    sim.history().events().filter(|event| is_candidacy(&event.kind)).count() as u64
 }
 
-fn answers(sim: &dyn Simulation, kind: &str) -> u64 {
-    let fits = |what: &What| match what {
-        What::Answered { answer, .. } => kind == answer_id(answer),
+fn response_count(sim: &dyn Simulation, kind: &str) -> u64 {
+    let is_match = |event_kind: &EventKind| match event_kind {
+        EventKind::ClientResponse { response, .. } => kind == response_id(response),
         _ => false,
     };
-    sim.history().events().filter(|event| fits(&event.what)).count() as u64
+    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
 }
 
-/// What the last read found.
-fn last_found(clients: &Clients) -> Option<String> {
-    clients.all().filter_map(|(_, asked)| Some((asked.answered?, found(asked)?))).max().map(|(_, found)| found)
+/// The value returned by the most recent read.
+fn last_read_value(clients: &ClientHistory) -> Option<String> {
+    clients
+        .all()
+        .filter_map(|(_, request)| Some((request.completed?, read_value(request)?)))
+        .max()
+        .map(|(_, value)| value)
 }
 
-/// `written`, `read`, `refused` or `unknown`.
-pub fn answer_id(answer: &Answer) -> &'static str {
-    match answer {
-        Answer::Written { .. } => "written",
-        Answer::Read { .. } => "read",
-        Answer::Refused(_) => "refused",
-        Answer::Unknown(_) => "unknown",
+/// The name of a response in claims.
+pub fn response_id(response: &Response) -> &'static str {
+    match response {
+        Response::Written { .. } => "written",
+        Response::Read { .. } => "read",
+        Response::Rejected(_) => "refused",
+        Response::Unknown(_) => "unknown",
     }
 }
 
-fn told(sim: &dyn Simulation, id: &str) -> u64 {
-    let fits = |what: &What| matches!(what, What::Told(note) if note.id == id);
-    sim.history().events().filter(|event| fits(&event.what)).count() as u64
+fn note_count(sim: &dyn Simulation, id: &str) -> u64 {
+    let is_match = |event_kind: &EventKind| matches!(event_kind, EventKind::Note(note) if note.id == id);
+    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
 }
 
-/// Of one kind of the family by its id, or of all its kinds.
-fn tally(sim: &dyn Simulation, kind: &str, read: fn(&Tally) -> u64) -> Option<Fact> {
-    let kinds = 0..sim.kinds().len() as u8;
+/// Sums `counter` over message kinds. `kind` is one id, several joined by `+`, or `all`.
+fn message_count(sim: &dyn Simulation, kind: &str, counter: fn(&MessageCounts) -> u64) -> Option<Fact> {
+    let kinds = 0..sim.message_kinds().len() as u8;
     if kind == "all" {
-        return number(kinds.map(|kind| read(&sim.kernel().tally_of(kind))).sum());
+        return number(kinds.map(|kind| counter(&sim.kernel().message_counts(kind))).sum());
     }
-    let parts = kind.split('+');
+    let ids = kind.split('+');
     let mut total = 0;
-    for part in parts {
-        let index = kind_number(sim, part)?;
-        total += read(&sim.kernel().tally_of(index));
+    for id in ids {
+        let index = kind_index(sim, id)?;
+        total += counter(&sim.kernel().message_counts(index));
     }
     number(total)
 }
 
-fn kind_number(sim: &dyn Simulation, id: &str) -> Option<u8> {
-    (0..=u8::MAX).find(|&number| kind_of(sim, number).is_some_and(|kind| kind.id == id))
+fn kind_index(sim: &dyn Simulation, id: &str) -> Option<u8> {
+    (0..=u8::MAX).find(|&number| message_kind(sim, number).is_some_and(|kind| kind.id == id))
 }
 
-/// How many messages of this kind are under way.
-fn flying(sim: &dyn Simulation, kind: &str) -> u64 {
+/// Number of in-flight messages of this kind, or of any kind for `all`.
+fn in_flight_count(sim: &dyn Simulation, kind: &str) -> u64 {
     use crate::sim::flights::FlightState;
-    let wanted = kind_number(sim, kind);
-    let flights = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::Flying);
-    flights.filter(|flight| kind == "all" || Some(flight.message.kind) == wanted).count() as u64
+    let index = kind_index(sim, kind);
+    let flights = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+    flights.filter(|flight| kind == "all" || Some(flight.message.kind) == index).count() as u64
 }
 
-// ---- what happened last --------------------------------------------------------------------------------------
-
-/// Of the step taken last: `delivered` (the kind), `from`, `at`, `reason`, `rule`, `timer`, `told`, `answered`.
-fn step(sim: &dyn Simulation, what: &str) -> Option<Fact> {
+/// A fact about the most recent simulation step, such as `step.delivered` or `step.reason`.
+fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let history = sim.history();
     let first = history.event(sim.kernel().step_event())?;
     let mut events = (first.id..history.end()).filter_map(|id| history.event(id));
-    let fact = match what {
-        "at" => place(Some(first.place)),
-        "delivered" => match first.what {
-            What::Delivered { message } => kind_of(sim, message.kind).map(|kind| Fact::Text(kind.id.into()))?,
-            _ => Fact::Nothing,
+    let fact = match key {
+        "at" => process(Some(first.process)),
+        "delivered" => match first.kind {
+            EventKind::Delivered { message } => {
+                message_kind(sim, message.kind).map(|kind| Fact::Text(kind.id.into()))?
+            }
+            _ => Fact::Empty,
         },
-        "from" => match first.what {
-            What::Delivered { message } => place(Some(message.from)),
-            _ => Fact::Nothing,
+        "from" => match first.kind {
+            EventKind::Delivered { message } => process(Some(message.from)),
+            _ => Fact::Empty,
         },
-        "timer" => match first.what {
-            What::TimerFired { timer } => {
+        "timer" => match first.kind {
+            EventKind::TimerFired { timer } => {
                 Fact::Text(sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer").into())
             }
-            _ => Fact::Nothing,
+            _ => Fact::Empty,
         },
-        "rule" => first.rule.map_or(Fact::Nothing, |rule| Fact::Text(rule.to_string())),
-        "reason" => first.reason.map_or(Fact::Nothing, |Reason(id)| Fact::Text(id.into())),
+        "rule" => first.rule.map_or(Fact::Empty, |rule| Fact::Text(rule.to_string())),
+        "reason" => first.reason.map_or(Fact::Empty, |Reason(id)| Fact::Text(id.into())),
         "told" => events
-            .find_map(|event| match event.what {
-                What::Told(note) => Some(Fact::Text(note.id.into())),
+            .find_map(|event| match event.kind {
+                EventKind::Note(note) => Some(Fact::Text(note.id.into())),
                 _ => None,
             })
-            .unwrap_or(Fact::Nothing),
+            .unwrap_or(Fact::Empty),
         "answered" => events
-            .find_map(|event| match event.what {
-                What::Answered { answer, .. } => Some(Fact::Text(answer_id(&answer).into())),
+            .find_map(|event| match event.kind {
+                EventKind::ClientResponse { response, .. } => Some(Fact::Text(response_id(&response).into())),
                 _ => None,
             })
-            .unwrap_or(Fact::Nothing),
+            .unwrap_or(Fact::Empty),
         "number" => events
-            .find_map(|event| match event.what {
-                What::Told(note) => Some(Fact::Number(note.numbers[0])),
+            .find_map(|event| match event.kind {
+                EventKind::Note(note) => Some(Fact::Number(note.numbers[0])),
                 _ => None,
             })
-            .unwrap_or(Fact::Nothing),
+            .unwrap_or(Fact::Empty),
         _ => return None,
     };
     Some(fact)
 }
 
-// ---- the store -----------------------------------------------------------------------------------------------
-
-fn store(sim: &dyn Simulation, what: &str) -> Option<Fact> {
+fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let store = &sim.kernel().store;
-    let damage = &store.damage;
-    let last = store.rows.back();
-    match what {
-        "highest" => reign(store.highest),
-        "fencing" => setting(&store.guard, "fencing"),
+    let damage = &store.stats;
+    let last = store.ledger.back();
+    match key {
+        "highest" => term(store.highest_token),
+        "fencing" => setting(&store.config, "fencing"),
         "accepted" => number(damage.accepted),
-        "refused" => number(damage.refused),
+        "refused" => number(damage.rejected),
         "corrupted" => number(damage.corrupted),
         "lost_updates" => number(damage.lost_updates),
-        "double_runs" => number(damage.double_runs),
+        "double_runs" => number(damage.duplicate_runs),
         "missed_runs" => number(damage.missed_runs),
-        "half_runs" => number(damage.half_runs),
+        "half_runs" => number(damage.unfinished_runs),
         "diverged" => number(damage.diverged),
-        "rows" => number(store.rows.len() as u64),
-        "last" => Some(last.map_or(Fact::Nothing, |row| Fact::Text(outcome_id(row.outcome).into()))),
-        "last.writer" => Some(place(last.map(|row| row.writer))),
+        "rows" => number(store.ledger.len() as u64),
+        "last" => Some(last.map_or(Fact::Empty, |row| Fact::Text(outcome_id(row.outcome).into()))),
+        "last.writer" => Some(process(last.map(|row| row.writer))),
         "last.number" => number(last.map_or(0, |row| row.number)),
-        "last.token" => last.map_or(Some(Fact::Nothing), |row| reign(row.token)),
-        "last.victim" => Some(place(last.and_then(|row| row.victim).map(|victim| victim.writer))),
-        _ => by_writer(sim, what),
+        "last.token" => last.map_or(Some(Fact::Empty), |row| term(row.token)),
+        "last.victim" => Some(process(last.and_then(|row| row.conflict).map(|victim| victim.writer))),
+        _ => writer_fact(sim, key),
     }
 }
 
-/// `store.N1.accepted`: how many rows of this writer ended like this.
-fn by_writer(sim: &dyn Simulation, what: &str) -> Option<Fact> {
-    let (who, outcome) = what.split_once('.')?;
-    let writer = named(sim, who)??;
-    let fits = |row: &&Row| row.writer == writer && outcome_id(row.outcome) == outcome;
-    number(sim.kernel().store.rows.iter().filter(fits).count() as u64)
+/// Counts the store's rows with a given writer and outcome, as in `store.N1.accepted`.
+fn writer_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let (name, outcome) = key.split_once('.')?;
+    let writer = resolve_name(sim, name)??;
+    let is_match = |row: &&LedgerEntry| row.writer == writer && outcome_id(row.outcome) == outcome;
+    number(sim.kernel().store.ledger.iter().filter(is_match).count() as u64)
 }
 
-/// As claims spell what became of a write.
-pub fn outcome_id(outcome: Outcome) -> &'static str {
+/// The name of a store write's outcome in claims.
+pub fn outcome_id(outcome: WriteOutcome) -> &'static str {
     match outcome {
-        Outcome::Accepted => "accepted",
-        Outcome::Repeated => "repeated",
-        Outcome::Refused => "refused",
-        Outcome::Stale => "stale",
-        Outcome::Overwrote => "overwrote",
+        WriteOutcome::Accepted => "accepted",
+        WriteOutcome::Duplicate => "repeated",
+        WriteOutcome::Rejected => "refused",
+        WriteOutcome::Stale => "stale",
+        WriteOutcome::Overwrote => "overwrote",
     }
 }
 
-// ---- settings ------------------------------------------------------------------------------------------------
-
-fn setting_of_family(sim: &dyn Simulation, what: &str) -> Option<Fact> {
-    let (id, part) = what.split_once('.').unwrap_or((what, ""));
-    let field = sim.fields().iter().find(|field| field.id == id)?;
-    value(sim.setting(Place::Node(1), field.key), field, part)
+fn protocol_setting(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
+    let field = sim.setting_fields().iter().find(|field| field.id == id)?;
+    value(sim.setting(ProcessId::Node(1), field.key), field, suffix)
 }
 
-fn setting<S: Settings>(settings: &S, what: &str) -> Option<Fact> {
-    let (id, part) = what.split_once('.').unwrap_or((what, ""));
+fn setting<S: Settings>(settings: &S, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
     let field = S::FIELDS.iter().find(|field| field.id == id)?;
-    value(settings.value(field.key), field, part)
+    value(settings.value(field.key), field, suffix)
 }
 
-/// `election_timeout` reads "150 ms to 300 ms", `election_timeout.low` the number of milliseconds.
-fn value(value: Value, field: &Field, part: &str) -> Option<Fact> {
+/// Converts a setting to a fact. `suffix` selects `low` or `high` of a range, or `ms` for a duration as a number.
+fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
     use crate::sim::settings::FieldKind;
-    match (value, part) {
-        (Value::Switch(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),
-        (Value::Span(time), "") => text(span(time)),
-        (Value::Span(time), "ms") => number(time / MILLISECOND),
-        (Value::Range(low, high), "") if low == high => text(span(low)),
-        (Value::Range(low, high), "") => text(t!("action-value-range", low = span(low), high = span(high))),
-        (Value::Range(low, _), "low") => text(span(low)),
-        (Value::Range(_, high), "high") => text(span(high)),
+    match (value, suffix) {
+        (Value::Bool(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),
+        (Value::Duration(time), "") => text(format_duration(time)),
+        (Value::Duration(time), "ms") => number(time / MILLISECOND),
+        (Value::Range(low, high), "") if low == high => text(format_duration(low)),
+        (Value::Range(low, high), "") => {
+            text(t!("action-value-range", low = format_duration(low), high = format_duration(high)))
+        }
+        (Value::Range(low, _), "low") => text(format_duration(low)),
+        (Value::Range(_, high), "high") => text(format_duration(high)),
         (Value::Count(count), "") => number(count),
-        (Value::Chance(chance), "") => text(crate::words::numbers::percent(chance)),
+        (Value::Probability(probability), "") => text(crate::words::numbers::format_percent(probability)),
         (Value::Choice(choice), "") => match field.kind {
             FieldKind::Choice(choices) => choices.get(usize::from(choice)).map(|id| Fact::Text((*id).into())),
             _ => None,

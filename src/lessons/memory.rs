@@ -1,35 +1,37 @@
-//! What somebody has read, answered and missed, and when it is to be asked again. Times are seconds of any one clock.
+//! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any fixed
+//! epoch.
 
-use super::reading::{Mistake, read};
-use crate::share::json::line::line;
+use super::reading::{ContentError, parse_content};
+use crate::share::json::line::to_json_line;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-const MINUTE: u64 = 60;
-const DAY: u64 = 86_400;
-/// How long after a miss it is asked again, and then after each right answer; after the last one it is known.
-const AGAIN: [u64; 4] = [10 * MINUTE, DAY, 3 * DAY, 7 * DAY];
-/// As a file says what it is.
-const KIND: &str = "conclave-trainer";
+const MINUTE_S: u64 = 60;
+const DAY_S: u64 = 86_400;
+/// Delay before each review of a missed item. A correct answer advances to the next delay, and after the last one the
+/// item is learned.
+const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
+/// The `kind` field that identifies a progress file.
+const FILE_KIND: &str = "conclave-trainer";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Entry {
-    pub right: u64,
+pub struct ItemProgress {
+    pub correct: u64,
     pub missed: u64,
-    /// When it was last looked at.
-    pub last: u64,
-    /// Which wait of [`AGAIN`] it is in, and when that ends; none if it was never missed, or is known again.
+    pub last_seen_s: u64,
+    /// Index into `REVIEW_INTERVALS_S` and time of the next review. `None` if the item was never missed or has been
+    /// learned.
     due: Option<(usize, u64)>,
 }
 
-/// By `interview/split-brain`, `practice/raft-crash/winner`, `lesson/zab`, `exercise/two-leaders`.
+/// Progress by item id, such as `interview/split-brain`, `practice/raft-crash/winner` or `lesson/zab`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Memory {
-    entries: BTreeMap<String, Entry>,
+pub struct TrainerProgress {
+    entries: BTreeMap<String, ItemProgress>,
 }
 
-impl Memory {
-    pub fn get(&self, id: &str) -> Option<&Entry> {
+impl TrainerProgress {
+    pub fn get(&self, id: &str) -> Option<&ItemProgress> {
         self.entries.get(id)
     }
 
@@ -37,89 +39,97 @@ impl Memory {
         self.entries.is_empty()
     }
 
-    /// It was read.
-    pub fn note_read(&mut self, id: &str, now: u64) {
-        self.entries.entry(id.to_owned()).or_default().last = now;
+    pub fn record_read(&mut self, id: &str, now: u64) {
+        self.entries.entry(id.to_owned()).or_default().last_seen_s = now;
     }
 
-    pub fn note_answer(&mut self, id: &str, is_right: bool, now: u64) {
+    pub fn record_answer(&mut self, id: &str, is_correct: bool, now: u64) {
         let entry = self.entries.entry(id.to_owned()).or_default();
-        entry.last = now;
-        entry.right += u64::from(is_right);
-        entry.missed += u64::from(!is_right);
+        entry.last_seen_s = now;
+        entry.correct += u64::from(is_correct);
+        entry.missed += u64::from(!is_correct);
         let next = match entry.due {
-            _ if !is_right => Some(0),
-            // Known before it was asked for again proves nothing new.
+            _ if !is_correct => Some(0),
+            // A correct answer before the review is due does not advance the schedule.
             Some((step, at)) if now < at => Some(step),
             Some((step, _)) => Some(step + 1),
             None => None,
         };
-        entry.due = next.and_then(|step| Some((step, now + AGAIN.get(step)?)));
+        entry.due = next.and_then(|step| Some((step, now + REVIEW_INTERVALS_S.get(step)?)));
     }
 
-    /// What is to be asked again now, the longest due first, of those that begin like this.
-    pub fn due<'a>(&'a self, beginning: &'a str, now: u64) -> Vec<&'a str> {
-        let mut due: Vec<(u64, &str)> = self.waiting(beginning).filter(|&(at, _)| at <= now).collect();
+    /// Ids that start with `prefix` and are due for review, most overdue first.
+    pub fn due<'a>(&'a self, prefix: &'a str, now: u64) -> Vec<&'a str> {
+        let mut due: Vec<(u64, &str)> = self.scheduled(prefix).filter(|&(at, _)| at <= now).collect();
         due.sort_unstable();
         due.into_iter().map(|(_, id)| id).collect()
     }
 
-    /// Everything that was missed and is not known yet, with the time at which it comes back.
-    pub fn waiting<'a>(&'a self, beginning: &'a str) -> impl Iterator<Item = (u64, &'a str)> {
-        let entries = self.entries.iter().filter(move |(id, _)| id.starts_with(beginning));
+    /// The review time and id of every missed, not yet learned item whose id starts with `prefix`.
+    pub fn scheduled<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (u64, &'a str)> {
+        let entries = self.entries.iter().filter(move |(id, _)| id.starts_with(prefix));
         entries.filter_map(|(id, entry)| Some((entry.due?.1, id.as_str())))
     }
 
-    /// How many of those that begin like this were read, and how often they were answered right and missed.
-    pub fn tally(&self, beginning: &str) -> (u64, u64, u64) {
-        let entries = self.entries.iter().filter(|(id, _)| id.starts_with(beginning));
-        entries
-            .fold((0, 0, 0), |(read, right, missed), (_, entry)| (read + 1, right + entry.right, missed + entry.missed))
+    /// Returns (items seen, correct answers, misses) for the ids that start with `prefix`.
+    pub fn totals(&self, prefix: &str) -> (u64, u64, u64) {
+        let entries = self.entries.iter().filter(|(id, _)| id.starts_with(prefix));
+        entries.fold((0, 0, 0), |(seen, correct, missed), (_, entry)| {
+            (seen + 1, correct + entry.correct, missed + entry.missed)
+        })
     }
 
-    /// Takes over what another device has learnt later.
-    pub fn join(&mut self, other: Memory) {
+    /// Merges progress from another device, keeping the more recent entry for each item.
+    pub fn merge(&mut self, other: TrainerProgress) {
         for (id, entry) in other.entries {
-            let known = self.entries.entry(id).or_default();
-            if entry.last >= known.last {
-                *known = entry;
+            let existing = self.entries.entry(id).or_default();
+            if entry.last_seen_s >= existing.last_seen_s {
+                *existing = entry;
             }
         }
     }
 
-    pub fn write(&self) -> String {
-        let entry = |(id, entry): (&String, &Entry)| {
-            let &Entry { right, missed, last, due } = entry;
+    pub fn to_json(&self) -> String {
+        let entry = |(id, entry): (&String, &ItemProgress)| {
+            let &ItemProgress { correct, missed, last_seen_s, due } = entry;
             let (step, due_s) = due.unzip();
-            (id.clone(), Written { right, missed, last_s: last, step, due_s })
+            (id.clone(), StoredItem { right: correct, missed, last_s: last_seen_s, step, due_s })
         };
-        line(&File { kind: KIND.into(), entries: self.entries.iter().map(entry).collect() })
+        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries: self.entries.iter().map(entry).collect() })
     }
 
     /// # Errors
-    /// It is no such file.
-    pub fn read(text: &str) -> Result<Memory, Mistake> {
-        let file: File = read(text)?;
-        if file.kind != KIND {
-            return Err(KIND.into());
+    /// The text is not a progress file.
+    pub fn parse(text: &str) -> Result<TrainerProgress, ContentError> {
+        let file: ProgressFile = parse_content(text)?;
+        if file.kind != FILE_KIND {
+            return Err(FILE_KIND.into());
         }
-        let entry = |(id, written): (String, Written)| {
-            let Written { right, missed, last_s, step, due_s } = written;
-            (id, Entry { right, missed, last: last_s, due: step.map(|step| step.min(AGAIN.len() - 1)).zip(due_s) })
+        let entry = |(id, stored): (String, StoredItem)| {
+            let StoredItem { right: correct, missed, last_s, step, due_s } = stored;
+            (
+                id,
+                ItemProgress {
+                    correct,
+                    missed,
+                    last_seen_s: last_s,
+                    due: step.map(|step| step.min(REVIEW_INTERVALS_S.len() - 1)).zip(due_s),
+                },
+            )
         };
-        Ok(Memory { entries: file.entries.into_iter().map(entry).collect() })
+        Ok(TrainerProgress { entries: file.entries.into_iter().map(entry).collect() })
     }
 }
 
-/// As it is kept and carried to another device.
+/// The format used to store and export progress.
 #[derive(Serialize, Deserialize)]
-struct File {
+struct ProgressFile {
     kind: String,
-    entries: BTreeMap<String, Written>,
+    entries: BTreeMap<String, StoredItem>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Written {
+struct StoredItem {
     right: u64,
     missed: u64,
     last_s: u64,
@@ -134,30 +144,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_missed_comes_back_until_it_is_known() {
-        let (mut memory, id) = (Memory::default(), "interview/isr");
-        memory.note_answer(id, true, 0);
-        assert!(memory.due("", 100 * DAY).is_empty(), "never missed");
-        memory.note_answer(id, false, 0);
-        assert!(memory.due("", 9 * MINUTE).is_empty());
+    fn missed_item_is_reviewed_until_learned() {
+        let (mut progress, id) = (TrainerProgress::default(), "interview/isr");
+        progress.record_answer(id, true, 0);
+        assert!(progress.due("", 100 * DAY_S).is_empty(), "never missed");
+        progress.record_answer(id, false, 0);
+        assert!(progress.due("", 9 * MINUTE_S).is_empty());
         let mut now = 0;
-        for wait in AGAIN {
-            now += wait;
-            assert_eq!(memory.due("interview/", now), [id]);
-            memory.note_answer(id, true, now);
-            assert!(memory.due("", now).is_empty());
+        for interval in REVIEW_INTERVALS_S {
+            now += interval;
+            assert_eq!(progress.due("interview/", now), [id]);
+            progress.record_answer(id, true, now);
+            assert!(progress.due("", now).is_empty());
         }
-        assert!(memory.due("", now + 100 * DAY).is_empty(), "it is known");
+        assert!(progress.due("", now + 100 * DAY_S).is_empty(), "the item is learned");
     }
 
     #[test]
-    fn it_moves_to_another_device_and_the_later_answer_stays() {
-        let (mut here, mut there) = (Memory::default(), Memory::default());
-        here.note_answer("a", false, 10);
-        here.note_read("b", 10);
-        there.note_answer("a", true, 20);
-        there.join(Memory::read(&here.write()).expect("what was written"));
-        assert_eq!((there.tally("a"), there.tally("b")), ((1, 1, 0), (1, 0, 0)));
-        assert!(Memory::read("{}").is_err() && Memory::read("{\"kind\":\"x\",\"entries\":{}}").is_err());
+    fn merge_keeps_the_more_recent_entry() {
+        let (mut local, mut remote) = (TrainerProgress::default(), TrainerProgress::default());
+        local.record_answer("a", false, 10);
+        local.record_read("b", 10);
+        remote.record_answer("a", true, 20);
+        remote.merge(TrainerProgress::parse(&local.to_json()).expect("exported progress parses"));
+        assert_eq!((remote.totals("a"), remote.totals("b")), ((1, 1, 0), (1, 0, 0)));
+        assert!(
+            TrainerProgress::parse("{}").is_err() && TrainerProgress::parse("{\"kind\":\"x\",\"entries\":{}}").is_err()
+        );
     }
 }

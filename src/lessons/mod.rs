@@ -1,11 +1,7 @@
-//! Texts that drive runs: walkthroughs, predictions, interview cards, systems in the wild, incidents.
+//! Learning material: lessons, prediction questions, exercises, scenes, interview cards, real systems and incidents.
 //!
-//! Nothing here is a slide. A [`walk`] is a recording and the moments at which it is held; every moment says what
-//! must be true there, in the language of [`lookup`], and captions take their names and numbers from the run through
-//! the same look-ups ([`caption`]). [`claim`] judges, [`foresee`] asks what comes next and finds the answer by running a
-//! copy, [`practice`] deals questions. [`lesson`], [`interview`], [`wild`], [`incidents`] and [`exercises`] read the
-//! files that the page fetches on demand; [`memory`] is what a learner has read, answered and missed. [`trial`] finds what to try
-//! next in any run.
+//! The material is backed by simulation. Captions take their names and numbers from a run, and the answers to questions
+//! and exercises are found by running it. The web app fetches the content files on demand.
 
 pub mod caption;
 pub mod claim;

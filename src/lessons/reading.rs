@@ -1,50 +1,50 @@
-//! Reading the files of lessons, cards and systems: small texts of our own, so a mistake is one sentence.
+//! Parsing helpers for the built-in content files.
 
-use crate::share::document::read_ours;
+use crate::share::document::deserialize_content;
 use crate::share::json::reader::{self, Json};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
-/// A mistake in a file of ours, in a sentence.
-pub type Mistake = String;
+/// An error in a built-in content file. Only contributors edit these files, so one message is enough.
+pub type ContentError = String;
 
 /// # Errors
-/// It is not JSON.
-pub fn parse(text: &str) -> Result<Json, Mistake> {
-    reader::read(text).map_err(|error| error.to_string())
+/// The text is not valid JSON.
+pub fn parse_json(text: &str) -> Result<Json, ContentError> {
+    reader::parse(text).map_err(|error| error.to_string())
 }
 
 /// # Errors
-/// The first thing that is missing or wrong.
-pub fn read<T: DeserializeOwned>(file: &str) -> Result<T, Mistake> {
-    typed(&parse(file)?)
+/// Describes the first missing or invalid field.
+pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
+    deserialize_json(&parse_json(text)?)
 }
 
-/// The list that stands in a file under this name.
+/// Parses the list stored under the top-level key `name`.
 ///
 /// # Errors
-/// As [`read`].
-pub fn read_list<T: DeserializeOwned>(file: &str, name: &str) -> Result<Vec<T>, Mistake> {
-    let json = parse(file)?;
+/// See `parse_content`.
+pub fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
+    let json = parse_json(text)?;
     let list = json.member(name).ok_or_else(|| format!("\"{name}\" is missing"))?;
-    typed(&list.json)
+    deserialize_json(&list.json)
 }
 
-fn typed<T: DeserializeOwned>(json: &Json) -> Result<T, Mistake> {
-    read_ours(json).map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
+fn deserialize_json<T: DeserializeOwned>(json: &Json) -> Result<T, ContentError> {
+    deserialize_content(json).map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
 }
 
 #[derive(Deserialize)]
-struct Spoken {
+struct QaPair {
     q: String,
     a: String,
 }
 
-/// Questions, each with its answer.
+/// Deserializes a list of `{ "q": ..., "a": ... }` objects into (question, answer) pairs.
 ///
 /// # Errors
-/// It is no list of them.
-pub fn spoken<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, String)>, D::Error> {
-    let list: Vec<Spoken> = Vec::deserialize(deserializer)?;
-    Ok(list.into_iter().map(|Spoken { q, a }| (q, a)).collect())
+/// The value is not such a list.
+pub fn qa_pairs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, String)>, D::Error> {
+    let list: Vec<QaPair> = Vec::deserialize(deserializer)?;
+    Ok(list.into_iter().map(|QaPair { q, a }| (q, a)).collect())
 }

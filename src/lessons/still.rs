@@ -1,16 +1,15 @@
-//! The still of a lesson: its key moment in a few letters, for a card too small for the stage.
+//! A compact description of a cluster's state, drawn as the thumbnail on a lesson's card.
 
 use crate::picture::scene;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
 use crate::sim::simulation::Simulation;
 use serde::Deserialize;
 use std::fmt;
 
-/// What a node is at that moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Part {
+pub enum NodeState {
     Follower,
     Candidate,
     Leader,
@@ -18,75 +17,82 @@ pub enum Part {
     Down,
 }
 
-const LETTERS: [(char, Part); 5] =
-    [('F', Part::Follower), ('C', Part::Candidate), ('L', Part::Leader), ('P', Part::Paused), ('X', Part::Down)];
+const STATE_CODES: [(char, NodeState); 5] = [
+    ('F', NodeState::Follower),
+    ('C', NodeState::Candidate),
+    ('L', NodeState::Leader),
+    ('P', NodeState::Paused),
+    ('X', NodeState::Down),
+];
 
-/// Written as `L2 F2 F1 C3 X 1-2`: every node with its reign, then the links that are cut.
+/// Serialized as `L2 F2 F1 C3 X 1-2`: each node's state and term, followed by the links that are down.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(try_from = "String")]
-pub struct Still {
-    pub nodes: Vec<(Part, Option<Reign>)>,
-    /// Pairs of nodes, counted from 1.
-    pub cut: Vec<(u8, u8)>,
+pub struct Thumbnail {
+    pub nodes: Vec<(NodeState, Option<Term>)>,
+    /// Pairs of 1-based node numbers.
+    #[serde(rename = "cut")]
+    pub cut_links: Vec<(u8, u8)>,
 }
 
-impl TryFrom<String> for Still {
+impl TryFrom<String> for Thumbnail {
     type Error = &'static str;
 
-    fn try_from(text: String) -> Result<Still, &'static str> {
-        Still::read(&text).ok_or("invalid picture description")
+    fn try_from(text: String) -> Result<Thumbnail, &'static str> {
+        Thumbnail::parse(&text).ok_or("invalid picture description")
     }
 }
 
-impl Still {
-    pub fn of(sim: &dyn Simulation) -> Still {
+impl Thumbnail {
+    pub fn from_sim(sim: &dyn Simulation) -> Thumbnail {
         let kernel = sim.kernel();
-        let part = |place: Place| {
-            let slot = kernel.census.slot(place);
-            let standing = kernel.standings[slot];
-            let part = match (kernel.statuses[slot], standing.role) {
-                (Status::Down, _) => Part::Down,
-                (Status::Paused, _) => Part::Paused,
-                (Status::Up, Role::Leader) => Part::Leader,
-                (Status::Up, Role::Candidate) => Part::Candidate,
-                (Status::Up, Role::Follower) => Part::Follower,
+        let node_state = |process: ProcessId| {
+            let slot = kernel.topology.slot(process);
+            let role_state = kernel.role_states[slot];
+            let state = match (kernel.statuses[slot], role_state.role) {
+                (Status::Down, _) => NodeState::Down,
+                (Status::Paused, _) => NodeState::Paused,
+                (Status::Up, Role::Leader) => NodeState::Leader,
+                (Status::Up, Role::Candidate) => NodeState::Candidate,
+                (Status::Up, Role::Follower) => NodeState::Follower,
             };
-            (part, standing.reign.filter(|_| part != Part::Down).map(|reign| Reign::counted(reign.number)))
+            (state, role_state.term.filter(|_| state != NodeState::Down).map(|term| Term::new(term.number)))
         };
-        let links = scene::link_facts(sim);
-        let between = links.iter().filter(|link| link.a.is_node() && link.b.is_node());
-        let cut = between.filter(|link| link.cut_there || link.cut_back).map(|link| (link.a.number(), link.b.number()));
-        Still { nodes: kernel.census.nodes().map(part).collect(), cut: cut.collect() }
+        let links = scene::link_models(sim);
+        let node_links = links.iter().filter(|link| link.a.is_node() && link.b.is_node());
+        let cut_links =
+            node_links.filter(|link| link.cut_a_to_b || link.cut_b_to_a).map(|link| (link.a.number(), link.b.number()));
+        Thumbnail { nodes: kernel.topology.nodes().map(node_state).collect(), cut_links: cut_links.collect() }
     }
 
-    /// Reads what `Display` writes; `None` if it is nothing of the kind.
-    pub fn read(text: &str) -> Option<Still> {
-        let mut still = Still::default();
-        for word in text.split_whitespace() {
-            if let Some((a, b)) = word.split_once('-') {
-                still.cut.push((a.parse().ok()?, b.parse().ok()?));
+    /// Parses the `Display` format.
+    pub fn parse(text: &str) -> Option<Thumbnail> {
+        let mut thumbnail = Thumbnail::default();
+        for token in text.split_whitespace() {
+            if let Some((a, b)) = token.split_once('-') {
+                thumbnail.cut_links.push((a.parse().ok()?, b.parse().ok()?));
                 continue;
             }
-            let mut letters = word.chars();
-            let first = letters.next()?;
-            let &(_, part) = LETTERS.iter().find(|&&(letter, _)| letter == first)?;
-            let reign = match letters.as_str() {
+            let mut chars = token.chars();
+            let first = chars.next()?;
+            let &(_, state) = STATE_CODES.iter().find(|&&(code, _)| code == first)?;
+            let term = match chars.as_str() {
                 "" => None,
-                number => Some(Reign::counted(number.parse().ok()?)),
+                number => Some(Term::new(number.parse().ok()?)),
             };
-            still.nodes.push((part, reign));
+            thumbnail.nodes.push((state, term));
         }
-        (!still.nodes.is_empty()).then_some(still)
+        (!thumbnail.nodes.is_empty()).then_some(thumbnail)
     }
 }
 
-impl fmt::Display for Still {
+impl fmt::Display for Thumbnail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (index, (part, reign)) in self.nodes.iter().enumerate() {
-            let letter = LETTERS.iter().find(|(_, known)| known == part).map_or('F', |&(letter, _)| letter);
-            let reign = reign.map(|reign| reign.number.to_string()).unwrap_or_default();
-            write!(f, "{}{letter}{reign}", if index > 0 { " " } else { "" })?;
+        for (index, (state, term)) in self.nodes.iter().enumerate() {
+            let code = STATE_CODES.iter().find(|(_, other)| other == state).map_or('F', |&(code, _)| code);
+            let term = term.map(|term| term.number.to_string()).unwrap_or_default();
+            write!(f, "{}{code}{term}", if index > 0 { " " } else { "" })?;
         }
-        self.cut.iter().try_for_each(|(a, b)| write!(f, " {a}-{b}"))
+        self.cut_links.iter().try_for_each(|(a, b)| write!(f, " {a}-{b}"))
     }
 }

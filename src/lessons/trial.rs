@@ -1,134 +1,139 @@
-//! What is worth trying next, found from the run: the page's black button.
+//! Suggests what the user should try next in a run. The web app offers the suggestion as its primary button.
 
-use crate::sim::duty::Stage;
-use crate::sim::fault::{Fault, Waking, Who};
+use crate::sim::duty::WorkerStage;
+use crate::sim::fault::{Fault, ResumeOrder, Target};
 use crate::sim::flights::{Flight, FlightState};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Fencing, Job, Outcome};
-use crate::words::headline::{reach, runs_in_vain};
+use crate::sim::store::{FencingMode, Job, WriteOutcome};
+use crate::words::headline::{is_isolated_candidate, reachable_voters};
 use crate::words::lookup::Words;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Trial {
+pub enum Suggestion {
     Crash,
     Partition,
     SplitVote,
     Heal,
     Restart,
-    /// Leaders are given work: then it matters whether there are two.
-    Work,
+    /// Have the leader write to the store, so that split brain has visible consequences.
+    StartWorkload,
     Pause,
     Resume,
-    /// The same once more, with sound fencing.
-    Fence,
-    /// Nothing: there is something to watch.
+    /// Repeat the experiment with fencing enabled.
+    EnableFencing,
+    /// No action is needed, because something is about to happen.
     Watch,
 }
 
-/// Where leaders write to a store, what befalls one of them is to be seen there: it is not cut off from the store, which stands
-/// apart, and one that wakes goes on with what it was doing.
-pub fn seen_at_the_store(fault: Fault) -> Fault {
+/// Adjusts a fault so that its effect shows at the store. An isolated leader can still reach the store, and a resumed
+/// leader continues its work before it reads its messages.
+pub fn adapt_for_store(fault: Fault) -> Fault {
     match fault {
-        Fault::Isolate(who) => Fault::Partition(vec![Vec::new(), vec![who]]),
-        Fault::Resume(who, _) => Fault::Resume(who, Waking::TimersFirst),
+        Fault::Isolate(target) => Fault::Partition(vec![Vec::new(), vec![target]]),
+        Fault::Resume(target, _) => Fault::Resume(target, ResumeOrder::TimersFirst),
         fault => fault,
     }
 }
 
-/// The hint of families whose leaders give up in time when they are cut off.
-pub const ONLY_A_PAUSE: &str = "algorithm.only_a_pause";
+/// Hint key for algorithms whose leader steps down in time when partitioned, so that only a pause causes stale writes.
+pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
 
-/// What to try where leaders write to a store; nothing once it has been seen.
-pub type AtTheStore = fn(&Words, &dyn Simulation) -> Option<Trial>;
+/// Suggests the next step of the fencing demonstration, or `None` once it is complete.
+pub type StoreSuggester = fn(&Words, &dyn Simulation) -> Option<Suggestion>;
 
-pub fn next_trial(words: &Words, sim: &dyn Simulation, at_the_store: AtTheStore) -> Trial {
-    let majority_counts = words.majority_counts();
+pub fn suggest_next(words: &Words, sim: &dyn Simulation, store_suggester: StoreSuggester) -> Suggestion {
+    let uses_quorum = words.requires_majority();
     let kernel = sim.kernel();
-    let nodes = || kernel.census.nodes();
+    let nodes = || kernel.topology.nodes();
     let voters = kernel.members.voters;
-    let is_up = |node: &Place| kernel.statuses[kernel.census.slot(*node)] == Status::Up;
-    let up = nodes().filter(|node| is_up(node) && voters.contains(*node)).count();
-    let needs_others = majority_counts || kernel.census.servers > 0;
-    let runs = |node: Place| kernel.standings[kernel.census.slot(node)].role == Role::Candidate;
-    let is_parted = nodes().any(|one| nodes().any(|other| kernel.network.is_cut(one, other)));
-    let leader = kernel.resolve(Who::Leader);
-    let tried = |is_it: fn(&Fault) -> bool| kernel.history.acts.iter().any(|act| is_it(&act.fault));
-    let works = kernel.work.job != Job::None;
+    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let voters_up = nodes().filter(|node| is_up(node) && voters.contains(*node)).count();
+    let needs_connectivity = uses_quorum || kernel.topology.servers > 0;
+    let is_candidate = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)].role == Role::Candidate;
+    let is_partitioned = nodes().any(|from| nodes().any(|to| kernel.network.is_cut(from, to)));
+    let leader = kernel.resolve(Target::Leader);
+    let was_tried =
+        |predicate: fn(&Fault) -> bool| kernel.history.actions.iter().any(|action| predicate(&action.fault));
+    let has_workload = kernel.workload.job != Job::None;
     match leader {
-        // Whoever stands for election now cannot win, and who leads decides nothing.
-        _ if majority_counts && 2 * up <= voters.len() => Trial::Restart,
-        _ if is_parted && needs_others && !nodes().any(|node| is_up(&node) && is_in_touch(sim, node)) => Trial::Heal,
-        _ if nodes().any(|node| runs(node) && !runs_in_vain(sim, node)) => Trial::Watch,
-        Some(_) if works && let Some(next) = at_the_store(words, sim) => next,
-        // Until those who lost their leader have another.
-        Some(leader) if is_parted => match kernel.measures.several_lead() || is_in_touch(sim, leader) {
-            true => Trial::Heal,
-            false => Trial::Watch,
+        // Without a quorum, no candidate can win and no leader can commit.
+        _ if uses_quorum && 2 * voters_up <= voters.len() => Suggestion::Restart,
+        _ if is_partitioned && needs_connectivity && !nodes().any(|node| is_up(&node) && is_connected(sim, node)) => {
+            Suggestion::Heal
+        }
+        _ if nodes().any(|node| is_candidate(node) && !is_isolated_candidate(sim, node)) => Suggestion::Watch,
+        Some(_) if has_workload && let Some(next) = store_suggester(words, sim) => next,
+        // Suggest healing only after the nodes that lost their leader have elected a new one.
+        Some(leader) if is_partitioned => match kernel.metrics.has_multiple_leaders() || is_connected(sim, leader) {
+            true => Suggestion::Heal,
+            false => Suggestion::Watch,
         },
-        None => Trial::Watch,
-        Some(_) if !works && !tried(|fault| matches!(fault, Fault::Crash(_))) => Trial::Crash,
-        Some(_) if !works => Trial::Work,
-        Some(_) if majority_counts && !tried(|fault| matches!(fault, Fault::TimeOutNow(_))) => Trial::SplitVote,
-        Some(_) => Trial::Watch,
+        None => Suggestion::Watch,
+        Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
+        Some(_) if !has_workload => Suggestion::StartWorkload,
+        Some(_) if uses_quorum && !was_tried(|fault| matches!(fault, Fault::TimeoutNow(_))) => Suggestion::SplitVote,
+        Some(_) => Suggestion::Watch,
     }
 }
 
-/// It reaches the service that says who leads, or most of the others.
-fn is_in_touch(sim: &dyn Simulation, node: Place) -> bool {
+/// Whether the node can reach the coordination service or, if there is none, a quorum of voters.
+fn is_connected(sim: &dyn Simulation, node: ProcessId) -> bool {
     let kernel = sim.kernel();
-    let nodes = usize::from(kernel.census.nodes);
-    let mut servers = (nodes..kernel.census.processes()).map(|slot| kernel.census.place(slot)).peekable();
+    let nodes = usize::from(kernel.topology.nodes);
+    let mut servers = (nodes..kernel.topology.process_count()).map(|slot| kernel.topology.process_at(slot)).peekable();
     match servers.peek() {
         Some(_) => servers.any(|server| !kernel.network.is_cut(node, server) && !kernel.network.is_cut(server, node)),
-        None => 2 * reach(sim, node) > kernel.members.voters.len(),
+        None => 2 * reachable_voters(sim, node) > kernel.members.voters.len(),
     }
 }
 
-/// Somebody who leads no more has a write under way.
-fn is_late_write_due(sim: &dyn Simulation, leader: Place) -> bool {
+/// Whether a former leader still has a write in progress.
+fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
     let kernel = sim.kernel();
-    let mut others = kernel.census.nodes().filter(|&node| node != leader);
-    let sends = |flight: &Flight| {
+    let mut others = kernel.topology.nodes().filter(|&node| node != leader);
+    let is_stale_write = |flight: &Flight| {
         let message = &flight.message;
-        flight.state == FlightState::Flying && message.to == Place::Store && message.from != leader
+        flight.state == FlightState::InFlight && message.to == ProcessId::Store && message.from != leader
     };
-    others.any(|node| matches!(kernel.workers[kernel.census.slot(node)].stage, Stage::Acting { .. }))
-        || kernel.flights.iter().any(sends)
+    others.any(|node| matches!(kernel.workers[kernel.topology.slot(node)].stage, WorkerStage::Processing { .. }))
+        || kernel.flights.iter().any(is_stale_write)
 }
 
-/// A leader that goes on after another was chosen: what it does to the store, and then how it is refused.
-pub fn at_the_store(words: &Words, sim: &dyn Simulation) -> Option<Trial> {
+/// Guides the user through the fencing demonstration: a stale leader corrupts the store, then fencing rejects its
+/// writes.
+pub fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
     let kernel = sim.kernel();
     let store = &kernel.store;
-    let compares = kernel.has_tokens || store.guard.grants_tokens;
-    let (fencing, damage) = (store.guard.fencing, store.damage);
-    let is_open = !compares || fencing != Fencing::On;
-    if is_open && damage.corrupted > 0 {
-        return Some(Trial::Fence);
+    let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
+    let (fencing, damage) = (store.config.fencing, store.stats);
+    let is_unfenced = !has_tokens || fencing != FencingMode::On;
+    if is_unfenced && damage.corrupted > 0 {
+        return Some(Suggestion::EnableFencing);
     }
-    if compares && fencing != Fencing::Off && damage.refused > 0 {
+    if has_tokens && fencing != FencingMode::Off && damage.rejected > 0 {
         return None;
     }
-    let is_paused = |place: Place| kernel.statuses[kernel.census.slot(place)] == Status::Paused;
-    let can_write = |place: Place| {
-        let is_at_work = !matches!(kernel.workers[kernel.census.slot(place)].stage, Stage::Idle | Stage::Refused);
-        is_at_work && !kernel.network.is_cut(place, Place::Store)
+    let is_paused = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Paused;
+    let can_write = |process: ProcessId| {
+        let is_working =
+            !matches!(kernel.workers[kernel.topology.slot(process)].stage, WorkerStage::Idle | WorkerStage::Fenced);
+        is_working && !kernel.network.is_cut(process, ProcessId::Store)
     };
-    let leader = kernel.resolve(Who::Leader)?;
-    let office = kernel.measures.tenures.iter().rev().find(|tenure| tenure.place == leader)?.from;
-    let mut since = store.rows.iter().rev().take_while(|row| row.at >= office);
-    let writes = since.any(|row| row.writer == leader && row.outcome == Outcome::Accepted);
-    match kernel.resolve(Who::OldLeader) {
-        // Before that its late write would still be in order.
-        Some(old) if is_paused(old) => Some(if writes { Trial::Resume } else { Trial::Watch }),
-        // Cut off from the store, or before it could begin, it does nothing there.
-        Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Trial::Heal),
-        Some(_) => Some(Trial::Watch),
-        None if is_paused(leader) || !is_in_touch(sim, leader) => Some(Trial::Watch),
-        None if !writes || is_late_write_due(sim, leader) => Some(Trial::Watch),
-        None => Some(if words.find(ONLY_A_PAUSE).is_some() { Trial::Pause } else { Trial::Partition }),
+    let leader = kernel.resolve(Target::Leader)?;
+    let elected_at = kernel.metrics.tenures.iter().rev().find(|tenure| tenure.process == leader)?.from;
+    let mut recent_rows = store.ledger.iter().rev().take_while(|row| row.at >= elected_at);
+    let has_written = recent_rows.any(|row| row.writer == leader && row.outcome == WriteOutcome::Accepted);
+    match kernel.resolve(Target::OldLeader) {
+        // Wait for the new leader's first write. Until then, the old leader's write would not be stale.
+        Some(old) if is_paused(old) => Some(if has_written { Suggestion::Resume } else { Suggestion::Watch }),
+        // The old leader cannot reach the store or never started working, so it will not write.
+        Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
+        Some(_) => Some(Suggestion::Watch),
+        None if is_paused(leader) || !is_connected(sim, leader) => Some(Suggestion::Watch),
+        None if !has_written || has_pending_stale_write(sim, leader) => Some(Suggestion::Watch),
+        None => Some(if words.find(PAUSE_ONLY_HINT).is_some() { Suggestion::Pause } else { Suggestion::Partition }),
     }
 }

@@ -1,27 +1,27 @@
-//! How promises, statuses and roles are spelled in claims.
+//! The names that claims use for invariant statuses, process statuses and roles.
 
 use crate::sim::measures::Status;
 use crate::sim::property::Verdict;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
 
-/// How the promise with this id stands; `None` if the family has no such promise.
-pub fn promise(sim: &dyn Simulation, id: &str) -> Option<&'static str> {
-    let property = sim.properties().iter().find(|property| property.promise.id == id)?;
-    Some(match property.verdict {
-        Verdict::Kept => "kept",
-        Verdict::Broken(_) => "broken",
-        Verdict::Withdrawn { then: None, .. } => "withdrawn",
-        Verdict::Withdrawn { .. } => "withdrawn and broken",
-        Verdict::Suspended { then: None, .. } => "suspended",
+/// The status of an invariant, or `None` if the protocol has no invariant with this id.
+pub fn invariant_status_id(sim: &dyn Simulation, id: &str) -> Option<&'static str> {
+    let status = sim.invariants().iter().find(|status| status.invariant.id == id)?;
+    Some(match status.verdict {
+        Verdict::Holds => "kept",
+        Verdict::Violated(_) => "broken",
+        Verdict::Voided { violation: None, .. } => "withdrawn",
+        Verdict::Voided { .. } => "withdrawn and broken",
+        Verdict::Suspended { violation: None, .. } => "suspended",
         Verdict::Suspended { .. } => "suspended and broken",
-        Verdict::NotPromised => "not promised",
+        Verdict::NotGuaranteed => "not promised",
     })
 }
 
-/// How many promises that were given are broken.
-pub fn broken(sim: &dyn Simulation) -> u64 {
-    sim.properties().iter().filter(|property| matches!(property.verdict, Verdict::Broken(_))).count() as u64
+/// Number of violated invariants, not counting withdrawn or suspended ones.
+pub fn violation_count(sim: &dyn Simulation) -> u64 {
+    sim.invariants().iter().filter(|status| matches!(status.verdict, Verdict::Violated(_))).count() as u64
 }
 
 pub fn status_id(status: Status) -> &'static str {

@@ -1,78 +1,80 @@
-//! A walk through a recording: moments to stop at, each with what to look at, what to say, and what must be true.
+//! Walkthroughs: recordings that pause at a series of steps, each with a caption and claims that must hold.
 
-use super::caption::{filled, looked_back_on};
+use super::caption::{capture_previous, render_caption};
 use super::claim::{Claim, claims};
-use super::lookup::named;
-use super::reading::Mistake;
-use crate::playback::director::Director;
+use super::lookup::resolve_name;
+use super::reading::ContentError;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner;
-use crate::share::document::Span;
-use crate::sim::history::BOUND;
-use crate::sim::place::Place;
+use crate::share::document::DurationValue;
+use crate::sim::history::DEFAULT_CAPACITY;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MINUTE, Micros};
 use crate::words::lookup::Words;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use serde::Deserialize;
 
-/// A moment that has not come by then will not come.
-const PATIENCE: Micros = 10 * MINUTE;
+/// How long to simulate before giving up on a step's condition.
+const CONDITION_TIMEOUT: Micros = 10 * MINUTE;
 
-/// A recording and the moments to stop at, as a file tells them.
+/// A recording and the steps to pause at, as written in a content file.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Walk {
+pub struct Walkthrough {
     #[serde(rename = "run")]
     pub recording: Recording,
     pub steps: Vec<Step>,
 }
 
-impl Walk {
+impl Walkthrough {
     /// # Errors
-    /// As [`stops`].
-    pub fn stops(&self) -> Result<Vec<Stop>, Mistake> {
-        stops(&self.recording, &self.steps)
+    /// See the free function `resolve_stops`.
+    pub fn resolve_stops(&self) -> Result<Vec<Stop>, ContentError> {
+        resolve_stops(&self.recording, &self.steps)
     }
 }
 
-/// When a walk stops.
+/// The point in the run at which a step pauses.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[serde(try_from = "WhenDocument")]
 pub enum When {
-    /// At this time of the run.
+    /// At an absolute simulated time.
     At(Micros),
-    /// So long after the stop before.
+    /// After a delay from the previous step.
     After(Micros),
-    /// The first moment, not before the stop before, at which all of this is true.
+    /// As soon as all claims hold, which may be immediately after the previous step.
     Once(Vec<Claim>),
-    /// The first moment after the stop before at which all of this is true: something must happen first.
+    /// As soon as all claims hold, but only after the simulation has advanced past the previous step.
     Next(Vec<Claim>),
 }
 
-/// What to look at: places by name, and parts of the page.
-pub type Look = String;
+/// The name of a process or UI element to highlight.
+pub type Highlight = String;
 
-/// One stop, as it is written.
+/// One step of a walkthrough, as written in a content file.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct Step {
     #[serde(rename = "*")]
     pub when: When,
     #[serde(default)]
     pub title: String,
-    /// At most 40 words; braces are filled in from the run.
+    /// Caption template of at most 40 words.
     pub caption: String,
     #[serde(default)]
-    pub look: Vec<Look>,
+    #[serde(rename = "look")]
+    pub highlights: Vec<Highlight>,
     #[serde(default, deserialize_with = "claims")]
     pub claims: Vec<Claim>,
-    /// The kind of question that is asked here before the run goes on.
-    pub ask: Option<String>,
+    /// The kind of prediction question to ask before the run continues.
+    #[serde(rename = "ask")]
+    pub question_kind: Option<String>,
 }
 
 #[derive(Deserialize)]
 struct WhenDocument {
-    at: Option<Span>,
-    after: Option<Span>,
+    at: Option<DurationValue>,
+    after: Option<DurationValue>,
     next: Option<Claims>,
     once: Option<Claims>,
 }
@@ -83,10 +85,10 @@ struct Claims(#[serde(deserialize_with = "claims")] Vec<Claim>);
 impl TryFrom<WhenDocument> for When {
     type Error = &'static str;
 
-    fn try_from(given: WhenDocument) -> Result<When, &'static str> {
-        match given {
-            WhenDocument { at: Some(Span(at)), .. } => Ok(When::At(at)),
-            WhenDocument { after: Some(Span(after)), .. } => Ok(When::After(after)),
+    fn try_from(document: WhenDocument) -> Result<When, &'static str> {
+        match document {
+            WhenDocument { at: Some(DurationValue(at)), .. } => Ok(When::At(at)),
+            WhenDocument { after: Some(DurationValue(after)), .. } => Ok(When::After(after)),
             WhenDocument { next: Some(Claims(next)), .. } => Ok(When::Next(next)),
             WhenDocument { once: Some(Claims(once)), .. } => Ok(When::Once(once)),
             _ => Err("needs \"at\", \"after\", \"once\" or \"next\""),
@@ -94,82 +96,83 @@ impl TryFrom<WhenDocument> for When {
     }
 }
 
-/// One stop, as this very run has it.
+/// A `Step` resolved against the run, with its exact position and its rendered text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stop {
     pub at: Micros,
-    /// How many events had happened by then.
+    /// Number of events up to this point.
     pub events: u64,
-    /// How many things had been done: what an exact arrival is named by.
+    /// The scheduler's step count, which identifies the exact position to seek to.
     pub done: u64,
     pub caption: String,
     pub title: String,
-    /// Places to look at.
-    pub places: Vec<Place>,
-    /// Claims that do not hold, and braces without a value. Empty in every text that is shipped.
-    pub wrong: Vec<String>,
+    pub highlighted: Vec<ProcessId>,
+    /// Failed claims and unresolved placeholders. Always empty for built-in content.
+    pub errors: Vec<String>,
 }
 
-/// Finds the moments of all steps by running the recording once.
+/// Resolves all steps in a single pass over the recording.
 ///
 /// # Errors
-/// The scenario cannot be opened, or a moment does not come.
-pub fn stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, Mistake> {
-    let mut sim = recording.scenario.open_with_history(BOUND).map_err(|error| cannot_open(&error))?;
-    let mut director = Director::new(recording);
-    let words = Words::of(recording.scenario.algorithm.id());
-    let acts = &recording.interventions;
-    let mut found: Vec<Stop> = Vec::new();
-    let mut earlier = Vec::new();
+/// The scenario is invalid, the steps are out of order, or a step's condition is never met.
+pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, ContentError> {
+    let mut sim =
+        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    let words = Words::for_algorithm(recording.scenario.algorithm.id());
+    let actions = &recording.actions;
+    let mut stops: Vec<Stop> = Vec::new();
+    let mut previous = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let now = sim.now();
         match &step.when {
             When::At(at) if *at < now => return Err(format!("step {} is earlier than the previous step", index + 1)),
-            When::At(at) => go(sim.as_mut(), &mut director, recording, *at),
-            When::After(span) => go(sim.as_mut(), &mut director, recording, now + span),
+            When::At(at) => run_to(sim.as_mut(), &mut scheduler, recording, *at),
+            When::After(delay) => run_to(sim.as_mut(), &mut scheduler, recording, now + delay),
             When::Once(claims) | When::Next(claims) => {
                 let holds = |sim: &dyn Simulation| claims.iter().all(|claim| claim.holds(sim));
-                let mut come = matches!(step.when, When::Once(_)) && holds(sim.as_ref());
-                if !come {
-                    runner::run(sim.as_mut(), &mut director, acts, now + PATIENCE, |sim| {
-                        come = holds(sim);
-                        !come
+                let mut is_met = matches!(step.when, When::Once(_)) && holds(sim.as_ref());
+                if !is_met {
+                    runner::run(sim.as_mut(), &mut scheduler, actions, now + CONDITION_TIMEOUT, |sim| {
+                        is_met = holds(sim);
+                        !is_met
                     });
                 }
-                if !come {
-                    let reports: Vec<String> = claims.iter().map(|claim| claim.report(sim.as_ref())).collect();
+                if !is_met {
+                    let reports: Vec<String> =
+                        claims.iter().map(|claim| claim.describe_mismatch(sim.as_ref())).collect();
                     return Err(format!("the condition for step {} is never met: {}", index + 1, reports.join("; ")));
                 }
             }
         }
-        let next = steps.get(index + 1).map_or("", |step| step.caption.as_str());
-        found.push(stop(sim.as_ref(), director.done, step, &words, &earlier));
-        earlier = looked_back_on(next, sim.as_ref());
+        let next_caption = steps.get(index + 1).map_or("", |step| step.caption.as_str());
+        stops.push(build_stop(sim.as_ref(), scheduler.steps, step, &words, &previous));
+        previous = capture_previous(next_caption, sim.as_ref());
     }
-    Ok(found)
+    Ok(stops)
 }
 
-fn go(sim: &mut dyn Simulation, director: &mut Director, recording: &Recording, until: Micros) {
-    runner::run(sim, director, &recording.interventions, until, |_| true);
+fn run_to(sim: &mut dyn Simulation, scheduler: &mut Scheduler, recording: &Recording, until: Micros) {
+    runner::run(sim, scheduler, &recording.actions, until, |_| true);
 }
 
-fn stop(
+fn build_stop(
     sim: &dyn Simulation,
     done: u64,
     step: &Step,
     words: &Words,
-    earlier: &[(String, super::lookup::Fact)],
+    previous: &[(String, super::lookup::Fact)],
 ) -> Stop {
     let failing = step.claims.iter().filter(|claim| !claim.holds(sim));
-    let mut wrong: Vec<String> = failing.map(|claim| format!("claimed {}", claim.report(sim))).collect();
-    let mut fill = |template: &str| match filled(template, sim, words, earlier) {
+    let mut errors: Vec<String> = failing.map(|claim| format!("claimed {}", claim.describe_mismatch(sim))).collect();
+    let mut fill = |template: &str| match render_caption(template, sim, words, previous) {
         Ok(text) => text,
         Err(message) => {
-            wrong.push(message);
+            errors.push(message);
             template.to_owned()
         }
     };
     let (caption, title) = (fill(&step.caption), fill(&step.title));
-    let places = step.look.iter().filter_map(|name| named(sim, name).flatten()).collect();
-    Stop { at: sim.now(), events: sim.events(), done, caption, title, places, wrong }
+    let highlighted = step.highlights.iter().filter_map(|name| resolve_name(sim, name).flatten()).collect();
+    Stop { at: sim.now(), events: sim.event_count(), done, caption, title, highlighted, errors }
 }

@@ -1,68 +1,76 @@
-//! Systems in the wild: the family each uses, its real defaults by name, what fences its stale leader, and its
-//! famous failure as runs.
+//! Profiles of real systems such as etcd: their election algorithm, default settings, fencing and known failures.
 
-use super::reading::{Mistake, read, read_list};
-use super::walk::Walk;
+use super::reading::{ContentError, parse_content, parse_list};
+use super::walk::Walkthrough;
 use serde::Deserialize;
 
-/// A line of the list of systems.
+/// An entry in the list of real systems.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Card {
+pub struct SystemSummary {
     pub id: String,
     pub title: String,
     pub about: String,
 }
 
-/// A setting as the system's documentation names it. Its name leads to where its value stands.
+/// A setting's default value. `name` is the documented name, with a Markdown link to the source of the value.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Default {
+pub struct DefaultSetting {
     pub name: String,
     pub value: String,
     #[serde(default)]
     pub note: String,
 }
 
-/// A failure as a run.
+/// A real failure reproduced as a walkthrough.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct Story {
+pub struct CaseStudy {
     pub title: String,
     #[serde(rename = "*")]
-    pub walk: Walk,
+    pub walkthrough: Walkthrough,
 }
 
-/// One system, as its file tells it.
+/// The profile of one system, as written in its content file.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct System {
+pub struct RealSystem {
     pub title: String,
-    /// Which of the four kinds: voters among themselves, a lock outside, a node of a service, an appointed leader.
+    /// The election style: quorum-based, lease-based, ZooKeeper-based or appointed.
     pub kind: String,
-    pub elects: String,
-    pub defaults: Vec<Default>,
-    pub fence: String,
-    pub open: String,
-    pub fail_over: String,
-    /// What happened, and who reported it.
-    pub happened: String,
-    pub stories: Vec<Story>,
+    #[serde(rename = "elects")]
+    pub election: String,
+    pub defaults: Vec<DefaultSetting>,
+    #[serde(rename = "fence")]
+    pub fencing: String,
+    /// The risks that the system's fencing does not cover.
+    #[serde(rename = "open")]
+    pub risks: String,
+    #[serde(rename = "fail_over")]
+    pub failover: String,
+    /// A known incident and who reported it.
+    #[serde(rename = "happened")]
+    pub incident: String,
+    #[serde(rename = "stories")]
+    pub case_studies: Vec<CaseStudy>,
     #[serde(default)]
-    pub simplified: Vec<String>,
-    pub as_read: String,
+    #[serde(rename = "simplified")]
+    pub simplifications: Vec<String>,
+    #[serde(rename = "as_read")]
+    pub based_on: String,
     #[serde(default)]
     pub sources: Vec<String>,
 }
 
-/// Reads `wild/index`.
+/// Parses `wild/index`.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_index(file: &str) -> Result<Vec<Card>, Mistake> {
-    read_list(file, "systems")
+/// The file is malformed.
+pub fn parse_index(text: &str) -> Result<Vec<SystemSummary>, ContentError> {
+    parse_list(text, "systems")
 }
 
-/// Reads the file of one system.
+/// Parses a system's file.
 ///
 /// # Errors
-/// What is wrong with the file.
-pub fn read_system(file: &str) -> Result<System, Mistake> {
-    read(file)
+/// The file is malformed.
+pub fn parse_system(text: &str) -> Result<RealSystem, ContentError> {
+    parse_content(text)
 }

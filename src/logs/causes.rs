@@ -1,208 +1,220 @@
-//! Why a leader stopped leading.
+//! Determines why a tenure ended.
 
-use super::names::Id;
+use super::names::MemberId;
 use super::outages::Outage;
-use super::reach::{OutOfReach, out_of_reach};
-use super::record::{NEARLY, Record};
-use super::reigns::{End, Reign};
-use super::sign::{Sign, What, Why};
-use super::stamp::{At, SECOND};
+use super::reach::{Isolation, detect_isolation};
+use super::record::{ClusterLog, SLACK};
+use super::reigns::{Tenure, TenureEnd};
+use super::sign::{LogEvent, LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
 
-/// What a member does after it came back may have to do with that for so long.
-const JUST_BACK: At = 30 * SECOND;
+/// How long a restart, handover request or store failure remains a plausible cause.
+const CAUSE_WINDOW: LogTime = 30 * SECOND;
 
-/// Whoever writes so often is not silent.
-const STEADY: At = SECOND / 5;
+/// A member that logs at least this often is not paused.
+const MAX_STEADY_GAP: LogTime = SECOND / 5;
 
-/// Nobody writes so many while a message is on its way.
-const MANY_LINES: usize = 20;
+/// More lines than a leader could log while one message is in flight.
+const MAX_IN_FLIGHT_LINES: usize = 20;
 
-/// What shows that a process ended.
+/// How a leader stopped, or what evidence shows that it did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Stop {
-    /// It was told to, as its log says.
-    Asked,
-    /// As a trace says.
+pub enum StopKind {
+    /// Its log records a shutdown request.
+    Requested,
+    /// A trace records the crash.
     Crashed,
     Paused,
-    /// Others lost it, and its log ends or begins anew.
-    Lost,
-    /// Others lost it; its own log is missing.
-    Unheard,
-    /// Only its own log, which breaks off.
-    BrokenOff,
+    /// Peers lost their connections, and its log ends or shows a restart.
+    ConnectionLost,
+    /// Peers lost their connections, and its log is not available.
+    LogMissing,
+    /// The only evidence is a break in its own log.
+    LogGap,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Cause {
-    /// `asked`: the leader that said so; `stops`: for it was told to end.
+pub enum EndCause {
+    /// `requested_by` is the leader that logged the handover. `for_shutdown` means that a shutdown request triggered
+    /// it.
     HandedOver {
-        to: Id,
-        asked: Option<Id>,
-        stops: bool,
+        to: MemberId,
+        requested_by: Option<MemberId>,
+        for_shutdown: bool,
     },
     Stopped {
-        back: Option<At>,
-        how: Stop,
+        back_at: Option<LogTime>,
+        stop_kind: StopKind,
     },
-    /// It wrote again without starting anew, or never again.
+    /// The leader stopped logging, and either resumed without a restart or never logged again.
     Silent {
-        awake: Option<At>,
+        resumed_at: Option<LogTime>,
     },
-    /// `says`: in its own words.
-    NoMajority {
-        missing: Vec<Id>,
-        says: bool,
+    /// `is_logged` is true if the leader logged the lost quorum itself.
+    LostQuorum {
+        missing: Vec<MemberId>,
+        is_logged: bool,
     },
-    /// `says`: it stepped down, in its own words.
-    CutOff {
-        reach: OutOfReach,
-        says: bool,
+    /// `is_logged` is true if the leader logged that it stepped down.
+    Isolated {
+        isolation: Isolation,
+        is_logged: bool,
     },
-    /// Somebody stood in a newer term though it was healthy.
+    /// Another member started an election in a higher term although the leader was healthy.
     Deposed {
-        by: Id,
-        back: Option<At>,
-        /// It had not heard the leader for too long.
-        deaf: bool,
+        by: MemberId,
+        back_at: Option<LogTime>,
+        /// The candidate had timed out waiting for the leader.
+        missed_heartbeats: bool,
     },
     StoreFailed {
-        from: At,
+        from: LogTime,
     },
-    /// Its log says what it could not go on for.
-    Broke {
+    /// The leader logged a fatal error.
+    FatalError {
         disk_full: bool,
-        back: Option<At>,
+        back_at: Option<LogTime>,
     },
-    /// Others, or an operator, took it out of the cluster.
+    /// Its peers or an operator removed the leader from the cluster.
     Left,
-    Unsaid,
+    Unknown,
 }
 
-/// Why this reign ended, if it did. `next` is the reign after it.
-pub fn cause(record: &Record, outages: &[Outage], reign: &Reign, next: Option<&Reign>) -> Option<Cause> {
-    let (leader, at) = (reign.leader, reign.until?);
+/// Why `tenure` ended, or `None` if it did not. `next` is the tenure that follows it.
+pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Option<&Tenure>) -> Option<EndCause> {
+    let (leader, at) = (tenure.leader, tenure.until?);
     if let Some(next) = next.filter(|next| next.planned) {
-        let asked = record.signs_between(at - JUST_BACK, at + NEARLY).iter().rev().find_map(|sign| match sign.what {
-            What::HandsOver { .. } if sign.who == leader => Some(leader),
-            _ => None,
-        });
-        // Whoever is told to stop passes leadership on; whoever passes it on may stop for a moment.
-        let last_words = record.signs_between(at - JUST_BACK, at + NEARLY);
-        let first = last_words.iter().find(|sign| matches!(sign.what, What::Stops | What::HandsOver { .. }));
-        let stops = first.is_some_and(|sign| sign.what == What::Stops && sign.who == leader);
-        return Some(Cause::HandedOver { to: next.leader, asked, stops });
+        let requested_by =
+            log.events_between(at - CAUSE_WINDOW, at + SLACK).iter().rev().find_map(|event| match event.kind {
+                LogEventKind::Handover { .. } if event.member == leader => Some(leader),
+                _ => None,
+            });
+        // A shutdown can trigger a handover, and a handover can trigger a brief shutdown. The first one is the cause.
+        let recent = log.events_between(at - CAUSE_WINDOW, at + SLACK);
+        let first = recent
+            .iter()
+            .find(|event| matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::Handover { .. }));
+        let for_shutdown =
+            first.is_some_and(|event| event.kind == LogEventKind::ShutdownRequested && event.member == leader);
+        return Some(EndCause::HandedOver { to: next.leader, requested_by, for_shutdown });
     }
-    let is_near = |sign: &Sign| sign.who == leader && (sign.at - at).abs() < NEARLY;
-    let near = record.signs_between(at - NEARLY, at + NEARLY).iter();
-    if near.clone().any(|sign| is_near(sign) && sign.what == What::Leaves) {
-        return Some(Cause::Left);
+    let is_near = |event: &LogEvent| event.member == leader && (event.at - at).abs() < SLACK;
+    let near = log.events_between(at - SLACK, at + SLACK).iter();
+    if near.clone().any(|event| is_near(event) && event.kind == LogEventKind::Left) {
+        return Some(EndCause::Left);
     }
-    let back = || {
-        let own = outages.iter().find(|outage| outage.who == leader && outage.from > at - NEARLY);
-        own.and_then(|outage| outage.until)
+    let back_at = || {
+        let leader_outage = outages.iter().find(|outage| outage.member == leader && outage.from > at - SLACK);
+        leader_outage.and_then(|outage| outage.until)
     };
-    let breaks = near.filter(|sign| is_near(sign)).filter_map(|sign| match sign.what {
-        What::Breaks { disk_full } => Some(disk_full),
+    let fatal_errors = near.filter(|event| is_near(event)).filter_map(|event| match event.kind {
+        LogEventKind::FatalError { disk_full } => Some(disk_full),
         _ => None,
     });
-    if let Some(disk_full) = breaks.max() {
-        return Some(Cause::Broke { disk_full, back: back() });
+    if let Some(disk_full) = fatal_errors.max() {
+        return Some(EndCause::FatalError { disk_full, back_at: back_at() });
     }
-    let missing: Vec<Id> = outages
+    let missing: Vec<MemberId> = outages
         .iter()
-        .filter(|outage| outage.who != leader && outage.covers(at) && record.changes.has_vote(outage.who, at))
-        .map(|outage| outage.who)
+        .filter(|outage| outage.member != leader && outage.covers(at) && log.membership.is_voter(outage.member, at))
+        .map(|outage| outage.member)
         .collect();
-    let is_alone = record.system.by_majority && record.lacks_majority(missing.iter().copied(), at);
-    let own_word = match reign.end {
-        Some(End::SteppedDown(why)) => Some(why),
-        Some(End::Followed) => Some(Why::Unsaid),
+    let lacks_quorum = log.system.uses_quorum && log.lacks_quorum(missing.iter().copied(), at);
+    let logged_reason = match tenure.end {
+        Some(TenureEnd::SteppedDown(reason)) => Some(reason),
+        Some(TenureEnd::Followed) => Some(StepDownReason::Unknown),
         _ => None,
     };
-    let last_words = record.signs_between(at - 2 * NEARLY, at + NEARLY);
-    let how = last_words.iter().filter(|sign| sign.who == leader).find_map(|sign| match sign.what {
-        What::Stops => Some(Stop::Asked),
-        What::Crashes => Some(Stop::Crashed),
-        What::Pauses => Some(Stop::Paused),
+    let recent = log.events_between(at - 2 * SLACK, at + SLACK);
+    let stop_kind = recent.iter().filter(|event| event.member == leader).find_map(|event| match event.kind {
+        LogEventKind::ShutdownRequested => Some(StopKind::Requested),
+        LogEventKind::Crashed => Some(StopKind::Crashed),
+        LogEventKind::Paused => Some(StopKind::Paused),
         _ => None,
     });
-    if let Some(how) = how.filter(|_| own_word != Some(Why::StoreFailed)) {
-        return Some(Cause::Stopped { back: back(), how });
+    if let Some(stop_kind) = stop_kind.filter(|_| logged_reason != Some(StepDownReason::StoreFailed)) {
+        return Some(EndCause::Stopped { back_at: back_at(), stop_kind });
     }
-    let Some(why) = own_word else { return Some(without_a_word(record, outages, leader, at)) };
-    let failed = || {
-        let before = record.signs_between(at - JUST_BACK, at);
-        before.iter().find(|sign| sign.what == What::StoreFails).map(|sign| sign.at)
+    let Some(reason) = logged_reason else { return Some(infer_unlogged_cause(log, outages, leader, at)) };
+    let store_failed_at = || {
+        let before = log.events_between(at - CAUSE_WINDOW, at);
+        before.iter().find(|event| event.kind == LogEventKind::StoreFailed).map(|event| event.at)
     };
     let rival = || {
-        record.signs_between(at - 2 * NEARLY, at + SECOND / 10).iter().rev().find_map(|sign| match sign.what {
-            What::Stands { only_asks: false, .. } if sign.who != leader => Some(sign.who),
+        log.events_between(at - 2 * SLACK, at + SECOND / 10).iter().rev().find_map(|event| match event.kind {
+            LogEventKind::BecameCandidate { pre_vote: false, .. } if event.member != leader => Some(event.member),
             _ => None,
         })
     };
-    if let Some(reach) = out_of_reach(record, leader, at).filter(|_| missing.is_empty() && record.system.by_majority) {
-        return Some(Cause::CutOff { reach, says: true });
+    if let Some(isolation) = detect_isolation(log, leader, at).filter(|_| missing.is_empty() && log.system.uses_quorum)
+    {
+        return Some(EndCause::Isolated { isolation, is_logged: true });
     }
-    Some(match why {
-        Why::NoMajority => Cause::NoMajority { missing, says: true },
-        _ if is_alone => Cause::NoMajority { missing, says: false },
-        Why::StoreFailed => Cause::StoreFailed { from: failed().unwrap_or(at) },
-        Why::Stopped => Cause::Stopped { back: None, how: Stop::Asked },
-        _ if record.system.by_majority && heard_late(record, leader, at) => {
-            Cause::CutOff { reach: OutOfReach { until: None, with: None }, says: true }
+    Some(match reason {
+        StepDownReason::LostQuorum => EndCause::LostQuorum { missing, is_logged: true },
+        _ if lacks_quorum => EndCause::LostQuorum { missing, is_logged: false },
+        StepDownReason::StoreFailed => EndCause::StoreFailed { from: store_failed_at().unwrap_or(at) },
+        StepDownReason::Stopped => EndCause::Stopped { back_at: None, stop_kind: StopKind::Requested },
+        _ if log.system.uses_quorum && learned_of_successor_late(log, leader, at) => {
+            EndCause::Isolated { isolation: Isolation { until: None, with: None }, is_logged: true }
         }
-        _ => match rival().filter(|_| record.system.by_majority) {
+        _ => match rival().filter(|_| log.system.uses_quorum) {
             Some(by) => {
-                let back = outages.iter().rev().filter(|outage| outage.who == by).find_map(|outage| outage.until);
-                let back = back.filter(|&back| back < at && at - back < JUST_BACK);
+                let back_at = outages.iter().rev().filter(|outage| outage.member == by).find_map(|outage| outage.until);
+                let back_at = back_at.filter(|&back_at| back_at < at && at - back_at < CAUSE_WINDOW);
                 let lost = Some(leader);
-                let deaf = record.signs_between(at - 2 * NEARLY, at).iter().any(|sign| match sign.what {
-                    What::LosesLeader { leader, .. } => sign.who == by && leader == lost,
+                let missed_heartbeats = log.events_between(at - 2 * SLACK, at).iter().any(|event| match event.kind {
+                    LogEventKind::LostLeader { leader, .. } => event.member == by && leader == lost,
                     _ => false,
                 });
-                Cause::Deposed { by, back, deaf: deaf && back.is_none() }
+                EndCause::Deposed { by, back_at, missed_heartbeats: missed_heartbeats && back_at.is_none() }
             }
-            None => failed().map_or(Cause::Unsaid, |from| Cause::StoreFailed { from }),
+            None => store_failed_at().map_or(EndCause::Unknown, |from| EndCause::StoreFailed { from }),
         },
     })
 }
 
-/// Whether it went on as before after another was chosen: whoever is healthy hears of that at once.
-fn heard_late(record: &Record, leader: Id, at: At) -> bool {
-    let is_won = |sign: &&Sign| matches!(sign.what, What::Leads { .. }) && sign.who != leader;
-    let won = record.signs_between(at - 2 * NEARLY, at).iter().rev().find(is_won);
-    won.is_some_and(|won| record.lines_between(leader, won.at, at).len() > MANY_LINES)
+/// Whether the leader kept working after its successor was elected. A reachable leader would find out immediately.
+fn learned_of_successor_late(log: &ClusterLog, leader: MemberId, at: LogTime) -> bool {
+    let is_rival_win =
+        |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { .. }) && event.member != leader;
+    let win = log.events_between(at - 2 * SLACK, at).iter().rev().find(is_rival_win);
+    win.is_some_and(|win| log.lines_between(leader, win.at, at).len() > MAX_IN_FLIGHT_LINES)
 }
 
-/// Until when it wrote on without a pause, though it was lost.
-fn wrote_on(record: &Record, leader: Id, at: At) -> Option<At> {
-    let is_over = |sign: &&Sign| matches!(sign.what, What::Follows { .. } | What::StepsDown(_) | What::Started);
-    let leads = |sign: &&Sign| matches!(sign.what, What::Leads { .. }) && sign.at > at;
-    let until = record.signs_of(leader, at).take_while(|sign| !leads(sign)).find(is_over)?.at;
+/// If the leader logged without a gap after its peers lost it at `at`, the time when it gave up the role.
+fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Option<LogTime> {
+    let ends_tenure = |event: &&LogEvent| {
+        matches!(event.kind, LogEventKind::BecameFollower { .. } | LogEventKind::SteppedDown(_) | LogEventKind::Started)
+    };
+    let is_reelection = |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { .. }) && event.at > at;
+    let until = log.events_of(leader, at).take_while(|event| !is_reelection(event)).find(ends_tenure)?.at;
     let mut last = at;
-    let is_steady = |&line: &At| line - std::mem::replace(&mut last, line) < STEADY;
-    (until - at > STEADY && record.lines_between(leader, at, until).iter().all(is_steady)).then_some(until)
+    let is_steady = |&line: &LogTime| line - std::mem::replace(&mut last, line) < MAX_STEADY_GAP;
+    (until - at > MAX_STEADY_GAP && log.lines_between(leader, at, until).iter().all(is_steady)).then_some(until)
 }
 
-/// Its log does not tell of the end: only what others saw, and how the log goes on.
-fn without_a_word(record: &Record, outages: &[Outage], leader: Id, at: At) -> Cause {
-    let outage =
-        outages.iter().find(|outage| outage.who == leader && (outage.covers(at) || (outage.from - at).abs() < NEARLY));
+/// Infers the cause from peers' events and later lines when the leader did not log the end of its tenure.
+fn infer_unlogged_cause(log: &ClusterLog, outages: &[Outage], leader: MemberId, at: LogTime) -> EndCause {
+    let outage = outages
+        .iter()
+        .find(|outage| outage.member == leader && (outage.covers(at) || (outage.from - at).abs() < SLACK));
     match outage {
         Some(outage) => {
-            let how = match outage {
-                Outage { asked: true, .. } => Stop::Asked,
-                Outage { has_log: false, .. } => Stop::Unheard,
-                Outage { broke: true, .. } => Stop::Lost,
-                _ => Stop::BrokenOff,
+            let stop_kind = match outage {
+                Outage { shutdown_requested: true, .. } => StopKind::Requested,
+                Outage { has_log: false, .. } => StopKind::LogMissing,
+                Outage { connections_lost: true, .. } => StopKind::ConnectionLost,
+                _ => StopKind::LogGap,
             };
-            Cause::Stopped { back: outage.until, how }
+            EndCause::Stopped { back_at: outage.until, stop_kind }
         }
-        None if let Some(reach) = out_of_reach(record, leader, at) => Cause::CutOff { reach, says: false },
-        None if let Some(until) = wrote_on(record, leader, at) => {
-            Cause::CutOff { reach: OutOfReach { until: Some(until), with: None }, says: false }
+        None if let Some(isolation) = detect_isolation(log, leader, at) => {
+            EndCause::Isolated { isolation, is_logged: false }
         }
-        None => Cause::Silent { awake: record.line_after(leader, at + SECOND / 10) },
+        None if let Some(until) = logged_steadily_until(log, leader, at) => {
+            EndCause::Isolated { isolation: Isolation { until: Some(until), with: None }, is_logged: false }
+        }
+        None => EndCause::Silent { resumed_at: log.line_after(leader, at + SECOND / 10) },
     }
 }

@@ -1,268 +1,294 @@
-//! What members claim of leadership, and what others say of them: the beginnings of reigns.
+//! Collects leadership claims, the raw material for tenures, from the logs of leaders and their peers.
 
-use super::names::Id;
-use super::record::{NEARLY, Record};
-use super::reigns::{End, PATIENCE, Reign};
-use super::sign::{Office, Sign, What, Why};
-use super::stamp::At;
+use super::names::MemberId;
+use super::record::{ClusterLog, SLACK};
+use super::reigns::{TRANSITION_WINDOW, Tenure, TenureEnd};
+use super::sign::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use super::stamp::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A reign as one member claims it, or as others say.
+/// A tenure as the leader claims it or as its peers report it.
 pub(super) struct Claim {
-    pub reign: Reign,
-    /// When it did what only leaders do.
-    pub signs: Vec<At>,
-    pub end: Option<(At, End)>,
+    pub tenure: Tenure,
+    /// The times at which the member acted as leader.
+    pub activity: Vec<LogTime>,
+    pub end: Option<(LogTime, TenureEnd)>,
 }
 
 impl Claim {
-    fn new(leader: Id, from: Option<At>, at: At) -> Claim {
-        let reign = Reign {
+    fn new(leader: MemberId, from: Option<LogTime>, at: LogTime) -> Claim {
+        let tenure = Tenure {
             leader,
             term: None,
             from,
             until: None,
-            office: Office::Won,
-            is_heard: false,
+            leader_kind: LeaderKind::Elected,
+            reported_by_peers: false,
             planned: false,
             resumed: false,
             end: None,
-            instead_of: None,
+            replaces: None,
         };
-        Claim { reign, signs: vec![at], end: None }
+        Claim { tenure, activity: vec![at], end: None }
     }
 
-    pub fn begins(&self) -> At {
-        self.reign.from.unwrap_or(At::MIN)
+    pub fn start(&self) -> LogTime {
+        self.tenure.from.unwrap_or(LogTime::MIN)
     }
 }
 
-/// What members say of themselves.
-pub(super) fn own_claims(record: &Record) -> Vec<Claim> {
+/// The claims that members make in their own logs.
+pub(super) fn own_claims(log: &ClusterLog) -> Vec<Claim> {
     let mut closed: Vec<Claim> = Vec::new();
     let mut open: Vec<Claim> = Vec::new();
-    let mut known: BTreeSet<Id> = BTreeSet::new();
-    for &Sign { at, who, what, .. } in &record.signs {
-        let held = open.iter().position(|claim| claim.reign.leader == who);
-        let end = match what {
-            What::Leads { term, office, instead_of } => {
-                known.insert(who);
-                if let Some(claim) = held.map(|held| &mut open[held]) {
-                    let reign = &mut claim.reign;
-                    let goes_on = reign.term.is_none() || term.is_none() || reign.term == term;
-                    if goes_on {
-                        if reign.office == Office::Elected && office == Office::Won {
-                            (reign.from, reign.office) = (Some(at), office);
+    let mut has_known_role: BTreeSet<MemberId> = BTreeSet::new();
+    for &LogEvent { at, member, kind, .. } in &log.events {
+        let open_index = open.iter().position(|claim| claim.tenure.leader == member);
+        let end = match kind {
+            LogEventKind::BecameLeader { term, leader_kind, replaces } => {
+                has_known_role.insert(member);
+                if let Some(claim) = open_index.map(|open_index| &mut open[open_index]) {
+                    let tenure = &mut claim.tenure;
+                    let is_same_term = tenure.term.is_none() || term.is_none() || tenure.term == term;
+                    if is_same_term {
+                        if tenure.leader_kind == LeaderKind::Prospective && leader_kind == LeaderKind::Elected {
+                            (tenure.from, tenure.leader_kind) = (Some(at), leader_kind);
                         }
-                        reign.term = reign.term.or(term);
-                        claim.signs.push(at);
+                        tenure.term = tenure.term.or(term);
+                        claim.activity.push(at);
                         continue;
                     }
                 }
-                if let Some(held) = held {
-                    let mut claim = open.remove(held);
-                    claim.end = Some((at, End::Lost));
+                if let Some(open_index) = open_index {
+                    let mut claim = open.remove(open_index);
+                    claim.end = Some((at, TenureEnd::Lost));
                     closed.push(claim);
                 }
-                let mut claim = Claim::new(who, Some(at), at);
-                (claim.reign.term, claim.reign.office, claim.reign.instead_of) = (term, office, instead_of);
+                let mut claim = Claim::new(member, Some(at), at);
+                (claim.tenure.term, claim.tenure.leader_kind, claim.tenure.replaces) = (term, leader_kind, replaces);
                 open.push(claim);
                 continue;
             }
-            What::Leading => {
-                match held {
-                    Some(held) => open[held].signs.push(at),
-                    None => open.push(Claim::new(who, known.contains(&who).then_some(at), at)),
+            LogEventKind::ActedAsLeader => {
+                match open_index {
+                    Some(open_index) => open[open_index].activity.push(at),
+                    None => open.push(Claim::new(member, has_known_role.contains(&member).then_some(at), at)),
                 }
-                known.insert(who);
+                has_known_role.insert(member);
                 continue;
             }
-            What::Started => End::Restarted,
-            What::Follows { .. } | What::Stands { .. } | What::Crashes | What::Pauses => End::Followed,
-            What::StepsDown(why) => {
-                if held.is_none() && !known.contains(&who) {
-                    open.push(Claim::new(who, None, at));
+            LogEventKind::Started => TenureEnd::Restarted,
+            LogEventKind::BecameFollower { .. }
+            | LogEventKind::BecameCandidate { .. }
+            | LogEventKind::Crashed
+            | LogEventKind::Paused => TenureEnd::Followed,
+            LogEventKind::SteppedDown(reason) => {
+                if open_index.is_none() && !has_known_role.contains(&member) {
+                    open.push(Claim::new(member, None, at));
                 }
-                End::SteppedDown(why)
+                TenureEnd::SteppedDown(reason)
             }
-            What::Sees { leader, .. } => {
-                if leader != who && held.is_none() {
-                    known.insert(who);
+            LogEventKind::SawLeader { leader, .. } => {
+                if leader != member && open_index.is_none() {
+                    has_known_role.insert(member);
                 }
                 continue;
             }
             _ => continue,
         };
-        known.insert(who);
-        if let Some(held) = open.iter().position(|claim| claim.reign.leader == who) {
-            let mut claim = open.remove(held);
+        has_known_role.insert(member);
+        if let Some(open_index) = open.iter().position(|claim| claim.tenure.leader == member) {
+            let mut claim = open.remove(open_index);
             claim.end = Some((at, end));
-            // One that was chosen and never had its majority did not serve.
-            if claim.reign.office != Office::Elected && end != End::SteppedDown(Why::NeverServed) {
+            // A prospective leader that never gathered a quorum did not serve.
+            if claim.tenure.leader_kind != LeaderKind::Prospective
+                && end != TenureEnd::SteppedDown(StepDownReason::NeverServed)
+            {
                 closed.push(claim);
             }
         }
     }
-    // Of one that was just chosen nobody knows yet whether it will serve.
-    let serves = |claim: &Claim| claim.reign.office != Office::Elected || claim.begins() < record.last - PATIENCE;
-    closed.extend(open.into_iter().filter(serves));
+    // A prospective leader elected just before the logs end may never serve.
+    let has_served = |claim: &Claim| {
+        claim.tenure.leader_kind != LeaderKind::Prospective || claim.start() < log.last - TRANSITION_WINDOW
+    };
+    closed.extend(open.into_iter().filter(has_served));
     closed
 }
 
-/// Adds the reigns of which only others tell.
-pub(super) fn add_heard(record: &Record, claims: &mut Vec<Claim>) {
-    // Whoever led in a trace says so.
-    if record.system.tells_all {
+/// Adds the claims that only peers report.
+pub(super) fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
+    // A complete trace has an event from every leader.
+    if log.system.is_complete {
         return;
     }
-    claims.sort_by_key(Claim::begins);
-    let own_ends = own_ends(record);
-    let mut to_come = std::mem::take(claims).into_iter().peekable();
-    for &Sign { at, who, what, .. } in &record.signs {
-        let (leader, term, is_lost) = match what {
-            What::Sees { leader, term } | What::Follows { leader: Some(leader), term } => (leader, term, false),
-            What::LosesLeader { leader: Some(leader), term } => (leader, term, true),
+    claims.sort_by_key(Claim::start);
+    let own_ends = own_ends(log);
+    let mut upcoming = std::mem::take(claims).into_iter().peekable();
+    for &LogEvent { at, member, kind, .. } in &log.events {
+        let (leader, term, is_lost) = match kind {
+            LogEventKind::SawLeader { leader, term } | LogEventKind::BecameFollower { leader: Some(leader), term } => {
+                (leader, term, false)
+            }
+            LogEventKind::LostLeader { leader: Some(leader), term } => (leader, term, true),
             _ => continue,
         };
-        if leader == who {
+        if leader == member {
             continue;
         }
-        while let Some(begun) = to_come.next_if(|claim| claim.begins() <= at.saturating_add(NEARLY)) {
-            claims.push(begun);
+        while let Some(started) = upcoming.next_if(|claim| claim.start() <= at.saturating_add(SLACK)) {
+            claims.push(started);
         }
-        if let Some(same) = meant(record, claims, leader, term, at) {
-            let reign = &mut claims[same].reign;
-            reign.term = reign.term.or(term);
+        if let Some(same) = find_reported_claim(log, claims, leader, term, at) {
+            let tenure = &mut claims[same].tenure;
+            tenure.term = tenure.term.or(term);
             continue;
         }
-        let is_first = record.system.many_leaders
-            || !claims.iter().any(|claim| claim.reign.leader != leader && claim.begins() < at);
-        let is_chosen = record.signs_between(at - PATIENCE, at).iter().any(|sign| match sign.what {
-            What::Votes { candidate, only_asked: false, term: voted } => {
+        let is_first =
+            log.system.is_sharded || !claims.iter().any(|claim| claim.tenure.leader != leader && claim.start() < at);
+        let has_votes = log.events_between(at - TRANSITION_WINDOW, at).iter().any(|event| match event.kind {
+            LogEventKind::Voted { candidate, pre_vote: false, term: voted } => {
                 candidate == leader && term.is_some() && voted == term
             }
             _ => false,
         });
-        // Its own log tells more surely than others do whether it led, unless a term leaves no doubt.
-        let says_itself =
-            term.is_none() && record.line_before(leader, at).is_some() && record.line_after(leader, at).is_some();
-        let is_later = !is_first || is_chosen;
-        // Whoever comes back follows whom it followed before, until those who choose say otherwise.
-        let is_by_habit = record.system.has_judges && matches!(what, What::Follows { .. });
-        if is_later && (is_lost || says_itself || is_by_habit) {
+        // The leader's own log is more reliable than its peers' reports, unless a term number settles the matter.
+        let has_own_log =
+            term.is_none() && log.line_before(leader, at).is_some() && log.line_after(leader, at).is_some();
+        let is_later = !is_first || has_votes;
+        // A restarted replica follows its old leader until the sentinels reconfigure it.
+        let is_stale_follower = log.system.has_sentinels && matches!(kind, LogEventKind::BecameFollower { .. });
+        if is_later && (is_lost || has_own_log || is_stale_follower) {
             continue;
         }
         let mut claim = Claim::new(leader, is_later.then_some(at), at);
-        (claim.reign.term, claim.reign.is_heard) = (term, true);
-        if record.has_log(leader) {
-            // Others may notice a moment after it has gone.
-            let at = if is_lost { at - NEARLY } else { at };
+        (claim.tenure.term, claim.tenure.reported_by_peers) = (term, true);
+        if log.has_log(leader) {
+            // Peers may notice the loss shortly after the leader is gone.
+            let at = if is_lost { at - SLACK } else { at };
             let own = own_ends.get(&leader).map_or(&[][..], Vec::as_slice);
-            claim.end = own.get(own.partition_point(|&(said, _)| said < at)).and_then(|&(at, end)| Some((at, end?)));
+            claim.end =
+                own.get(own.partition_point(|&(logged_at, _)| logged_at < at)).and_then(|&(at, end)| Some((at, end?)));
         }
-        let place = claims.partition_point(|other| other.begins() <= claim.begins());
-        claims.insert(place, claim);
+        let index = claims.partition_point(|other| other.start() <= claim.start());
+        claims.insert(index, claim);
     }
-    claims.extend(to_come);
+    claims.extend(upcoming);
 }
 
-/// When each member says that it leads, which has no end yet, or that it does not any more.
-fn own_ends(record: &Record) -> BTreeMap<Id, Vec<(At, Option<End>)>> {
-    let mut own: BTreeMap<Id, Vec<(At, Option<End>)>> = BTreeMap::new();
-    for sign in &record.signs {
-        let end = match sign.what {
-            What::Leads { .. } => None,
-            What::Started => Some(End::Restarted),
-            What::Follows { .. } | What::Stands { .. } => Some(End::Followed),
-            What::StepsDown(why) => Some(End::SteppedDown(why)),
+/// For each member, the times at which it logged becoming leader (`None`) or giving up the role.
+fn own_ends(log: &ClusterLog) -> BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> {
+    let mut own: BTreeMap<MemberId, Vec<(LogTime, Option<TenureEnd>)>> = BTreeMap::new();
+    for event in &log.events {
+        let end = match event.kind {
+            LogEventKind::BecameLeader { .. } => None,
+            LogEventKind::Started => Some(TenureEnd::Restarted),
+            LogEventKind::BecameFollower { .. } | LogEventKind::BecameCandidate { .. } => Some(TenureEnd::Followed),
+            LogEventKind::SteppedDown(reason) => Some(TenureEnd::SteppedDown(reason)),
             _ => continue,
         };
-        own.entry(sign.who).or_default().push((sign.at, end));
+        own.entry(event.member).or_default().push((event.at, end));
     }
     own
 }
 
-/// The claim that somebody means who names a leader at this time, of those that have begun.
-fn meant(record: &Record, claims: &[Claim], leader: Id, term: Option<u64>, at: At) -> Option<usize> {
+/// The index of the started claim that a peer refers to when it names `leader` at time `at`.
+fn find_reported_claim(
+    log: &ClusterLog,
+    claims: &[Claim],
+    leader: MemberId,
+    term: Option<u64>,
+    at: LogTime,
+) -> Option<usize> {
     let mut replaced_at = None;
     for (index, claim) in claims.iter().enumerate().rev() {
-        if claim.reign.leader != leader {
-            if claim.reign.office != Office::Appointed && !record.system.many_leaders {
-                replaced_at = Some(claim.begins());
+        if claim.tenure.leader != leader {
+            if claim.tenure.leader_kind != LeaderKind::Configured && !log.system.is_sharded {
+                replaced_at = Some(claim.start());
             }
             continue;
         }
-        if let (Some(one), Some(other)) = (claim.reign.term, term) {
+        if let (Some(one), Some(other)) = (claim.tenure.term, term) {
             match one == other {
                 true => return Some(index),
                 false if one < other => return None,
                 false => continue,
             }
         }
-        return replaced_at.is_none_or(|replaced| replaced.saturating_add(NEARLY) >= at).then_some(index);
+        return replaced_at.is_none_or(|replaced| replaced.saturating_add(SLACK) >= at).then_some(index);
     }
     None
 }
 
-/// The first master of a group leads it from when somebody watches over it.
-pub(super) fn begin_when_watched(record: &Record, claims: &mut [Claim]) {
-    let watched = record.signs.iter().find(|sign| sign.what == What::Watched).map(|sign| sign.at);
-    if let (Some(watched), Some(first)) = (watched, claims.first_mut())
-        && first.reign.office == Office::Appointed
-        && first.reign.from.is_some_and(|from| from < watched && watched < from + PATIENCE)
+/// Starts the first configured master's tenure when a sentinel begins to monitor it.
+pub(super) fn start_at_monitoring(log: &ClusterLog, claims: &mut [Claim]) {
+    let monitored_at =
+        log.events.iter().find(|event| event.kind == LogEventKind::MonitoringStarted).map(|event| event.at);
+    if let (Some(monitored_at), Some(first)) = (monitored_at, claims.first_mut())
+        && first.tenure.leader_kind == LeaderKind::Configured
+        && first.tenure.from.is_some_and(|from| from < monitored_at && monitored_at < from + TRANSITION_WINDOW)
     {
-        first.reign.from = Some(watched);
+        first.tenure.from = Some(monitored_at);
     }
 }
 
-/// Terms that leaders do not say, from what others say before and after.
-pub(super) fn find_terms(record: &Record, claims: &mut [Claim]) {
-    let says = |sign: &Sign| matches!(sign.what, What::Term { .. } | What::Votes { term: Some(_), .. });
-    if !record.system.by_terms || !record.signs.iter().any(says) {
+/// Fills in the terms that leaders did not log, using the surrounding events.
+pub(super) fn infer_terms(log: &ClusterLog, claims: &mut [Claim]) {
+    let has_term = |event: &LogEvent| {
+        matches!(event.kind, LogEventKind::InTerm { .. } | LogEventKind::Voted { term: Some(_), .. })
+    };
+    if !log.system.uses_terms || !log.events.iter().any(has_term) {
         return;
     }
     for index in 0..claims.len() {
-        if claims[index].reign.term.is_some() {
+        if claims[index].tenure.term.is_some() {
             continue;
         }
-        let (leader, from) = (claims[index].reign.leader, claims[index].reign.from);
-        // It may say its term where it is first heard of as the leader.
-        let first = claims[index].signs[0];
-        let mut own = record.signs_between(first, first).iter().filter(|sign| sign.who == leader).map(|sign| sign.what);
-        if let (Some(What::Term { term: Some(term) }), Some(What::Leading)) = (own.next(), own.next()) {
-            claims[index].reign.term = Some(term);
+        let (leader, from) = (claims[index].tenure.leader, claims[index].tenure.from);
+        // The term may be logged together with the first leader activity.
+        let first = claims[index].activity[0];
+        let mut own =
+            log.events_between(first, first).iter().filter(|event| event.member == leader).map(|event| event.kind);
+        if let (Some(LogEventKind::InTerm { term: Some(term) }), Some(LogEventKind::ActedAsLeader)) =
+            (own.next(), own.next())
+        {
+            claims[index].tenure.term = Some(term);
             continue;
         }
-        let before = claims[..index].iter().rev().find_map(|claim| claim.reign.term);
+        let before = claims[..index].iter().rev().find_map(|claim| claim.tenure.term);
         let (last, below) = match claims.get(index + 1) {
-            Some(next) if next.reign.term.is_some() => (next.begins().saturating_add(2 * PATIENCE), next.reign.term),
-            Some(next) => (next.begins(), None),
-            None => (At::MAX, None),
+            Some(next) if next.tenure.term.is_some() => {
+                (next.start().saturating_add(2 * TRANSITION_WINDOW), next.tenure.term)
+            }
+            Some(next) => (next.start(), None),
+            None => (LogTime::MAX, None),
         };
         let voted = from.and_then(|from| {
-            record.signs_between(from - PATIENCE, from + NEARLY).iter().rev().find_map(|sign| match sign.what {
-                What::Votes { candidate, term, only_asked: false } if candidate == leader => term,
+            log.events_between(from - TRANSITION_WINDOW, from + SLACK).iter().rev().find_map(|event| match event.kind {
+                LogEventKind::Voted { candidate, term, pre_vote: false } if candidate == leader => term,
                 _ => None,
             })
         });
-        let said = |by: Option<Id>, last: At| {
-            let signs = record.signs_between(from.unwrap_or(At::MIN), last).iter();
-            let signs = signs.filter(move |sign| by.is_none_or(|by| by == sign.who));
-            signs.filter_map(|sign| match sign.what {
-                What::Term { term } => term,
+        let logged_terms = |by: Option<MemberId>, last: LogTime| {
+            let events = log.events_between(from.unwrap_or(LogTime::MIN), last).iter();
+            let events = events.filter(move |event| by.is_none_or(|by| by == event.member));
+            events.filter_map(|event| match event.kind {
+                LogEventKind::InTerm { term } => term,
                 _ => None,
             })
         };
-        // Whoever stood first did so in the next term.
+        // The first election in the logs is for a later term than the initial leader's.
         let is_first = from.is_none() && before.is_none();
-        let earlier = if is_first { record.signs_between(At::MIN, last) } else { &[] };
-        let stood = earlier.iter().find_map(|sign| match sign.what {
-            What::Stands { term, only_asks: false } => term,
+        let earlier = if is_first { log.events_between(LogTime::MIN, last) } else { &[] };
+        let first_election_term = earlier.iter().find_map(|event| match event.kind {
+            LogEventKind::BecameCandidate { term, pre_vote: false } => term,
             _ => None,
         });
-        let below = [stood, below].into_iter().flatten().min();
-        let fits = |term: &u64| below.is_none_or(|below| *term < below) && before.is_none_or(|before| before < *term);
-        let by_its_end = || said(Some(leader), claims[index].end?.0).filter(fits).max();
-        claims[index].reign.term = voted.or_else(by_its_end).or_else(|| said(None, last).filter(fits).max());
+        let below = [first_election_term, below].into_iter().flatten().min();
+        let is_in_bounds =
+            |term: &u64| below.is_none_or(|below| *term < below) && before.is_none_or(|before| before < *term);
+        let own_term = || logged_terms(Some(leader), claims[index].end?.0).filter(is_in_bounds).max();
+        claims[index].tenure.term =
+            voted.or_else(own_term).or_else(|| logged_terms(None, last).filter(is_in_bounds).max());
     }
 }

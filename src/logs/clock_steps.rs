@@ -1,135 +1,166 @@
-//! Clocks that were set anew in the middle of a log: from there on its times are set right, so that they go on.
+//! Detects clock jumps in the middle of a log and shifts the later timestamps to make time continuous.
 
-use super::clocks::{Ahead, Spot, Way, ways};
-use super::names::{Id, Names};
-use super::sign::{Sign, What};
-use super::stamp::{At, SECOND};
-use super::systems::system::Source;
+use super::clocks::{ClockOffset, EventRef, Transit, message_transits};
+use super::names::{MemberId, MemberNames};
+use super::sign::{LogEvent, LogEventKind};
+use super::stamp::{LogTime, SECOND};
+use super::systems::system::LogSource;
 use std::collections::BTreeMap;
 
-/// A clock is set back now and then; logs that were put together go back again and again.
-const SET_BACK: usize = 3;
+/// More backward jumps than this suggest concatenated logs rather than an adjusted clock.
+const MAX_BACKWARD_JUMPS: usize = 3;
 
-/// Messages may be on their way for a while, and be written down later: by less nobody sets a clock.
-const LEAST: At = SECOND;
+/// Smaller differences may just be network or logging delay.
+const MIN_JUMP: LogTime = SECOND;
 
-/// Who writes on so much later than all others, after as long a silence, has another clock than before.
-const ALONE: At = 600 * SECOND;
+/// A log that outlasts all others by this much, after an equally long silence, had its clock set forward.
+const MIN_OVERHANG: LogTime = 600 * SECOND;
 
-/// A clock that was set back runs on instead: its lines stand in order. An older part of the log that comes later stays as it
-/// is: it ends before the rest begins, and names no newer term.
-pub fn run_on(sources: &mut [Source], signs: &mut [Sign]) -> Vec<Ahead> {
-    let mut set_back = Vec::new();
-    for (index, source) in sources.iter_mut().enumerate().filter(|(_, source)| source.went_back.len() <= SET_BACK) {
-        for (first_sign, first_line) in source.went_back.clone() {
+/// Removes backward jumps so that lines are in time order. An older log segment appended later is left alone. It is
+/// recognized by ending before the rest begins and having no higher term.
+pub fn correct_backward_jumps(sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let mut jumps = Vec::new();
+    for (index, source) in
+        sources.iter_mut().enumerate().filter(|(_, source)| source.backward_jumps.len() <= MAX_BACKWARD_JUMPS)
+    {
+        for (first_event, first_line) in source.backward_jumps.clone() {
             let (before, after) = source.lines.split_at(first_line);
             let (Some(first), Some(last)) = (before.iter().map(|line| line.0).min(), before.last()) else { continue };
-            let by = last.0 - after[0].0;
-            let newest = |signs: &[Sign]| {
-                signs.iter().filter(|sign| sign.source == index).filter_map(|sign| sign.what.term()).max()
+            let offset = last.0 - after[0].0;
+            let highest_term = |events: &[LogEvent]| {
+                events.iter().filter(|event| event.source == index).filter_map(|event| event.kind.term()).max()
             };
-            let (earlier, later) = signs.split_at(first_sign.min(signs.len()));
-            let is_older = after.iter().all(|line| line.0 < first) && newest(later) <= newest(earlier);
-            if by <= 0 || is_older {
+            let (earlier, later) = events.split_at(first_event.min(events.len()));
+            let is_older = after.iter().all(|line| line.0 < first) && highest_term(later) <= highest_term(earlier);
+            if offset <= 0 || is_older {
                 continue;
             }
-            let who = source.speaker;
-            shift(source, index, signs, (first_sign, first_line), by);
-            set_back.push(Ahead { who, by });
+            let member = source.writer;
+            shift(source, index, events, (first_event, first_line), offset);
+            jumps.push(ClockOffset { member, offset });
         }
     }
-    set_back
+    jumps
 }
 
-/// A clock that was set forward leaves a silence that never was: messages that arrive before they are sent prove it, if others
-/// arrived in time before.
-pub fn take_back(names: &Names, sources: &mut [Source], signs: &mut [Sign]) -> Vec<Ahead> {
-    let mut set_forward = Vec::new();
-    let mut known = ways(names, signs);
+/// Removes the false silences that forward jumps leave. A jump is proven when messages appear to arrive before they
+/// were sent, although earlier ones did not.
+pub fn correct_forward_jumps(
+    names: &MemberNames,
+    sources: &mut [LogSource],
+    events: &mut [LogEvent],
+) -> Vec<ClockOffset> {
+    let mut jumps = Vec::new();
+    let mut transits = message_transits(names, events);
     for index in 0..sources.len() {
-        if sources[index].pauses.is_empty() {
+        if sources[index].silences.is_empty() {
             continue;
         }
-        let step = proven(names, sources, index, &known).or_else(|| writes_on_alone(names, sources, index, signs));
-        if let Some((place, by)) = step {
+        let jump = jump_from_messages(names, sources, index, &transits)
+            .or_else(|| jump_from_overhang(names, sources, index, events));
+        if let Some((position, offset)) = jump {
             let source = &mut sources[index];
-            let who = source.speaker;
-            shift(source, index, signs, place, -by);
-            set_forward.push(Ahead { who, by });
-            known = ways(names, signs);
+            let member = source.writer;
+            shift(source, index, events, position, -offset);
+            jumps.push(ClockOffset { member, offset });
+            transits = message_transits(names, events);
         }
     }
-    set_forward
+    jumps
 }
 
-/// Everything from a place of a log on was written so much later. `place`: how many signs, and lines of its own, stand before.
-fn shift(source: &mut Source, index: usize, signs: &mut [Sign], place: (usize, usize), by: At) {
-    source.lines[place.1..].iter_mut().for_each(|line| line.0 += by);
-    for sign in signs.iter_mut().skip(place.0).filter(|sign| sign.source == index) {
-        sign.at += by;
-        if let What::AheadOf { by: ahead, .. } = &mut sign.what {
-            *ahead += by;
+/// Adds `offset` to a source's times from `position` on, given as (event index, line index).
+fn shift(source: &mut LogSource, index: usize, events: &mut [LogEvent], position: (usize, usize), offset: LogTime) {
+    source.lines[position.1..].iter_mut().for_each(|line| line.0 += offset);
+    for event in events.iter_mut().skip(position.0).filter(|event| event.source == index) {
+        event.at += offset;
+        if let LogEventKind::ClockAhead { offset: measured, .. } = &mut event.kind {
+            *measured += offset;
         }
     }
 }
 
-fn begins(source: &Source) -> Option<At> {
+fn first_line_time(source: &LogSource) -> Option<LogTime> {
     source.lines.first().map(|line| line.0)
 }
 
-/// How long it wrote nothing.
-fn length(source: &Source, pause: (usize, usize)) -> At {
-    source.lines[pause.1].0 - source.lines[pause.1 - 1].0
+fn silence_length(source: &LogSource, silence: (usize, usize)) -> LogTime {
+    source.lines[silence.1].0 - source.lines[silence.1 - 1].0
 }
 
-/// Behind which silence its clock was further ahead than before, and by how much, as messages prove.
-fn proven(names: &Names, sources: &[Source], index: usize, ways: &[Way]) -> Option<((usize, usize), At)> {
+/// The silence that hides a forward jump and the size of the jump, as proven by message timestamps.
+fn jump_from_messages(
+    names: &MemberNames,
+    sources: &[LogSource],
+    index: usize,
+    transits: &[Transit],
+) -> Option<((usize, usize), LogTime)> {
     let source = &sources[index];
-    let own = names.member(source.speaker);
-    let is_here = |spot: &Option<Spot>| spot.filter(|spot| spot.source == index).map(|spot| spot.place);
-    // Up to where it is ahead of each other by so much at most.
-    let mut most: BTreeMap<Id, Vec<(usize, At)>> = BTreeMap::new();
-    for way in ways.iter().filter(|way| way.to == own) {
-        most.entry(way.from).or_default().extend(is_here(&way.received).map(|place| (place + 1, way.delay)));
-    }
-    let step = |way: &Way| {
-        let (other, place, least) = (way.to, is_here(&way.sent)?, -way.delay);
-        let known = most.get(&other).into_iter().flatten().filter(|&&(before, _)| before <= place);
-        // Without a message before, logs that begin together tell it.
-        let at_first = || {
-            let others = sources.iter().filter(|source| names.member(source.speaker) == other);
-            let apart = begins(source)? - others.filter_map(begins).min()?;
-            (apart.abs() < least / 4).then_some((0, 0))
-        };
-        let known = known.copied().min_by_key(|&(_, most)| most).filter(|&(_, most)| most < LEAST);
-        let (after, before) = known.or_else(at_first)?;
-        (least - before > LEAST).then_some((after, place, least - before))
+    let member = names.resolve(source.writer);
+    let index_in_source = |event_ref: &Option<EventRef>| {
+        event_ref.filter(|event_ref| event_ref.source == index).map(|event_ref| event_ref.index)
     };
-    let sent = ways.iter().filter(|way| way.from == own);
-    let (after, until, by) = sent.filter_map(step).max_by_key(|&(.., by)| by)?;
-    let between = source.pauses.iter().copied().filter(|(sign, _)| (after..=until).contains(sign));
-    let place =
-        between.filter(|&pause| length(source, pause) >= by - LEAST / 2).max_by_key(|&pause| length(source, pause))?;
-    Some((place, by.min(length(source, place))))
+    // Per peer: (event index, the most that this clock can have been ahead until then).
+    let mut upper_bounds: BTreeMap<MemberId, Vec<(usize, LogTime)>> = BTreeMap::new();
+    for transit in transits.iter().filter(|transit| transit.to == member) {
+        upper_bounds
+            .entry(transit.from)
+            .or_default()
+            .extend(index_in_source(&transit.received).map(|position| (position + 1, transit.delay)));
+    }
+    let implied_jump = |transit: &Transit| {
+        let (other, position, min_offset) = (transit.to, index_in_source(&transit.sent)?, -transit.delay);
+        let bounds = upper_bounds.get(&other).into_iter().flatten().filter(|&&(before, _)| before <= position);
+        // Without an earlier message, assume that logs that start together had synchronized clocks.
+        let initial_bound = || {
+            let others = sources.iter().filter(|source| names.resolve(source.writer) == other);
+            let start_gap = first_line_time(source)? - others.filter_map(first_line_time).min()?;
+            (start_gap.abs() < min_offset / 4).then_some((0, 0))
+        };
+        let bound =
+            bounds.copied().min_by_key(|&(_, max_offset)| max_offset).filter(|&(_, max_offset)| max_offset < MIN_JUMP);
+        let (after, before) = bound.or_else(initial_bound)?;
+        (min_offset - before > MIN_JUMP).then_some((after, position, min_offset - before))
+    };
+    let sent = transits.iter().filter(|transit| transit.from == member);
+    let (after, until, offset) = sent.filter_map(implied_jump).max_by_key(|&(.., offset)| offset)?;
+    let between = source.silences.iter().copied().filter(|(event, _)| (after..=until).contains(event));
+    let position = between
+        .filter(|&silence| silence_length(source, silence) >= offset - MIN_JUMP / 2)
+        .max_by_key(|&silence| silence_length(source, silence))?;
+    Some((position, offset.min(silence_length(source, position))))
 }
 
-/// All others end, but it goes on long after, as if it still dealt with them, and was silent for as long before: then its clock
-/// was set forward by about as much.
-fn writes_on_alone(names: &Names, sources: &[Source], index: usize, signs: &[Sign]) -> Option<((usize, usize), At)> {
+/// Detects a forward jump in a log that still talks to its peers long after their logs end, following a silence of
+/// about the same length.
+fn jump_from_overhang(
+    names: &MemberNames,
+    sources: &[LogSource],
+    index: usize,
+    events: &[LogEvent],
+) -> Option<((usize, usize), LogTime)> {
     let source = &sources[index];
-    let place = source.pauses.iter().copied().max_by_key(|&pause| length(source, pause))?;
-    if length(source, place) < ALONE {
+    let position = source.silences.iter().copied().max_by_key(|&silence| silence_length(source, silence))?;
+    if silence_length(source, position) < MIN_OVERHANG {
         return None;
     }
-    let own = names.member(source.speaker);
-    let others = sources.iter().filter(|source| names.member(source.speaker) != own);
-    let ends: Vec<At> = others.filter_map(|source| Some(source.lines.last()?.0)).collect();
-    let by = source.lines.last()?.0 - ends.iter().max()?;
-    let mut later = signs.iter().skip(place.0).filter(|sign| sign.source == index).peekable();
-    let is_anew = later.peek().is_none_or(|sign| sign.what == What::Started);
-    let deals_with_others = later.any(|sign| {
-        matches!(sign.what, What::Leads { .. } | What::Follows { .. } | What::Stands { .. } | What::LosesLeader { .. })
+    let member = names.resolve(source.writer);
+    let others = sources.iter().filter(|source| names.resolve(source.writer) != member);
+    let ends: Vec<LogTime> = others.filter_map(|source| Some(source.lines.last()?.0)).collect();
+    let offset = source.lines.last()?.0 - ends.iter().max()?;
+    let mut later = events.iter().skip(position.0).filter(|event| event.source == index).peekable();
+    let has_restarted = later.peek().is_none_or(|event| event.kind == LogEventKind::Started);
+    let has_peer_activity = later.any(|event| {
+        matches!(
+            event.kind,
+            LogEventKind::BecameLeader { .. }
+                | LogEventKind::BecameFollower { .. }
+                | LogEventKind::BecameCandidate { .. }
+                | LogEventKind::LostLeader { .. }
+        )
     });
-    let is_alone = ends.len() > 1 && (ALONE..length(source, place) + ALONE / 10).contains(&by);
-    (is_alone && deals_with_others && !is_anew).then_some((place, by.min(length(source, place))))
+    let has_overhang =
+        ends.len() > 1 && (MIN_OVERHANG..silence_length(source, position) + MIN_OVERHANG / 10).contains(&offset);
+    (has_overhang && has_peer_activity && !has_restarted)
+        .then_some((position, offset.min(silence_length(source, position))))
 }

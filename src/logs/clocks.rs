@@ -1,144 +1,149 @@
-//! Clocks apart: a message that arrives before it was sent proves it.
+//! Detects and corrects clock skew between members, using messages that appear to arrive before they were sent.
 
-use super::names::{Id, Names};
-use super::sign::{Sign, What};
-use super::stamp::{At, SECOND};
-use super::systems::system::Source;
+use super::names::{MemberId, MemberNames};
+use super::sign::{LogEvent, LogEventKind};
+use super::stamp::{LogTime, SECOND};
+use super::systems::system::LogSource;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lines may be written so much later than what they tell of.
-const TOLERANCE: At = SECOND / 4;
+/// How long after an event its line may be logged.
+const TOLERANCE: LogTime = SECOND / 4;
 
-/// Time zones differ by whole quarters of an hour.
-const QUARTER: At = 900 * SECOND;
+/// Time zone offsets are multiples of 15 minutes.
+const QUARTER_HOUR: LogTime = 900 * SECOND;
 
-/// Logs of one incident begin and end so near to each other.
-const TOGETHER: At = 60 * SECOND;
+/// The logs of one incident start and end within this time of each other.
+const SPAN_TOLERANCE: LogTime = 60 * SECOND;
 
-/// A member whose clock was ahead of the others, or behind.
+/// How far a member's clock was ahead of the others. Negative if it was behind.
 #[derive(Clone, Copy, Debug)]
-pub struct Ahead {
-    pub who: Id,
-    pub by: At,
+pub struct ClockOffset {
+    pub member: MemberId,
+    pub offset: LogTime,
 }
 
-impl Ahead {
-    /// Not its clock is apart, but its stamps are of another time zone.
-    pub fn is_zone(&self) -> bool {
-        self.by % QUARTER == 0
+impl ClockOffset {
+    /// Whether the offset is a time zone difference rather than skew.
+    pub fn is_time_zone(&self) -> bool {
+        self.offset % QUARTER_HOUR == 0
     }
 }
 
-/// Sets the times of logs right whose clocks were apart. Right is what most of them say.
-pub fn put_right(names: &Names, sources: &mut [Source], signs: &mut [Sign]) -> Vec<Ahead> {
-    let between = delays(names, signs);
-    let compared: Vec<Id> = between.keys().flat_map(|&(one, other)| [one, other]).collect();
-    let mut ahead: BTreeMap<Id, At> = BTreeMap::new();
-    // Those are compared with each other whom messages connect.
-    while let Some(&first) = compared.iter().find(|id| !ahead.contains_key(id)) {
-        let mut group = compared_with(first, &between);
-        let connected = connected(names, signs, &group);
-        group.extend(connected.into_iter().filter(|(who, _)| !compared.contains(who)));
-        let mut all: Vec<At> = group.values().copied().collect();
-        all.sort_unstable();
-        let right = all.get(all.len().saturating_sub(1) / 2).copied().unwrap_or(0);
-        // Nobody sets a clock wrong by whole hours.
-        let rounded = |by: At| match zones(by.abs()) {
-            0 => by,
-            zone => zone * by.signum(),
+/// Shifts skewed logs to the median clock and returns the offsets that it corrected.
+pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let min_delays = shortest_delays(names, events);
+    let compared: Vec<MemberId> = min_delays.keys().flat_map(|&(one, other)| [one, other]).collect();
+    let mut offsets: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    // Handle one group of members connected by messages at a time.
+    while let Some(&first) = compared.iter().find(|id| !offsets.contains_key(id)) {
+        let mut group = offsets_relative_to(first, &min_delays);
+        let connected = offsets_from_connections(names, events, &group);
+        group.extend(connected.into_iter().filter(|(member, _)| !compared.contains(member)));
+        let mut sorted: Vec<LogTime> = group.values().copied().collect();
+        sorted.sort_unstable();
+        let median = sorted.get(sorted.len().saturating_sub(1) / 2).copied().unwrap_or(0);
+        // An offset of almost exactly whole hours is a time zone.
+        let rounded = |offset: LogTime| match time_zone_offset(offset.abs()) {
+            0 => offset,
+            zone => zone * offset.signum(),
         };
-        ahead.extend(group.into_iter().map(|(who, by)| (who, rounded(by - right))));
+        offsets.extend(group.into_iter().map(|(member, offset)| (member, rounded(offset - median))));
     }
-    ahead.retain(|_, by| by.abs() > TOLERANCE);
-    let by = |who: Id| ahead.get(&names.member(who)).copied().unwrap_or(0);
-    let of_sources: Vec<At> = sources.iter().map(|source| by(source.speaker)).collect();
-    for sign in signs {
-        sign.at -= of_sources[sign.source];
+    offsets.retain(|_, offset| offset.abs() > TOLERANCE);
+    let offset_of = |member: MemberId| offsets.get(&names.resolve(member)).copied().unwrap_or(0);
+    let source_offsets: Vec<LogTime> = sources.iter().map(|source| offset_of(source.writer)).collect();
+    for event in events {
+        event.at -= source_offsets[event.source];
     }
-    for (source, by) in sources.iter_mut().zip(&of_sources) {
-        source.lines.iter_mut().for_each(|line| line.0 -= by);
+    for (source, offset) in sources.iter_mut().zip(&source_offsets) {
+        source.lines.iter_mut().for_each(|line| line.0 -= offset);
     }
-    ahead.into_iter().map(|(who, by)| Ahead { who, by }).collect()
+    offsets.into_iter().map(|(member, offset)| ClockOffset { member, offset }).collect()
 }
 
-/// Where no messages tell it: a log that begins and ends with at least two others, but for whole hours, is of another time
-/// zone than most, or than the first.
-pub fn same_zone(names: &Names, sources: &mut [Source], signs: &mut [Sign]) -> Vec<Ahead> {
-    let span = |source: &Source| Some((source.lines.first()?.0, source.lines.last()?.0));
-    let mut spans: Vec<(Id, Option<(At, At)>)> =
-        sources.iter().map(|source| (names.member(source.speaker), span(source))).collect();
-    let mut zones = Vec::new();
+/// Detects time zones without messages: a log whose span matches at least two others except for a time zone offset is
+/// shifted to the zone of the majority, or of the first log.
+pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let span = |source: &LogSource| Some((source.lines.first()?.0, source.lines.last()?.0));
+    let mut spans: Vec<(MemberId, Option<(LogTime, LogTime)>)> =
+        sources.iter().map(|source| (names.resolve(source.writer), span(source))).collect();
+    let mut corrections = Vec::new();
     for (index, source) in sources.iter_mut().enumerate() {
         let (own, Some((from, until))) = spans[index] else { continue };
-        let others = || spans.iter().filter(|(who, _)| *who != own).filter_map(|(_, span)| *span);
-        let apart = |(begins, ends): (At, At)| {
-            let by = (from - begins + QUARTER / 2).div_euclid(QUARTER) * QUARTER;
-            let is_near = |ours: At, theirs: At| (ours - by - theirs).abs() < TOGETHER;
-            (is_near(from, begins) && is_near(until, ends)).then_some(by)
+        let others = || spans.iter().filter(|(member, _)| *member != own).filter_map(|(_, span)| *span);
+        let zone_offset_from = |(start, end): (LogTime, LogTime)| {
+            let offset = (from - start + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
+            let is_near = |ours: LogTime, theirs: LogTime| (ours - offset - theirs).abs() < SPAN_TOLERANCE;
+            (is_near(from, start) && is_near(until, end)).then_some(offset)
         };
-        if others().any(|(begins, ends)| begins <= until && from <= ends) {
+        if others().any(|(start, end)| start <= until && from <= end) {
             continue;
         }
-        let apart: Vec<At> = others().filter_map(apart).collect();
-        let of_two = apart.iter().find(|by| apart.iter().filter(|other| other == by).count() > 1);
-        let by = of_two.or(apart.first().filter(|_| index > 0 && apart.len() > 1));
-        if let Some(&by) = by.filter(|&&by| by != 0) {
-            source.lines.iter_mut().for_each(|line| line.0 -= by);
-            signs.iter_mut().filter(|sign| sign.source == index).for_each(|sign| sign.at -= by);
-            spans[index].1 = Some((from - by, until - by));
-            zones.push(Ahead { who: own, by });
+        let candidates: Vec<LogTime> = others().filter_map(zone_offset_from).collect();
+        let shared = candidates.iter().find(|offset| candidates.iter().filter(|other| other == offset).count() > 1);
+        let offset = shared.or(candidates.first().filter(|_| index > 0 && candidates.len() > 1));
+        if let Some(&offset) = offset.filter(|&&offset| offset != 0) {
+            source.lines.iter_mut().for_each(|line| line.0 -= offset);
+            events.iter_mut().filter(|event| event.source == index).for_each(|event| event.at -= offset);
+            spans[index].1 = Some((from - offset, until - offset));
+            corrections.push(ClockOffset { member: own, offset });
         }
     }
-    zones
+    corrections
 }
 
-/// How far the clocks are ahead of the first, from member to member.
-fn compared_with(first: Id, between: &BTreeMap<(Id, Id), At>) -> BTreeMap<Id, At> {
-    let mut ahead = BTreeMap::from([(first, 0)]);
-    let way = |from: Id, to: Id| between.get(&(from, to)).copied();
+/// Each reachable member's clock offset from `first`, following the most precise links.
+fn offsets_relative_to(
+    first: MemberId,
+    min_delays: &BTreeMap<(MemberId, MemberId), LogTime>,
+) -> BTreeMap<MemberId, LogTime> {
+    let mut offsets = BTreeMap::from([(first, 0)]);
+    let delay = |from: MemberId, to: MemberId| min_delays.get(&(from, to)).copied();
     loop {
-        let pairs = between.keys().flat_map(|&(one, other)| [(one, other), (other, one)]);
+        let pairs = min_delays.keys().flat_map(|&(one, other)| [(one, other), (other, one)]);
         let next = pairs
-            .filter(|(known, new)| ahead.contains_key(known) && !ahead.contains_key(new))
-            .min_by_key(|&(known, new)| doubt(way(known, new), way(new, known)));
+            .filter(|(known, new)| offsets.contains_key(known) && !offsets.contains_key(new))
+            .min_by_key(|&(known, new)| uncertainty(delay(known, new), delay(new, known)));
         let Some((known, new)) = next else { break };
-        let by = ahead[&known] + apart(way(known, new), way(new, known));
-        ahead.insert(new, by);
+        let offset = offsets[&known] + proven_offset(delay(known, new), delay(new, known));
+        offsets.insert(new, offset);
     }
-    ahead
+    offsets
 }
 
-/// Where a sign stands: in which log, and how many stand before it.
+/// Identifies an event by its source and its index among all events.
 #[derive(Clone, Copy)]
-pub(super) struct Spot {
+pub(super) struct EventRef {
     pub source: usize,
-    pub place: usize,
+    pub index: usize,
 }
 
-/// How long a message was on its way from one to another, as their clocks have it.
-pub(super) struct Way {
-    pub from: Id,
-    pub to: Id,
-    pub delay: At,
-    /// None: the other measured it.
-    pub sent: Option<Spot>,
-    pub received: Option<Spot>,
+/// A message's transit time, measured with the clocks of its sender and receiver.
+pub(super) struct Transit {
+    pub from: MemberId,
+    pub to: MemberId,
+    pub delay: LogTime,
+    /// `None` if only the other member logged a measurement.
+    pub sent: Option<EventRef>,
+    pub received: Option<EventRef>,
 }
 
-pub(super) fn ways(names: &Names, signs: &[Sign]) -> Vec<Way> {
-    let mut sent: BTreeMap<(Id, u64), (At, Spot)> = BTreeMap::new();
-    let mut received: BTreeMap<(Id, Id, u64), (At, Spot)> = BTreeMap::new();
-    let mut ways = Vec::new();
-    for (place, sign) in signs.iter().enumerate() {
-        let spot = Spot { source: sign.source, place };
-        let (own, now) = (names.member(sign.who), (sign.at, spot));
-        let first = match sign.what {
-            What::Sent(message) => sent.entry((own, message)).or_insert(now),
-            What::Received { from, message } => received.entry((names.member(from), own, message)).or_insert(now),
-            What::AheadOf { peer, by } => {
-                let peer = names.member(peer);
-                ways.push(Way { from: own, to: peer, delay: -by, sent: Some(spot), received: None });
-                ways.push(Way { from: peer, to: own, delay: by, sent: None, received: Some(spot) });
+pub(super) fn message_transits(names: &MemberNames, events: &[LogEvent]) -> Vec<Transit> {
+    let mut sent: BTreeMap<(MemberId, u64), (LogTime, EventRef)> = BTreeMap::new();
+    let mut received: BTreeMap<(MemberId, MemberId, u64), (LogTime, EventRef)> = BTreeMap::new();
+    let mut transits = Vec::new();
+    for (index, event) in events.iter().enumerate() {
+        let event_ref = EventRef { source: event.source, index };
+        let (own, now) = (names.resolve(event.member), (event.at, event_ref));
+        let first = match event.kind {
+            LogEventKind::Sent(message) => sent.entry((own, message)).or_insert(now),
+            LogEventKind::Received { from, message } => {
+                received.entry((names.resolve(from), own, message)).or_insert(now)
+            }
+            LogEventKind::ClockAhead { peer, offset } => {
+                let peer = names.resolve(peer);
+                transits.push(Transit { from: own, to: peer, delay: -offset, sent: Some(event_ref), received: None });
+                transits.push(Transit { from: peer, to: own, delay: offset, sent: None, received: Some(event_ref) });
                 continue;
             }
             _ => continue,
@@ -147,68 +152,72 @@ pub(super) fn ways(names: &Names, signs: &[Sign]) -> Vec<Way> {
             *first = now;
         }
     }
-    for ((from, to, message), (at, spot)) in received {
-        if let Some(&(begun, start)) = sent.get(&(from, message)).filter(|_| from != to) {
-            ways.push(Way { from, to, delay: at - begun, sent: Some(start), received: Some(spot) });
+    for ((from, to, message), (at, event_ref)) in received {
+        if let Some(&(sent_at, start)) = sent.get(&(from, message)).filter(|_| from != to) {
+            transits.push(Transit { from, to, delay: at - sent_at, sent: Some(start), received: Some(event_ref) });
         }
     }
-    ways
+    transits
 }
 
-/// The shortest way of a message from one to another.
-fn delays(names: &Names, signs: &[Sign]) -> BTreeMap<(Id, Id), At> {
-    let mut delays: BTreeMap<(Id, Id), At> = BTreeMap::new();
-    for Way { from, to, delay, .. } in ways(names, signs) {
+/// The minimum delay for each (sender, receiver) pair.
+fn shortest_delays(names: &MemberNames, events: &[LogEvent]) -> BTreeMap<(MemberId, MemberId), LogTime> {
+    let mut delays: BTreeMap<(MemberId, MemberId), LogTime> = BTreeMap::new();
+    for Transit { from, to, delay, .. } in message_transits(names, events) {
         let shortest = delays.entry((from, to)).or_insert(delay);
         *shortest = delay.min(*shortest);
     }
     delays
 }
 
-/// How much room messages leave for the difference of two clocks: those of both ways leave little.
-fn doubt(there: Option<At>, back: Option<At>) -> At {
-    there.zip(back).map_or(At::MAX, |(there, back)| there + back)
+/// The width of the range of offsets that the messages allow. Unbounded without messages in both directions.
+fn uncertainty(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
+    outbound.zip(inbound).map_or(LogTime::MAX, |(outbound, inbound)| outbound + inbound)
 }
 
-/// Members that no message tells of, but that have the same time as another when a connection between them begins.
-fn connected(names: &Names, signs: &[Sign], ahead: &BTreeMap<Id, At>) -> BTreeMap<Id, At> {
-    let begun: BTreeSet<(Id, Id, At)> = signs
+/// Gives a member without matched messages the offset of a peer that logged their connection at the same time.
+fn offsets_from_connections(
+    names: &MemberNames,
+    events: &[LogEvent],
+    offsets: &BTreeMap<MemberId, LogTime>,
+) -> BTreeMap<MemberId, LogTime> {
+    let connections: BTreeSet<(MemberId, MemberId, LogTime)> = events
         .iter()
-        .filter_map(|sign| match sign.what {
-            What::FindsPeer { peer } => Some((names.member(sign.who), names.member(peer), sign.at)),
+        .filter_map(|event| match event.kind {
+            LogEventKind::FoundPeer { peer } => Some((names.resolve(event.member), names.resolve(peer), event.at)),
             _ => None,
         })
         .collect();
     let mut connected = BTreeMap::new();
-    for &(who, peer, at) in &begun {
-        let mut as_peer_says = begun.range((peer, who, at - TOLERANCE)..=(peer, who, at + TOLERANCE));
-        if !ahead.contains_key(&who)
-            && let Some(&by) = ahead.get(&peer)
-            && as_peer_says.next().is_some()
+    for &(member, peer, at) in &connections {
+        let mut peer_events = connections.range((peer, member, at - TOLERANCE)..=(peer, member, at + TOLERANCE));
+        if !offsets.contains_key(&member)
+            && let Some(&offset) = offsets.get(&peer)
+            && peer_events.next().is_some()
         {
-            connected.insert(who, by);
+            connected.insert(member, offset);
         }
     }
     connected
 }
 
-/// How far the second clock is ahead, as far as messages prove it: no message arrives before it was sent.
-fn apart(there: Option<At>, back: Option<At>) -> At {
-    let (most, least) = (there.unwrap_or(At::MAX), back.map_or(At::MIN, |back| -back));
-    match (there, back) {
-        _ if most < -TOLERANCE => most,
-        _ if least > TOLERANCE => least,
-        (Some(there), None) => zones(there),
-        (None, Some(back)) => -zones(back),
+/// How far the second clock must be ahead, given that no message arrives before it is sent.
+fn proven_offset(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
+    let (max_offset, min_offset) = (outbound.unwrap_or(LogTime::MAX), inbound.map_or(LogTime::MIN, |inbound| -inbound));
+    match (outbound, inbound) {
+        _ if max_offset < -TOLERANCE => max_offset,
+        _ if min_offset > TOLERANCE => min_offset,
+        (Some(outbound), None) => time_zone_offset(outbound),
+        (None, Some(inbound)) => -time_zone_offset(inbound),
         _ => 0,
     }
 }
 
-/// A message that seems to be on its way for hours, to the second: the stamps do not say their time zones.
-fn zones(delay: At) -> At {
-    let zones = (delay + QUARTER / 2).div_euclid(QUARTER) * QUARTER;
-    match zones > QUARTER && (delay - zones).abs() < 2 * SECOND {
-        true => zones,
+/// The time zone offset that `delay` matches within 2 s, or 0. Timestamps without a zone cause such delays.
+fn time_zone_offset(delay: LogTime) -> LogTime {
+    let rounded = (delay + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
+    match rounded > QUARTER_HOUR && (delay - rounded).abs() < 2 * SECOND {
+        true => rounded,
         false => 0,
     }
 }

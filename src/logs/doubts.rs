@@ -1,22 +1,22 @@
-//! Lines that say less than they seem to.
+//! Resolves events whose meaning depends on the surrounding events.
 
-use super::sign::{Sign, What, Why};
-use super::stamp::{At, SECOND};
+use super::sign::{LogEvent, LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
 
-/// So long before a leader steps down others may have noticed why, and so soon after it they do.
-const BEFORE: At = 40 * SECOND;
-const AFTER: At = 2 * SECOND;
+/// A real step-down has other events within these windows, because peers notice its cause or its effect.
+const WINDOW_BEFORE: LogTime = 40 * SECOND;
+const WINDOW_AFTER: LogTime = 2 * SECOND;
 
-/// Whoever says that nobody leads, and nothing else happened then, need not have led: it may have been cut off alone.
-pub(super) fn settle(signs: &mut [Sign]) {
-    for place in 0..signs.len() {
-        if signs[place].what == What::StepsDown(Why::NobodyLeads) {
-            let at = signs[place].at;
-            let earlier = place > 0 && signs[place - 1].at > at - BEFORE;
-            let later = signs.get(place + 1).is_some_and(|next| next.at < at + AFTER);
-            signs[place].what = match earlier || later {
-                true => What::StepsDown(Why::Unsaid),
-                false => What::LosesLeader { leader: None, term: None },
+/// Treats "no leader" as a step-down only if other events are nearby. Otherwise the member may be an isolated follower.
+pub(super) fn resolve_no_leader_events(events: &mut [LogEvent]) {
+    for index in 0..events.len() {
+        if events[index].kind == LogEventKind::SteppedDown(StepDownReason::NoLeader) {
+            let at = events[index].at;
+            let has_earlier = index > 0 && events[index - 1].at > at - WINDOW_BEFORE;
+            let has_later = events.get(index + 1).is_some_and(|next| next.at < at + WINDOW_AFTER);
+            events[index].kind = match has_earlier || has_later {
+                true => LogEventKind::SteppedDown(StepDownReason::Unknown),
+                false => LogEventKind::LostLeader { leader: None, term: None },
             };
         }
     }

@@ -1,23 +1,22 @@
-//! Logs as programs that gather them hand them out, as lines again: records in JSON (journalctl, Docker, Fluent Bit, Filebeat,
-//! logcli, Google Cloud); tables are in `tables`.
+//! Unwraps the JSON exports of log collectors (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into
+//! plain log lines.
 
-use super::bytes::{end_of_line, lines, text};
-use super::files::stem;
+use super::bytes::{decode_line, line_terminator, lines};
+use super::files::file_stem;
 use super::tables;
-use crate::share::json::line::{Digits, line};
+use crate::share::json::line::{RawNumber, to_json_line};
 use jsonc_parser::ast::{Object, ObjectPropName, Value};
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt::Write;
 
-/// What a line itself is called, when it was written, and who wrote it; the best first. A point stands between the names of a
-/// record and of what is in it.
-pub(super) const TEXTS: &[&str] =
+/// Field names for the message, and below for its time and writer, in order of preference. Dots select nested fields.
+pub(super) const MESSAGE_FIELDS: &[&str] =
     &["message", "log", "line", "textpayload", "jsonpayload", "_raw", "content", "@message", "body", "_source"];
-pub(super) const TIMES: &[&str] =
+pub(super) const TIME_FIELDS: &[&str] =
     &["@timestamp", "timestamp", "__realtime_timestamp", "time", "date", "_time", "ts", "tsns", "datetime", "asctime"];
-pub(super) const WRITERS: &[&str] = &[
+pub(super) const WRITER_FIELDS: &[&str] = &[
     "kubernetes.pod.name",
     "kubernetes.pod_name",
     "pod_name",
@@ -41,37 +40,38 @@ pub(super) const WRITERS: &[&str] = &[
     "service",
 ];
 
-/// Names that only the logs of known systems have: these lines are read as they are.
-const OWN: &[&str] = &["at_us", "@module", "@level"];
+/// Fields that only supported systems write. Lines that have one are left as they are.
+const NATIVE_FIELDS: &[&str] = &["at_us", "@module", "@level"];
 
-/// So many lines tell whether there are records, and how many levels lie in each other.
-pub(super) const ENOUGH: usize = 20;
-const DEEPEST: u8 = 4;
+/// How many lines are inspected to detect the export format.
+pub(super) const SAMPLE_LINES: usize = 20;
+const MAX_DEPTH: u8 = 4;
 
-/// A table, and records over several lines, are held as a whole: no larger ones.
-const LARGEST: usize = 64 << 20;
+/// Size limit for CSV and multi-line JSON, which are parsed as a whole in memory.
+const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 
-/// The lines that were handed out, or the file as it is.
-pub fn as_lines(file: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
-    // Of a block of code that somebody copied, the first line only opens it.
+/// Converts a JSON or CSV export to log lines. Returns any other file unchanged.
+pub fn unwrap_export(file: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
+    // Skip the opening fence or comment of a pasted code block.
     let is_content = |line: &&[u8]| !line.is_empty() && !line.starts_with(b"```") && !line.starts_with(b"//");
-    let Some(first) = lines(&file).take(ENOUGH).map(<[u8]>::trim_ascii_start).find(is_content) else {
+    let Some(first) = lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(is_content) else {
         return file;
     };
-    let is_list = first == b"[" || first.starts_with(b"[{");
-    let found = match lines(&file).take(ENOUGH).map(<[u8]>::trim_ascii_start).find(|line| line.starts_with(b"{")) {
-        Some(record) if !is_list && record_of(&text(record)).is_some() => Some(from_each_line(&file)),
-        Some(record) if json(&text(record)).is_some_and(|record| is_line(&record)) => None,
-        _ if file.len() > LARGEST => None,
-        _ if first.starts_with(b"{") || first.starts_with(b"[") => from_records(&file),
-        _ => tables::as_lines(&file),
-    };
-    found.map_or(file, |lines| Cow::Owned(lines.into_bytes()))
+    let is_array = first == b"[" || first.starts_with(b"[{");
+    let unwrapped =
+        match lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(|line| line.starts_with(b"{")) {
+            Some(record) if !is_array && unwrap_json_line(&decode_line(record)).is_some() => {
+                Some(unwrap_json_lines(&file))
+            }
+            Some(record) if parse_json(&decode_line(record)).is_some_and(|record| is_native_line(&record)) => None,
+            _ if file.len() > MAX_DOCUMENT_BYTES => None,
+            _ if first.starts_with(b"{") || first.starts_with(b"[") => unwrap_json_document(&file),
+            _ => tables::unwrap_csv(&file),
+        };
+    unwrapped.map_or(file, |lines| Cow::Owned(lines.into_bytes()))
 }
 
-// ---- records in JSON ------------------------------------------------------------------------------------------------
-
-const PLAIN: ParseOptions = ParseOptions {
+const JSON_OPTIONS: ParseOptions = ParseOptions {
     allow_comments: false,
     allow_loose_object_property_names: false,
     allow_trailing_commas: true,
@@ -84,25 +84,25 @@ const PLAIN: ParseOptions = ParseOptions {
     allow_extended_string_escapes: false,
 };
 
-fn json(text: &str) -> Option<Value<'_>> {
-    parse_to_ast(text, &CollectOptions::default(), &PLAIN).ok()?.value
+fn parse_json(text: &str) -> Option<Value<'_>> {
+    parse_to_ast(text, &CollectOptions::default(), &JSON_OPTIONS).ok()?.value
 }
 
-/// The line that a record holds, if it is one that holds a line. Of a list, commas stand behind its records.
-pub(super) fn record_of(line: &str) -> Option<String> {
-    let Value::Object(record) = json(line.trim().trim_end_matches(','))? else { return None };
+/// The log line inside a one-line JSON record, if any. Ignores the trailing comma of an array element.
+pub(super) fn unwrap_json_line(line: &str) -> Option<String> {
+    let Value::Object(record) = parse_json(line.trim().trim_end_matches(','))? else { return None };
     let mut out = String::new();
-    unwrap(&record, DEEPEST, &mut out).then_some(out)
+    unwrap_record(&record, MAX_DEPTH, &mut out).then_some(out)
 }
 
-fn from_each_line(file: &[u8]) -> String {
+fn unwrap_json_lines(file: &[u8]) -> String {
     let mut out = String::with_capacity(file.len());
     let file = file.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file);
-    let end = end_of_line(file);
-    for line in file.split(|&byte| byte == end) {
-        let line = text(line);
-        match record_of(&line) {
-            Some(found) => out.push_str(&found),
+    let terminator = line_terminator(file);
+    for line in file.split(|&byte| byte == terminator) {
+        let line = decode_line(line);
+        match unwrap_json_line(&line) {
+            Some(unwrapped) => out.push_str(&unwrapped),
             None => {
                 out.push_str(&line);
                 out.push('\n');
@@ -112,87 +112,93 @@ fn from_each_line(file: &[u8]) -> String {
     out
 }
 
-/// One list of all, or one record after the other, each over several lines.
-fn from_records(file: &[u8]) -> Option<String> {
-    let file = text(file);
+/// Unwraps a single JSON document, or a sequence of pretty-printed records.
+fn unwrap_json_document(file: &[u8]) -> Option<String> {
+    let file = decode_line(file);
     let file = file.get(file.find(['{', '['])?..=file.rfind(['}', ']'])?)?;
     let mut out = String::new();
-    match json(file) {
-        Some(all) => gather(&all, DEEPEST, &mut out),
+    match parse_json(file) {
+        Some(document) => collect_records(&document, MAX_DEPTH, &mut out),
         None => {
-            let records = file.split_inclusive("\n}").filter_map(json);
-            records.for_each(|record| gather(&record, DEEPEST, &mut out));
+            let records = file.split_inclusive("\n}").filter_map(parse_json);
+            records.for_each(|record| collect_records(&record, MAX_DEPTH, &mut out));
         }
     }
     (!out.is_empty()).then_some(out)
 }
 
-/// Records may lie in others: `{"events": [..]}`, `{"data": {"result": [{"values": [["1797636945119000000", "text"]]}]}}`.
-fn gather(value: &Value, depth: u8, out: &mut String) {
+/// Finds nested records, as in `{"events": [..]}` or `{"data": {"result": [{"values": [["1797636945119000000",
+/// "text"]]}]}}`.
+fn collect_records(value: &Value, depth: u8, out: &mut String) {
     match value {
         _ if depth == 0 => {}
         Value::Object(record) => {
-            if unwrap(record, DEEPEST, out) {
+            if unwrap_record(record, MAX_DEPTH, out) {
                 return;
             }
-            match is_line(value) {
-                true => *out += &(compact(value) + "\n"),
-                false => record.properties.iter().for_each(|inner| gather(&inner.value, depth - 1, out)),
+            match is_native_line(value) {
+                true => *out += &(to_compact_json(value) + "\n"),
+                false => record.properties.iter().for_each(|inner| collect_records(&inner.value, depth - 1, out)),
             }
         }
         Value::Array(items) => match items.elements.as_slice() {
-            [Value::StringLit(at), Value::StringLit(text)] => write_line("", &moment(&at.value), &text.value, out),
-            items => items.iter().for_each(|item| gather(item, depth, out)),
+            [Value::StringLit(at), Value::StringLit(text)] => {
+                write_line("", &normalize_timestamp(&at.value), &text.value, out)
+            }
+            items => items.iter().for_each(|item| collect_records(item, depth, out)),
         },
         _ => {}
     }
 }
 
-fn is_own(record: &Object<'_>) -> bool {
-    OWN.iter().any(|name| record.get(name).is_some())
+fn has_native_field(record: &Object<'_>) -> bool {
+    NATIVE_FIELDS.iter().any(|name| record.get(name).is_some())
 }
 
-/// Whether a known system wrote it as it is.
-fn is_line(value: &Value<'_>) -> bool {
-    value.as_object().is_some_and(|record| record.get("msg").is_some() || is_own(record))
+/// Whether the value is a system's own JSON log line rather than a collector's record.
+fn is_native_line(value: &Value<'_>) -> bool {
+    value.as_object().is_some_and(|record| record.get("msg").is_some() || has_native_field(record))
 }
 
-/// On one line, without spaces, as systems write it.
-fn compact(value: &Value<'_>) -> String {
-    struct Held<'v, 't>(&'v Value<'t>);
-    impl Serialize for Held<'_, '_> {
+/// Serializes a value on one line without spaces, the way systems log JSON.
+fn to_compact_json(value: &Value<'_>) -> String {
+    struct JsonValue<'v, 't>(&'v Value<'t>);
+    impl Serialize for JsonValue<'_, '_> {
         fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
             match self.0 {
                 Value::StringLit(text) => text.value.serialize(serializer),
-                Value::NumberLit(number) => Digits(number.value.into()).serialize(serializer),
+                Value::NumberLit(number) => RawNumber(number.value.into()).serialize(serializer),
                 Value::BooleanLit(flag) => flag.value.serialize(serializer),
                 Value::NullKeyword(_) => serializer.serialize_unit(),
-                Value::Array(items) => serializer.collect_seq(items.elements.iter().map(Held)),
-                Value::Object(record) => {
-                    serializer.collect_map(record.properties.iter().map(|it| (name_of(&it.name), Held(&it.value))))
-                }
+                Value::Array(items) => serializer.collect_seq(items.elements.iter().map(JsonValue)),
+                Value::Object(record) => serializer.collect_map(
+                    record
+                        .properties
+                        .iter()
+                        .map(|property| (property_name(&property.name), JsonValue(&property.value))),
+                ),
             }
         }
     }
-    line(&Held(value))
+    to_json_line(&JsonValue(value))
 }
 
-fn name_of<'n>(name: &'n ObjectPropName<'_>) -> &'n str {
+fn property_name<'n>(name: &'n ObjectPropName<'_>) -> &'n str {
     match name {
         ObjectPropName::String(name) => &name.value,
         ObjectPropName::Word(name) => name.value,
     }
 }
 
-/// Writes the line that is in the record. False: there is none.
-fn unwrap(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
-    if depth == 0 || is_own(record) {
+/// Appends the record's log line to `out`. Returns false if it has none.
+fn unwrap_record(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
+    if depth == 0 || has_native_field(record) {
         return false;
     }
-    let Some(held) = TEXTS.iter().find_map(|name| find(record, name)) else { return false };
-    let line = match held {
+    let Some(message) = MESSAGE_FIELDS.iter().find_map(|name| find_field(record, name)) else { return false };
+    let line = match message {
         Value::StringLit(text) => Cow::Borrowed(&*text.value),
-        // journalctl writes what has colours as bytes.
+        // journalctl encodes messages with color codes as byte arrays.
         Value::Array(bytes) => {
             let byte = |byte: &Value<'_>| byte.as_number_lit()?.value.parse().ok();
             let bytes: Option<Vec<u8>> = bytes.elements.iter().map(byte).collect();
@@ -200,52 +206,51 @@ fn unwrap(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
             Cow::Owned(String::from_utf8_lossy(&bytes).into_owned())
         }
         Value::Object(inner) => {
-            if unwrap(inner, depth - 1, out) {
+            if unwrap_record(inner, depth - 1, out) {
                 return true;
             }
-            Cow::Owned(compact(held))
+            Cow::Owned(to_compact_json(message))
         }
         _ => return false,
     };
     if line.starts_with('{')
-        && let Some(Value::Object(inner)) = json(&line)
-        && unwrap(&inner, depth - 1, out)
+        && let Some(Value::Object(inner)) = parse_json(&line)
+        && unwrap_record(&inner, depth - 1, out)
     {
         return true;
     }
-    let word = |name: &str| match find(record, name) {
+    let field_text = |name: &str| match find_field(record, name) {
         Some(Value::StringLit(text)) => text.value.to_string(),
         Some(Value::NumberLit(number)) => number.value.to_owned(),
         _ => String::new(),
     };
-    let first = |names: &[&str]| names.iter().map(|name| word(name)).find(|word| !word.is_empty()).unwrap_or_default();
-    let written = first(TIMES);
-    let at = moment(&written);
-    let (host, program, number) = (word("_hostname"), word("syslog_identifier"), word("_pid"));
-    match [&host, &program, &number, &*at].iter().any(|part| part.is_empty()) {
-        true => write_line(&first(WRITERS), &at, &line, out),
-        false => write_line("", &format!("{at} {host} {program}[{number}]:"), &line, out),
+    let first_field =
+        |names: &[&str]| names.iter().map(|name| field_text(name)).find(|text| !text.is_empty()).unwrap_or_default();
+    let raw_time = first_field(TIME_FIELDS);
+    let at = normalize_timestamp(&raw_time);
+    let (host, program, pid) = (field_text("_hostname"), field_text("syslog_identifier"), field_text("_pid"));
+    match [&host, &program, &pid, &*at].iter().any(|part| part.is_empty()) {
+        true => write_line(&first_field(WRITER_FIELDS), &at, &line, out),
+        false => write_line("", &format!("{at} {host} {program}[{pid}]:"), &line, out),
     }
     true
 }
 
-/// By its name, in capitals or not, or by the way to it.
-fn find<'r, 't>(record: &'r Object<'t>, way: &str) -> Option<&'r Value<'t>> {
+/// Looks up a field by name or dotted path, ignoring case.
+fn find_field<'r, 't>(record: &'r Object<'t>, path: &str) -> Option<&'r Value<'t>> {
     let fields = &record.properties;
-    let named = |wanted: &str| fields.iter().find(|field| name_of(&field.name).eq_ignore_ascii_case(wanted));
-    named(way).map(|field| &field.value).or_else(|| {
-        let (first, rest) = way.split_once('.')?;
-        find(named(first)?.value.as_object()?, rest)
+    let field_named = |name: &str| fields.iter().find(|field| property_name(&field.name).eq_ignore_ascii_case(name));
+    field_named(path).map(|field| &field.value).or_else(|| {
+        let (first, rest) = path.split_once('.')?;
+        find_field(field_named(first)?.value.as_object()?, rest)
     })
 }
 
-// ---- lines ----------------------------------------------------------------------------------------------------------
-
-/// As `docker compose logs` writes it: what reads logs knows that.
+/// Appends `text` with a prefix in the format of `docker compose logs`, which the next stage understands.
 pub(super) fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
-    let writer: String = stem(writer.trim().trim_matches('/'))
+    let writer: String = file_stem(writer.trim().trim_matches('/'))
         .chars()
-        .map(|letter| if letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '.') { letter } else { '-' })
+        .map(|ch| if ch.is_ascii_alphanumeric() || matches!(ch, '-' | '_' | '.') { ch } else { '-' })
         .collect();
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         if !writer.is_empty() {
@@ -259,11 +264,11 @@ pub(super) fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
     }
 }
 
-/// Counts of milliseconds and the like as seconds; all else as it is.
-pub(super) fn moment(text: &str) -> Cow<'_, str> {
+/// Converts an integer Unix timestamp (seconds to nanoseconds) to decimal seconds. Returns other text unchanged.
+pub(super) fn normalize_timestamp(text: &str) -> Cow<'_, str> {
     let text = text.trim();
-    let is_count = (10..=19).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-    match is_count {
+    let is_unix_time = (10..=19).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+    match is_unix_time {
         true => Cow::Owned(format!("{}.{}0", &text[..10], &text[10..])),
         false => Cow::Borrowed(text),
     }
@@ -273,13 +278,13 @@ pub(super) fn moment(text: &str) -> Cow<'_, str> {
 mod tests {
     use super::*;
 
-    fn told(file: &str) -> String {
-        String::from_utf8(as_lines(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
+    fn unwrap_str(file: &str) -> String {
+        String::from_utf8(unwrap_export(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
     }
 
     #[test]
-    fn records_are_lines_again() {
-        for (file, wanted) in [
+    fn json_records_unwrap_to_log_lines() {
+        for (file, expected) in [
             (
                 r#"{"log":"a \"b\"\n","stream":"stderr","time":"2026-12-18T23:35:45Z"}"#,
                 "2026-12-18T23:35:45Z a \"b\"\n",
@@ -295,7 +300,7 @@ mod tests {
             ("```json\n[\n {\"log\": \"one\"},\n {\"log\": \"two\"},\n]\n```\n", "one\ntwo\n"),
             ("{\"msg\":\"own\"}\n{\"msg\":\"own\"}", "{\"msg\":\"own\"}\n{\"msg\":\"own\"}"),
         ] {
-            assert_eq!(told(file), wanted, "{file}");
+            assert_eq!(unwrap_str(file), expected, "{file}");
         }
     }
 }

@@ -1,140 +1,160 @@
-//! What led to each event, as far as the logs show it: a leader was elected for it had votes, which it had for it stood, for it
-//! had lost its leader, for that had stopped.
+//! Links each trace event to its cause, giving chains such as crash, lost leader, candidacy, vote, new leader.
 
-use super::names::Id;
-use super::record::Record;
-use super::sign::{What, Why};
-use super::stamp::{At, SECOND};
-use super::trace::Event;
+use super::names::MemberId;
+use super::record::ClusterLog;
+use super::sign::{LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
+use super::trace::TraceEvent;
 use std::collections::BTreeMap;
 
-/// Whoever is about to end does so within this time.
-const SOON: At = 30 * SECOND;
+/// How long a shutdown request, fatal error or removal can explain later events.
+const SHUTDOWN_WINDOW: LogTime = 30 * SECOND;
 
-/// The last of each kind, by the places of their events.
+/// The index of the most recent event of each kind, per member where it is a map.
 #[derive(Default)]
-struct Last {
-    /// Down, silent or not in office any more.
-    gone: BTreeMap<Id, usize>,
-    started: BTreeMap<Id, usize>,
-    /// Told to stop, broken, or taken out of the cluster: it is about to end.
-    ends: BTreeMap<Id, usize>,
-    lost_its_leader: BTreeMap<Id, usize>,
-    asks: BTreeMap<Id, usize>,
-    stands: BTreeMap<Id, usize>,
-    voted_for: BTreeMap<Id, usize>,
-    leads: BTreeMap<Id, usize>,
-    /// Of anybody, since there was a new leader.
-    vote: Option<usize>,
-    stood: Option<usize>,
-    handed_over: Option<usize>,
-    /// Since the last event of another kind.
+struct LatestEvents {
+    /// The member went down, became unresponsive or stepped down.
+    gone: BTreeMap<MemberId, usize>,
+    started: BTreeMap<MemberId, usize>,
+    /// A shutdown request, fatal error or removal from the cluster.
+    stopping: BTreeMap<MemberId, usize>,
+    lost_leader: BTreeMap<MemberId, usize>,
+    pre_vote: BTreeMap<MemberId, usize>,
+    candidacy: BTreeMap<MemberId, usize>,
+    voted_for: BTreeMap<MemberId, usize>,
+    became_leader: BTreeMap<MemberId, usize>,
+    /// The latest vote by any member since the last leader change.
+    any_vote: Option<usize>,
+    any_candidacy: Option<usize>,
+    handover: Option<usize>,
+    /// The latest store failure since the last leader change.
     store_failed: Option<usize>,
-    /// A leader that ended, and nobody came after it yet.
-    vacant: Option<usize>,
-    leader: Option<Id>,
+    /// The end of a tenure that has no successor yet.
+    vacancy: Option<usize>,
+    leader: Option<MemberId>,
 }
 
-/// The place of the event that led to each, if any did.
-pub(super) fn leads(record: &Record, events: &[(At, Id, Event)]) -> Vec<Option<usize>> {
-    let mut last = Last::default();
+/// For each event, the index of the event that caused it, if known.
+pub(super) fn event_causes(log: &ClusterLog, events: &[(LogTime, MemberId, TraceEvent)]) -> Vec<Option<usize>> {
+    let mut latest = LatestEvents::default();
     let mut causes = Vec::with_capacity(events.len());
-    for (place, (at, who, event)) in events.iter().enumerate() {
-        let is_soon = |&cause: &usize| at - events[cause].0 < SOON;
+    for (index, (at, member, event)) in events.iter().enumerate() {
+        let is_recent = |&cause: &usize| at - events[cause].0 < SHUTDOWN_WINDOW;
         causes.push(
-            last.cause(record, *at, *who, event).filter(|cause| is_soon(cause) || !is_about_to_end(&events[*cause].2)),
+            latest
+                .cause(log, *at, *member, event)
+                .filter(|cause| is_recent(cause) || !precedes_shutdown(&events[*cause].2)),
         );
-        last.note(place, *who, event);
+        latest.record(index, *member, event);
     }
     causes
 }
 
-fn is_about_to_end(event: &Event) -> bool {
-    matches!(event, Event::Sign(What::Stops | What::Breaks { .. } | What::Leaves))
+fn precedes_shutdown(event: &TraceEvent) -> bool {
+    matches!(
+        event,
+        TraceEvent::Logged(LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left)
+    )
 }
 
-impl Last {
-    fn cause(&self, record: &Record, at: At, who: Id, event: &Event) -> Option<usize> {
-        let of = |places: &BTreeMap<Id, usize>, id: Id| places.get(&id).copied();
-        let has_judges = record.system.has_judges;
-        let rival = || self.stood.filter(|&stood| Some(stood) != of(&self.stands, who));
+impl LatestEvents {
+    fn cause(&self, log: &ClusterLog, at: LogTime, member: MemberId, event: &TraceEvent) -> Option<usize> {
+        let latest = |indices: &BTreeMap<MemberId, usize>, id: MemberId| indices.get(&id).copied();
+        let has_sentinels = log.system.has_sentinels;
+        let rival =
+            || self.any_candidacy.filter(|&any_candidacy| Some(any_candidacy) != latest(&self.candidacy, member));
         match event {
-            Event::Leads(reign) if reign.from.is_none() => None,
-            Event::Leads(reign) if reign.resumed => of(&self.gone, who),
-            Event::Leads(_) => of(&self.voted_for, who)
-                .or_else(|| of(&self.stands, who))
-                .or(self.vote.filter(|_| has_judges))
-                .or(self.stood.filter(|_| has_judges))
-                .or(self.handed_over)
-                .or(self.vacant),
-            Event::Down | Event::Silent => of(&self.ends, who),
-            Event::Sign(what) => match *what {
-                What::Votes { candidate, .. } | What::Refuses { candidate, .. } => {
-                    of(&self.stands, candidate).max(of(&self.asks, candidate)).or(self.handed_over)
+            TraceEvent::TenureStart(tenure) if tenure.from.is_none() => None,
+            TraceEvent::TenureStart(tenure) if tenure.resumed => latest(&self.gone, member),
+            TraceEvent::TenureStart(_) => latest(&self.voted_for, member)
+                .or_else(|| latest(&self.candidacy, member))
+                .or(self.any_vote.filter(|_| has_sentinels))
+                .or(self.any_candidacy.filter(|_| has_sentinels))
+                .or(self.handover)
+                .or(self.vacancy),
+            TraceEvent::Down | TraceEvent::Unresponsive => latest(&self.stopping, member),
+            TraceEvent::Logged(kind) => match *kind {
+                LogEventKind::Voted { candidate, .. } | LogEventKind::RefusedVote { candidate, .. } => {
+                    latest(&self.candidacy, candidate).max(latest(&self.pre_vote, candidate)).or(self.handover)
                 }
-                What::Stands { only_asks, .. } => {
-                    let asked = of(&self.asks, who).filter(|_| !only_asks);
-                    let agreed = asked.and(of(&self.voted_for, who)).filter(|&vote| Some(vote) > asked);
-                    let lost = of(&self.lost_its_leader, who);
-                    agreed.or(asked).or(self.handed_over).or(lost).or(self.vacant).or_else(|| of(&self.started, who))
+                LogEventKind::BecameCandidate { pre_vote, .. } => {
+                    let pre_vote_event = latest(&self.pre_vote, member).filter(|_| !pre_vote);
+                    let granted = pre_vote_event
+                        .and(latest(&self.voted_for, member))
+                        .filter(|&any_vote| Some(any_vote) > pre_vote_event);
+                    let lost = latest(&self.lost_leader, member);
+                    granted
+                        .or(pre_vote_event)
+                        .or(self.handover)
+                        .or(lost)
+                        .or(self.vacancy)
+                        .or_else(|| latest(&self.started, member))
                 }
-                What::LosesLeader { leader: Some(peer), .. } | What::LosesPeer { peer, .. } => of(&self.gone, peer),
-                What::FindsPeer { peer } => of(&self.started, peer),
-                What::Follows { leader: Some(leader), .. } | What::Sees { leader, .. } => of(&self.leads, leader),
-                What::Follows { leader: None, .. } => of(&self.started, who).max(rival()),
-                What::StepsDown(why)
-                    if why == Why::NoMajority || record.lacks_majority(self.gone.keys().copied(), at) =>
+                LogEventKind::LostLeader { leader: Some(peer), .. } | LogEventKind::LostPeer { peer, .. } => {
+                    latest(&self.gone, peer)
+                }
+                LogEventKind::FoundPeer { peer } => latest(&self.started, peer),
+                LogEventKind::BecameFollower { leader: Some(leader), .. } | LogEventKind::SawLeader { leader, .. } => {
+                    latest(&self.became_leader, leader)
+                }
+                LogEventKind::BecameFollower { leader: None, .. } => latest(&self.started, member).max(rival()),
+                LogEventKind::SteppedDown(reason)
+                    if reason == StepDownReason::LostQuorum || log.lacks_quorum(self.gone.keys().copied(), at) =>
                 {
                     self.gone.values().copied().max()
                 }
-                What::StepsDown(Why::StoreFailed) => self.store_failed,
-                What::StepsDown(_) => of(&self.ends, who).or(self.handed_over).or_else(rival),
-                What::HandsOver { .. } => of(&self.ends, who),
+                LogEventKind::SteppedDown(StepDownReason::StoreFailed) => self.store_failed,
+                LogEventKind::SteppedDown(_) => latest(&self.stopping, member).or(self.handover).or_else(rival),
+                LogEventKind::Handover { .. } => latest(&self.stopping, member),
                 _ => None,
             },
         }
     }
 
-    fn note(&mut self, place: usize, who: Id, event: &Event) {
+    fn record(&mut self, index: usize, member: MemberId, event: &TraceEvent) {
         match event {
-            Event::Leads(_) => {
-                let leads = std::mem::take(&mut self.leads);
+            TraceEvent::TenureStart(_) => {
+                let became_leader = std::mem::take(&mut self.became_leader);
                 let (gone, started) = (std::mem::take(&mut self.gone), std::mem::take(&mut self.started));
-                *self = Last { leads, gone, started, leader: Some(who), ..Last::default() };
-                self.leads.insert(who, place);
-                self.gone.remove(&who);
+                *self = LatestEvents { became_leader, gone, started, leader: Some(member), ..LatestEvents::default() };
+                self.became_leader.insert(member, index);
+                self.gone.remove(&member);
             }
-            Event::Down | Event::Silent | Event::Sign(What::Crashes | What::Pauses) => {
-                self.gone.insert(who, place);
-                if self.leader == Some(who) {
-                    self.vacant = Some(place);
+            TraceEvent::Down
+            | TraceEvent::Unresponsive
+            | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => {
+                self.gone.insert(member, index);
+                if self.leader == Some(member) {
+                    self.vacancy = Some(index);
                 }
             }
-            Event::Sign(what) => match *what {
-                What::Started => {
-                    self.started.insert(who, place);
-                    self.gone.remove(&who);
+            TraceEvent::Logged(kind) => match *kind {
+                LogEventKind::Started => {
+                    self.started.insert(member, index);
+                    self.gone.remove(&member);
                 }
-                What::Stops | What::Breaks { .. } | What::Leaves => drop(self.ends.insert(who, place)),
-                What::StepsDown(_) => {
-                    self.gone.insert(who, place);
-                    self.vacant = Some(place);
+                LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left => {
+                    drop(self.stopping.insert(member, index))
                 }
-                What::LosesLeader { .. } => drop(self.lost_its_leader.insert(who, place)),
-                What::Stands { only_asks: true, .. } => drop(self.asks.insert(who, place)),
-                What::Stands { .. } => {
-                    self.stands.insert(who, place);
-                    self.voted_for.remove(&who);
-                    self.asks.remove(&who);
-                    self.stood = Some(place);
+                LogEventKind::SteppedDown(_) => {
+                    self.gone.insert(member, index);
+                    self.vacancy = Some(index);
                 }
-                // Whoever stands votes for itself: the vote of another decides.
-                What::Votes { candidate, .. } if candidate != who => {
-                    self.voted_for.insert(candidate, place);
-                    self.vote = Some(place);
+                LogEventKind::LostLeader { .. } => drop(self.lost_leader.insert(member, index)),
+                LogEventKind::BecameCandidate { pre_vote: true, .. } => drop(self.pre_vote.insert(member, index)),
+                LogEventKind::BecameCandidate { .. } => {
+                    self.candidacy.insert(member, index);
+                    self.voted_for.remove(&member);
+                    self.pre_vote.remove(&member);
+                    self.any_candidacy = Some(index);
                 }
-                What::HandsOver { .. } => self.handed_over = Some(place),
-                What::StoreFails => self.store_failed = Some(place),
+                // Candidates always vote for themselves, so only other members' votes explain a win.
+                LogEventKind::Voted { candidate, .. } if candidate != member => {
+                    self.voted_for.insert(candidate, index);
+                    self.any_vote = Some(index);
+                }
+                LogEventKind::Handover { .. } => self.handover = Some(index),
+                LogEventKind::StoreFailed => self.store_failed = Some(index),
                 _ => {}
             },
         }

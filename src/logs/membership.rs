@@ -1,66 +1,68 @@
-//! Who joined the cluster and who left it meanwhile, and whose votes count when.
+//! Tracks membership changes to know which members could vote at a given time.
 
-use super::names::Id;
-use super::sign::{Sign, What};
-use super::stamp::At;
-use super::story::Teller;
+use super::names::MemberId;
+use super::sign::{LogEvent, LogEventKind};
+use super::stamp::LogTime;
+use super::story::Reporter;
 use crate::words::messages::logs as say;
 use std::collections::BTreeMap;
 
-/// Only the last change of each member is told, and of so many.
-const MOST: usize = 7;
+/// The report lists only each member's last change, for at most this many members.
+const MAX_REPORTED_CHANGES: usize = 7;
 
-/// How each joined or left, in order of time.
-pub struct Changes(BTreeMap<Id, Vec<(At, What)>>);
+/// Each member's join and leave events, in time order.
+pub struct Membership(BTreeMap<MemberId, Vec<(LogTime, LogEventKind)>>);
 
-impl Changes {
-    pub fn of(signs: &[Sign]) -> Changes {
-        let mut changes: BTreeMap<Id, Vec<(At, What)>> = BTreeMap::new();
-        for sign in signs.iter().filter(|sign| matches!(sign.what, What::Joins { .. } | What::Leaves)) {
-            changes.entry(sign.who).or_default().push((sign.at, sign.what));
+impl Membership {
+    pub fn from_events(events: &[LogEvent]) -> Membership {
+        let mut changes: BTreeMap<MemberId, Vec<(LogTime, LogEventKind)>> = BTreeMap::new();
+        for event in
+            events.iter().filter(|event| matches!(event.kind, LogEventKind::Joined { .. } | LogEventKind::Left))
+        {
+            changes.entry(event.member).or_default().push((event.at, event.kind));
         }
-        Changes(changes)
+        Membership(changes)
     }
 
-    fn last(&self, id: Id, at: At) -> Option<What> {
+    fn last_change(&self, id: MemberId, at: LogTime) -> Option<LogEventKind> {
         let changes = self.0.get(&id)?;
         changes[..changes.partition_point(|change| change.0 <= at)].last().map(|change| change.1)
     }
 
-    pub fn has_left(&self, id: Id, at: At) -> bool {
-        self.last(id, at) == Some(What::Leaves)
+    pub fn has_left(&self, id: MemberId, at: LogTime) -> bool {
+        self.last_change(id, at) == Some(LogEventKind::Left)
     }
 
-    /// As long as nobody says that it joined or left, its vote counts; whoever joins later was none before.
-    pub fn has_vote(&self, id: Id, at: At) -> bool {
-        match self.last(id, at) {
-            Some(change) => change == What::Joins { votes: true },
-            None => self.0.get(&id).is_none_or(|changes| changes[0].1 == What::Leaves),
+    /// A member is a voter by default. One whose first change is a join was not a voter before it.
+    pub fn is_voter(&self, id: MemberId, at: LogTime) -> bool {
+        match self.last_change(id, at) {
+            Some(change) => change == LogEventKind::Joined { is_voter: true },
+            None => self.0.get(&id).is_none_or(|changes| changes[0].1 == LogEventKind::Left),
         }
     }
 }
 
-impl Teller<'_> {
-    pub(super) fn members_changed(&self) -> Option<String> {
-        let mut last: BTreeMap<Id, &Sign> = BTreeMap::new();
-        for sign in &self.record.signs {
-            // Every member says the same.
-            if matches!(sign.what, What::Joins { .. } | What::Leaves)
-                && last.get(&sign.who).is_none_or(|last| last.what != sign.what)
+impl Reporter<'_> {
+    pub(super) fn describe_membership_changes(&self) -> Option<String> {
+        let mut last: BTreeMap<MemberId, &LogEvent> = BTreeMap::new();
+        for event in &self.log.events {
+            // Every member logs the same change, so keep only the first report.
+            if matches!(event.kind, LogEventKind::Joined { .. } | LogEventKind::Left)
+                && last.get(&event.member).is_none_or(|last| last.kind != event.kind)
             {
-                last.insert(sign.who, sign);
+                last.insert(event.member, event);
             }
         }
-        let mut last: Vec<&Sign> = last.into_values().collect();
-        last.sort_by_key(|sign| sign.at);
-        let told = |sign: &&Sign| {
-            let (who, at) = (self.name(sign.who), self.moment(sign.at));
-            match sign.what {
-                What::Joins { votes: true } => t!("report-membership-voter", who, at),
-                What::Joins { .. } => t!("report-membership-learner", who, at),
-                _ => t!("report-membership-left", who, at),
+        let mut last: Vec<&LogEvent> = last.into_values().collect();
+        last.sort_by_key(|event| event.at);
+        let describe = |event: &&LogEvent| {
+            let (member, at) = (self.name(event.member), self.format_time(event.at));
+            match event.kind {
+                LogEventKind::Joined { is_voter: true } => t!("report-membership-voter", who = member, at),
+                LogEventKind::Joined { .. } => t!("report-membership-learner", who = member, at),
+                _ => t!("report-membership-left", who = member, at),
             }
         };
-        say::members_changed(&last.iter().take(MOST).map(told).collect::<Vec<String>>())
+        say::members_changed(&last.iter().take(MAX_REPORTED_CHANGES).map(describe).collect::<Vec<String>>())
     }
 }

@@ -1,160 +1,169 @@
-//! Several members in one log with nothing around their lines that tells them apart: often the lines themselves do.
+//! Attributes lines to members when several write to one file without a distinguishing prefix.
 
-use super::names::{Id, Names};
-use super::stamp::At;
+use super::names::{MemberId, MemberNames};
+use super::stamp::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a line tells of whoever wrote it.
-pub struct Heard {
-    /// The log that it was taken for a part of.
+/// The clues that a line gives about its writer.
+pub struct WriterHints {
+    /// The source that the first pass assigned the line to.
     pub source: usize,
-    pub at: At,
-    /// The number of the process, if the line begins with it, and whether it may only help another.
-    pub process: Option<(u32, bool)>,
-    /// The member, if the line says it.
-    pub said: Option<Id>,
-    /// What only a leader does.
-    pub duty: Option<Duty>,
+    pub at: LogTime,
+    /// The PID that the line starts with, and whether it belongs to a helper process.
+    pub pid: Option<(u32, bool)>,
+    /// The writer, if the line names it.
+    pub writer: Option<MemberId>,
+    pub leader_hint: Option<LeaderHint>,
 }
 
-/// What only a leader does: where lines do not say whose they are, these are of whoever won last.
+/// A leadership-related line. Anonymous lines that only a leader writes are attributed to the latest winner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Duty {
-    Wins,
-    TakesOffice,
-    Serves,
-    StepsDown,
-    /// Whoever waited for a leader gave up on one, which may still take itself for the leader,
-    IsMissed,
-    /// or knew of none.
-    IsVacant,
+pub enum LeaderHint {
+    WonElection,
+    BecameLeader,
+    Serving,
+    SteppedDown,
+    /// A follower gave up on its leader, which may still consider itself the leader.
+    LeaderTimedOut,
+    /// A follower timed out without knowing any leader.
+    NoLeader,
 }
 
-/// Whose a line is, among those of one log.
+/// The writer of a line among the members that share a source.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Voice {
-    /// One member wrote all of them.
+pub enum Attribution {
+    /// The source has a single writer.
     Sole,
     Process(u32),
-    /// Of the member that the last line named.
+    /// The member that was named most recently.
     Member(u32),
-    /// Of whoever won an election, as all that only a leader does until the next one.
-    Leader(u32),
-    /// Of one of several, but no line has named any yet.
+    /// The winner of an election, credited with all leader-only lines until the next election.
+    CurrentLeader(u32),
+    /// One of several members, before any line has named one.
     Unknown,
 }
 
-/// Whose each line is, if several members wrote any of the logs. `mixed`: logs that no single member can have written.
-pub fn voices(heard: &[Option<Heard>], mut mixed: BTreeSet<usize>, names: &Names) -> Option<Vec<Voice>> {
-    let processes = processes(heard);
-    let with_processes = side_by_side(&processes);
-    let mut members: BTreeMap<usize, BTreeSet<Id>> = BTreeMap::new();
-    for heard in heard.iter().flatten() {
-        members.entry(heard.source).or_default().extend(heard.said.map(|id| names.member(id)));
+/// Attributes each line to a writer, or returns `None` if no source has several. `mixed` holds the sources already
+/// known to have several.
+pub fn attribute_lines(
+    hints: &[Option<WriterHints>],
+    mut mixed: BTreeSet<usize>,
+    names: &MemberNames,
+) -> Option<Vec<Attribution>> {
+    let processes = process_spans(hints);
+    let multi_process = sources_with_concurrent_processes(&processes);
+    let mut members: BTreeMap<usize, BTreeSet<MemberId>> = BTreeMap::new();
+    for hints in hints.iter().flatten() {
+        members.entry(hints.source).or_default().extend(hints.writer.map(|id| names.resolve(id)));
     }
     mixed.extend(members.iter().filter(|(_, members)| members.len() > 1).map(|(source, _)| source));
-    if with_processes.is_empty() && mixed.is_empty() {
+    if multi_process.is_empty() && mixed.is_empty() {
         return None;
     }
-    let numbers: BTreeMap<Id, u32> = members.values().flatten().copied().zip(1..).collect();
-    let mut last: BTreeMap<usize, Voice> = BTreeMap::new();
-    let mut leaders = Leaders::default();
-    let voice = |heard: &Option<Heard>| {
-        let Some(heard) = heard else { return Voice::Sole };
-        let is_mixed = with_processes.contains(&heard.source) || mixed.contains(&heard.source);
-        let last = last.entry(heard.source).or_insert(if is_mixed { Voice::Unknown } else { Voice::Sole });
-        if with_processes.contains(&heard.source) {
-            let own = heard.process.filter(|(number, _)| processes.contains_key(&(heard.source, *number)));
-            *last = own.map_or(*last, |(number, _)| Voice::Process(number));
-        } else if mixed.contains(&heard.source) {
-            if let Some(leader) = leaders.voice(heard) {
+    let numbers: BTreeMap<MemberId, u32> = members.values().flatten().copied().zip(1..).collect();
+    let mut last: BTreeMap<usize, Attribution> = BTreeMap::new();
+    let mut leaders = LeaderTracker::default();
+    let attribute = |hints: &Option<WriterHints>| {
+        let Some(hints) = hints else { return Attribution::Sole };
+        let is_mixed = multi_process.contains(&hints.source) || mixed.contains(&hints.source);
+        let last = last.entry(hints.source).or_insert(if is_mixed { Attribution::Unknown } else { Attribution::Sole });
+        if multi_process.contains(&hints.source) {
+            let main_process = hints.pid.filter(|(pid, _)| processes.contains_key(&(hints.source, *pid)));
+            *last = main_process.map_or(*last, |(pid, _)| Attribution::Process(pid));
+        } else if mixed.contains(&hints.source) {
+            if let Some(leader) = leaders.attribute(hints) {
                 return leader;
             }
-            *last = heard.said.map_or(*last, |id| Voice::Member(numbers[&names.member(id)]));
+            *last = hints.writer.map_or(*last, |id| Attribution::Member(numbers[&names.resolve(id)]));
         }
         *last
     };
-    Some(heard.iter().map(voice).collect())
+    Some(hints.iter().map(attribute).collect())
 }
 
-/// After so many leaders nobody needs to know which of them wrote a line, and each costs time.
-const MOST_LEADERS: u32 = 300;
+/// Tracking stops after this many leaders, because each one costs time and adds little.
+const MAX_LEADERS: u32 = 300;
 
-/// Who leads in each log.
+/// Tracks the current leader of each source.
 #[derive(Default)]
-struct Leaders {
-    last: BTreeMap<usize, Leader>,
-    /// The logs in which nobody takes itself for the leader.
+struct LeaderTracker {
+    last: BTreeMap<usize, CurrentLeader>,
+    /// The sources in which no member considers itself the leader.
     vacant: BTreeSet<usize>,
     count: u32,
 }
 
 #[derive(Clone, Copy)]
-struct Leader {
+struct CurrentLeader {
     number: u32,
-    has_office: bool,
-    /// One before it may still take itself for the leader.
+    is_established: bool,
+    /// A previous leader may still consider itself the leader.
     has_rival: bool,
 }
 
-impl Leaders {
-    fn voice(&mut self, heard: &Heard) -> Option<Voice> {
-        let duty = heard.duty.filter(|_| self.count < MOST_LEADERS)?;
-        if duty == Duty::IsMissed {
-            self.vacant.remove(&heard.source);
+impl LeaderTracker {
+    fn attribute(&mut self, hints: &WriterHints) -> Option<Attribution> {
+        let leader_hint = hints.leader_hint.filter(|_| self.count < MAX_LEADERS)?;
+        if leader_hint == LeaderHint::LeaderTimedOut {
+            self.vacant.remove(&hints.source);
             return None;
         }
-        if duty == Duty::IsVacant {
-            if !self.last.contains_key(&heard.source) {
-                self.vacant.insert(heard.source);
+        if leader_hint == LeaderHint::NoLeader {
+            if !self.last.contains_key(&hints.source) {
+                self.vacant.insert(hints.source);
             }
             return None;
         }
-        let last = self.last.get(&heard.source).copied();
-        if duty == Duty::Wins || duty == Duty::TakesOffice && last.is_none_or(|last| last.has_office) {
+        let last = self.last.get(&hints.source).copied();
+        if leader_hint == LeaderHint::WonElection
+            || leader_hint == LeaderHint::BecameLeader && last.is_none_or(|last| last.is_established)
+        {
             self.count += 1;
-            let leader =
-                Leader { number: self.count, has_office: false, has_rival: !self.vacant.remove(&heard.source) };
-            self.last.insert(heard.source, leader);
+            let leader = CurrentLeader {
+                number: self.count,
+                is_established: false,
+                has_rival: !self.vacant.remove(&hints.source),
+            };
+            self.last.insert(hints.source, leader);
         }
-        let leader = self.last.get_mut(&heard.source)?;
-        leader.has_office |= duty != Duty::Wins;
+        let leader = self.last.get_mut(&hints.source)?;
+        leader.is_established |= leader_hint != LeaderHint::WonElection;
         let number = leader.number;
-        if duty == Duty::StepsDown {
+        if leader_hint == LeaderHint::SteppedDown {
             if std::mem::take(&mut leader.has_rival) {
                 return None;
             }
-            self.last.remove(&heard.source);
+            self.last.remove(&hints.source);
         }
-        Some(Voice::Leader(number))
+        Some(Attribution::CurrentLeader(number))
     }
 }
 
-/// When each process of each log wrote, without those that only help.
-fn processes(heard: &[Option<Heard>]) -> BTreeMap<(usize, u32), (At, At)> {
+/// The time span of each (source, PID), excluding helper processes.
+fn process_spans(hints: &[Option<WriterHints>]) -> BTreeMap<(usize, u32), (LogTime, LogTime)> {
     let mut spans = BTreeMap::new();
-    for heard in heard.iter().flatten() {
-        if let Some((process, false)) = heard.process {
-            let span: &mut (At, At) = spans.entry((heard.source, process)).or_insert((heard.at, heard.at));
-            *span = (span.0.min(heard.at), span.1.max(heard.at));
+    for hints in hints.iter().flatten() {
+        if let Some((pid, false)) = hints.pid {
+            let span: &mut (LogTime, LogTime) = spans.entry((hints.source, pid)).or_insert((hints.at, hints.at));
+            *span = (span.0.min(hints.at), span.1.max(hints.at));
         }
     }
     spans
 }
 
-/// The logs in which two processes wrote during the same time: one that was started anew wrote after the other.
-fn side_by_side(processes: &BTreeMap<(usize, u32), (At, At)>) -> BTreeSet<usize> {
-    let mut spans: Vec<(usize, At, At)> =
+/// The sources in which two processes overlap in time, which rules out a restart.
+fn sources_with_concurrent_processes(processes: &BTreeMap<(usize, u32), (LogTime, LogTime)>) -> BTreeSet<usize> {
+    let mut spans: Vec<(usize, LogTime, LogTime)> =
         processes.iter().map(|(&(source, _), &(from, until))| (source, from, until)).collect();
     spans.sort_unstable();
-    let mut latest: BTreeMap<usize, At> = BTreeMap::new();
-    let mut found = BTreeSet::new();
+    let mut latest: BTreeMap<usize, LogTime> = BTreeMap::new();
+    let mut concurrent = BTreeSet::new();
     for (source, from, until) in spans {
         let latest = latest.entry(source).or_insert(from);
         if from < *latest {
-            found.insert(source);
+            concurrent.insert(source);
         }
         *latest = until.max(*latest);
     }
-    found
+    concurrent
 }

@@ -1,162 +1,163 @@
-//! What members are called: by ids, addresses and names, all of the same member.
+//! Maps the ids, addresses and names that appear in logs to members.
 
 use std::collections::BTreeMap;
 
-/// A member, by one of the things it is called. [`Names::member`] says whose it is.
+/// One alias of a member. `MemberNames::resolve` returns the canonical id.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Id(u32);
+pub struct MemberId(u32);
 
-/// Where a name comes from; the best is shown.
+/// Where a name comes from, from least to most reliable. The most reliable name is shown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Origin {
-    /// Only one member, and one file, were left without the other.
-    LeftOver,
-    /// The file, the pod or the container.
+pub enum NameOrigin {
+    /// Guessed from a file that no other member matched.
+    Elimination,
+    /// The name of the file, pod or container.
     File,
-    /// The log says it.
+    /// Stated in a log line.
     Stated,
 }
 
+/// A union-find over member ids, with the best known name of each member.
 #[derive(Clone, Default)]
-pub struct Names {
-    ids: BTreeMap<String, Id>,
-    called: Vec<Called>,
+pub struct MemberNames {
+    ids: BTreeMap<String, MemberId>,
+    entries: Vec<Entry>,
 }
 
 #[derive(Clone)]
-struct Called {
+struct Entry {
     id: String,
-    /// Another id of the same member, nearer to the one that stands for all of them.
-    same: Option<Id>,
-    name: Option<(Origin, String)>,
-    /// Nobody knows the member by this id.
+    /// The next id toward the canonical one.
+    parent: Option<MemberId>,
+    name: Option<(NameOrigin, String)>,
+    /// The id means nothing to users.
     hidden: bool,
 }
 
-impl Names {
-    pub fn id(&mut self, text: &str) -> Id {
+impl MemberNames {
+    pub fn intern(&mut self, text: &str) -> MemberId {
         if let Some(&id) = self.ids.get(text) {
             return id;
         }
-        let id = self.unnamed();
-        self.called[id.0 as usize].id = text.into();
+        let id = self.new_id();
+        self.entries[id.0 as usize].id = text.into();
         self.ids.insert(text.into(), id);
         id
     }
 
-    pub fn find(&self, text: &str) -> Option<Id> {
+    pub fn find(&self, text: &str) -> Option<MemberId> {
         self.ids.get(text).copied()
     }
 
-    /// One by something that is true of it alone, but is no name.
-    pub fn known_by(&mut self, what: &str) -> Id {
-        let known = self.ids.get(what).copied();
-        known.unwrap_or_else(|| {
-            let id = self.unnamed();
-            self.ids.insert(what.into(), id);
+    /// The id for a key that is unique to one member but unsuitable as a name.
+    pub fn intern_key(&mut self, key: &str) -> MemberId {
+        let existing = self.ids.get(key).copied();
+        existing.unwrap_or_else(|| {
+            let id = self.new_id();
+            self.ids.insert(key.into(), id);
             id
         })
     }
 
-    /// One of whom nothing is known yet.
-    pub fn unnamed(&mut self) -> Id {
-        self.called.push(Called { id: String::new(), same: None, name: None, hidden: false });
-        Id(self.called.len() as u32 - 1)
+    /// Creates an id with no name or aliases.
+    pub fn new_id(&mut self) -> MemberId {
+        self.entries.push(Entry { id: String::new(), parent: None, name: None, hidden: false });
+        MemberId(self.entries.len() as u32 - 1)
     }
 
-    /// One of the members, nobody knows which. It is not shown.
-    pub fn somebody(&mut self) -> Id {
-        let somebody = self.id("somebody");
-        self.hide(somebody);
-        somebody
+    /// The hidden placeholder for a member that cannot be identified.
+    pub fn unknown_member(&mut self) -> MemberId {
+        let id = self.intern("somebody");
+        self.hide(id);
+        id
     }
 
-    /// The id that stands for all that mean the same member.
-    pub fn member(&self, mut id: Id) -> Id {
-        while let Some(same) = self.called[id.0 as usize].same {
-            id = same;
+    /// The canonical id of the member that `id` refers to.
+    pub fn resolve(&self, mut id: MemberId) -> MemberId {
+        while let Some(parent) = self.entries[id.0 as usize].parent {
+            id = parent;
         }
         id
     }
 
-    pub fn are_same(&mut self, one: Id, other: Id) {
-        let (one, other) = (self.member(one), self.member(other));
+    pub fn merge(&mut self, one: MemberId, other: MemberId) {
+        let (one, other) = (self.resolve(one), self.resolve(other));
         if one == other {
             return;
         }
-        let (kept, merged) = (one.min(other), one.max(other));
-        let Called { id, name, .. } = &mut self.called[merged.0 as usize];
+        let (root, merged) = (one.min(other), one.max(other));
+        let Entry { id, name, .. } = &mut self.entries[merged.0 as usize];
         let (id, name) = (id.clone(), name.take());
-        self.called[merged.0 as usize].same = Some(kept);
-        let is_hidden = self.called[merged.0 as usize].hidden;
-        let kept = &mut self.called[kept.0 as usize];
-        kept.hidden &= is_hidden;
-        if kept.id.is_empty() {
-            kept.id = id;
+        self.entries[merged.0 as usize].parent = Some(root);
+        let is_hidden = self.entries[merged.0 as usize].hidden;
+        let root = &mut self.entries[root.0 as usize];
+        root.hidden &= is_hidden;
+        if root.id.is_empty() {
+            root.id = id;
         }
         if let Some((origin, name)) = name
-            && kept.name.as_ref().is_none_or(|(known, _)| *known < origin)
+            && root.name.as_ref().is_none_or(|(current, _)| *current < origin)
         {
-            kept.name = Some((origin, name));
+            root.name = Some((origin, name));
         }
     }
 
-    pub fn call(&mut self, id: Id, origin: Origin, name: &str) {
-        let member = self.member(id);
-        let called = &mut self.called[member.0 as usize];
-        if !name.is_empty() && called.name.as_ref().is_none_or(|(known, _)| *known < origin) {
-            called.name = Some((origin, name.into()));
+    pub fn set_name(&mut self, id: MemberId, origin: NameOrigin, name: &str) {
+        let root = self.resolve(id);
+        let entry = &mut self.entries[root.0 as usize];
+        if !name.is_empty() && entry.name.as_ref().is_none_or(|(current, _)| *current < origin) {
+            entry.name = Some((origin, name.into()));
         }
     }
 
-    /// The id says nothing to people: without a name, the member is not shown.
-    pub fn hide(&mut self, id: Id) {
-        let member = self.member(id);
-        let called = &mut self.called[member.0 as usize];
-        called.hidden = called.name.is_none();
+    /// Hides a member with a meaningless id unless it has or gets a name.
+    pub fn hide(&mut self, id: MemberId) {
+        let root = self.resolve(id);
+        let entry = &mut self.entries[root.0 as usize];
+        entry.hidden = entry.name.is_none();
     }
 
-    /// There is a reason to show it all the same.
-    pub fn show(&mut self, id: Id) {
-        let member = self.member(id);
-        self.called[member.0 as usize].hidden = false;
+    /// Shows a member even if it has no name.
+    pub fn show(&mut self, id: MemberId) {
+        let root = self.resolve(id);
+        self.entries[root.0 as usize].hidden = false;
     }
 
-    pub fn is_shown(&self, id: Id) -> bool {
-        let called = &self.called[self.member(id).0 as usize];
-        !called.hidden || called.name.is_some()
+    pub fn is_shown(&self, id: MemberId) -> bool {
+        let entry = &self.entries[self.resolve(id).0 as usize];
+        !entry.hidden || entry.name.is_some()
     }
 
-    pub fn origin(&self, id: Id) -> Option<Origin> {
-        self.called[self.member(id).0 as usize].name.as_ref().map(|(origin, _)| *origin)
+    pub fn origin(&self, id: MemberId) -> Option<NameOrigin> {
+        self.entries[self.resolve(id).0 as usize].name.as_ref().map(|(origin, _)| *origin)
     }
 
-    pub fn name(&self, id: Id) -> &str {
-        let called = &self.called[self.member(id).0 as usize];
-        called.name.as_ref().map_or(&called.id, |(_, name)| name)
+    pub fn name(&self, id: MemberId) -> &str {
+        let entry = &self.entries[self.resolve(id).0 as usize];
+        entry.name.as_ref().map_or(&entry.id, |(_, name)| name)
     }
 
-    /// Logs may call a member by the name of its file in another log: they mean the same.
-    pub fn join_namesakes(&mut self) {
-        let members = || (0..self.called.len() as u32).map(Id);
-        let stated = members().filter_map(|id| match &self.called[id.0 as usize].name {
-            Some((Origin::Stated, name)) => Some((name.clone(), id)),
+    /// Merges a member named after its file with one that the logs call by the same name.
+    pub fn merge_equal_names(&mut self) {
+        let members = || (0..self.entries.len() as u32).map(MemberId);
+        let stated = members().filter_map(|id| match &self.entries[id.0 as usize].name {
+            Some((NameOrigin::Stated, name)) => Some((name.clone(), id)),
             _ => None,
         });
-        let known: BTreeMap<String, Id> = self.ids.clone().into_iter().chain(stated).collect();
-        let namesakes: Vec<(Id, Id)> = members()
-            .filter_map(|id| match &self.called[id.0 as usize].name {
-                Some((Origin::File, name)) => Some((id, *known.get(name)?)),
+        let by_name: BTreeMap<String, MemberId> = self.ids.clone().into_iter().chain(stated).collect();
+        let pairs: Vec<(MemberId, MemberId)> = members()
+            .filter_map(|id| match &self.entries[id.0 as usize].name {
+                Some((NameOrigin::File, name)) => Some((id, *by_name.get(name)?)),
                 _ => None,
             })
             .collect();
-        for (id, namesake) in namesakes {
-            self.are_same(id, namesake);
+        for (id, other) in pairs {
+            self.merge(id, other);
         }
     }
 
-    /// Ids that are addresses, with their ports.
-    pub fn addresses(&self) -> Vec<(Id, &str)> {
+    /// The ids of the form `host:port`, each with its port.
+    pub fn addresses(&self) -> Vec<(MemberId, &str)> {
         self.ids.iter().filter_map(|(text, &id)| Some((id, text.rsplit_once(':')?.1))).collect()
     }
 }

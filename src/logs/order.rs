@@ -1,52 +1,57 @@
-//! The lines of a file in order of time.
+//! Restores the time order of the lines in a file.
 
-use super::bytes::{lines, text};
-use super::stamp::{At, SECOND};
+use super::bytes::{decode_line, lines};
+use super::stamp::{LogTime, SECOND};
 use super::systems::system::System;
-use super::wrapping::{Line, plain, unwrapped};
+use super::wrapping::{LogLine, normalize_text, strip_prefixes};
 use std::borrow::Cow;
 
-/// If one line of so many was written before the one above it, lines were mixed up.
-const MIXED_UP: usize = 10;
+/// A file is sorted if more than one line in this many is older than the line before it.
+const DISORDER_RATIO: usize = 10;
 
-/// A line as it stands in the file, and without its wrapping, where that needs no text of its own.
-pub struct Laid<'a> {
+/// A line's bytes, and its parsed form if that can borrow from them.
+pub struct RawLine<'a> {
     pub bytes: &'a [u8],
-    pub line: Option<Line<'a>>,
-    /// It is of the system that is read.
-    pub is_known: bool,
+    pub parsed: Option<LogLine<'a>>,
+    /// Whether the line matches the detected system.
+    pub is_recognized: bool,
 }
 
-/// The lines in order of time where they were mixed up; not where several logs stand one after the other.
-/// `tell` is told how long each is.
-pub fn in_order<'a>(bytes: &'a [u8], system: &System, now: At, tell: &mut dyn FnMut(usize)) -> Vec<Laid<'a>> {
-    let mut last = At::MIN;
-    let (mut backwards, mut forwards) = (0, 0);
-    let mut timed: Vec<(At, Laid)> = Vec::new();
+/// Splits a file into lines and sorts them by time if they are shuffled. Concatenated logs keep their order. Calls
+/// `on_line` with each line's length in bytes.
+pub fn ordered_lines<'a>(
+    bytes: &'a [u8],
+    system: &System,
+    now: LogTime,
+    on_line: &mut dyn FnMut(usize),
+) -> Vec<RawLine<'a>> {
+    let mut last = LogTime::MIN;
+    let (mut backward, mut forward) = (0, 0);
+    let mut timed: Vec<(LogTime, RawLine)> = Vec::new();
     for bytes in lines(bytes) {
-        tell(bytes.len() + 1);
-        let seen = |line: &Line| (line.at, (system.knows)(line) > 0);
-        let ((time, is_known), line) = match text(bytes) {
-            Cow::Borrowed(text) => match plain(text) {
+        on_line(bytes.len() + 1);
+        let classify = |line: &LogLine| (line.at, (system.score)(line) > 0);
+        let ((time, is_recognized), line) = match decode_line(bytes) {
+            Cow::Borrowed(text) => match normalize_text(text) {
                 Cow::Borrowed(text) => {
-                    let line = unwrapped(text, now);
-                    (seen(&line), Some(line))
+                    let line = strip_prefixes(text, now);
+                    (classify(&line), Some(line))
                 }
-                Cow::Owned(text) => (seen(&unwrapped(&text, now)), None),
+                Cow::Owned(text) => (classify(&strip_prefixes(&text, now)), None),
             },
-            Cow::Owned(text) => (seen(&unwrapped(&plain(&text), now)), None),
+            Cow::Owned(text) => (classify(&strip_prefixes(&normalize_text(&text), now)), None),
         };
-        let at = time.map_or(last, |at| not_before(last, at));
-        backwards += usize::from(at < last);
-        forwards += usize::from(at > last && last > At::MIN);
+        let at = time.map_or(last, |at| clamp_coarse_time(last, at));
+        backward += usize::from(at < last);
+        forward += usize::from(at > last && last > LogTime::MIN);
         last = at;
-        timed.push((at, Laid { bytes, line, is_known }));
+        timed.push((at, RawLine { bytes, parsed: line, is_recognized }));
     }
-    // Lines under the names of their files stay there.
-    let has_headings = || timed.iter().any(|(_, line)| line.bytes.starts_with(b"==> "));
-    if MIXED_UP * backwards > timed.len() && !has_headings() {
-        // Programs that gather logs hand out the newest first.
-        if backwards > forwards {
+    // Lines must stay under their file headers.
+    let has_headers = || timed.iter().any(|(_, line)| line.bytes.starts_with(b"==> "));
+    if DISORDER_RATIO * backward > timed.len() && !has_headers() {
+        // Log collectors often export the newest line first.
+        if backward > forward {
             timed.reverse();
         }
         timed.sort_by_key(|(at, _)| *at);
@@ -54,8 +59,8 @@ pub fn in_order<'a>(bytes: &'a [u8], system: &System, now: At, tell: &mut dyn Fn
     timed.into_iter().map(|(_, line)| line).collect()
 }
 
-/// A stamp in whole seconds may be of any time in that second: not before the line above it.
-pub fn not_before(last: At, at: At) -> At {
+/// Advances a whole-second timestamp to `last`, the previous line's time, if both fall in the same second.
+pub fn clamp_coarse_time(last: LogTime, at: LogTime) -> LogTime {
     match at % SECOND == 0 && at < last && last < at + SECOND {
         true => last,
         false => at,

@@ -1,116 +1,130 @@
-//! When members were down, as far as the logs show it.
+//! Infers when members were down.
 
-use super::names::Id;
-use super::record::Record;
-use super::sign::What;
-use super::stamp::{At, SECOND};
+use super::names::MemberId;
+use super::record::ClusterLog;
+use super::sign::LogEventKind;
+use super::stamp::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
-/// One start may say more than once that it is one.
-const ONE_START: At = 10 * SECOND;
+/// Start events within this time may belong to the same startup.
+const STARTUP_WINDOW: LogTime = 10 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Outage {
-    pub who: Id,
-    pub from: At,
-    /// None: it did not come back.
-    pub until: Option<At>,
-    /// It was told to stop, as its log says.
-    pub asked: bool,
-    /// Others lost their connections to it.
-    pub broke: bool,
-    /// Its log tells when it started again, or that it did not.
+    pub member: MemberId,
+    pub from: LogTime,
+    /// `None` if the member did not come back.
+    pub until: Option<LogTime>,
+    /// The member's log records a shutdown request.
+    pub shutdown_requested: bool,
+    /// Peers lost their connections to the member.
+    pub connections_lost: bool,
+    /// The member's log is available, so it shows whether and when the member restarted.
     pub has_log: bool,
 }
 
 impl Outage {
-    pub fn covers(&self, at: At) -> bool {
+    pub fn covers(&self, at: LogTime) -> bool {
         self.from <= at && self.until.is_none_or(|until| at < until)
     }
 }
 
-pub fn outages(record: &Record) -> Vec<Outage> {
+pub fn find_outages(log: &ClusterLog) -> Vec<Outage> {
     let mut outages = Vec::new();
-    let mut last_start: BTreeMap<Id, At> = BTreeMap::new();
-    let mut asked: BTreeMap<Id, At> = BTreeMap::new();
-    for sign in &record.signs {
-        if sign.what == What::Stops {
-            asked.insert(sign.who, sign.at);
+    let mut last_start: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    let mut shutdown_requests: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    for event in &log.events {
+        if event.kind == LogEventKind::ShutdownRequested {
+            shutdown_requests.insert(event.member, event.at);
         }
-        if sign.what != What::Started {
+        if event.kind != LogEventKind::Started {
             continue;
         }
-        let until = start_of(record, sign.who, sign.at);
-        let before = last_start.insert(sign.who, until);
-        let last_line = record.line_before(sign.who, until);
-        let since = last_line.unwrap_or(At::MIN);
-        let lost = record.lost_after(sign.who, since.saturating_sub(SECOND / 10)).filter(|&lost| lost < until);
-        let is_soon = |before: At| {
-            let meanwhile = record.signs_of(sign.who, before).take_while(|sign| sign.at < until);
-            let is_at_work = meanwhile.filter(|sign| is_work(sign.what)).count() > 0;
-            until - before < ONE_START && lost.is_none() && !asked.contains_key(&sign.who) && !is_at_work
+        let until = startup_time(log, event.member, event.at);
+        let previous_start = last_start.insert(event.member, until);
+        let last_line = log.line_before(event.member, until);
+        let since = last_line.unwrap_or(LogTime::MIN);
+        let lost = log.lost_after(event.member, since.saturating_sub(SECOND / 10)).filter(|&lost| lost < until);
+        let is_same_startup = |before: LogTime| {
+            let meanwhile = log.events_of(event.member, before).take_while(|event| event.at < until);
+            let was_active = meanwhile.filter(|event| implies_started(event.kind)).count() > 0;
+            until - before < STARTUP_WINDOW
+                && lost.is_none()
+                && !shutdown_requests.contains_key(&event.member)
+                && !was_active
         };
-        let is_same = before.is_some_and(|before| until == before || is_soon(before));
-        if let Some(from) = lost.or(last_line).filter(|_| !is_same) {
-            let asked = asked.remove(&sign.who).is_some_and(|at| at > from - ONE_START);
+        let is_duplicate = previous_start.is_some_and(|before| until == before || is_same_startup(before));
+        if let Some(from) = lost.or(last_line).filter(|_| !is_duplicate) {
+            let shutdown_requested =
+                shutdown_requests.remove(&event.member).is_some_and(|at| at > from - STARTUP_WINDOW);
             outages.push(Outage {
-                who: sign.who,
+                member: event.member,
                 from,
                 until: Some(until),
-                asked,
-                broke: lost.is_some(),
+                shutdown_requested,
+                connections_lost: lost.is_some(),
                 has_log: true,
             });
         }
     }
-    let mut found: BTreeMap<Id, Vec<At>> = BTreeMap::new();
-    for sign in &record.signs {
-        if let What::FindsPeer { peer } = sign.what {
-            found.entry(peer).or_default().push(sign.at);
+    let mut reconnects: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
+    for event in &log.events {
+        if let LogEventKind::FoundPeer { peer } = event.kind {
+            reconnects.entry(peer).or_default().push(event.at);
         }
     }
-    for &who in &record.members {
-        let asked = asked.contains_key(&who);
-        let has_log = record.has_log(who);
-        let mut since = record.line_before(who, At::MAX).unwrap_or(At::MIN).saturating_sub(SECOND / 10);
-        while let Some(loss) = record.losses_of(who).iter().find(|loss| loss.closed && loss.at > since) {
-            let again = found.get(&who).and_then(|found| found.iter().find(|&&at| at > loss.at));
-            // Another noticed the same a moment later.
-            if outages.iter().any(|other: &Outage| other.who == who && other.covers(loss.at)) {
-                let Some(&again) = again else { break };
-                since = again;
+    for &member in &log.members {
+        let shutdown_requested = shutdown_requests.contains_key(&member);
+        let has_log = log.has_log(member);
+        let mut since = log.line_before(member, LogTime::MAX).unwrap_or(LogTime::MIN).saturating_sub(SECOND / 10);
+        while let Some(loss) = log.losses_of(member).iter().find(|loss| loss.closed && loss.at > since) {
+            let reconnected_at =
+                reconnects.get(&member).and_then(|reconnects| reconnects.iter().find(|&&at| at > loss.at));
+            // A second peer noticed the same outage slightly later.
+            if outages.iter().any(|other: &Outage| other.member == member && other.covers(loss.at)) {
+                let Some(&reconnected_at) = reconnected_at else { break };
+                since = reconnected_at;
                 continue;
             }
-            outages.push(Outage { who, from: loss.at, until: again.copied(), asked, broke: true, has_log });
-            let Some(&again) = again else { break };
-            since = again;
+            outages.push(Outage {
+                member,
+                from: loss.at,
+                until: reconnected_at.copied(),
+                shutdown_requested,
+                connections_lost: true,
+                has_log,
+            });
+            let Some(&reconnected_at) = reconnected_at else { break };
+            since = reconnected_at;
         }
     }
-    // Whoever left the cluster may stop.
-    outages.retain(|outage| !record.changes.has_left(outage.who, outage.from));
+    // Stopping after leaving the cluster is not an outage.
+    outages.retain(|outage| !log.membership.has_left(outage.member, outage.from));
     outages.sort_by_key(|outage| outage.from);
     outages
 }
 
-/// What only somebody does who has started.
-fn is_work(what: What) -> bool {
-    matches!(what, What::Leads { .. } | What::Votes { only_asked: false, .. })
+/// Whether only a fully started member can produce this event.
+fn implies_started(kind: LogEventKind) -> bool {
+    matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::Voted { pre_vote: false, .. })
 }
 
-/// The first line of a start: a program writes some before the one that says so.
-pub fn start_of(record: &Record, who: Id, at: At) -> At {
-    if let Some(begun) = record.process_begun(who, at - SECOND, at) {
-        return begun;
+/// The time of the first line of a startup, which may precede the `Started` event at `at`.
+pub fn startup_time(log: &ClusterLog, member: MemberId, at: LogTime) -> LogTime {
+    if let Some(start) = log.process_start(member, at - SECOND, at) {
+        return start;
     }
-    let told = record.signs_between(at - SECOND, at).iter().rev();
-    if let Some(told) = told.clone().find(|sign| sign.who == who && sign.what == What::Stops) {
-        // Whoever is told to stop writes its last lines just before: the longest pause is between the two.
-        let lines = record.lines_between(who, told.at, at);
+    let recent = log.events_between(at - SECOND, at).iter().rev();
+    if let Some(shutdown) =
+        recent.clone().find(|event| event.member == member && event.kind == LogEventKind::ShutdownRequested)
+    {
+        // The old process logs until just before the restart, so the longest gap separates the two processes.
+        let lines = log.lines_between(member, shutdown.at, at);
         return lines.windows(2).max_by_key(|pair| pair[1] - pair[0]).map_or(at, |pair| pair[1]);
     }
     let mut first = at;
     while let Some(line) =
-        record.line_before(who, first).filter(|&line| line > first - SECOND / 2 && line > at - SECOND)
+        log.line_before(member, first).filter(|&line| line > first - SECOND / 2 && line > at - SECOND)
     {
         first = line;
     }

@@ -1,40 +1,40 @@
-//! Line patterns: text with holes.
+//! Helpers for matching log lines: substring search, patterns with placeholders, fields, numbers and durations.
 
-use super::stamp::{At, SECOND};
+use super::stamp::{LogTime, SECOND};
 use std::borrow::Cow;
 
-/// Where a few plain letters stand in a line. [`str::find`] is made for long texts, and slow in a page that is built to be small:
-/// what every line goes through is a plain loop here.
-pub fn place(part: &str, text: &str) -> Option<usize> {
-    let (part, text) = (part.as_bytes(), text.as_bytes());
-    // The line has few places with a rare letter.
-    let rare = part.iter().position(|&letter| is_rare(letter)).unwrap_or(0);
-    let letter = *part.get(rare)?;
-    let mut from = rare;
+/// The byte offset of the first `needle` in `text`. This runs on every line, and `str::find` is tuned for long inputs
+/// and slow in the size-optimized web build.
+pub fn find_substring(needle: &str, text: &str) -> Option<usize> {
+    let (needle, text) = (needle.as_bytes(), text.as_bytes());
+    // Searching for a rare byte yields few false candidates.
+    let rare_index = needle.iter().position(|&byte| is_rare(byte)).unwrap_or(0);
+    let byte = *needle.get(rare_index)?;
+    let mut from = rare_index;
     loop {
-        let at = next(letter, text, from)?;
-        if text[at - rare..].starts_with(part) {
-            return Some(at - rare);
+        let at = find_byte(byte, text, from)?;
+        if text[at - rare_index..].starts_with(needle) {
+            return Some(at - rare_index);
         }
         from = at + 1;
     }
 }
 
-/// Where a letter stands from here on: eight are looked at together.
-fn next(letter: u8, text: &[u8], from: usize) -> Option<usize> {
+/// The offset of the first `byte` at or after `from`, comparing eight bytes at a time.
+fn find_byte(byte: u8, text: &[u8], from: usize) -> Option<usize> {
     const ONES: u64 = 0x0101_0101_0101_0101;
-    let wanted = ONES * u64::from(letter);
+    let repeated = ONES * u64::from(byte);
     let mut at = from;
-    while let Some(eight) = text.get(at..)?.first_chunk() {
-        let apart = u64::from_le_bytes(*eight) ^ wanted;
-        let found = apart.wrapping_sub(ONES) & !apart & (ONES << 7);
-        if found != 0 {
-            return Some(at + found.trailing_zeros() as usize / 8);
+    while let Some(chunk) = text.get(at..)?.first_chunk() {
+        let diff = u64::from_le_bytes(*chunk) ^ repeated;
+        let zero_bytes = diff.wrapping_sub(ONES) & !diff & (ONES << 7);
+        if zero_bytes != 0 {
+            return Some(at + zero_bytes.trailing_zeros() as usize / 8);
         }
         at += 8;
     }
     while at < text.len() {
-        if text[at] == letter {
+        if text[at] == byte {
             return Some(at);
         }
         at += 1;
@@ -42,70 +42,70 @@ fn next(letter: u8, text: &[u8], from: usize) -> Option<usize> {
     None
 }
 
-/// Where the first letter stands that is like this.
-pub fn letter(text: &str, is_it: impl Fn(u8) -> bool) -> Option<usize> {
-    text.as_bytes().iter().position(|&letter| is_it(letter))
+/// The offset of the first byte that satisfies `predicate`.
+pub fn find_byte_where(text: &str, predicate: impl Fn(u8) -> bool) -> Option<usize> {
+    text.as_bytes().iter().position(|&byte| predicate(byte))
 }
 
-fn is_rare(letter: u8) -> bool {
+fn is_rare(byte: u8) -> bool {
     !matches!(
-        letter,
+        byte,
         b' ' | b'"' | b':' | b'.' | b'-' | b'a' | b'c' | b'd' | b'e' | b'i' | b'l' | b'n' | b'o' | b'r' | b's' | b't'
     )
 }
 
-pub fn has(part: &str, text: &str) -> bool {
-    place(part, text).is_some()
+pub fn contains(needle: &str, text: &str) -> bool {
+    find_substring(needle, text).is_some()
 }
 
-/// What stands before the first of these letters, and what behind them.
-pub fn cut<'t>(part: &str, text: &'t str) -> Option<(&'t str, &'t str)> {
-    let at = place(part, text)?;
-    Some((&text[..at], &text[at + part.len()..]))
+/// The text before and after the first `needle`.
+pub fn split_around<'t>(needle: &str, text: &'t str) -> Option<(&'t str, &'t str)> {
+    let at = find_substring(needle, text)?;
+    Some((&text[..at], &text[at + needle.len()..]))
 }
 
-/// What stands in the holes `{}` of a pattern, each a word, if the text is like it. The text may go on behind the pattern,
-/// and with `..` before the pattern it may begin anywhere.
+/// Matches `text` against a pattern and returns the word captured by each `{}`. Trailing text is ignored. A pattern
+/// that starts with `..` can match anywhere.
 ///
 /// ```text
-/// fit("{} became leader at term {}", "a1 became leader at term 2") == Some(["a1", "2"])
+/// match_pattern("{} became leader at term {}", "a1 became leader at term 2") == Some(["a1", "2"])
 /// ```
-pub fn fit<'t, const HOLES: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; HOLES]> {
-    let (first, mut pattern) = upto_hole(pattern);
+pub fn match_pattern<'t, const N: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; N]> {
+    let (first, mut pattern) = split_at_placeholder(pattern);
     let mut rest = match first.strip_prefix("..") {
         Some("") => {
-            let start = text[..place(upto_hole(pattern).0, text)?].rfind(char::is_whitespace);
+            let start = text[..find_substring(split_at_placeholder(pattern).0, text)?].rfind(char::is_whitespace);
             text.get(start.map_or(0, |space| space + 1)..)?
         }
-        Some(first) => cut(first, text)?.1,
+        Some(first) => split_around(first, text)?.1,
         None => text.strip_prefix(first)?,
     };
-    let mut found = [""; HOLES];
-    for hole in &mut found {
-        let (next, after) = upto_hole(pattern);
-        let end = match next {
-            "" => letter(rest, ends_word).unwrap_or(rest.len()),
-            next => end_before(next, rest)?,
+    let mut captures = [""; N];
+    for capture in &mut captures {
+        let (literal, after) = split_at_placeholder(pattern);
+        let end = match literal {
+            "" => find_byte_where(rest, ends_word).unwrap_or(rest.len()),
+            literal => end_before(literal, rest)?,
         };
-        *hole = &rest[..end];
-        if hole.is_empty() || letter(hole, |letter| letter.is_ascii_whitespace()).is_some() {
+        *capture = &rest[..end];
+        if capture.is_empty() || find_byte_where(capture, |byte| byte.is_ascii_whitespace()).is_some() {
             return None;
         }
-        (rest, pattern) = (&rest[end + next.len()..], after);
+        (rest, pattern) = (&rest[end + literal.len()..], after);
     }
-    Some(found)
+    Some(captures)
 }
 
-/// What stands before the next hole of a pattern, and what behind it.
-fn upto_hole(pattern: &str) -> (&str, &str) {
-    cut("{}", pattern).unwrap_or((pattern, ""))
+/// The parts of a pattern before and after its first `{}`.
+fn split_at_placeholder(pattern: &str) -> (&str, &str) {
+    split_around("{}", pattern).unwrap_or((pattern, ""))
 }
 
-/// Where the word ends that `next` follows.
-fn end_before(next: &str, text: &str) -> Option<usize> {
-    let (next, text) = (next.as_bytes(), text.as_bytes());
+/// The offset of `literal`, if no whitespace precedes it.
+fn end_before(literal: &str, text: &str) -> Option<usize> {
+    let (literal, text) = (literal.as_bytes(), text.as_bytes());
     for (at, &byte) in text.iter().enumerate() {
-        if byte == next[0] && text[at..].starts_with(next) {
+        if byte == literal[0] && text[at..].starts_with(literal) {
             return Some(at);
         }
         if byte.is_ascii_whitespace() {
@@ -115,15 +115,15 @@ fn end_before(next: &str, text: &str) -> Option<usize> {
     None
 }
 
-fn ends_word(letter: u8) -> bool {
-    letter.is_ascii_whitespace() || matches!(letter, b',' | b';' | b')' | b']' | b'}' | b'"')
+fn ends_word(byte: u8) -> bool {
+    byte.is_ascii_whitespace() || matches!(byte, b',' | b';' | b')' | b']' | b'}' | b'"')
 }
 
-/// The value of a field: `"name":"value"`, `"name":3`, `name="some value"` or `name=value`.
-pub fn value<'t>(name: &str, text: &'t str) -> Option<Cow<'t, str>> {
+/// The value of a field written as `"name":"value"`, `"name":3`, `name="some value"` or `name=value`.
+pub fn field_value<'t>(name: &str, text: &'t str) -> Option<Cow<'t, str>> {
     let mut from = 0;
     loop {
-        let at = from + place(name, &text[from..])?;
+        let at = from + find_substring(name, &text[from..])?;
         let (before, after) = (text[..at].chars().next_back(), &text[at + name.len()..]);
         let rest = match before {
             Some('"') => after.strip_prefix("\":").map(str::trim_start),
@@ -132,24 +132,24 @@ pub fn value<'t>(name: &str, text: &'t str) -> Option<Cow<'t, str>> {
         };
         if let Some(rest) = rest {
             return match rest.trim_start().strip_prefix('"') {
-                Some(quoted) => unquoted(quoted),
-                None => Some(Cow::Borrowed(&rest[..letter(rest, ends_value).unwrap_or(rest.len())])),
+                Some(quoted) => unescape_quoted(quoted),
+                None => Some(Cow::Borrowed(&rest[..find_byte_where(rest, ends_value).unwrap_or(rest.len())])),
             };
         }
         from = at + name.len();
     }
 }
 
-fn ends_value(letter: u8) -> bool {
-    matches!(letter, b' ' | b',' | b'}' | b']')
+fn ends_value(byte: u8) -> bool {
+    matches!(byte, b' ' | b',' | b'}' | b']')
 }
 
-/// What stands before the closing quote, if there is one.
-fn unquoted(text: &str) -> Option<Cow<'_, str>> {
+/// The unescaped text up to the closing quote, or `None` if that quote is missing.
+fn unescape_quoted(text: &str) -> Option<Cow<'_, str>> {
     let mut out = String::new();
     let mut rest = text;
     loop {
-        let end = letter(rest, |letter| matches!(letter, b'"' | b'\\'))?;
+        let end = find_byte_where(rest, |byte| matches!(byte, b'"' | b'\\'))?;
         if rest[end..].starts_with('"') {
             if out.is_empty() {
                 return Some(Cow::Borrowed(&rest[..end]));
@@ -168,20 +168,20 @@ fn unquoted(text: &str) -> Option<Cow<'_, str>> {
     }
 }
 
-/// A whole number: `12`, `0x1c`.
-pub fn number(text: &str) -> Option<u64> {
+/// Parses a decimal or hexadecimal integer, such as `12` or `0x1c`.
+pub fn parse_number(text: &str) -> Option<u64> {
     match text.strip_prefix("0x") {
         Some(digits) => u64::from_str_radix(digits, 16).ok(),
         None => text.parse().ok(),
     }
 }
 
-/// `1s`, `1.5s`, `500ms` or `1m0.15s` in microseconds.
-pub fn duration(text: &str) -> Option<At> {
+/// Parses a duration such as `1s`, `1.5s`, `500ms` or `1m0.15s` into microseconds.
+pub fn parse_duration(text: &str) -> Option<LogTime> {
     let (mut rest, mut sum) = (text, None);
     while !rest.is_empty() {
-        let (number, after) = rest.split_at(letter(rest, |letter| !letter.is_ascii_digit() && letter != b'.')?);
-        let (unit, next) = after.split_at(letter(after, |letter| letter.is_ascii_digit()).unwrap_or(after.len()));
+        let (number, after) = rest.split_at(find_byte_where(rest, |byte| !byte.is_ascii_digit() && byte != b'.')?);
+        let (unit, next) = after.split_at(find_byte_where(after, |byte| byte.is_ascii_digit()).unwrap_or(after.len()));
         let unit = match unit {
             "h" => 3600 * SECOND,
             "m" => 60 * SECOND,
@@ -192,8 +192,8 @@ pub fn duration(text: &str) -> Option<At> {
         };
         let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
         let fraction = &fraction[..fraction.len().min(6)];
-        let part = unit * fraction.parse::<At>().ok()? / 10_i64.pow(fraction.len() as u32);
-        sum = whole.parse::<At>().ok()?.checked_mul(unit)?.checked_add(part)?.checked_add(sum.unwrap_or(0));
+        let fraction_us = unit * fraction.parse::<LogTime>().ok()? / 10_i64.pow(fraction.len() as u32);
+        sum = whole.parse::<LogTime>().ok()?.checked_mul(unit)?.checked_add(fraction_us)?.checked_add(sum.unwrap_or(0));
         rest = next;
     }
     sum
@@ -204,27 +204,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn holes_are_words() {
-        assert_eq!(fit("{} became leader at term {}", "a1 became leader at term 2"), Some(["a1", "2"]));
-        assert_eq!(fit::<2>("{} became leader at term {}", "he says a1 became leader at term 2"), None);
-        assert_eq!(fit("..{} is a follower", "INFO pod-1 is a follower"), Some(["pod-1"]));
-        assert_eq!(fit("..held by {} and", "lease held by pod-1 and has"), Some(["pod-1"]));
-        assert_eq!(fit("LEADING", "LEADING - LEADER ELECTION TOOK"), Some([]));
+    fn placeholders_match_single_words() {
+        assert_eq!(match_pattern("{} became leader at term {}", "a1 became leader at term 2"), Some(["a1", "2"]));
+        assert_eq!(match_pattern::<2>("{} became leader at term {}", "he says a1 became leader at term 2"), None);
+        assert_eq!(match_pattern("..{} is a follower", "INFO pod-1 is a follower"), Some(["pod-1"]));
+        assert_eq!(match_pattern("..held by {} and", "lease held by pod-1 and has"), Some(["pod-1"]));
+        assert_eq!(match_pattern("LEADING", "LEADING - LEADER ELECTION TOOK"), Some([]));
     }
 
     #[test]
-    fn fields_are_found_in_both_forms() {
-        assert_eq!(value("msg", r#"{"a":"msg","msg":"say \"x\"","n":3}"#).as_deref(), Some("say \"x\""));
-        assert_eq!(value("n", r#"{"msg":"x","n":3}"#).as_deref(), Some("3"));
-        assert_eq!(value("n", r#"{"msg": "x", "n": 3}"#).as_deref(), Some("3"));
+    fn parses_json_fields_key_value_fields_and_durations() {
+        assert_eq!(field_value("msg", r#"{"a":"msg","msg":"say \"x\"","n":3}"#).as_deref(), Some("say \"x\""));
+        assert_eq!(field_value("n", r#"{"msg":"x","n":3}"#).as_deref(), Some("3"));
+        assert_eq!(field_value("n", r#"{"msg": "x", "n": 3}"#).as_deref(), Some("3"));
         assert_eq!(
-            value("leader", r#"state: leader="Node at a [Leader]" term=2"#).as_deref(),
+            field_value("leader", r#"state: leader="Node at a [Leader]" term=2"#).as_deref(),
             Some("Node at a [Leader]")
         );
-        assert_eq!(value("term", "x: last-term=1 term=2").as_deref(), Some("2"));
-        assert_eq!(value("msg", r#"{"msg":"cut o"#), None);
+        assert_eq!(field_value("term", "x: last-term=1 term=2").as_deref(), Some("2"));
+        assert_eq!(field_value("msg", r#"{"msg":"cut o"#), None);
         assert_eq!(
-            ["1s", "1.5s", "500ms", "1m0.25s", "0.1"].map(duration),
+            ["1s", "1.5s", "500ms", "1m0.25s", "0.1"].map(parse_duration),
             [Some(SECOND), Some(3 * SECOND / 2), Some(SECOND / 2), Some(60 * SECOND + SECOND / 4), None]
         );
     }

@@ -1,69 +1,80 @@
-//! Whether somebody whom the others lost had stopped, or was only out of their reach: then it goes on by itself, or somebody
-//! still reaches it.
+//! Distinguishes an isolated member from a stopped one: it keeps running on its own, or some peer still reaches it.
 
-use super::names::Id;
-use super::record::{NEARLY, Record};
-use super::sign::{Office, Sign, What, Why};
-use super::stamp::{At, SECOND};
+use super::names::MemberId;
+use super::record::{ClusterLog, SLACK};
+use super::sign::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
-/// Whoever wakes hears of the others at once; whoever is cut off does not.
-const AT_ONCE: At = 3 * SECOND / 2;
+/// A resumed process hears from its peers within this time. An isolated one does not.
+const CATCH_UP_TIME: LogTime = 3 * SECOND / 2;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct OutOfReach {
-    /// When it heard of the others again.
-    pub until: Option<At>,
-    /// One who was cut off with it, and still reached it.
-    pub with: Option<Id>,
+pub struct Isolation {
+    /// When the member heard from its peers again.
+    pub until: Option<LogTime>,
+    /// A member on the same side of the partition that could still reach it.
+    pub with: Option<MemberId>,
 }
 
-/// `since`: when it was lost as a leader, or stepped down. None: nothing shows that it went on.
-pub fn out_of_reach(record: &Record, who: Id, since: At) -> Option<OutOfReach> {
-    let chosen = record.chosen_instead(who, since)?;
-    let own = || record.signs_of(who, since - NEARLY);
-    let heard = own().filter(|sign| sign.at > since).find(|sign| hears(sign));
-    if heard.is_some_and(|sign| sign.what == What::Started) {
+/// Looks for evidence that a leader kept running after it was lost or stepped down at `since`.
+pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> Option<Isolation> {
+    let replaced_at = log.replaced_at(member, since)?;
+    let own_events = || log.events_of(member, since - SLACK);
+    let contact = own_events().filter(|event| event.at > since).find(|event| ends_isolation(event));
+    if contact.is_some_and(|event| event.kind == LogEventKind::Started) {
         return None;
     }
-    let until = heard.map(|sign| sign.at);
-    let end = until.or_else(|| record.line_before(who, At::MAX))?;
-    let is_alone = |sign: &Sign| match sign.what {
-        What::Alone => true,
-        What::Stands { .. } | What::StepsDown(Why::Unsaid) => sign.at >= since,
-        What::Votes { candidate, .. } => sign.at >= since && candidate == who,
+    let until = contact.map(|event| event.at);
+    let end = until.or_else(|| log.line_before(member, LogTime::MAX))?;
+    let is_solo_activity = |event: &LogEvent| match event.kind {
+        LogEventKind::Isolated => true,
+        LogEventKind::BecameCandidate { .. } | LogEventKind::SteppedDown(StepDownReason::Unknown) => event.at >= since,
+        LogEventKind::Voted { candidate, .. } => event.at >= since && candidate == member,
         _ => false,
     };
-    let went_on = own().take_while(|sign| end - sign.at > AT_ONCE).any(is_alone) && end - chosen > AT_ONCE;
-    let with = if went_on { None } else { still_reaches(record, who, since, chosen) };
-    (went_on || with.is_some()).then_some(OutOfReach { until, with })
+    let kept_running = own_events().take_while(|event| end - event.at > CATCH_UP_TIME).any(is_solo_activity)
+        && end - replaced_at > CATCH_UP_TIME;
+    let with = if kept_running { None } else { find_same_side_sentinel(log, member, since, replaced_at) };
+    (kept_running || with.is_some()).then_some(Isolation { until, with })
 }
 
-/// It hears of others, or begins anew.
-fn hears(sign: &Sign) -> bool {
-    match sign.what {
-        What::StepsDown(why) => why == Why::NewerTerm,
-        // Others chose it again.
-        What::Leads { office, .. } => office != Office::Appointed,
-        What::Started | What::FindsPeer { .. } | What::Refuses { .. } | What::Sees { .. } => true,
-        What::Follows { leader: Some(leader), .. } => leader != sign.who,
-        What::Votes { candidate, .. } => candidate != sign.who,
+/// Whether the event shows contact with peers or a restart.
+fn ends_isolation(event: &LogEvent) -> bool {
+    match event.kind {
+        LogEventKind::SteppedDown(reason) => reason == StepDownReason::HigherTerm,
+        // Peers elected the member again.
+        LogEventKind::BecameLeader { leader_kind, .. } => leader_kind != LeaderKind::Configured,
+        LogEventKind::Started
+        | LogEventKind::FoundPeer { .. }
+        | LogEventKind::RefusedVote { .. }
+        | LogEventKind::SawLeader { .. } => true,
+        LogEventKind::BecameFollower { leader: Some(leader), .. } => leader != event.member,
+        LogEventKind::Voted { candidate, .. } => candidate != event.member,
         _ => false,
     }
 }
 
-/// Where some only watch over the leader: one that lost others just then, but not this one.
-fn still_reaches(record: &Record, who: Id, since: At, chosen: At) -> Option<Id> {
-    if !record.system.has_judges {
+/// In systems with sentinels, finds one that lost other peers at the time, but not `member`.
+fn find_same_side_sentinel(
+    log: &ClusterLog,
+    member: MemberId,
+    since: LogTime,
+    replaced_at: LogTime,
+) -> Option<MemberId> {
+    if !log.system.has_sentinels {
         return None;
     }
-    let meanwhile = record.signs_between(since - NEARLY, chosen.max(since + 5 * NEARLY));
-    let lost = |sign: &Sign| match sign.what {
-        What::LosesPeer { peer, .. } => Some(peer),
-        What::LosesLeader { leader, .. } => leader,
+    let meanwhile = log.events_between(since - SLACK, replaced_at.max(since + 5 * SLACK));
+    let lost_member = |event: &LogEvent| match event.kind {
+        LogEventKind::LostPeer { peer, .. } => Some(peer),
+        LogEventKind::LostLeader { leader, .. } => leader,
         _ => None,
     };
-    let given_up: BTreeSet<Id> = meanwhile.iter().filter(|sign| lost(sign) == Some(who)).map(|sign| sign.who).collect();
-    let with = meanwhile.iter().find(|sign| lost(sign).is_some() && sign.who != who && !given_up.contains(&sign.who));
-    with.map(|sign| sign.who).filter(|_| !given_up.is_empty())
+    let reporters: BTreeSet<MemberId> =
+        meanwhile.iter().filter(|event| lost_member(event) == Some(member)).map(|event| event.member).collect();
+    let with = meanwhile
+        .iter()
+        .find(|event| lost_member(event).is_some() && event.member != member && !reporters.contains(&event.member));
+    with.map(|event| event.member).filter(|_| !reporters.is_empty())
 }

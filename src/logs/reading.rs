@@ -1,310 +1,328 @@
-//! Reads files of logs: finds out whose they are, and lets the reader of that system tell what they say.
+//! Drives the pipeline: decodes files, detects the system that wrote them and runs its parser on every line.
 
-use super::bytes::{lines, text, unpacked};
-use super::exports::as_lines;
-use super::files::{are_parts, heading, label};
-use super::mixing::{Heard, Voice, voices};
-use super::names::Names;
-use super::order::{Laid, in_order, not_before};
-use super::pattern::has;
-use super::record::Record;
-use super::sign::Sign;
-use super::stamp::{At, SECOND};
-use super::systems::system::{SYSTEMS, Source, System, Telling};
-use super::wrapping::{Line, plain, unwrapped};
+use super::bytes::{decode_file, decode_line, lines};
+use super::exports::unwrap_export;
+use super::files::{are_rotations, file_label, parse_file_header};
+use super::mixing::{Attribution, WriterHints, attribute_lines};
+use super::names::MemberNames;
+use super::order::{RawLine, clamp_coarse_time, ordered_lines};
+use super::pattern::contains;
+use super::record::ClusterLog;
+use super::sign::LogEvent;
+use super::stamp::{LogTime, SECOND};
+use super::systems::system::{LogSource, ParseContext, SYSTEMS, System};
+use super::wrapping::{LogLine, normalize_text, strip_prefixes};
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// So many lines of a file tell whose it is, if any of them do.
-const ENOUGH: usize = 2000;
+/// Detection stops after this many lines of a file, once any of them has matched.
+const DETECTION_LINES: usize = 2000;
 
-/// So many of the lines that could not be read are kept, and so much of each.
-const KEPT: usize = 40;
-const KEPT_OF_A_LINE: usize = 240;
+/// How many unparsed lines are kept as samples.
+const MAX_UNPARSED_SAMPLES: usize = 40;
+const MAX_SAMPLE_CHARS: usize = 240;
 
-/// A version is said in the first lines, if at all.
-const AT_THE_START: usize = 60;
+/// Systems log their version within this many lines, if at all.
+const VERSION_SEARCH_LINES: usize = 60;
 
-/// After so many bytes somebody is told how far it is.
-const REPORT: usize = 1 << 18;
+const PROGRESS_STEP_BYTES: usize = 1 << 18;
 
-/// The words of the operating system, whatever the program writes around them.
+/// The OS error text, without its first letter so that either case matches.
 const DISK_FULL: &str = "o space left on device";
 
-pub struct File<'a> {
+pub struct LogFile<'a> {
     pub name: &'a str,
     pub bytes: &'a [u8],
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Unreadable {
-    NothingRecognised,
-    /// Lines of a system, but none says when it was written.
-    NoTimes(&'static str),
-    /// Nothing in them is about who leads.
+pub enum LogError {
+    UnknownFormat,
+    /// The named system was detected, but no line has a timestamp.
+    NoTimestamps(&'static str),
+    /// The named system was detected, but no line concerns leadership.
     NoLeadership(&'static str),
 }
 
-/// `now` is only for stamps without a year.
+/// Parses the log files of one cluster. `now` supplies the year for timestamps that lack one.
 ///
 /// # Errors
-/// Nothing can be told from these files.
-pub fn read(files: &[File], now: At) -> Result<Record, Unreadable> {
-    read_telling(files, now, &mut |_, _| ())
+/// Fails if the format is unknown, or if the files have no timestamps or no leadership events.
+pub fn parse_logs(files: &[LogFile], now: LogTime) -> Result<ClusterLog, LogError> {
+    parse_logs_with_progress(files, now, &mut |_, _| ())
 }
 
-/// The same; `tell` is told now and then how many bytes are read, of how many.
+/// Like `parse_logs`, but periodically calls `on_progress` with the bytes processed and the total.
 ///
 /// # Errors
-/// As [`read`].
-pub fn read_telling(files: &[File], now: At, tell: &mut dyn FnMut(usize, usize)) -> Result<Record, Unreadable> {
-    let texts: Vec<_> = files.iter().map(|file| as_lines(unpacked(file.bytes))).collect();
-    let system = recognised(&texts, now).ok_or(Unreadable::NothingRecognised)?;
-    // Each is gone through twice.
-    let all = 2 * texts.iter().map(|text| text.len()).sum::<usize>();
-    let mut reader = Reader {
+/// See `parse_logs`.
+pub fn parse_logs_with_progress(
+    files: &[LogFile],
+    now: LogTime,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Result<ClusterLog, LogError> {
+    let texts: Vec<_> = files.iter().map(|file| unwrap_export(decode_file(file.bytes))).collect();
+    let system = detect_system(&texts, now).ok_or(LogError::UnknownFormat)?;
+    // Every file is scanned twice: once for ordering and once for parsing.
+    let total_bytes = 2 * texts.iter().map(|text| text.len()).sum::<usize>();
+    let mut parser = LogParser {
         system,
         now,
-        names: Names::default(),
+        names: MemberNames::default(),
         sources: Vec::new(),
-        signs: Vec::new(),
-        unread: (0, Vec::new()),
+        events: Vec::new(),
+        unparsed: (0, Vec::new()),
         version: None,
-        read: 0,
-        tell: &mut |read| tell(read, all),
+        bytes_read: 0,
+        on_progress: &mut |bytes_read| on_progress(bytes_read, total_bytes),
     };
     let names: Vec<&str> = files.iter().map(|file| file.name).collect();
     for (index, name) in names.iter().enumerate() {
-        let is_part = |&other: &usize| other == index || are_parts(name, names[other]);
+        let is_part = |&other: &usize| other == index || are_rotations(name, names[other]);
         let mut parts: Vec<usize> = (0..names.len()).filter(is_part).collect();
-        // It was read with the first of them.
+        // Rotated files are parsed together when the first of them comes up.
         if parts[0] < index {
             continue;
         }
         if parts.len() > 1 {
-            parts.sort_by_cached_key(|&part| (begins(&texts[part], now), Reverse(names[part])));
+            parts.sort_by_cached_key(|&part| (first_timestamp(&texts[part], now), Reverse(names[part])));
         }
         let parts: Vec<&[u8]> = parts.iter().map(|&part| &*texts[part]).collect();
-        reader.read_file(index, &label(name, &names), &parts);
+        parser.parse_file(index, &file_label(name, &names), &parts);
     }
-    if reader.sources.iter().all(|source| source.lines.is_empty()) {
-        return Err(Unreadable::NoTimes(system.id));
+    if parser.sources.iter().all(|source| source.lines.is_empty()) {
+        return Err(LogError::NoTimestamps(system.id));
     }
-    let version = reader.version;
-    let mut record = Record::new(system, reader.names, reader.sources, reader.signs, reader.unread);
-    record.version = version;
-    match record.signs.is_empty() {
-        true => Err(Unreadable::NoLeadership(system.id)),
-        false => Ok(record),
+    let version = parser.version;
+    let mut log = ClusterLog::new(system, parser.names, parser.sources, parser.events, parser.unparsed);
+    log.version = version;
+    match log.events.is_empty() {
+        true => Err(LogError::NoLeadership(system.id)),
+        false => Ok(log),
     }
 }
 
-/// The system most lines speak of.
-fn recognised(texts: &[impl AsRef<[u8]>], now: At) -> Option<&'static System> {
-    let mut known = vec![0_u64; SYSTEMS.len()];
+/// The system with the highest total score over the sampled lines.
+fn detect_system(texts: &[impl AsRef<[u8]>], now: LogTime) -> Option<&'static System> {
+    let mut scores = vec![0_u64; SYSTEMS.len()];
     for file in texts {
-        let before: u64 = known.iter().sum();
+        let before: u64 = scores.iter().sum();
         for (number, line) in lines(file.as_ref()).enumerate() {
-            if number > ENOUGH && known.iter().sum::<u64>() > before {
+            if number > DETECTION_LINES && scores.iter().sum::<u64>() > before {
                 break;
             }
-            let line = text(line);
-            let line = plain(&line);
-            let line = unwrapped(&line, now);
-            for (count, system) in known.iter_mut().zip(SYSTEMS) {
-                *count += u64::from((system.knows)(&line));
+            let line = decode_line(line);
+            let line = normalize_text(&line);
+            let line = strip_prefixes(&line, now);
+            for (score, system) in scores.iter_mut().zip(SYSTEMS) {
+                *score += u64::from((system.score)(&line));
             }
         }
     }
-    let most = known.iter().copied().max().filter(|&most| most > 1)?;
-    SYSTEMS.iter().zip(&known).find(|&(_, &count)| count == most).map(|(system, _)| system)
+    let best = scores.iter().copied().max().filter(|&best| best > 1)?;
+    SYSTEMS.iter().zip(&scores).find(|&(_, &score)| score == best).map(|(system, _)| system)
 }
 
-/// When its first line with a stamp was written.
-fn begins(bytes: &[u8], now: At) -> At {
-    lines(bytes).find_map(|line| unwrapped(&plain(&text(line)), now).at).unwrap_or(At::MAX)
+fn first_timestamp(bytes: &[u8], now: LogTime) -> LogTime {
+    lines(bytes).find_map(|line| strip_prefixes(&normalize_text(&decode_line(line)), now).at).unwrap_or(LogTime::MAX)
 }
 
-/// `3.5.1`
-fn version(system: &System, text: &str) -> Option<String> {
-    let (_, rest) = system.version.iter().find_map(|before| text.split_once(before))?;
-    let end = rest.find(|letter: char| !letter.is_ascii_digit() && letter != '.').unwrap_or(rest.len());
+/// Extracts a version such as `3.5.1` from a startup line.
+fn parse_version(system: &System, text: &str) -> Option<String> {
+    let (_, rest) = system.version_prefixes.iter().find_map(|prefix| text.split_once(prefix))?;
+    let end = rest.find(|ch: char| !ch.is_ascii_digit() && ch != '.').unwrap_or(rest.len());
     Some(rest[..end].trim_end_matches('.').to_owned()).filter(|version| (1..12).contains(&version.len()))
 }
 
-/// Adds to what was read, and tells it now and then.
-fn report(read: &mut usize, length: usize, tell: &mut dyn FnMut(usize)) {
-    let before = *read / REPORT;
-    *read += length;
-    if *read / REPORT > before {
-        tell(*read);
+/// Adds `length` to the byte count and reports progress every `PROGRESS_STEP_BYTES`.
+fn advance_progress(bytes_read: &mut usize, length: usize, on_progress: &mut dyn FnMut(usize)) {
+    let before = *bytes_read / PROGRESS_STEP_BYTES;
+    *bytes_read += length;
+    if *bytes_read / PROGRESS_STEP_BYTES > before {
+        on_progress(*bytes_read);
     }
 }
 
-struct Reader<'a> {
+struct LogParser<'a> {
     system: &'static System,
-    now: At,
-    names: Names,
-    sources: Vec<Source>,
-    signs: Vec<Sign>,
-    /// How many, and the first of them.
-    unread: (u64, Vec<String>),
+    now: LogTime,
+    names: MemberNames,
+    sources: Vec<LogSource>,
+    events: Vec<LogEvent>,
+    /// The number of unparsed lines, and the first few as samples.
+    unparsed: (u64, Vec<String>),
     version: Option<String>,
-    /// In bytes.
-    read: usize,
-    tell: &'a mut dyn FnMut(usize),
+    bytes_read: usize,
+    on_progress: &'a mut dyn FnMut(usize),
 }
 
-impl Reader<'_> {
-    /// `parts`: a log may lie in several files, the oldest first.
-    fn read_file(&mut self, file: usize, label: &str, parts: &[&[u8]]) {
+impl LogParser<'_> {
+    /// Parses one log, given as its rotated `parts`, oldest first. Starts over if it turns out to have several writers.
+    fn parse_file(&mut self, file: usize, label: &str, parts: &[&[u8]]) {
         let mut lines = Vec::new();
         for bytes in parts {
-            lines.extend(in_order(bytes, self.system, self.now, &mut |length| {
-                report(&mut self.read, length, self.tell)
+            lines.extend(ordered_lines(bytes, self.system, self.now, &mut |length| {
+                advance_progress(&mut self.bytes_read, length, self.on_progress)
             }));
         }
-        let before = (self.names.clone(), self.sources.len(), self.signs.len(), self.unread.clone(), self.read);
-        let heard = self.read_lines(file, label, &lines, &[]);
-        let mixed = (before.1..self.sources.len()).filter(|&source| self.sources[source].is_of_several(&self.names));
-        if !self.system.tells_all
-            && let Some(voices) = voices(&heard, mixed.collect(), &self.names)
+        let checkpoint =
+            (self.names.clone(), self.sources.len(), self.events.len(), self.unparsed.clone(), self.bytes_read);
+        let hints = self.parse_lines(file, label, &lines, &[]);
+        let mixed =
+            (checkpoint.1..self.sources.len()).filter(|&source| self.sources[source].has_several_writers(&self.names));
+        if !self.system.is_complete
+            && let Some(attributions) = attribute_lines(&hints, mixed.collect(), &self.names)
         {
-            self.names = before.0;
-            self.sources.truncate(before.1);
-            self.signs.truncate(before.2);
-            (self.unread, self.read) = (before.3, before.4);
-            self.read_lines(file, label, &lines, &voices);
+            self.names = checkpoint.0;
+            self.sources.truncate(checkpoint.1);
+            self.events.truncate(checkpoint.2);
+            (self.unparsed, self.bytes_read) = (checkpoint.3, checkpoint.4);
+            self.parse_lines(file, label, &lines, &attributions);
         }
     }
 
-    /// `voices`: whose the lines are, if several members wrote them.
-    fn read_lines(&mut self, file: usize, label: &str, lines: &[Laid], voices: &[Voice]) -> Vec<Option<Heard>> {
+    /// `attributions` gives each line's writer on the second pass over a mixed file, and is empty otherwise.
+    fn parse_lines(
+        &mut self,
+        file: usize,
+        label: &str,
+        lines: &[RawLine],
+        attributions: &[Attribution],
+    ) -> Vec<Option<WriterHints>> {
         let first = self.sources.len();
-        let mut by_key: BTreeMap<(String, Voice), usize> = BTreeMap::new();
-        let mut heard = Vec::new();
-        let mut key = (String::new(), Voice::Sole);
-        // The log that the last line was of, if it was of any.
-        let mut own = None;
-        let mut headed: Option<String> = None;
+        let mut by_key: BTreeMap<(String, Attribution), usize> = BTreeMap::new();
+        let mut hints = Vec::new();
+        let mut key = (String::new(), Attribution::Sole);
+        // The source of the previous line, if it had one.
+        let mut current_source = None;
+        let mut header: Option<String> = None;
         for (number, line) in lines.iter().enumerate() {
-            heard.push(None);
-            report(&mut self.read, line.bytes.len() + 1, self.tell);
+            hints.push(None);
+            advance_progress(&mut self.bytes_read, line.bytes.len() + 1, self.on_progress);
             if line.bytes.trim_ascii().is_empty() {
                 continue;
             }
-            let is_known = line.is_known;
-            let text = if line.line.is_none() { text(line.bytes) } else { Cow::Borrowed("") };
-            let text = plain(&text);
-            let line = line.line.unwrap_or_else(|| unwrapped(&text, self.now));
-            if !is_known {
-                if let Some(file) = heading(line.text) {
-                    headed = Some(file.into());
+            let is_recognized = line.is_recognized;
+            let text = if line.parsed.is_none() { decode_line(line.bytes) } else { Cow::Borrowed("") };
+            let text = normalize_text(&text);
+            let line = line.parsed.unwrap_or_else(|| strip_prefixes(&text, self.now));
+            if !is_recognized {
+                if let Some(file) = parse_file_header(line.text) {
+                    header = Some(file.into());
                     continue;
                 }
-                own = own.filter(|_| continues(line.text));
-                match own {
-                    None => self.pass_over(&line),
-                    // Of an exception, only the first line says why.
-                    Some(index) if has(DISK_FULL, line.text) => drop(self.read_line(index, line)),
+                current_source = current_source.filter(|_| is_continuation(line.text));
+                match current_source {
+                    None => self.record_unparsed(&line),
+                    // Of an exception's lines, only the one with the error message matters.
+                    Some(index) if contains(DISK_FULL, line.text) => drop(self.parse_line(index, line)),
                     Some(_) => {}
                 }
                 continue;
             }
             key.0.clear();
             let (host, program) = line.process.unzip();
-            for part in [headed.as_deref(), line.container, host, program] {
+            for part in [header.as_deref(), line.container, host, program] {
                 key.0.push_str(part.unwrap_or_default());
                 key.0.push(' ');
             }
-            key.1 = voices.get(number).copied().unwrap_or(Voice::Sole);
+            key.1 = attributions.get(number).copied().unwrap_or(Attribution::Sole);
             let index = match by_key.get(&key) {
                 Some(&index) => index,
                 None => {
-                    let name = line.container.or(headed.as_deref()).unwrap_or(label);
-                    let index = self.add(file, name, &line, key.1);
+                    let name = line.container.or(header.as_deref()).unwrap_or(label);
+                    let index = self.add_source(file, name, &line, key.1);
                     by_key.insert(key.clone(), index);
                     index
                 }
             };
-            own = Some(index);
-            heard[number] = self.read_line(index, line);
+            current_source = Some(index);
+            hints[number] = self.parse_line(index, line);
         }
         if self.sources.len() == first {
-            self.add(file, label, &Line::default(), Voice::Sole);
+            self.add_source(file, label, &LogLine::default(), Attribution::Sole);
         }
-        heard
+        hints
     }
 
-    fn pass_over(&mut self, line: &Line) {
-        self.unread.0 += 1;
-        if self.unread.1.len() < KEPT {
-            self.unread.1.push(line.text.chars().take(KEPT_OF_A_LINE).collect());
+    fn record_unparsed(&mut self, line: &LogLine) {
+        self.unparsed.0 += 1;
+        if self.unparsed.1.len() < MAX_UNPARSED_SAMPLES {
+            self.unparsed.1.push(line.text.chars().take(MAX_SAMPLE_CHARS).collect());
         }
     }
 
-    fn add(&mut self, file: usize, label: &str, line: &Line, voice: Voice) -> usize {
-        let mut source = Source::new(self.names.unnamed(), file, label);
+    fn add_source(&mut self, file: usize, label: &str, line: &LogLine, attribution: Attribution) -> usize {
+        let mut source = LogSource::new(self.names.new_id(), file, label);
         source.process = line.process.map(|(host, program)| (host.into(), program.into()));
-        if let Voice::Process(number) = voice {
-            source.process.get_or_insert_with(|| (String::new(), format!("[{number}]")));
+        if let Attribution::Process(pid) = attribution {
+            source.process.get_or_insert_with(|| (String::new(), format!("[{pid}]")));
         }
-        source.is_mixed = matches!(voice, Voice::Member(_) | Voice::Unknown);
-        source.is_nobodys = voice == Voice::Unknown;
-        source.is_leaders = matches!(voice, Voice::Leader(_));
-        if source.is_leaders {
-            // Nobody wins in a term that is over.
+        source.is_mixed = matches!(attribution, Attribution::Member(_) | Attribution::Unknown);
+        source.is_unattributed = attribution == Attribution::Unknown;
+        source.is_leader_only = matches!(attribution, Attribution::CurrentLeader(_));
+        if source.is_leader_only {
+            // A new leader's term is at least the highest one seen so far.
             source.term = self.sources.iter().filter(|other| other.file == file).filter_map(|other| other.term).max();
         }
         self.sources.push(source);
         self.sources.len() - 1
     }
 
-    fn read_line(&mut self, index: usize, line: Line) -> Option<Heard> {
+    fn parse_line(&mut self, index: usize, line: LogLine) -> Option<WriterHints> {
         let source = &mut self.sources[index];
-        // A line without a stamp of its own was written soon after the one before it.
+        // A line without a timestamp inherits the previous line's.
         let last = source.lines.last().map(|&(at, _)| at);
-        let Some(at) = line.at.map(|at| last.map_or(at, |last| not_before(last, at))).or(last) else {
-            self.pass_over(&line);
+        let Some(at) = line.at.map(|at| last.map_or(at, |last| clamp_coarse_time(last, at))).or(last) else {
+            self.record_unparsed(&line);
             return None;
         };
-        if self.version.is_none() && source.lines.len() < AT_THE_START {
-            self.version = version(self.system, line.text);
+        if self.version.is_none() && source.lines.len() < VERSION_SEARCH_LINES {
+            self.version = parse_version(self.system, line.text);
         }
         if last.is_some_and(|last| at < last - SECOND) {
-            source.went_back.push((self.signs.len(), source.lines.len()));
+            source.backward_jumps.push((self.events.len(), source.lines.len()));
         } else if last.is_some_and(|last| at > last + SECOND) {
-            source.pauses.push((self.signs.len(), source.lines.len()));
+            source.silences.push((self.events.len(), source.lines.len()));
         }
-        source.lines.push((at, source.speaker));
-        if let Some((number, false)) = line.number()
-            && source.process_number.replace(number).is_some_and(|before| before != number)
+        source.lines.push((at, source.writer));
+        if let Some((pid, false)) = line.pid()
+            && source.pid.replace(pid).is_some_and(|previous| previous != pid)
         {
-            source.begun.push((at, source.speaker));
+            source.process_starts.push((at, source.writer));
         }
-        let (names, signs) = (&mut self.names, &mut self.signs);
-        let mut telling =
-            Telling { at, line, index, source, names, signs, says_whose: false, is_of_another: false, duty: None };
-        if has(DISK_FULL, line.text) {
-            telling.breaks(true);
+        let (names, events) = (&mut self.names, &mut self.events);
+        let mut cx = ParseContext {
+            at,
+            line,
+            source_index: index,
+            source,
+            names,
+            events,
+            names_writer: false,
+            is_other_writer: false,
+            leader_hint: None,
+        };
+        if contains(DISK_FULL, line.text) {
+            cx.emit_fatal_error(true);
         }
-        (self.system.read)(&mut telling);
-        let (says_whose, is_of_another) = (telling.says_whose, telling.is_of_another);
-        let duty = telling.duty;
-        let speaker = source.speaker;
-        let is_doubtful = source.is_mixed && !says_whose;
-        let writer = if is_of_another || is_doubtful { self.names.somebody() } else { speaker };
+        (self.system.parse)(&mut cx);
+        let (names_writer, is_other_writer) = (cx.names_writer, cx.is_other_writer);
+        let leader_hint = cx.leader_hint;
+        let source_writer = source.writer;
+        let is_uncertain = source.is_mixed && !names_writer;
+        let writer = if is_other_writer || is_uncertain { self.names.unknown_member() } else { source_writer };
         if let Some(last) = source.lines.last_mut() {
             last.1 = writer;
         }
-        let said = says_whose.then_some(speaker);
-        Some(Heard { source: index, at, process: line.number(), said, duty })
+        let named_writer = names_writer.then_some(source_writer);
+        Some(WriterHints { source: index, at, pid: line.pid(), writer: named_writer, leader_hint })
     }
 }
 
-/// A line of a stack trace, or another that belongs to the one before it.
-fn continues(text: &str) -> bool {
+/// Whether a line continues the previous one, as in a stack trace.
+fn is_continuation(text: &str) -> bool {
     text.starts_with([' ', '\t'])
         || ["Exception", "Caused by", "Traceback", "Error: "].iter().any(|part| text.contains(part))
 }

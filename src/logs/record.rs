@@ -1,151 +1,163 @@
-//! All that the logs say, in order of time, every member by one id and one name.
+//! The merged, time-ordered events of all logs, with one id and one name per member.
 
 use super::clock_steps;
-use super::clocks::{self, Ahead};
+use super::clocks::{self, ClockOffset};
 use super::doubts;
 use super::members::{
-    identify, identify_by_number, identify_by_peers, identify_leaders, identify_the_last, identify_the_lost, label,
-    name_the_rest, namesakes, take_numbers_off,
+    find_duplicate_members, identify_by_elimination, identify_by_number, identify_by_own_lines, identify_by_peers,
+    identify_leaders, identify_lost_peers, name_from_labels, name_remaining, strip_compose_suffixes,
 };
-use super::membership::Changes;
-use super::names::{Id, Names, Origin};
-use super::sign::{Office, Sign, What};
-use super::stamp::{At, SECOND};
-use super::systems::system::{Source, System};
+use super::membership::Membership;
+use super::names::{MemberId, MemberNames, NameOrigin};
+use super::sign::{LeaderKind, LogEvent, LogEventKind};
+use super::stamp::{LogTime, SECOND};
+use super::systems::system::{LogSource, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lines about the same thing stand so near to each other.
-pub const NEARLY: At = 2 * SECOND;
+/// Lines about the same occurrence are logged within this time of each other.
+pub const SLACK: LogTime = 2 * SECOND;
 
-/// Somebody has no connection to a member any more, or gave up on it as its leader.
+/// A peer lost its connection to a member, or gave up on it as leader.
 #[derive(Clone, Copy, Debug)]
-pub struct Loss {
-    pub at: At,
-    pub by: Id,
-    /// The connection was closed, as it is when a process ends.
+pub struct ContactLoss {
+    pub at: LogTime,
+    pub reporter: MemberId,
+    /// The connection was closed, as happens when a process exits.
     pub closed: bool,
     pub as_leader: bool,
 }
 
-pub struct Record {
+pub struct ClusterLog {
     pub system: &'static System,
     pub version: Option<String>,
-    pub names: Names,
-    /// In the order of their names.
-    pub members: Vec<Id>,
-    pub signs: Vec<Sign>,
-    /// The places of the signs of each member.
-    places: BTreeMap<Id, Vec<usize>>,
-    /// Who was chosen when, and the place of the next after it who is another.
-    chosen: Vec<(At, Id, usize)>,
-    /// When each member wrote anything.
-    lines: BTreeMap<Id, Vec<At>>,
-    /// When others lost sight of each member.
-    losses: BTreeMap<Id, Vec<Loss>>,
-    /// Who joined or left meanwhile, and whether its vote counts from then on.
-    pub changes: Changes,
-    /// When another process went on writing the log of each member.
-    begun: BTreeMap<Id, Vec<At>>,
-    /// The first and the last line of all.
-    pub first: At,
-    pub last: At,
-    /// How long members bear silence, if their logs say it.
-    pub patience: Option<At>,
-    /// Clocks that were put right.
-    pub ahead: Vec<Ahead>,
-    /// Clocks that were set back meanwhile, and forward.
-    pub set_back: Vec<Ahead>,
-    pub set_forward: Vec<Ahead>,
-    /// Stamps that do not say their time zone, and are of another.
-    pub zones: Vec<Ahead>,
-    /// Logs of the same time that say they are of the same member.
-    pub namesakes: Vec<(String, String, Id)>,
-    /// Those who led, nobody knows which of the members of a log.
-    pub unknown_leaders: Vec<Id>,
-    pub unread_lines: u64,
-    /// The first of them.
-    pub unread: Vec<String>,
+    pub names: MemberNames,
+    /// Sorted by name.
+    pub members: Vec<MemberId>,
+    pub events: Vec<LogEvent>,
+    /// Each member's indices into `events`.
+    event_indices: BTreeMap<MemberId, Vec<usize>>,
+    /// (time, winner, index of the next election with a different winner).
+    elections: Vec<(LogTime, MemberId, usize)>,
+    /// The timestamps of each member's lines.
+    lines: BTreeMap<MemberId, Vec<LogTime>>,
+    /// When peers lost contact with each member.
+    losses: BTreeMap<MemberId, Vec<ContactLoss>>,
+    pub membership: Membership,
+    /// When the PID in each member's log changed.
+    process_starts: BTreeMap<MemberId, Vec<LogTime>>,
+    /// The time of the first line in any log.
+    pub first: LogTime,
+    pub last: LogTime,
+    /// The election timeout or lease duration, if the logs state it.
+    pub timeout: Option<LogTime>,
+    /// Clock skews that were corrected.
+    pub clock_skews: Vec<ClockOffset>,
+    /// Clock jumps that were corrected.
+    pub backward_jumps: Vec<ClockOffset>,
+    pub forward_jumps: Vec<ClockOffset>,
+    /// Time zone offsets inferred for timestamps that have no zone.
+    pub time_zones: Vec<ClockOffset>,
+    /// The labels of two overlapping logs that claim the same member, and that member.
+    pub duplicate_members: Vec<(String, String, MemberId)>,
+    /// Leaders in mixed files that could not be matched to a member.
+    pub unknown_leaders: Vec<MemberId>,
+    pub unparsed_lines: u64,
+    /// The first few unparsed lines.
+    pub unparsed_samples: Vec<String>,
 }
 
-impl Record {
+impl ClusterLog {
     pub fn new(
         system: &'static System,
-        mut names: Names,
-        mut sources: Vec<Source>,
-        mut signs: Vec<Sign>,
-        (unread_lines, unread): (u64, Vec<String>),
-    ) -> Record {
-        take_numbers_off(&mut sources);
-        identify(&mut names, &sources);
+        mut names: MemberNames,
+        mut sources: Vec<LogSource>,
+        mut events: Vec<LogEvent>,
+        (unparsed_lines, unparsed_samples): (u64, Vec<String>),
+    ) -> ClusterLog {
+        strip_compose_suffixes(&mut sources);
+        identify_by_own_lines(&mut names, &sources);
         identify_by_number(&mut names, &sources);
-        identify_by_peers(&mut names, &sources, &signs);
-        identify_leaders(&mut names, &sources, &signs, system.by_lock);
-        identify_by_peers(&mut names, &sources, &signs);
-        identify_the_lost(&mut names, &sources, &signs);
-        let set_back = clock_steps::run_on(&mut sources, &mut signs);
-        let set_forward = clock_steps::take_back(&names, &mut sources, &mut signs);
-        let apart = clocks::put_right(&names, &mut sources, &mut signs);
-        let (mut zones, ahead): (Vec<Ahead>, Vec<Ahead>) = apart.into_iter().partition(Ahead::is_zone);
-        zones.extend(clocks::same_zone(&names, &mut sources, &mut signs));
-        label(&mut names, &sources);
-        names.join_namesakes();
-        identify_the_last(&mut names, &sources, &signs);
-        let is_unknown = |source: &&Source| source.is_leaders && names.name(source.own).is_empty();
-        let (unknown_leaders, unknown): (Vec<&Source>, Vec<&Source>) =
+        identify_by_peers(&mut names, &sources, &events);
+        identify_leaders(&mut names, &sources, &events, system.uses_lock);
+        identify_by_peers(&mut names, &sources, &events);
+        identify_lost_peers(&mut names, &sources, &events);
+        let backward_jumps = clock_steps::correct_backward_jumps(&mut sources, &mut events);
+        let forward_jumps = clock_steps::correct_forward_jumps(&names, &mut sources, &mut events);
+        let offsets = clocks::correct_skew(&names, &mut sources, &mut events);
+        let (mut time_zones, clock_skews): (Vec<ClockOffset>, Vec<ClockOffset>) =
+            offsets.into_iter().partition(ClockOffset::is_time_zone);
+        time_zones.extend(clocks::align_time_zones(&names, &mut sources, &mut events));
+        name_from_labels(&mut names, &sources);
+        names.merge_equal_names();
+        identify_by_elimination(&mut names, &sources, &events);
+        let is_unknown = |source: &&LogSource| source.is_leader_only && names.name(source.owner).is_empty();
+        let (unknown_leaders, unknown): (Vec<&LogSource>, Vec<&LogSource>) =
             sources.iter().filter(is_unknown).partition(|source| {
-                let leads = |sign: &Sign| sign.who == source.own && matches!(sign.what, What::Leads { .. });
-                // Who had no others led nobody yet.
-                !source.others.is_empty() && signs.iter().any(leads)
+                let became_leader = |event: &LogEvent| {
+                    event.member == source.owner && matches!(event.kind, LogEventKind::BecameLeader { .. })
+                };
+                // A leader with no peers has not led anyone yet.
+                !source.peers.is_empty() && events.iter().any(became_leader)
             });
-        for (place, source) in unknown_leaders.iter().enumerate() {
-            let number = if place > 0 { format!(" {}", place + 1) } else { String::new() };
-            names.call(source.own, Origin::LeftOver, &format!("{}{number}", source.label));
+        for (index, source) in unknown_leaders.iter().enumerate() {
+            let suffix = if index > 0 { format!(" {}", index + 1) } else { String::new() };
+            names.set_name(source.owner, NameOrigin::Elimination, &format!("{}{suffix}", source.label));
         }
-        let unknown_leaders: Vec<Id> = unknown_leaders.iter().map(|source| source.own).collect();
-        let writers = |source: &Source| source.speakers.iter().map(|&id| names.member(id)).collect::<BTreeSet<Id>>();
-        let nobody = sources.iter().filter(|source| writers(source).len() > 1 || source.is_nobodys);
-        let nobody: BTreeSet<Id> = nobody.chain(unknown).map(|source| source.own).collect();
-        // Whoever lost a leader, it was lost.
-        let mut lost_by_somebody: Vec<Sign> = signs
+        let unknown_leaders: Vec<MemberId> = unknown_leaders.iter().map(|source| source.owner).collect();
+        let writers =
+            |source: &LogSource| source.writers.iter().map(|&id| names.resolve(id)).collect::<BTreeSet<MemberId>>();
+        let unattributed = sources.iter().filter(|source| writers(source).len() > 1 || source.is_unattributed);
+        let unattributed: BTreeSet<MemberId> = unattributed.chain(unknown).map(|source| source.owner).collect();
+        // A loss counts even if the member that reported it is unknown.
+        let mut loss_events: Vec<LogEvent> = events
             .iter()
-            .filter(|sign| nobody.contains(&sign.who))
-            .filter(|sign| matches!(sign.what, What::LosesLeader { leader: Some(_), .. } | What::LosesPeer { .. }))
-            .map(|sign| Sign { what: sign.what.of_members(|id| names.member(id)), ..sign.clone() })
+            .filter(|event| unattributed.contains(&event.member))
+            .filter(|event| {
+                matches!(event.kind, LogEventKind::LostLeader { leader: Some(_), .. } | LogEventKind::LostPeer { .. })
+            })
+            .map(|event| LogEvent { kind: event.kind.map_members(|id| names.resolve(id)), ..event.clone() })
             .collect();
-        signs.retain(|sign| !nobody.contains(&sign.who));
-        signs.retain(|sign| !matches!(sign.what, What::Sent(_) | What::Received { .. } | What::AheadOf { .. }));
-        for sign in &mut signs {
-            sign.who = names.member(sign.who);
-            sign.what = sign.what.of_members(|id| names.member(id));
+        events.retain(|event| !unattributed.contains(&event.member));
+        events.retain(|event| {
+            !matches!(
+                event.kind,
+                LogEventKind::Sent(_) | LogEventKind::Received { .. } | LogEventKind::ClockAhead { .. }
+            )
+        });
+        for event in &mut events {
+            event.member = names.resolve(event.member);
+            event.kind = event.kind.map_members(|id| names.resolve(id));
         }
-        signs.sort_by_key(|sign| sign.at);
-        forget_repeated(&mut signs);
-        doubts::settle(&mut signs);
-        name_the_lost(&mut signs);
-        lost_by_somebody.extend(signs.iter().cloned());
-        lost_by_somebody.sort_by_key(|sign| sign.at);
-        let losses = losses(&lost_by_somebody);
-        let mut places: BTreeMap<Id, Vec<usize>> = BTreeMap::new();
-        signs.iter().enumerate().for_each(|(place, sign)| places.entry(sign.who).or_default().push(place));
-        let mut lines: BTreeMap<Id, Vec<At>> = BTreeMap::new();
-        for &(at, who) in sources.iter().flat_map(|source| &source.lines).filter(|(_, who)| !nobody.contains(who)) {
-            lines.entry(names.member(who)).or_default().push(at);
+        events.sort_by_key(|event| event.at);
+        dedup_events(&mut events);
+        doubts::resolve_no_leader_events(&mut events);
+        infer_lost_leaders(&mut events);
+        loss_events.extend(events.iter().cloned());
+        loss_events.sort_by_key(|event| event.at);
+        let losses = collect_losses(&loss_events);
+        let mut event_indices: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
+        events.iter().enumerate().for_each(|(index, event)| event_indices.entry(event.member).or_default().push(index));
+        let mut lines: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
+        for &(at, member) in
+            sources.iter().flat_map(|source| &source.lines).filter(|(_, member)| !unattributed.contains(member))
+        {
+            lines.entry(names.resolve(member)).or_default().push(at);
         }
         lines.values_mut().for_each(|lines| lines.sort_unstable());
-        let mut members: BTreeSet<Id> = lines.keys().copied().collect();
-        members.extend(signs.iter().flat_map(|sign| [Some(sign.who), sign.what.names()]).flatten());
-        let mut members: Vec<Id> = members.into_iter().filter(|&id| names.is_shown(id)).collect();
-        name_the_rest(&mut names, &sources, &members);
+        let mut members: BTreeSet<MemberId> = lines.keys().copied().collect();
+        members.extend(events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten());
+        let mut members: Vec<MemberId> = members.into_iter().filter(|&id| names.is_shown(id)).collect();
+        name_remaining(&mut names, &sources, &members);
         members.sort_by_key(|&id| names.name(id).to_owned());
-        let mut begun: BTreeMap<Id, Vec<At>> = BTreeMap::new();
-        for &(at, who) in sources.iter().flat_map(|source| &source.begun) {
-            begun.entry(names.member(who)).or_default().push(at);
+        let mut process_starts: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
+        for &(at, member) in sources.iter().flat_map(|source| &source.process_starts) {
+            process_starts.entry(names.resolve(member)).or_default().push(at);
         }
-        let namesakes = namesakes(&names, &sources);
-        let patience = sources.iter().find_map(|source| source.patience);
+        let duplicate_members = find_duplicate_members(&names, &sources);
+        let timeout = sources.iter().find_map(|source| source.timeout);
         let first = lines.values().filter_map(|lines| lines.first()).min().copied().unwrap_or(0);
         let last = lines.values().filter_map(|lines| lines.last()).max().copied().unwrap_or(0);
-        Record {
+        ClusterLog {
             system,
             version: None,
             names,
@@ -153,189 +165,199 @@ impl Record {
             lines,
             first,
             last,
-            patience,
-            ahead,
-            set_back,
-            set_forward,
-            zones,
-            changes: Changes::of(&signs),
-            places,
-            chosen: chosen(&signs),
-            signs,
+            timeout,
+            clock_skews,
+            backward_jumps,
+            forward_jumps,
+            time_zones,
+            membership: Membership::from_events(&events),
+            event_indices,
+            elections: index_elections(&events),
+            events,
             losses,
-            begun,
-            namesakes,
+            process_starts,
+            duplicate_members,
             unknown_leaders,
-            unread_lines,
-            unread,
+            unparsed_lines,
+            unparsed_samples,
         }
     }
 
-    pub fn name(&self, id: Id) -> &str {
+    pub fn name(&self, id: MemberId) -> &str {
         self.names.name(id)
     }
 
-    fn lines_of(&self, id: Id) -> &[At] {
+    fn lines_of(&self, id: MemberId) -> &[LogTime] {
         self.lines.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    pub fn losses_of(&self, id: Id) -> &[Loss] {
+    pub fn losses_of(&self, id: MemberId) -> &[ContactLoss] {
         self.losses.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// When others lost a member after this moment. How long they waited tells about when; a connection that was closed before
-    /// they gave up tells the moment.
-    pub fn lost_after(&self, id: Id, since: At) -> Option<At> {
+    /// When peers first lost a member after `since`. A timeout only gives an estimate, so a connection that closed
+    /// before they gave up takes precedence.
+    pub fn lost_after(&self, id: MemberId, since: LogTime) -> Option<LogTime> {
         let losses = self.losses_of(id);
         let losses = &losses[losses.partition_point(|loss| loss.at <= since)..];
         let closed = losses.iter().take_while(|loss| !loss.as_leader).find(|loss| loss.closed);
         closed.or(losses.first()).map(|loss| loss.at)
     }
 
-    /// Whether there is no majority without these. With fewer than three members known, there may be more.
-    pub fn lacks_majority(&self, without: impl IntoIterator<Item = Id>, at: At) -> bool {
-        let voters = self.members.iter().filter(|&&id| self.changes.has_vote(id, at)).count();
-        let missing = without.into_iter().filter(|&id| self.changes.has_vote(id, at)).count();
+    /// Whether the voters lack a quorum without the given members. Always false with fewer than three known voters,
+    /// because others may exist.
+    pub fn lacks_quorum(&self, without: impl IntoIterator<Item = MemberId>, at: LogTime) -> bool {
+        let voters = self.members.iter().filter(|&&id| self.membership.is_voter(id, at)).count();
+        let missing = without.into_iter().filter(|&id| self.membership.is_voter(id, at)).count();
         voters > 2 && 2 * missing >= voters
     }
 
-    /// The first line of the process that writes its log at this time, if it began since then.
-    pub fn process_begun(&self, id: Id, since: At, at: At) -> Option<At> {
-        let begun = self.begun.get(&id)?;
-        begun.iter().rev().copied().find(|begun| (since..=at).contains(begun))
+    /// The time of the latest PID change in a member's log within `since..=at`.
+    pub fn process_start(&self, id: MemberId, since: LogTime, at: LogTime) -> Option<LogTime> {
+        let process_starts = self.process_starts.get(&id)?;
+        process_starts.iter().rev().copied().find(|start| (since..=at).contains(start))
     }
 
-    /// Its lines of a span of time, both ends included.
-    pub fn lines_between(&self, id: Id, from: At, until: At) -> &[At] {
+    /// The timestamps of a member's lines within `from..=until`.
+    pub fn lines_between(&self, id: MemberId, from: LogTime, until: LogTime) -> &[LogTime] {
         let lines = self.lines_of(id);
         &lines[lines.partition_point(|&line| line < from)..lines.partition_point(|&line| line <= until)]
     }
 
-    /// The signs of a span of time, both ends included.
-    pub fn signs_between(&self, from: At, until: At) -> &[Sign] {
-        let first = self.signs.partition_point(|sign| sign.at < from);
-        let end = self.signs.partition_point(|sign| sign.at <= until);
-        &self.signs[first..end.max(first)]
+    /// The events within `from..=until`.
+    pub fn events_between(&self, from: LogTime, until: LogTime) -> &[LogEvent] {
+        let first = self.events.partition_point(|event| event.at < from);
+        let end = self.events.partition_point(|event| event.at <= until);
+        &self.events[first..end.max(first)]
     }
 
-    /// The signs of one member, from a moment on.
-    pub fn signs_of(&self, id: Id, from: At) -> impl Iterator<Item = &Sign> {
-        let places = self.places.get(&id).map_or(&[][..], Vec::as_slice);
-        let first = places.partition_point(|&place| self.signs[place].at < from);
-        places[first..].iter().map(|&place| &self.signs[place])
+    /// A member's events at or after `from`.
+    pub fn events_of(&self, id: MemberId, from: LogTime) -> impl Iterator<Item = &LogEvent> {
+        let event_indices = self.event_indices.get(&id).map_or(&[][..], Vec::as_slice);
+        let first = event_indices.partition_point(|&index| self.events[index].at < from);
+        event_indices[first..].iter().map(|&index| &self.events[index])
     }
 
-    /// When another was chosen for the first time after a moment.
-    pub fn chosen_instead(&self, of: Id, since: At) -> Option<At> {
-        let next = self.chosen.partition_point(|&(at, ..)| at <= since);
-        let &(at, who, other) = self.chosen.get(next)?;
-        if who == of { self.chosen.get(other).map(|next| next.0) } else { Some(at) }
+    /// When a member other than `leader` was first elected after `since`.
+    pub fn replaced_at(&self, leader: MemberId, since: LogTime) -> Option<LogTime> {
+        let next = self.elections.partition_point(|&(at, ..)| at <= since);
+        let &(at, member, other) = self.elections.get(next)?;
+        if member == leader { self.elections.get(other).map(|next| next.0) } else { Some(at) }
     }
 
-    /// Whether anybody else wrote anything meanwhile: otherwise nobody knows what happened. Whoever waits for a lock may do so
-    /// without a word.
-    pub fn is_witnessed(&self, except: Id, from: At, until: At) -> bool {
-        self.lines.iter().filter(|(who, _)| **who != except).any(|(_, lines)| {
+    /// Whether another member logged during the interval. Members may wait for a lock silently, so in lock-based
+    /// systems lines before and after are enough.
+    pub fn is_witnessed(&self, except: MemberId, from: LogTime, until: LogTime) -> bool {
+        self.lines.iter().filter(|(member, _)| **member != except).any(|(_, lines)| {
             let before = lines.partition_point(|&line| line <= from);
             let after = lines.partition_point(|&line| line < until);
-            before < after || self.system.by_lock && before > 0 && after < lines.len()
+            before < after || self.system.uses_lock && before > 0 && after < lines.len()
         })
     }
 
-    pub fn has_log(&self, id: Id) -> bool {
+    pub fn has_log(&self, id: MemberId) -> bool {
         !self.lines_of(id).is_empty()
     }
 
-    /// Its last line before a moment.
-    pub fn line_before(&self, id: Id, at: At) -> Option<At> {
+    /// The time of a member's last line before `at`.
+    pub fn line_before(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
         let lines = self.lines_of(id);
         lines[..lines.partition_point(|&line| line < at)].last().copied()
     }
 
-    /// Its first line after a moment.
-    pub fn line_after(&self, id: Id, at: At) -> Option<At> {
+    /// The time of a member's first line after `at`.
+    pub fn line_after(&self, id: MemberId, at: LogTime) -> Option<LogTime> {
         let lines = self.lines_of(id);
         lines.get(lines.partition_point(|&line| line <= at)).copied()
     }
 }
 
-/// Followers name their leader again and again, and every connection to a lost member by itself.
-fn forget_repeated(signs: &mut Vec<Sign>) {
-    let mut last: BTreeMap<Id, (At, What)> = BTreeMap::new();
-    signs.retain(|sign| {
-        let before = last.insert(sign.who, (sign.at, sign.what));
-        let Some((at, what)) = before.filter(|(_, what)| *what == sign.what) else { return true };
-        match what {
-            What::Sees { .. } | What::Follows { .. } | What::StoreFails => false,
-            What::LosesPeer { .. } | What::FindsPeer { .. } => sign.at - at > NEARLY,
+/// Drops repeated events. Followers keep naming their leader, and each connection to a lost peer is logged separately.
+fn dedup_events(events: &mut Vec<LogEvent>) {
+    let mut last: BTreeMap<MemberId, (LogTime, LogEventKind)> = BTreeMap::new();
+    events.retain(|event| {
+        let before = last.insert(event.member, (event.at, event.kind));
+        let Some((at, previous_kind)) = before.filter(|(_, previous_kind)| *previous_kind == event.kind) else {
+            return true;
+        };
+        match previous_kind {
+            LogEventKind::SawLeader { .. } | LogEventKind::BecameFollower { .. } | LogEventKind::StoreFailed => false,
+            LogEventKind::LostPeer { .. } | LogEventKind::FoundPeer { .. } => event.at - at > SLACK,
             _ => true,
         }
     });
 }
 
-/// Some say only that they lost their leader: the one whose connection broke just then, whom they followed, or who led.
-fn name_the_lost(signs: &mut [Sign]) {
-    let mut seen: BTreeMap<Id, Id> = BTreeMap::new();
-    let mut leads = None;
-    for place in 0..signs.len() {
-        let Sign { at, who, what, .. } = signs[place];
-        match what {
-            What::Leads { .. } | What::Leading => leads = Some(who),
-            What::Sees { leader, .. } | What::Follows { leader: Some(leader), .. } => {
-                seen.insert(who, leader);
+/// Fills in the leader of `LostLeader` events that name none: a peer that just disconnected, else the last known
+/// leader.
+fn infer_lost_leaders(events: &mut [LogEvent]) {
+    let mut seen: BTreeMap<MemberId, MemberId> = BTreeMap::new();
+    let mut current_leader = None;
+    for index in 0..events.len() {
+        let LogEvent { at, member, kind, .. } = events[index];
+        match kind {
+            LogEventKind::BecameLeader { .. } | LogEventKind::ActedAsLeader => current_leader = Some(member),
+            LogEventKind::SawLeader { leader, .. } | LogEventKind::BecameFollower { leader: Some(leader), .. } => {
+                seen.insert(member, leader);
             }
-            What::LosesLeader { leader: None, term } => {
-                let later = signs[place..].iter().take_while(|sign| sign.at < at + NEARLY);
-                let earlier = signs[..place].iter().rev().take_while(|sign| sign.at > at - NEARLY);
-                let near = later.chain(earlier).filter_map(|sign| match sign.what {
-                    What::LosesPeer { peer, .. } if peer != who => Some(((sign.at - at).abs(), peer)),
+            LogEventKind::LostLeader { leader: None, term } => {
+                let later = events[index..].iter().take_while(|event| event.at < at + SLACK);
+                let earlier = events[..index].iter().rev().take_while(|event| event.at > at - SLACK);
+                let near = later.chain(earlier).filter_map(|event| match event.kind {
+                    LogEventKind::LostPeer { peer, .. } if peer != member => Some(((event.at - at).abs(), peer)),
                     _ => None,
                 });
-                let broken = near.min_by_key(|(apart, _)| *apart).map(|(_, peer)| peer);
-                let leader =
-                    broken.or_else(|| seen.get(&who).copied()).or(leads).or_else(|| steps_down(&signs[place..]));
-                signs[place].what = What::LosesLeader { leader, term };
+                let disconnected = near.min_by_key(|(distance, _)| *distance).map(|(_, peer)| peer);
+                let leader = disconnected
+                    .or_else(|| seen.get(&member).copied())
+                    .or(current_leader)
+                    .or_else(|| initial_leader(&events[index..]));
+                events[index].kind = LogEventKind::LostLeader { leader, term };
             }
             _ => {}
         }
     }
 }
 
-/// Whoever steps down first without having been chosen led before.
-fn steps_down(signs: &[Sign]) -> Option<Id> {
-    let mut chosen = BTreeSet::new();
-    signs.iter().find_map(|sign| match sign.what {
-        What::Leads { .. } => {
-            chosen.insert(sign.who);
+/// The first member that steps down without having been elected, and so must have led from the start.
+fn initial_leader(events: &[LogEvent]) -> Option<MemberId> {
+    let mut elected = BTreeSet::new();
+    events.iter().find_map(|event| match event.kind {
+        LogEventKind::BecameLeader { .. } => {
+            elected.insert(event.member);
             None
         }
-        What::StepsDown(_) => Some(sign.who).filter(|who| !chosen.contains(who)),
+        LogEventKind::SteppedDown(_) => Some(event.member).filter(|member| !elected.contains(member)),
         _ => None,
     })
 }
 
-fn chosen(signs: &[Sign]) -> Vec<(At, Id, usize)> {
-    let is_chosen = |sign: &&Sign| matches!(sign.what, What::Leads { office, .. } if office != Office::Appointed);
-    let mut chosen: Vec<(At, Id, usize)> =
-        signs.iter().filter(is_chosen).enumerate().map(|(place, sign)| (sign.at, sign.who, place + 1)).collect();
-    for place in (1..chosen.len()).rev() {
-        if chosen[place - 1].1 == chosen[place].1 {
-            chosen[place - 1].2 = chosen[place].2;
+fn index_elections(events: &[LogEvent]) -> Vec<(LogTime, MemberId, usize)> {
+    let is_election = |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { leader_kind, .. } if leader_kind != LeaderKind::Configured);
+    let mut elections: Vec<(LogTime, MemberId, usize)> = events
+        .iter()
+        .filter(is_election)
+        .enumerate()
+        .map(|(index, event)| (event.at, event.member, index + 1))
+        .collect();
+    for index in (1..elections.len()).rev() {
+        if elections[index - 1].1 == elections[index].1 {
+            elections[index - 1].2 = elections[index].2;
         }
     }
-    chosen
+    elections
 }
 
-fn losses(signs: &[Sign]) -> BTreeMap<Id, Vec<Loss>> {
-    let mut losses: BTreeMap<Id, Vec<Loss>> = BTreeMap::new();
-    for &Sign { at, who, what, .. } in signs {
-        let (lost, closed, as_leader) = match what {
-            What::LosesLeader { leader: Some(lost), .. } => (lost, false, true),
-            What::LosesPeer { peer, closed } => (peer, closed, false),
+fn collect_losses(events: &[LogEvent]) -> BTreeMap<MemberId, Vec<ContactLoss>> {
+    let mut losses: BTreeMap<MemberId, Vec<ContactLoss>> = BTreeMap::new();
+    for &LogEvent { at, member, kind, .. } in events {
+        let (lost, closed, as_leader) = match kind {
+            LogEventKind::LostLeader { leader: Some(lost), .. } => (lost, false, true),
+            LogEventKind::LostPeer { peer, closed } => (peer, closed, false),
             _ => continue,
         };
-        if lost != who {
-            losses.entry(lost).or_default().push(Loss { at, by: who, closed, as_leader });
+        if lost != member {
+            losses.entry(lost).or_default().push(ContactLoss { at, reporter: member, closed, as_leader });
         }
     }
     losses

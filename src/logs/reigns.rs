@@ -1,284 +1,306 @@
-//! Who led when: from what leaders say of themselves, and what others say of them.
+//! Derives tenures (who led when) from leadership claims.
 
-use super::claims::{Claim, add_heard, begin_when_watched, find_terms, own_claims};
-use super::names::Id;
-use super::outages::start_of;
-use super::record::{Loss, NEARLY, Record};
-use super::sign::{Office, Sign, What, Why};
-use super::stamp::{At, SECOND};
+use super::claims::{Claim, add_peer_reports, infer_terms, own_claims, start_at_monitoring};
+use super::names::MemberId;
+use super::outages::startup_time;
+use super::record::{ClusterLog, ContactLoss, SLACK};
+use super::sign::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
 use super::successors::Successors;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A request to hand over is carried out within this time, or not at all.
-pub(super) const PATIENCE: At = 30 * SECOND;
-/// Shorter reigns of leaders that nobody chose are none: a server that starts, or wakes, and learns of a new leader.
-const TOO_SHORT: At = SECOND / 7;
+/// A handover or election completes within this time or not at all.
+pub(super) const TRANSITION_WINDOW: LogTime = 30 * SECOND;
+/// Shorter unelected tenures are dropped. They come from a server that starts or resumes and then learns of the new
+/// leader.
+const MIN_TENURE: LogTime = SECOND / 7;
 
 #[derive(Clone, Debug)]
-pub struct Reign {
-    pub leader: Id,
+pub struct Tenure {
+    pub leader: MemberId,
     pub term: Option<u64>,
-    /// None: it led before the first line.
-    pub from: Option<At>,
-    /// None: it leads at the end.
-    pub until: Option<At>,
-    pub office: Office,
-    /// Only others say that it led.
-    pub is_heard: bool,
-    /// An operator, or the leader before it, wanted it so.
+    /// `None` if the tenure began before the first line.
+    pub from: Option<LogTime>,
+    /// `None` if the tenure lasts to the end of the logs.
+    pub until: Option<LogTime>,
+    pub leader_kind: LeaderKind,
+    /// Only the peers' logs show this tenure.
+    pub reported_by_peers: bool,
+    /// An operator or the previous leader requested the handover.
     pub planned: bool,
-    /// It wakes, and still takes itself for the leader.
+    /// A stale leader resumed after a pause and still considers itself the leader.
     pub resumed: bool,
-    pub end: Option<End>,
-    /// Whom it took over from, where several lead at a time.
-    pub instead_of: Option<Id>,
+    pub end: Option<TenureEnd>,
+    /// The previous leader of the same shard.
+    pub replaces: Option<MemberId>,
 }
 
-/// How a reign ended, as far as the leader itself says.
+/// How a tenure ended according to the leader's own log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum End {
-    SteppedDown(Why),
+pub enum TenureEnd {
+    SteppedDown(StepDownReason),
     Followed,
     Restarted,
-    /// It says nothing: others lost it.
+    /// The leader logged nothing, but its peers lost it.
     Lost,
 }
 
-impl Reign {
-    /// Won in an election after the first line.
+impl Tenure {
+    /// Whether the tenure began with an unplanned election that the logs cover.
     pub fn is_elected(&self) -> bool {
-        self.from.is_some() && self.office != Office::Appointed && !self.planned && !self.resumed
+        self.from.is_some() && self.leader_kind != LeaderKind::Configured && !self.planned && !self.resumed
     }
 }
 
-/// All reigns in order of time.
-pub fn reigns(record: &Record) -> Vec<Reign> {
-    let mut claims = own_claims(record);
-    add_heard(record, &mut claims);
-    claims.sort_by_key(|claim| (claim.begins(), claim.signs[0]));
-    begin_when_watched(record, &mut claims);
-    find_terms(record, &mut claims);
-    let successors = Successors::of(record, &claims);
-    let mut reigns = Vec::new();
+/// All tenures in time order.
+pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
+    let mut claims = own_claims(log);
+    add_peer_reports(log, &mut claims);
+    claims.sort_by_key(|claim| (claim.start(), claim.activity[0]));
+    start_at_monitoring(log, &mut claims);
+    infer_terms(log, &mut claims);
+    let successors = Successors::new(log, &claims);
+    let mut tenures = Vec::new();
     for index in 0..claims.len() {
-        end(record, &claims, index, &successors, &mut reigns);
+        close_claim(log, &claims, index, &successors, &mut tenures);
     }
-    reigns.retain(|reign: &Reign| {
-        let length = reign.until.unwrap_or(record.last) - reign.from.unwrap_or(record.first);
-        length >= TOO_SHORT || reign.until.is_none() || !reign.resumed && reign.office != Office::Appointed
+    tenures.retain(|tenure: &Tenure| {
+        let length = tenure.until.unwrap_or(log.last) - tenure.from.unwrap_or(log.first);
+        length >= MIN_TENURE
+            || tenure.until.is_none()
+            || !tenure.resumed && tenure.leader_kind != LeaderKind::Configured
     });
-    reigns.sort_by_key(|reign| reign.from);
-    joined(reigns)
+    tenures.sort_by_key(|tenure| tenure.from);
+    merge_duplicates(tenures)
 }
 
-/// Nobody leads twice at a time: others whose clocks are apart may tell of a reign before its leader does.
-fn joined(reigns: Vec<Reign>) -> Vec<Reign> {
-    let mut joined: Vec<Reign> = Vec::with_capacity(reigns.len());
-    let mut last: BTreeMap<Id, usize> = BTreeMap::new();
-    for reign in reigns {
-        let before = last.get(&reign.leader).map(|&before| &mut joined[before]);
-        let is_same = |other: &&mut Reign| {
-            let is_over = other.until.is_some_and(|until| reign.from.is_none_or(|from| until <= from));
-            other.is_heard && !is_over && (other.term == reign.term || other.term.is_none() || reign.term.is_none())
+/// Merges overlapping tenures of one leader. With clock skew, peers may report a tenure before the leader does.
+fn merge_duplicates(tenures: Vec<Tenure>) -> Vec<Tenure> {
+    let mut merged: Vec<Tenure> = Vec::with_capacity(tenures.len());
+    let mut last: BTreeMap<MemberId, usize> = BTreeMap::new();
+    for tenure in tenures {
+        let before = last.get(&tenure.leader).map(|&before| &mut merged[before]);
+        let is_same = |other: &&mut Tenure| {
+            let is_over = other.until.is_some_and(|until| tenure.from.is_none_or(|from| until <= from));
+            other.reported_by_peers
+                && !is_over
+                && (other.term == tenure.term || other.term.is_none() || tenure.term.is_none())
         };
         match before.filter(is_same) {
-            Some(other) => *other = Reign { from: other.from, term: reign.term.or(other.term), ..reign },
+            Some(other) => *other = Tenure { from: other.from, term: tenure.term.or(other.term), ..tenure },
             None => {
-                last.insert(reign.leader, joined.len());
-                joined.push(reign);
+                last.insert(tenure.leader, merged.len());
+                merged.push(tenure);
             }
         }
     }
-    joined
+    merged
 }
 
-/// Somebody asked for it, and nobody else led since.
-fn is_planned(record: &Record, claims: &[Claim], index: usize) -> bool {
-    let reign = &claims[index].reign;
-    let Some(from) = reign.from else { return false };
-    let before = claims[..index].iter().rev().map(Claim::begins).find(|&begins| begins < from).unwrap_or(At::MIN);
-    let signs = record.signs_between(before.max(from - PATIENCE), from + NEARLY);
-    // Whoever started meanwhile was not there to take over.
-    let started = signs.iter().rposition(|sign| sign.who == reign.leader && sign.what == What::Started);
-    signs[started.map_or(0, |started| started + 1)..].iter().any(|sign| match sign.what {
-        What::HandsOver { to: Some(to) } => to == reign.leader,
-        // One that was to go and led again did not hand over.
-        What::HandsOver { to: None } => sign.who != reign.leader,
+/// Whether a handover was requested between the previous claim and this one.
+fn is_planned(log: &ClusterLog, claims: &[Claim], index: usize) -> bool {
+    let tenure = &claims[index].tenure;
+    let Some(from) = tenure.from else { return false };
+    let before = claims[..index].iter().rev().map(Claim::start).find(|&begins| begins < from).unwrap_or(LogTime::MIN);
+    let events = log.events_between(before.max(from - TRANSITION_WINDOW), from + SLACK);
+    // A member that restarted since the request was not there to take over.
+    let started = events.iter().rposition(|event| event.member == tenure.leader && event.kind == LogEventKind::Started);
+    events[started.map_or(0, |started| started + 1)..].iter().any(|event| match event.kind {
+        LogEventKind::Handover { to: Some(to) } => to == tenure.leader,
+        // An outgoing leader that won again did not hand over.
+        LogEventKind::Handover { to: None } => event.member != tenure.leader,
         _ => false,
     })
 }
 
-/// Finds out when a claim ended, which its leader may not have seen.
-fn end(record: &Record, claims: &[Claim], index: usize, successors: &Successors, reigns: &mut Vec<Reign>) {
+/// Determines when a claim ended, which its leader may not have noticed, and appends the resulting tenures.
+fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Successors, tenures: &mut Vec<Tenure>) {
     let claim = &claims[index];
-    let mut reign = Reign { planned: is_planned(record, claims, index), ..claim.reign.clone() };
-    let leader = reign.leader;
-    let next = successors.replaced_by[index].map(|next| claims[next].begins());
+    let mut tenure = Tenure { planned: is_planned(log, claims, index), ..claim.tenure.clone() };
+    let leader = tenure.leader;
+    let next = successors.replaced_by[index].map(|next| claims[next].start());
     let own_end = claim.end;
     match (own_end, next) {
-        (Some((at, how)), next) if how != End::Restarted && next.is_none_or(|next| at <= next + SECOND) => {
-            (reign.until, reign.end) = (Some(at), Some(how));
+        (Some((at, end_kind)), next)
+            if end_kind != TenureEnd::Restarted && next.is_none_or(|next| at <= next + SECOND) =>
+        {
+            (tenure.until, tenure.end) = (Some(at), Some(end_kind));
         }
-        (Some((at, End::Restarted)), next) => {
-            let start = start_of(record, leader, at);
+        (Some((at, TenureEnd::Restarted)), next) => {
+            let start = startup_time(log, leader, at);
             let at = next.map_or(start, |next| next.min(start));
-            let first = if reign.is_heard { claim.begins() } else { claim.signs[0] };
-            let by_vote_or_lock = record.system.by_majority || record.system.by_lock;
-            let shuts = |sign: &&Sign| sign.who == leader && sign.what == What::Stops;
-            let shut = record.signs_between(first, at).iter().find(shuts).map(|sign| sign.at);
-            // Whoever shuts down may write on for a while; only Redis waits for its replicas first.
-            let shut = if by_vote_or_lock { shut } else { shut.and(record.line_before(leader, start)) };
-            let silent = shut.or_else(|| silent_since(record, claim, at)).or_else(|| record.line_before(leader, start));
-            (reign.until, reign.end) = (Some(silent.unwrap_or(at).max(first)), Some(End::Restarted));
+            let first = if tenure.reported_by_peers { claim.start() } else { claim.activity[0] };
+            let uses_quorum_or_lock = log.system.uses_quorum || log.system.uses_lock;
+            let is_shutdown =
+                |event: &&LogEvent| event.member == leader && event.kind == LogEventKind::ShutdownRequested;
+            let shutdown_at = log.events_between(first, at).iter().find(is_shutdown).map(|event| event.at);
+            // A server may keep logging while it shuts down. Only Redis stays leader meanwhile, to wait for its
+            // replicas.
+            let shutdown_at =
+                if uses_quorum_or_lock { shutdown_at } else { shutdown_at.and(log.line_before(leader, start)) };
+            let silent =
+                shutdown_at.or_else(|| silent_since(log, claim, at)).or_else(|| log.line_before(leader, start));
+            (tenure.until, tenure.end) = (Some(silent.unwrap_or(at).max(first)), Some(TenureEnd::Restarted));
         }
         (None, None) => {
-            let again = successors.led_again[index].map(|again| claims[again].begins());
-            // It was lost, for others chose it again.
-            let lost = again.map(|again| silent_since(record, claim, again).unwrap_or(again));
-            if let Some(at) = lost.or_else(|| is_gone(record, claim)) {
-                (reign.until, reign.end) = (Some(at), Some(End::Lost));
+            let reelection = successors.reelected[index].map(|reelection| claims[reelection].start());
+            // Being elected again implies that the leader was lost in between.
+            let lost = reelection.map(|reelection| silent_since(log, claim, reelection).unwrap_or(reelection));
+            if let Some(at) = lost.or_else(|| gone_since(log, claim)) {
+                (tenure.until, tenure.end) = (Some(at), Some(TenureEnd::Lost));
             }
         }
         (own_end, Some(next)) => {
-            // A majority chose another, or the lock ran out: so this one was lost, unless it goes on writing.
-            let replaced = || match (record.system.by_majority, record.system.by_lock) {
-                // They waited for it first.
-                (true, _) => Some((next - waits(record)).max(record.line_before(leader, next).unwrap_or(At::MIN))),
-                (_, true) => record.line_before(leader, next).filter(|&last| last > claim.begins()),
+            // A quorum elected another leader or the lock expired, so this leader was lost unless it keeps logging.
+            let replaced = || match (log.system.uses_quorum, log.system.uses_lock) {
+                // The followers waited for a timeout first.
+                (true, _) => Some((next - min_timeout(log)).max(log.line_before(leader, next).unwrap_or(LogTime::MIN))),
+                (_, true) => log.line_before(leader, next).filter(|&last| last > claim.start()),
                 _ => None,
             };
-            let silent = silent_since(record, claim, next).or_else(|| own_end.and_then(|_| replaced()));
-            let leads_on = claim.signs.last().is_some_and(|&last| last > next + TOO_SHORT);
-            let awake = record.line_after(leader, silent.unwrap_or(next).max(next));
+            let silent = silent_since(log, claim, next).or_else(|| own_end.and_then(|_| replaced()));
+            let keeps_leading = claim.activity.last().is_some_and(|&last| last > next + MIN_TENURE);
+            let resumed_at = log.line_after(leader, silent.unwrap_or(next).max(next));
             match (silent, own_end) {
-                (None, Some((at, how))) => (reign.until, reign.end) = (Some(at), Some(how)),
-                (None, None) if leads_on => {}
+                (None, Some((at, end_kind))) => (tenure.until, tenure.end) = (Some(at), Some(end_kind)),
+                (None, None) if keeps_leading => {}
                 (silent, own_end) => {
-                    let last = || record.line_before(leader, next).filter(|&last| last > claim.begins());
-                    (reign.until, reign.end) = (silent.or_else(last).or(Some(next)), Some(End::Lost));
-                    // What others say of it does not show what it took itself for when it woke.
-                    let says = own_end.is_some() && (record.system.by_lock || !reign.is_heard) || leads_on;
-                    if let Some(awake) = awake.filter(|_| says) {
+                    let last = || log.line_before(leader, next).filter(|&last| last > claim.start());
+                    (tenure.until, tenure.end) = (silent.or_else(last).or(Some(next)), Some(TenureEnd::Lost));
+                    // Peers' reports do not show whether it still considered itself the leader when it resumed.
+                    let still_claims =
+                        own_end.is_some() && (log.system.uses_lock || !tenure.reported_by_peers) || keeps_leading;
+                    if let Some(resumed_at) = resumed_at.filter(|_| still_claims) {
                         let until = own_end.map(|(at, _)| at);
-                        let how = own_end.map(|(_, how)| how);
-                        reigns.push(Reign {
-                            from: Some(awake),
+                        let end_kind = own_end.map(|(_, end_kind)| end_kind);
+                        tenures.push(Tenure {
+                            from: Some(resumed_at),
                             until,
-                            end: how,
+                            end: end_kind,
                             resumed: true,
                             planned: false,
-                            ..reign.clone()
+                            ..tenure.clone()
                         });
                     }
                 }
             }
         }
-        (Some((at, how)), None) => (reign.until, reign.end) = (Some(at), Some(how)),
+        (Some((at, end_kind)), None) => (tenure.until, tenure.end) = (Some(at), Some(end_kind)),
     }
-    reigns.push(reign);
+    tenures.push(tenure);
 }
 
-/// How long the others wait for a silent leader, at least.
-fn waits(record: &Record) -> At {
-    let usual = record.system.simulated.and_then(|simulated| At::try_from(simulated.patience).ok());
-    record.patience.or(usual).unwrap_or(0)
+/// The minimum time that followers wait for an unresponsive leader.
+fn min_timeout(log: &ClusterLog) -> LogTime {
+    let default_timeout = log.system.simulation.and_then(|profile| LogTime::try_from(profile.timeout).ok());
+    log.timeout.or(default_timeout).unwrap_or(0)
 }
 
-/// Since when a leader did not answer at this time: others lost it after its last line, or it stopped what it did steadily.
-fn silent_since(record: &Record, claim: &Claim, at: At) -> Option<At> {
-    let leader = claim.reign.leader;
-    let last = record.line_before(leader, at).unwrap_or(At::MIN).max(claim.begins());
-    // Whoever votes for it again gives up on it as the leader that it was.
-    let since = last.saturating_sub(SECOND / 10).max(claim.begins());
-    let lost = record.lost_after(leader, since).filter(|&lost| lost <= at + SECOND / 10);
-    // Those who say how long they heard nothing know it only about: it may have written a line since.
-    let about = |loss: &Loss| {
-        !loss.closed && (last.saturating_sub(NEARLY)..=since).contains(&loss.at) && loss.at > claim.begins()
+/// Since when a leader has been unresponsive as of `at`: peers lost it after its last line, or its regular activity
+/// stopped.
+fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
+    let leader = claim.tenure.leader;
+    let last = log.line_before(leader, at).unwrap_or(LogTime::MIN).max(claim.start());
+    // A peer that reelects the leader first gives up on its previous tenure. Ignore that loss.
+    let since = last.saturating_sub(SECOND / 10).max(claim.start());
+    let lost = log.lost_after(leader, since).filter(|&lost| lost <= at + SECOND / 10);
+    // A loss time derived from a timeout is approximate, so the leader may have logged a line after it.
+    let is_estimate = |loss: &ContactLoss| {
+        !loss.closed && (last.saturating_sub(SLACK)..=since).contains(&loss.at) && loss.at > claim.start()
     };
-    let lost = lost.map(|lost| if record.losses_of(leader).iter().any(about) { last } else { lost });
-    let signs = &claim.signs[..claim.signs.partition_point(|&sign| sign <= at)];
-    let longest = signs.windows(2).map(|pair| pair[1] - pair[0]).max().filter(|_| signs.len() > 3);
-    let stopped = longest.is_some_and(|longest| at - last > 3 * longest.max(SECOND / 2)).then_some(last);
+    let lost = lost.map(|lost| if log.losses_of(leader).iter().any(is_estimate) { last } else { lost });
+    let activity = &claim.activity[..claim.activity.partition_point(|&time| time <= at)];
+    let longest_gap = activity.windows(2).map(|pair| pair[1] - pair[0]).max().filter(|_| activity.len() > 3);
+    let stopped = longest_gap.is_some_and(|gap| at - last > 3 * gap.max(SECOND / 2)).then_some(last);
     lost.or(stopped)
 }
 
-/// Since when the last leader is gone at the end: others lost it, and it wrote nothing since.
-fn is_gone(record: &Record, claim: &Claim) -> Option<At> {
-    let leader = claim.reign.leader;
-    let since = silent_since(record, claim, record.last)?;
-    let losses = record.losses_of(leader);
+/// When the last leader disappeared for good: peers lost it and it logged nothing afterward.
+fn gone_since(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
+    let leader = claim.tenure.leader;
+    let since = silent_since(log, claim, log.last)?;
+    let losses = log.losses_of(leader);
     let losses = &losses[losses.partition_point(|loss| loss.at < since)..];
-    let sees = |sign: &&Sign| match sign.what {
-        What::Sees { leader: seen, .. } | What::Follows { leader: Some(seen), .. } => seen == leader,
+    let sees_leader = |event: &&LogEvent| match event.kind {
+        LogEventKind::SawLeader { leader: seen, .. } | LogEventKind::BecameFollower { leader: Some(seen), .. } => {
+            seen == leader
+        }
         _ => false,
     };
-    let seen: BTreeMap<Id, At> =
-        record.signs_between(since, At::MAX).iter().filter(sees).map(|sign| (sign.who, sign.at)).collect();
-    let for_good = losses.iter().filter(|loss| loss.as_leader && seen.get(&loss.by).is_none_or(|&at| at < loss.at));
-    let losers: BTreeSet<Id> = for_good.map(|loss| loss.by).collect();
-    let broke = losses.iter().any(|loss| loss.closed);
-    let later = record.signs_between(since, At::MAX).iter();
-    let found = later.filter(|sign| sign.what == What::FindsPeer { peer: leader }).map(|sign| (sign.who, sign.at));
-    let found: BTreeMap<Id, At> = found.collect();
-    let is_for_good = |loss: &&Loss| loss.closed && found.get(&loss.by).is_none_or(|&at| at < loss.at);
-    let cut_off: BTreeSet<Id> = losses.iter().filter(is_for_good).map(|loss| loss.by).collect();
-    let are_most = |lost: &BTreeSet<Id>| !lost.is_empty() && 2 * lost.len() + 1 >= record.members.len();
-    let is_lost = !losers.is_empty() && broke || are_most(&losers) || are_most(&cut_off);
-    let writes_on = record.line_after(leader, since + SECOND).is_some();
-    (is_lost && !writes_on).then_some(since)
+    let seen: BTreeMap<MemberId, LogTime> = log
+        .events_between(since, LogTime::MAX)
+        .iter()
+        .filter(sees_leader)
+        .map(|event| (event.member, event.at))
+        .collect();
+    let permanent =
+        losses.iter().filter(|loss| loss.as_leader && seen.get(&loss.reporter).is_none_or(|&at| at < loss.at));
+    let gave_up: BTreeSet<MemberId> = permanent.map(|loss| loss.reporter).collect();
+    let was_closed = losses.iter().any(|loss| loss.closed);
+    let later = log.events_between(since, LogTime::MAX).iter();
+    let reconnected = later
+        .filter(|event| event.kind == LogEventKind::FoundPeer { peer: leader })
+        .map(|event| (event.member, event.at));
+    let reconnected: BTreeMap<MemberId, LogTime> = reconnected.collect();
+    let is_permanent =
+        |loss: &&ContactLoss| loss.closed && reconnected.get(&loss.reporter).is_none_or(|&at| at < loss.at);
+    let disconnected: BTreeSet<MemberId> = losses.iter().filter(is_permanent).map(|loss| loss.reporter).collect();
+    let is_majority = |lost: &BTreeSet<MemberId>| !lost.is_empty() && 2 * lost.len() + 1 >= log.members.len();
+    let is_lost = !gave_up.is_empty() && was_closed || is_majority(&gave_up) || is_majority(&disconnected);
+    let keeps_logging = log.line_after(leader, since + SECOND).is_some();
+    (is_lost && !keeps_logging).then_some(since)
 }
 
-/// How long nobody led between the first leader and the last line. Where several lead at a time, how long their parts had
-/// to wait for the next, all together.
-pub fn leaderless(record: &Record, reigns: &[Reign]) -> At {
-    if record.system.many_leaders {
-        return leaderless_parts(reigns);
+/// The total time without a leader between the first leader and the last line, summed over shards in sharded systems.
+pub fn leaderless_time(log: &ClusterLog, tenures: &[Tenure]) -> LogTime {
+    if log.system.is_sharded {
+        return leaderless_shard_time(tenures);
     }
-    // It may have been lost before anybody wrote a line.
-    let mut covered = match reigns.first() {
-        Some(Reign { from: Some(from), .. }) => *from,
-        Some(Reign { until: Some(until), .. }) => record.first.min(*until),
-        _ => record.first,
+    // The first leader may have been lost before the first line.
+    let mut covered = match tenures.first() {
+        Some(Tenure { from: Some(from), .. }) => *from,
+        Some(Tenure { until: Some(until), .. }) => log.first.min(*until),
+        _ => log.first,
     };
-    let mut last = reigns.first();
-    let mut without = 0;
-    for reign in reigns {
-        let from = reign.from.unwrap_or(covered);
-        if from > covered && last.is_some_and(|last| is_known(record, last, covered, from)) {
-            without += from - covered;
+    let mut last = tenures.first();
+    let mut total = 0;
+    for tenure in tenures {
+        let from = tenure.from.unwrap_or(covered);
+        if from > covered && last.is_some_and(|last| is_gap_observed(log, last, covered, from)) {
+            total += from - covered;
         }
-        let until = reign.until.unwrap_or(record.last);
+        let until = tenure.until.unwrap_or(log.last);
         if until >= covered {
-            (covered, last) = (until, Some(reign));
+            (covered, last) = (until, Some(tenure));
         }
     }
-    match last.is_some_and(|last| is_known(record, last, covered, record.last)) {
-        true => without + (record.last - covered).max(0),
-        false => without,
+    match last.is_some_and(|last| is_gap_observed(log, last, covered, log.last)) {
+        true => total + (log.last - covered).max(0),
+        false => total,
     }
 }
 
-fn leaderless_parts(reigns: &[Reign]) -> At {
-    let mut ends: BTreeMap<Id, At> = BTreeMap::new();
-    let mut without = 0;
-    for at_once in reigns.chunk_by(|one, other| one.from == other.from) {
-        for next in at_once {
-            let before = [next.instead_of, Some(next.leader)].into_iter().flatten();
+fn leaderless_shard_time(tenures: &[Tenure]) -> LogTime {
+    let mut ends: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    let mut total = 0;
+    for simultaneous in tenures.chunk_by(|one, other| one.from == other.from) {
+        for next in simultaneous {
+            let before = [next.replaces, Some(next.leader)].into_iter().flatten();
             let before = before.filter_map(|leader| ends.get(&leader)).max();
-            without += next.from.zip(before).map_or(0, |(from, before)| (from - before).max(0));
+            total += next.from.zip(before).map_or(0, |(from, before)| (from - before).max(0));
         }
-        for reign in at_once {
-            if let Some(until) = reign.until {
-                let end = ends.entry(reign.leader).or_insert(until);
+        for tenure in simultaneous {
+            if let Some(until) = tenure.until {
+                let end = ends.entry(tenure.leader).or_insert(until);
                 *end = until.max(*end);
             }
         }
     }
-    without
+    total
 }
 
-/// Whether the logs cover the time after a reign: that of a leader that stopped does not.
-pub fn is_known(record: &Record, reign: &Reign, from: At, until: At) -> bool {
-    let writes_on = !matches!(reign.end, Some(End::Restarted | End::Lost));
-    writes_on || record.is_witnessed(reign.leader, from, until)
+/// Whether the logs cover the gap after a tenure. A stopped leader's own log does not.
+pub fn is_gap_observed(log: &ClusterLog, tenure: &Tenure, from: LogTime, until: LogTime) -> bool {
+    let keeps_logging = !matches!(tenure.end, Some(TenureEnd::Restarted | TenureEnd::Lost));
+    keeps_logging || log.is_witnessed(tenure.leader, from, until)
 }

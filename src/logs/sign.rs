@@ -1,197 +1,194 @@
-//! What a line says about leadership.
+//! The leadership events that parsers extract from log lines.
 
-use super::names::Id;
-use super::stamp::At;
+use super::names::MemberId;
+use super::stamp::LogTime;
 
 #[derive(Clone, Debug)]
-pub struct Sign {
-    pub at: At,
-    /// The log it stands in, by its index.
+pub struct LogEvent {
+    pub at: LogTime,
+    /// The index of the `LogSource` that the line belongs to.
     pub source: usize,
-    /// Whom it is about; mostly who wrote it.
-    pub who: Id,
-    pub what: What,
+    /// The member that the event is about, usually the line's writer.
+    pub member: MemberId,
+    pub kind: LogEventKind,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum What {
-    /// The process began anew.
+pub enum LogEventKind {
+    /// The process started or restarted.
     Started,
-    /// It was asked to end.
-    Stops,
-    /// As a trace says: no log tells of its own end.
-    Crashes,
-    Pauses,
-    /// It cannot go on, as it says itself.
-    Breaks {
+    ShutdownRequested,
+    /// Only traces record crashes. A real process cannot log its own.
+    Crashed,
+    Paused,
+    FatalError {
         disk_full: bool,
     },
-    /// It is a member from here; `votes`: its vote counts.
-    Joins {
-        votes: bool,
+    /// The member joined the cluster as a voter or a learner.
+    Joined {
+        is_voter: bool,
     },
-    /// It is no member any more.
-    Leaves,
-    /// It leads from here.
-    Leads {
+    /// The member left the cluster.
+    Left,
+    BecameLeader {
         term: Option<u64>,
-        office: Office,
-        instead_of: Option<Id>,
+        leader_kind: LeaderKind,
+        replaces: Option<MemberId>,
     },
-    /// Something that only a leader does.
-    Leading,
-    /// It follows, or seeks a leader: it does not lead any more.
-    Follows {
-        leader: Option<Id>,
-        term: Option<u64>,
-    },
-    Stands {
-        term: Option<u64>,
-        only_asks: bool,
-    },
-    StepsDown(Why),
-    /// It takes this one for the leader.
-    Sees {
-        leader: Id,
+    /// The member did something that only a leader does.
+    ActedAsLeader,
+    /// The member follows a leader or is looking for one, so it no longer leads.
+    BecameFollower {
+        leader: Option<MemberId>,
         term: Option<u64>,
     },
-    /// It has a connection to another again.
-    FindsPeer {
-        peer: Id,
+    BecameCandidate {
+        term: Option<u64>,
+        pre_vote: bool,
     },
-    /// It gave up on its leader.
-    LosesLeader {
-        leader: Option<Id>,
+    SteppedDown(StepDownReason),
+    /// The member considers `leader` to be the leader.
+    SawLeader {
+        leader: MemberId,
         term: Option<u64>,
     },
-    /// Another does not answer it.
-    LosesPeer {
-        peer: Id,
+    /// A connection to `peer` was established or restored.
+    FoundPeer {
+        peer: MemberId,
+    },
+    /// The member gave up on its leader.
+    LostLeader {
+        leader: Option<MemberId>,
+        term: Option<u64>,
+    },
+    /// `peer` stopped responding, or its connection was closed.
+    LostPeer {
+        peer: MemberId,
         closed: bool,
     },
-    Votes {
-        candidate: Id,
+    Voted {
+        candidate: MemberId,
         term: Option<u64>,
-        only_asked: bool,
+        pre_vote: bool,
     },
-    Refuses {
-        candidate: Id,
+    RefusedVote {
+        candidate: MemberId,
         term: Option<u64>,
-        why: Refusal,
+        reason: RefusalReason,
     },
-    /// An operator, or the leader itself, passes leadership on.
-    HandsOver {
-        to: Option<Id>,
+    /// An operator or the leader requested a leadership transfer.
+    Handover {
+        to: Option<MemberId>,
     },
-    /// It knows what is decided at this place of the log. Term and value tell it from whatever else could stand there.
-    Decides {
+    /// The member learned that the entry at `index` is committed. `term` and `value` identify the entry.
+    Committed {
         index: u64,
         term: Option<u64>,
         value: u64,
     },
-    /// The term in which it is, or was before the election that begins.
-    Term {
+    /// The member's current term, or its term before the election that is starting.
+    InTerm {
         term: Option<u64>,
     },
-    /// It lives, and does not reach enough of the others.
-    Alone,
-    /// The service that keeps the lock or lease does not answer.
-    StoreFails,
-    /// From here on somebody watches over the leader: before, it was just a server.
-    Watched,
-    /// Wrote a message, and read that of another: they tell clocks apart.
+    /// The member is running but cannot reach a quorum.
+    Isolated,
+    /// The service that stores the lock or lease is not responding.
+    StoreFailed,
+    /// A sentinel began to monitor the leader, which was a standalone server until then.
+    MonitoringStarted,
+    /// The digest of a sent message. Matching it with `Received` reveals clock skew.
     Sent(u64),
     Received {
-        from: Id,
+        from: MemberId,
         message: u64,
     },
-    /// It found that its clock is so much ahead of that of another.
-    AheadOf {
-        peer: Id,
-        by: At,
+    /// The member measured its clock to be `offset` ahead of `peer`'s.
+    ClockAhead {
+        peer: MemberId,
+        offset: LogTime,
     },
 }
 
-impl What {
-    /// With every member by the id that stands for it.
-    pub fn of_members(mut self, member: impl Fn(Id) -> Id) -> What {
+impl LogEventKind {
+    /// Replaces the member id in the event with its canonical id.
+    pub fn map_members(mut self, resolve: impl Fn(MemberId) -> MemberId) -> LogEventKind {
         let named = match &mut self {
-            What::Leads { instead_of: id, .. }
-            | What::Follows { leader: id, .. }
-            | What::LosesLeader { leader: id, .. }
-            | What::HandsOver { to: id } => id.as_mut(),
-            What::Sees { leader: id, .. }
-            | What::LosesPeer { peer: id, .. }
-            | What::FindsPeer { peer: id }
-            | What::Votes { candidate: id, .. }
-            | What::Refuses { candidate: id, .. }
-            | What::Received { from: id, .. } => Some(id),
+            LogEventKind::BecameLeader { replaces: id, .. }
+            | LogEventKind::BecameFollower { leader: id, .. }
+            | LogEventKind::LostLeader { leader: id, .. }
+            | LogEventKind::Handover { to: id } => id.as_mut(),
+            LogEventKind::SawLeader { leader: id, .. }
+            | LogEventKind::LostPeer { peer: id, .. }
+            | LogEventKind::FoundPeer { peer: id }
+            | LogEventKind::Voted { candidate: id, .. }
+            | LogEventKind::RefusedVote { candidate: id, .. }
+            | LogEventKind::Received { from: id, .. } => Some(id),
             _ => None,
         };
         if let Some(id) = named {
-            *id = member(*id);
+            *id = resolve(*id);
         }
         self
     }
 
-    /// The term that it names.
     pub fn term(self) -> Option<u64> {
         match self {
-            What::Leads { term, .. }
-            | What::Follows { term, .. }
-            | What::Stands { term, .. }
-            | What::Sees { term, .. }
-            | What::Votes { term, .. }
-            | What::Term { term } => term,
+            LogEventKind::BecameLeader { term, .. }
+            | LogEventKind::BecameFollower { term, .. }
+            | LogEventKind::BecameCandidate { term, .. }
+            | LogEventKind::SawLeader { term, .. }
+            | LogEventKind::Voted { term, .. }
+            | LogEventKind::InTerm { term } => term,
             _ => None,
         }
     }
 
-    /// Whom it names beside the one it is about.
-    pub fn names(self) -> Option<Id> {
+    /// The member that the event mentions besides its subject.
+    pub fn other_member(self) -> Option<MemberId> {
         match self {
-            What::Leads { instead_of: id, .. }
-            | What::Follows { leader: id, .. }
-            | What::LosesLeader { leader: id, .. }
-            | What::HandsOver { to: id } => id,
-            What::Sees { leader: id, .. }
-            | What::LosesPeer { peer: id, .. }
-            | What::FindsPeer { peer: id }
-            | What::Votes { candidate: id, .. }
-            | What::Refuses { candidate: id, .. } => Some(id),
+            LogEventKind::BecameLeader { replaces: id, .. }
+            | LogEventKind::BecameFollower { leader: id, .. }
+            | LogEventKind::LostLeader { leader: id, .. }
+            | LogEventKind::Handover { to: id } => id,
+            LogEventKind::SawLeader { leader: id, .. }
+            | LogEventKind::LostPeer { peer: id, .. }
+            | LogEventKind::FoundPeer { peer: id }
+            | LogEventKind::Voted { candidate: id, .. }
+            | LogEventKind::RefusedVote { candidate: id, .. } => Some(id),
             _ => None,
         }
     }
 }
 
+/// How a member came to be leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Office {
-    /// Chosen, but does not serve yet.
+pub enum LeaderKind {
+    /// Chosen, but not serving yet.
+    Prospective,
     Elected,
-    Won,
-    /// By a ballot with its own id, under which nobody else can lead.
-    Proposed,
-    /// By its settings, without an election.
-    Appointed,
+    /// Elected with a ballot that contains its own id, so no other member can lead with it.
+    OwnBallot,
+    /// Leader by configuration, without an election.
+    Configured,
 }
 
-/// Why a leader steps down, by its own word.
+/// The reason that a leader logged for stepping down.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Why {
-    NoMajority,
-    NewerTerm,
+pub enum StepDownReason {
+    LostQuorum,
+    HigherTerm,
     StoreFailed,
     Stopped,
-    /// It turned out to be no leader of anything.
+    /// The member turned out never to have led a working cluster.
     NeverServed,
-    /// It says that nobody leads: that writes whoever led, and whoever was cut off.
-    NobodyLeads,
-    Unsaid,
+    /// The member logged that there is no leader, which both a former leader and an isolated follower do.
+    NoLeader,
+    Unknown,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub enum RefusalReason {
     HasLeader,
     VotedOrBehind,
-    Unsaid,
+    Unknown,
 }

@@ -1,330 +1,344 @@
-//! What happened, in sentences: ten lines for whoever writes about it.
+//! The incident report: about ten sentences on what happened and why.
 
-use super::causes::{Cause, Stop, cause};
-use super::names::{Id, Origin};
-use super::outages::{Outage, outages};
-use super::reach::OutOfReach;
-use super::record::{NEARLY, Record};
-use super::reigns::Reign;
-use super::sign::{Office, What};
-use super::stamp::{At, SECOND};
-use super::times::{clock, day, has_date, length, same_day};
-use super::waiting::{Gap, gaps, next};
+use super::causes::{EndCause, StopKind, end_cause};
+use super::names::{MemberId, NameOrigin};
+use super::outages::{Outage, find_outages};
+use super::reach::Isolation;
+use super::record::{ClusterLog, SLACK};
+use super::reigns::Tenure;
+use super::sign::{LeaderKind, LogEventKind};
+use super::stamp::{LogTime, SECOND};
+use super::times::{format_clock, format_date, format_duration, has_date, same_day};
+use super::waiting::{Gap, find_gaps, next_tenure};
 use crate::words::messages::logs as say;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// With more changes than this, those in the middle are left out.
-const MOST_CHANGES: usize = 7;
-const MOST_CAUSES: usize = 20;
-/// So long before an election its votes may stand.
-const ELECTION: At = 10 * SECOND;
+/// With more changes than this, the report omits those in the middle.
+const MAX_CHANGES: usize = 7;
+const MAX_CAUSES: usize = 20;
+/// How long before a win its votes may be logged.
+const ELECTION_WINDOW: LogTime = 10 * SECOND;
 
-pub struct Story {
-    /// Why leadership changed, or why it did not.
-    pub cause: Vec<String>,
-    /// Since when each of these is so; None for what is true of all the time.
-    pub cause_at: Vec<Option<At>>,
+pub struct Report {
+    /// Sentences on why leadership changed, or why it did not.
+    pub causes: Vec<String>,
+    /// When each of the `causes` took effect, or `None` if it applies throughout.
+    pub cause_times: Vec<Option<LogTime>>,
     pub lines: Vec<String>,
 }
 
-pub fn story(record: &Record, reigns: &[Reign]) -> Story {
-    let gaps = gaps(record, reigns);
-    let before = gaps.iter().enumerate().filter_map(|(index, gap)| Some(((*gap)?.until?, index))).collect();
-    let waits = Vec::new();
-    let mut teller =
-        Teller { record, reigns, outages: outages(record), gaps, before, terms: say::terms(record.system.id), waits };
-    teller.waits = (0..reigns.len()).map(|index| teller.wait(index)).collect();
+pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
+    let gaps = find_gaps(log, tenures);
+    let tenure_by_gap_end = gaps.iter().enumerate().filter_map(|(index, gap)| Some(((*gap)?.until?, index))).collect();
+    let gap_sentences = Vec::new();
+    let mut reporter = Reporter {
+        log,
+        tenures,
+        outages: find_outages(log),
+        gaps,
+        tenure_by_gap_end,
+        vocab: say::vocabulary(log.system.id),
+        gap_sentences,
+    };
+    reporter.gap_sentences = (0..tenures.len()).map(|index| reporter.describe_gap(index)).collect();
 
-    let (mut cause, mut cause_at) = (Vec::new(), Vec::new());
-    let mut changes: Vec<(At, String)> = Vec::new();
-    for (index, reign) in reigns.iter().enumerate() {
-        changes.push((reign.from.unwrap_or(At::MIN), teller.beginning(reign)));
-        let next = teller.next(index);
-        if let Some(why) = teller.end(reign, next) {
-            cause.push(why.clone());
-            cause_at.push(reign.until);
+    let (mut causes, mut cause_times) = (Vec::new(), Vec::new());
+    let mut changes: Vec<(LogTime, String)> = Vec::new();
+    for (index, tenure) in tenures.iter().enumerate() {
+        changes.push((tenure.from.unwrap_or(LogTime::MIN), reporter.describe_start(tenure)));
+        let next = reporter.successor(index);
+        if let Some(sentence) = reporter.describe_end(tenure, next) {
+            causes.push(sentence.clone());
+            cause_times.push(tenure.until);
             let planned = next.filter(|next| next.planned).and_then(|next| next.from);
-            changes.push((planned.or(reign.until).unwrap_or(record.last) - 1, why));
+            changes.push((planned.or(tenure.until).unwrap_or(log.last) - 1, sentence));
         }
-        if let Some(gap) = teller.waits[index].clone() {
-            cause.push(gap.clone());
-            cause_at.push(reign.until);
-            changes.push((reign.until.unwrap_or(record.last) + 1, gap));
+        if let Some(gap) = reporter.gap_sentences[index].clone() {
+            causes.push(gap.clone());
+            cause_times.push(tenure.until);
+            changes.push((tenure.until.unwrap_or(log.last) + 1, gap));
         }
     }
-    if let Some(both) = teller.two_leaders() {
-        changes.push((At::MAX, both));
+    if let Some(sentence) = reporter.describe_split_brain() {
+        changes.push((LogTime::MAX, sentence));
     }
-    if cause.is_empty() {
-        let calm = teller.calm();
-        cause.push(calm.clone());
-        cause_at.push(None);
-        changes.push((At::MAX, calm));
+    if causes.is_empty() {
+        let sentence = reporter.describe_stable_leader();
+        causes.push(sentence.clone());
+        cause_times.push(None);
+        changes.push((LogTime::MAX, sentence));
     }
-    let causes = cause.len();
-    if causes > MOST_CAUSES {
-        cause.truncate(MOST_CAUSES - 1);
-        cause.push(t!("report-omitted", count = causes + 1 - MOST_CAUSES));
-        cause_at.truncate(MOST_CAUSES - 1);
-        cause_at.push(None);
+    let cause_count = causes.len();
+    if cause_count > MAX_CAUSES {
+        causes.truncate(MAX_CAUSES - 1);
+        causes.push(t!("report-omitted", count = cause_count + 1 - MAX_CAUSES));
+        cause_times.truncate(MAX_CAUSES - 1);
+        cause_times.push(None);
     }
     changes.sort_by_key(|(at, _)| *at);
     let mut middle: Vec<String> = changes.into_iter().map(|(_, sentence)| sentence).collect();
-    if middle.len() > MOST_CHANGES {
-        let left_out = middle.len() - MOST_CHANGES + 1;
-        let rest = middle.split_off(MOST_CHANGES / 2);
-        middle.push(t!("report-omitted", count = left_out));
-        middle.extend(rest.into_iter().skip(left_out));
+    if middle.len() > MAX_CHANGES {
+        let omitted = middle.len() - MAX_CHANGES + 1;
+        let rest = middle.split_off(MAX_CHANGES / 2);
+        middle.push(t!("report-omitted", count = omitted));
+        middle.extend(rest.into_iter().skip(omitted));
     }
-    let mut lines = vec![teller.opening()];
+    let mut lines = vec![reporter.introduction()];
     lines.append(&mut middle);
-    lines.extend(teller.members_changed());
-    lines.extend(teller.doubts());
-    let has_terms = !record.system.by_terms || reigns.iter().any(|reign| reign.term.is_some());
-    lines.push(say::not_in_the_logs(&teller.terms, !has_terms));
-    Story { cause, cause_at, lines }
+    lines.extend(reporter.describe_membership_changes());
+    lines.extend(reporter.caveats());
+    let has_terms = !log.system.uses_terms || tenures.iter().any(|tenure| tenure.term.is_some());
+    lines.push(say::limitations(&reporter.vocab, !has_terms));
+    Report { causes, cause_times, lines }
 }
 
-pub(super) struct Teller<'a> {
-    pub record: &'a Record,
-    pub reigns: &'a [Reign],
+pub(super) struct Reporter<'a> {
+    pub log: &'a ClusterLog,
+    pub tenures: &'a [Tenure],
     pub outages: Vec<Outage>,
-    /// The time after each reign in which nobody led, if there was one.
+    /// The leaderless gap after each tenure, if any.
     pub gaps: Vec<Option<Gap>>,
-    /// Why nobody led for so long after each reign.
-    pub waits: Vec<Option<String>>,
-    /// The reign before each gap, by when that ends.
-    pub before: BTreeMap<At, usize>,
-    pub terms: say::Terms,
+    /// The sentence that explains each gap, if any.
+    pub gap_sentences: Vec<Option<String>>,
+    /// Maps the end of each gap to the index of the tenure before it.
+    pub tenure_by_gap_end: BTreeMap<LogTime, usize>,
+    pub vocab: say::Vocabulary,
 }
 
-impl Teller<'_> {
-    pub fn name(&self, id: Id) -> &str {
-        self.record.name(id)
+impl Reporter<'_> {
+    pub fn name(&self, id: MemberId) -> &str {
+        self.log.name(id)
     }
 
-    pub fn names(&self, ids: &[Id]) -> Vec<&str> {
+    pub fn names(&self, ids: &[MemberId]) -> Vec<&str> {
         ids.iter().map(|&id| self.name(id)).collect()
     }
 
-    /// `23:35:45.119`, with the day if the logs go on for longer.
-    pub fn moment(&self, at: At) -> String {
-        match same_day(self.record.first, self.record.last) {
-            true => clock(at),
-            false => format!("{}, {}", day(at), clock(at)),
+    /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.
+    pub fn format_time(&self, at: LogTime) -> String {
+        match same_day(self.log.first, self.log.last) {
+            true => format_clock(at),
+            false => format!("{}, {}", format_date(at), format_clock(at)),
         }
     }
 
-    fn opening(&self) -> String {
-        let Record { first, last, .. } = *self.record;
+    fn introduction(&self) -> String {
+        let ClusterLog { first, last, .. } = *self.log;
         let has_day = has_date(first) && same_day(first, last);
-        let until = if has_day { t!("logs-on-date", date = day(first)) } else { String::new() };
-        let (from, to) = (self.moment(first), self.moment(last));
-        say::opening(&self.names(&self.record.members), &self.terms, &from, &to, &until)
+        let date_suffix = if has_day { t!("logs-on-date", date = format_date(first)) } else { String::new() };
+        let (from, to) = (self.format_time(first), self.format_time(last));
+        say::introduction(&self.names(&self.log.members), &self.vocab, &from, &to, &date_suffix)
     }
 
-    fn beginning(&self, reign: &Reign) -> String {
-        let name = self.name(reign.leader);
-        let Some(from) = reign.from else { return say::leader_at_start(name, &self.terms, reign.term) };
-        let (at, until) = (self.moment(from), reign.until.map(|until| self.moment(until)));
-        if reign.resumed {
-            return say::stale_leader_resumed(&at, name, &self.terms, until.as_deref());
+    fn describe_start(&self, tenure: &Tenure) -> String {
+        let name = self.name(tenure.leader);
+        let Some(from) = tenure.from else { return say::leader_at_start(name, &self.vocab, tenure.term) };
+        let (at, until) = (self.format_time(from), tenure.until.map(|until| self.format_time(until)));
+        if tenure.resumed {
+            return say::stale_leader_resumed(&at, name, &self.vocab, until.as_deref());
         }
-        if reign.office == Office::Appointed {
-            let until = until.filter(|_| self.is_returned(reign));
-            return say::started_as_leader(&at, name, &self.terms, reign.term, until.as_deref());
+        if tenure.leader_kind == LeaderKind::Configured {
+            let until = until.filter(|_| self.is_returning_stale_leader(tenure));
+            return say::started_as_leader(&at, name, &self.vocab, tenure.term, until.as_deref());
         }
-        let how = self.votes(reign, from) + &self.after_a_gap(reign);
-        if reign.is_heard {
-            return say::leader_reported_by_peers(&at, name, &self.terms, reign.term, &how);
+        let details = self.describe_votes(tenure, from) + &self.describe_preceding_gap(tenure);
+        if tenure.reported_by_peers {
+            return say::leader_reported_by_peers(&at, name, &self.vocab, tenure.term, &details);
         }
-        say::became_leader(&at, name, &self.terms, reign.term, &how)
+        say::became_leader(&at, name, &self.vocab, tenure.term, &details)
     }
 
-    /// Who voted for it, and who stood against it; or who was voted to choose it.
-    fn votes(&self, reign: &Reign, from: At) -> String {
-        let signs = self.record.signs_between(from - ELECTION, from + NEARLY);
-        let of_term = |term: Option<u64>| term.is_none() || reign.term.is_none() || term == reign.term;
-        let votes = |of: Id| -> Vec<Id> {
-            let voters = signs.iter().filter(|sign| match sign.what {
-                What::Votes { candidate, term, only_asked: false } => {
-                    candidate == of && sign.who != of && of_term(term)
+    /// Lists the leader's voters and rivals, or the sentinel that was elected to promote it.
+    fn describe_votes(&self, tenure: &Tenure, from: LogTime) -> String {
+        let events = self.log.events_between(from - ELECTION_WINDOW, from + SLACK);
+        let is_same_term = |term: Option<u64>| term.is_none() || tenure.term.is_none() || term == tenure.term;
+        let voters_for = |nominee: MemberId| -> Vec<MemberId> {
+            let voters = events.iter().filter(|event| match event.kind {
+                LogEventKind::Voted { candidate, term, pre_vote: false } => {
+                    candidate == nominee && event.member != nominee && is_same_term(term)
                 }
                 _ => false,
             });
-            voters.map(|sign| sign.who).collect::<BTreeSet<Id>>().into_iter().collect()
+            voters.map(|event| event.member).collect::<BTreeSet<MemberId>>().into_iter().collect()
         };
-        let rivals: BTreeSet<Id> = signs
+        let rivals: BTreeSet<MemberId> = events
             .iter()
-            .filter(|sign| match sign.what {
-                What::Stands { term, only_asks: false } => {
-                    sign.who != reign.leader && term.is_some() && term == reign.term
+            .filter(|event| match event.kind {
+                LogEventKind::BecameCandidate { term, pre_vote: false } => {
+                    event.member != tenure.leader && term.is_some() && term == tenure.term
                 }
                 _ => false,
             })
-            .map(|sign| sign.who)
+            .map(|event| event.member)
             .collect();
-        let voters = votes(reign.leader);
-        if voters.is_empty() && !self.record.system.by_terms {
-            let standing = signs.iter().filter(|sign| matches!(sign.what, What::Stands { .. }) && sign.at <= from);
-            let chosen = standing.map(|sign| (votes(sign.who), sign)).max_by_key(|(voters, _)| voters.len());
-            return chosen.map_or(String::new(), |(voters, sign)| {
-                let term = match sign.what {
-                    What::Stands { term, .. } => term,
+        let voters = voters_for(tenure.leader);
+        if voters.is_empty() && !self.log.system.uses_terms {
+            let candidacies = events
+                .iter()
+                .filter(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }) && event.at <= from);
+            let promoter =
+                candidacies.map(|event| (voters_for(event.member), event)).max_by_key(|(voters, _)| voters.len());
+            return promoter.map_or(String::new(), |(voters, event)| {
+                let term = match event.kind {
+                    LogEventKind::BecameCandidate { term, .. } => term,
                     _ => None,
                 };
-                say::promoted_by(self.name(sign.who), &self.names(&voters), term)
+                say::promoted_by(self.name(event.member), &self.names(&voters), term)
             });
         }
-        let mut how = String::new();
+        let mut details = String::new();
         if !voters.is_empty() {
-            how += &say::with_votes(&self.names(&voters));
+            details += &say::with_votes(&self.names(&voters));
         }
         if !rivals.is_empty() {
-            how += &say::other_candidates(&self.names(&rivals.into_iter().collect::<Vec<Id>>()));
+            details += &say::other_candidates(&self.names(&rivals.into_iter().collect::<Vec<MemberId>>()));
         }
-        how
+        details
     }
 
-    pub fn next(&self, index: usize) -> Option<&Reign> {
-        next(self.record, self.reigns, index)
+    pub fn successor(&self, index: usize) -> Option<&Tenure> {
+        next_tenure(self.log, self.tenures, index)
     }
 
-    /// An old leader that was replaced, and does not know it yet when it starts.
-    fn is_returned(&self, reign: &Reign) -> bool {
-        let is_later = reign.from > self.reigns.first().and_then(|first| first.from);
-        reign.office == Office::Appointed && is_later && !self.record.system.many_leaders
+    /// Whether a replaced leader restarted and does not know yet that it was replaced.
+    fn is_returning_stale_leader(&self, tenure: &Tenure) -> bool {
+        let is_later = tenure.from > self.tenures.first().and_then(|first| first.from);
+        tenure.leader_kind == LeaderKind::Configured && is_later && !self.log.system.is_sharded
     }
 
-    fn end(&self, reign: &Reign, next: Option<&Reign>) -> Option<String> {
-        // What a leader does that was replaced already is told with its beginning.
-        if reign.resumed || self.is_returned(reign) {
+    fn describe_end(&self, tenure: &Tenure, next: Option<&Tenure>) -> Option<String> {
+        // `describe_start` already covers the end of a stale leader's tenure.
+        if tenure.resumed || self.is_returning_stale_leader(tenure) {
             return None;
         }
-        let at = self.moment(reign.until?);
-        let name = self.name(reign.leader);
-        Some(match cause(self.record, &self.outages, reign, next)? {
-            Cause::HandedOver { to, asked, stops } => {
-                let at = next.and_then(|next| next.from).map_or(at, |from| self.moment(from));
-                match stops {
+        let at = self.format_time(tenure.until?);
+        let name = self.name(tenure.leader);
+        Some(match end_cause(self.log, &self.outages, tenure, next)? {
+            EndCause::HandedOver { to, requested_by, for_shutdown } => {
+                let at = next.and_then(|next| next.from).map_or(at, |from| self.format_time(from));
+                match for_shutdown {
                     true => t!("report-handover-shutdown", at, from = name, to = self.name(to)),
-                    false => say::handed_over(&at, asked.map(|id| self.name(id)), self.name(to), &self.terms),
+                    false => say::handed_over(&at, requested_by.map(|id| self.name(id)), self.name(to), &self.vocab),
                 }
             }
-            Cause::Stopped { back, how } => {
-                let back = back.map(|back| self.moment(back));
-                match (how, back.as_deref()) {
-                    (Stop::Crashed, _) => t!("report-crashed", at, who = name),
-                    (Stop::Paused, _) => t!("report-paused", at, who = name),
-                    (Stop::Asked, back) => say::shut_down(&at, name, back),
-                    (Stop::Unheard, back) => say::connections_broke(&at, name, back),
-                    (Stop::BrokenOff, Some(back)) => t!("report-log-gap", at, who = name, back),
-                    (_, back) => say::stopped(&at, name, back),
+            EndCause::Stopped { back_at, stop_kind } => {
+                let back_at = back_at.map(|back_at| self.format_time(back_at));
+                match (stop_kind, back_at.as_deref()) {
+                    (StopKind::Crashed, _) => t!("report-crashed", at, who = name),
+                    (StopKind::Paused, _) => t!("report-paused", at, who = name),
+                    (StopKind::Requested, back_at) => say::shut_down(&at, name, back_at),
+                    (StopKind::LogMissing, back_at) => say::connections_lost(&at, name, back_at),
+                    (StopKind::LogGap, Some(back_at)) => t!("report-log-gap", at, who = name, back = back_at),
+                    (_, back_at) => say::stopped(&at, name, back_at),
                 }
             }
-            Cause::Silent { awake } => say::went_silent(&at, name, awake.map(|awake| self.moment(awake)).as_deref()),
-            Cause::NoMajority { missing, says } => {
-                // All others write, and none of them stopped.
-                let all_write = self.record.members.iter().all(|&member| self.record.has_log(member));
-                let is_alone = missing.is_empty() && all_write && self.record.members.len() > 2;
-                say::lost_majority(&at, name, &self.names(&missing), says, is_alone)
+            EndCause::Silent { resumed_at } => {
+                say::unresponsive(&at, name, resumed_at.map(|resumed_at| self.format_time(resumed_at)).as_deref())
             }
-            Cause::CutOff { reach: OutOfReach { until, with }, says } => {
-                let until = until.map(|until| self.moment(until));
-                say::isolated(&at, name, until.as_deref(), with.map(|id| self.name(id)), says)
+            EndCause::LostQuorum { missing, is_logged } => {
+                // Every member has a log and none of them stopped.
+                let has_all_logs = self.log.members.iter().all(|&member| self.log.has_log(member));
+                let none_stopped = missing.is_empty() && has_all_logs && self.log.members.len() > 2;
+                say::lost_quorum(&at, name, &self.names(&missing), is_logged, none_stopped)
             }
-            Cause::Deposed { by, deaf: true, .. } => t!("report-missed-heartbeats", at, who = name, by = self.name(by)),
-            Cause::Deposed { by, back, .. } => {
-                say::deposed(&at, name, self.name(by), back.map(|back| self.moment(back)).as_deref())
+            EndCause::Isolated { isolation: Isolation { until, with }, is_logged } => {
+                let until = until.map(|until| self.format_time(until));
+                say::isolated(&at, name, until.as_deref(), with.map(|id| self.name(id)), is_logged)
             }
-            Cause::Broke { disk_full, back } => {
-                say::fatal_error(&at, name, disk_full, back.map(|back| self.moment(back)).as_deref())
+            EndCause::Deposed { by, missed_heartbeats: true, .. } => {
+                t!("report-missed-heartbeats", at, who = name, by = self.name(by))
             }
-            Cause::Left => say::left(&at, name, &self.terms),
-            Cause::StoreFailed { from } => say::store_failed(&at, name, &self.terms, &self.moment(from)),
-            Cause::Unsaid => t!("report-unknown-cause", at, who = name),
+            EndCause::Deposed { by, back_at, .. } => {
+                say::deposed(&at, name, self.name(by), back_at.map(|back_at| self.format_time(back_at)).as_deref())
+            }
+            EndCause::FatalError { disk_full, back_at } => {
+                say::fatal_error(&at, name, disk_full, back_at.map(|back_at| self.format_time(back_at)).as_deref())
+            }
+            EndCause::Left => say::leader_removed(&at, name, &self.vocab),
+            EndCause::StoreFailed { from } => say::renewal_failed(&at, name, &self.vocab, &self.format_time(from)),
+            EndCause::Unknown => t!("report-unknown-cause", at, who = name),
         })
     }
 
-    /// Two at a time, where there should be one.
-    fn two_leaders(&self) -> Option<String> {
-        if self.record.system.many_leaders {
+    /// Describes the longest overlap of two leaders in a system that should have one.
+    fn describe_split_brain(&self) -> Option<String> {
+        if self.log.system.is_sharded {
             return None;
         }
-        let end = |reign: &Reign| reign.until.unwrap_or(self.record.last);
-        let mut before: Option<&Reign> = None;
-        let mut overlaps: Vec<(At, &Reign, &Reign)> = Vec::new();
-        for reign in self.reigns {
-            if let Some(other) = before.filter(|other| other.leader != reign.leader) {
-                let both = end(reign).min(end(other)) - reign.from.unwrap_or(self.record.first);
-                overlaps.push((both, other, reign));
+        let end = |tenure: &Tenure| tenure.until.unwrap_or(self.log.last);
+        let mut previous: Option<&Tenure> = None;
+        let mut overlaps: Vec<(LogTime, &Tenure, &Tenure)> = Vec::new();
+        for tenure in self.tenures {
+            if let Some(other) = previous.filter(|other| other.leader != tenure.leader) {
+                let overlap = end(tenure).min(end(other)) - tenure.from.unwrap_or(self.log.first);
+                overlaps.push((overlap, other, tenure));
             }
-            before = before.filter(|other| end(other) > end(reign)).or(Some(reign));
+            previous = previous.filter(|other| end(other) > end(tenure)).or(Some(tenure));
         }
         let (longest, one, other) = overlaps.into_iter().max_by_key(|(length, ..)| *length)?;
         (longest > SECOND / 2)
-            .then(|| say::two_leaders(&self.names(&[one.leader, other.leader]), &self.terms, &length(longest)))
+            .then(|| say::two_leaders(&self.names(&[one.leader, other.leader]), &self.vocab, &format_duration(longest)))
     }
 
-    /// Why nothing changed.
-    fn calm(&self) -> String {
-        let Some(reign) = self.reigns.last() else { return t!("report-leader-unknown").into() };
+    /// The sentence for logs in which leadership never changed.
+    fn describe_stable_leader(&self) -> String {
+        let Some(tenure) = self.tenures.last() else { return t!("report-leader-unknown").into() };
         let down = self
             .outages
             .iter()
-            .filter(|outage| outage.who != reign.leader && reign.from.is_none_or(|from| from < outage.from));
+            .filter(|outage| outage.member != tenure.leader && tenure.from.is_none_or(|from| from < outage.from));
         let down: Vec<String> = down
             .take(3)
             .map(|outage| {
-                let until = outage.until.map(|until| self.moment(until));
-                say::was_down(self.name(outage.who), &self.moment(outage.from), until.as_deref())
+                let until = outage.until.map(|until| self.format_time(until));
+                say::was_down(self.name(outage.member), &self.format_time(outage.from), until.as_deref())
             })
             .collect();
-        say::leader_stayed(self.name(reign.leader), &self.terms, &down)
+        say::leader_stayed(self.name(tenure.leader), &self.vocab, &down)
     }
 
-    fn doubts(&self) -> Vec<String> {
-        let apart = self.record.ahead.iter();
-        let mut doubts: Vec<String> = apart
+    fn caveats(&self) -> Vec<String> {
+        let skews = self.log.clock_skews.iter();
+        let mut caveats: Vec<String> = skews
             .map(|clock| {
                 t!(
                     "report-clock-skew",
-                    who = self.name(clock.who),
-                    offset = length(clock.by.abs()),
-                    ahead = clock.by > 0
+                    who = self.name(clock.member),
+                    offset = format_duration(clock.offset.abs()),
+                    ahead = clock.offset > 0
                 )
             })
             .collect();
-        let namesakes = self.record.namesakes.iter();
-        doubts.extend(
-            namesakes.take(2).map(|(one, other, id)| {
+        let duplicates = self.log.duplicate_members.iter();
+        caveats.extend(
+            duplicates.take(2).map(|(one, other, id)| {
                 t!("report-duplicate-name", first = one, second = other, name = self.name(*id))
             }),
         );
-        let zones = self.record.zones.iter();
-        doubts.extend(zones.map(|zone| say::time_zone_differs(self.name(zone.who), zone.by / (60 * SECOND))));
-        let set_anew = [
-            (&self.record.set_back, say::clock_was_set_back as fn(&str, &str) -> String),
-            (&self.record.set_forward, say::clock_was_set_forward),
+        let zones = self.log.time_zones.iter();
+        caveats.extend(zones.map(|zone| say::time_zone_differs(self.name(zone.member), zone.offset / (60 * SECOND))));
+        let jumps = [
+            (&self.log.backward_jumps, say::clock_stepped_back as fn(&str, &str) -> String),
+            (&self.log.forward_jumps, say::clock_stepped_forward),
         ];
-        for (clocks, told) in set_anew {
+        for (clocks, describe) in jumps {
             let of_members =
-                clocks.iter().filter(|clock| self.record.members.contains(&self.record.names.member(clock.who)));
-            doubts.extend(of_members.map(|clock| told(self.name(clock.who), &length(clock.by))));
+                clocks.iter().filter(|clock| self.log.members.contains(&self.log.names.resolve(clock.member)));
+            caveats.extend(of_members.map(|clock| describe(self.name(clock.member), &format_duration(clock.offset))));
         }
-        let unknown = &self.record.unknown_leaders;
+        let unknown = &self.log.unknown_leaders;
         if !unknown.is_empty() {
-            doubts.push(say::leader_is_unknown(&self.names(unknown)));
+            caveats.push(say::leader_is_unknown(&self.names(unknown)));
         }
-        let left_over: BTreeSet<Id> = self
-            .reigns
+        let guessed: BTreeSet<MemberId> = self
+            .tenures
             .iter()
-            .map(|reign| reign.leader)
-            .filter(|id| self.record.names.origin(*id) == Some(Origin::LeftOver) && !unknown.contains(id))
+            .map(|tenure| tenure.leader)
+            .filter(|id| self.log.names.origin(*id) == Some(NameOrigin::Elimination) && !unknown.contains(id))
             .collect();
-        if !left_over.is_empty() {
-            doubts.push(say::identified_by_elimination(&self.names(&left_over.into_iter().collect::<Vec<Id>>())));
+        if !guessed.is_empty() {
+            caveats.push(say::identified_by_elimination(&self.names(&guessed.into_iter().collect::<Vec<MemberId>>())));
         }
-        doubts
+        caveats
     }
 }

@@ -1,83 +1,83 @@
-//! Who led after whom. All claims are gone through once, for a log may tell of ten thousand changes.
+//! Finds the successor of each claim in a single pass, because a log may contain 10,000 leader changes.
 
 use super::claims::Claim;
-use super::names::Id;
-use super::record::Record;
-use super::reigns::Reign;
-use super::sign::Office;
+use super::names::MemberId;
+use super::record::ClusterLog;
+use super::reigns::Tenure;
+use super::sign::LeaderKind;
 use std::collections::BTreeMap;
 
-/// The places of the claims that came after each.
+/// For each claim, the indices of the claims that follow it.
 pub(super) struct Successors {
-    /// Of another leader, in its place.
+    /// The claim of the leader that replaced this one.
     pub replaced_by: Vec<Option<usize>>,
-    /// Of the same leader in a later term.
-    pub led_again: Vec<Option<usize>>,
+    /// The same leader's claim in a later term.
+    pub reelected: Vec<Option<usize>>,
 }
 
 impl Successors {
-    /// The claims are in order of time.
-    pub fn of(record: &Record, claims: &[Claim]) -> Successors {
-        let replaced_by = match record.system {
-            // Whoever led in a trace says when it did not any more.
-            system if system.tells_all => vec![None; claims.len()],
-            system if system.many_leaders => replaced_in_its_part(claims),
-            _ => replaced(claims),
+    /// `claims` must be in time order.
+    pub fn new(log: &ClusterLog, claims: &[Claim]) -> Successors {
+        let replaced_by = match log.system {
+            // A complete trace records the end of every tenure.
+            system if system.is_complete => vec![None; claims.len()],
+            system if system.is_sharded => find_shard_replacements(claims),
+            _ => find_replacements(claims),
         };
-        Successors { replaced_by, led_again: led_again(claims) }
+        Successors { replaced_by, reelected: find_reelections(claims) }
     }
 }
 
-/// Whether it took over from somebody, at a known time.
-fn takes_over(reign: &Reign) -> bool {
-    reign.from.is_some() && reign.office != Office::Appointed
+/// Whether the tenure replaced another at a known time.
+fn takes_over(tenure: &Tenure) -> bool {
+    tenure.from.is_some() && tenure.leader_kind != LeaderKind::Configured
 }
 
-fn is_after(next: &Reign, reign: &Reign) -> bool {
-    takes_over(next) && next.from > reign.from && next.leader != reign.leader
+fn succeeds(next: &Tenure, tenure: &Tenure) -> bool {
+    takes_over(next) && next.from > tenure.from && next.leader != tenure.leader
 }
 
-fn replaced(claims: &[Claim]) -> Vec<Option<usize>> {
+fn find_replacements(claims: &[Claim]) -> Vec<Option<usize>> {
     let mut replaced_by = vec![None; claims.len()];
-    // The next that takes over, and the next after it of another leader.
+    // The next takeover, and the first one after it by a different leader.
     let (mut next, mut other): (Option<usize>, Option<usize>) = (None, None);
-    for (place, Claim { reign, .. }) in claims.iter().enumerate().rev() {
-        let leader_of = |next: usize| claims[next].reign.leader;
-        let is_same = next.map(leader_of) == Some(reign.leader);
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let leader_of = |next: usize| claims[next].tenure.leader;
+        let is_same = next.map(leader_of) == Some(tenure.leader);
         let from = if is_same { other } else { next };
-        // Those of the same moment did not come after it.
-        replaced_by[place] =
-            from.and_then(|from| (from..claims.len()).find(|&next| is_after(&claims[next].reign, reign)));
-        if takes_over(reign) {
+        // A claim with the same start time is not a successor.
+        replaced_by[index] =
+            from.and_then(|from| (from..claims.len()).find(|&next| succeeds(&claims[next].tenure, tenure)));
+        if takes_over(tenure) {
             other = if is_same { other } else { next };
-            next = Some(place);
+            next = Some(index);
         }
     }
     replaced_by
 }
 
-fn replaced_in_its_part(claims: &[Claim]) -> Vec<Option<usize>> {
+fn find_shard_replacements(claims: &[Claim]) -> Vec<Option<usize>> {
     let mut replaced_by = vec![None; claims.len()];
-    let mut instead_of: BTreeMap<Id, Vec<usize>> = BTreeMap::new();
-    for (place, Claim { reign, .. }) in claims.iter().enumerate().rev() {
-        let later = instead_of.get(&reign.leader).into_iter().flatten().rev();
-        replaced_by[place] = later.copied().find(|&next| is_after(&claims[next].reign, reign));
-        if let Some(before) = reign.instead_of {
-            instead_of.entry(before).or_default().push(place);
+    let mut by_predecessor: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let later = by_predecessor.get(&tenure.leader).into_iter().flatten().rev();
+        replaced_by[index] = later.copied().find(|&next| succeeds(&claims[next].tenure, tenure));
+        if let Some(predecessor) = tenure.replaces {
+            by_predecessor.entry(predecessor).or_default().push(index);
         }
     }
     replaced_by
 }
 
-fn led_again(claims: &[Claim]) -> Vec<Option<usize>> {
-    let mut led_again = vec![None; claims.len()];
-    // Of each leader those whose terms no earlier one reaches, the nearest last.
-    let mut later: BTreeMap<Id, Vec<usize>> = BTreeMap::new();
-    for (place, Claim { reign, .. }) in claims.iter().enumerate().rev() {
-        let later = later.entry(reign.leader).or_default();
-        while later.pop_if(|next| claims[*next].reign.term <= reign.term).is_some() {}
-        led_again[place] = later.last().copied();
-        later.push(place);
+fn find_reelections(claims: &[Claim]) -> Vec<Option<usize>> {
+    let mut reelected = vec![None; claims.len()];
+    // Per leader, a monotonic stack of later claims with the lowest term and earliest start on top.
+    let mut later: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let later = later.entry(tenure.leader).or_default();
+        while later.pop_if(|next| claims[*next].tenure.term <= tenure.term).is_some() {}
+        reelected[index] = later.last().copied();
+        later.push(index);
     }
-    led_again
+    reelected
 }

@@ -1,91 +1,95 @@
-//! What the logs say in one line of JSON.
+//! The one-line JSON summary of the analyzed logs.
 
-use super::record::Record;
-use super::reigns::{Reign, leaderless};
-use super::stamp::{At, SECOND};
-use super::story::Story;
-use crate::share::json::line::Digits;
+use super::record::ClusterLog;
+use super::reigns::{Tenure, leaderless_time};
+use super::stamp::{LogTime, SECOND};
+use super::story::Report;
+use crate::share::json::line::RawNumber;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 
 #[derive(Serialize)]
-pub struct Summary<'a> {
+pub struct LogSummary<'a> {
     kind: &'static str,
     system: &'static str,
     version: Option<&'a str>,
     members: Vec<&'a str>,
-    leaders: Vec<Leader<'a>>,
+    leaders: Vec<TenureJson<'a>>,
     elections: usize,
     leaderless_ms: u64,
-    cause: &'a [String],
-    story: &'a [String],
-    unread_lines: u64,
-    first_unix: Unix,
-    last_unix: Unix,
-    cause_unix: Vec<Option<Unix>>,
+    #[serde(rename = "cause")]
+    causes: &'a [String],
+    #[serde(rename = "story")]
+    report: &'a [String],
+    #[serde(rename = "unread_lines")]
+    unparsed_lines: u64,
+    first_unix: UnixTime,
+    last_unix: UnixTime,
+    cause_unix: Vec<Option<UnixTime>>,
     timeout_ms: Option<u64>,
-    /// Promises that broke, in sentences; absent where none was checked.
+    /// Descriptions of the violated invariants. Absent if none were checked.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub broken: Option<Vec<String>>,
+    #[serde(rename = "broken")]
+    pub violations: Option<Vec<String>>,
 }
 
 #[derive(Serialize)]
-struct Leader<'a> {
+struct TenureJson<'a> {
     member: &'a str,
     term: Option<u64>,
-    from_unix: Option<Unix>,
-    until_unix: Option<Unix>,
+    from_unix: Option<UnixTime>,
+    until_unix: Option<UnixTime>,
 }
 
-impl<'a> Summary<'a> {
-    pub fn of(record: &'a Record, reigns: &[Reign], story: &'a Story) -> Summary<'a> {
-        let leader = |reign: &Reign| Leader {
-            member: record.name(reign.leader),
-            term: reign.term,
-            from_unix: reign.from.map(Unix),
-            until_unix: reign.until.map(Unix),
+impl<'a> LogSummary<'a> {
+    pub fn new(log: &'a ClusterLog, tenures: &[Tenure], report: &'a Report) -> LogSummary<'a> {
+        let to_json = |tenure: &Tenure| TenureJson {
+            member: log.name(tenure.leader),
+            term: tenure.term,
+            from_unix: tenure.from.map(UnixTime),
+            until_unix: tenure.until.map(UnixTime),
         };
-        Summary {
+        LogSummary {
             kind: "summary",
-            system: record.system.id,
-            version: record.version.as_deref(),
-            members: record.members.iter().map(|&member| record.name(member)).collect(),
-            leaders: reigns.iter().map(leader).collect(),
-            elections: reigns.iter().filter(|reign| reign.is_elected()).count(),
-            leaderless_ms: u64::try_from(leaderless(record, reigns) / 1000).unwrap_or(0),
-            cause: &story.cause,
-            story: &story.lines,
-            unread_lines: record.unread_lines,
-            first_unix: Unix(record.first),
-            last_unix: Unix(record.last),
-            cause_unix: story.cause_at.iter().map(|at| at.map(Unix)).collect(),
-            timeout_ms: record.patience.and_then(|patience| u64::try_from(patience / 1000).ok()),
-            broken: None,
+            system: log.system.id,
+            version: log.version.as_deref(),
+            members: log.members.iter().map(|&member| log.name(member)).collect(),
+            leaders: tenures.iter().map(to_json).collect(),
+            elections: tenures.iter().filter(|tenure| tenure.is_elected()).count(),
+            leaderless_ms: u64::try_from(leaderless_time(log, tenures) / 1000).unwrap_or(0),
+            causes: &report.causes,
+            report: &report.lines,
+            unparsed_lines: log.unparsed_lines,
+            first_unix: UnixTime(log.first),
+            last_unix: UnixTime(log.last),
+            cause_unix: report.cause_times.iter().map(|at| at.map(UnixTime)).collect(),
+            timeout_ms: log.timeout.and_then(|timeout| u64::try_from(timeout / 1000).ok()),
+            violations: None,
         }
     }
 }
 
-/// Unix time in seconds, to the microsecond: `1797636945.119000`.
+/// A Unix time that serializes as seconds with six decimals: `1797636945.119000`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Unix(pub At);
+pub struct UnixTime(pub LogTime);
 
-impl Serialize for Unix {
+impl Serialize for UnixTime {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let sign = if self.0 < 0 { "-" } else { "" };
-        let (seconds, rest) = (self.0.abs() / SECOND, self.0.abs() % SECOND);
-        Digits(format!("{sign}{seconds}.{rest:06}")).serialize(serializer)
+        let (seconds, micros) = (self.0.abs() / SECOND, self.0.abs() % SECOND);
+        RawNumber(format!("{sign}{seconds}.{micros:06}")).serialize(serializer)
     }
 }
 
-impl<'de> Deserialize<'de> for Unix {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Unix, D::Error> {
+impl<'de> Deserialize<'de> for UnixTime {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<UnixTime, D::Error> {
         let digits = <&RawValue>::deserialize(deserializer)?.get();
-        let at = || {
+        let parse = || {
             let (whole, rest) = digits.split_once('.')?;
-            let rest: At = rest.get(..6)?.parse().ok()?;
-            let whole: At = whole.parse().ok()?;
+            let rest: LogTime = rest.get(..6)?.parse().ok()?;
+            let whole: LogTime = whole.parse().ok()?;
             whole.checked_mul(SECOND)?.checked_add(if digits.starts_with('-') { -rest } else { rest })
         };
-        at().map(Unix).ok_or_else(|| serde::de::Error::custom("no time"))
+        parse().map(UnixTime).ok_or_else(|| serde::de::Error::custom("no time"))
     }
 }

@@ -1,40 +1,40 @@
-//! Moments as people read them, in UTC.
+//! Formats dates, times of day and durations for people, in UTC.
 
-use super::stamp::{At, SECOND};
+use super::stamp::{LogTime, SECOND};
 use crate::words::messages::logs as say;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 
-/// A run has no date: its time begins at 0.
-const YEAR: At = 365 * 86_400 * SECOND;
+/// Times below this have no real date. They come from simulated runs, which start at 0.
+const YEAR: LogTime = 365 * 86_400 * SECOND;
 
-fn civil(at: At) -> DateTime {
+fn to_datetime(at: LogTime) -> DateTime {
     Timestamp::from_microsecond(at).map_or(DateTime::ZERO, |at| Offset::UTC.to_datetime(at))
 }
 
-/// `18 December 2026`
-pub fn day(at: At) -> String {
-    let date = civil(at);
+/// Formats a date in the user's language, such as `18 December 2026`.
+pub fn format_date(at: LogTime) -> String {
+    let date = to_datetime(at);
     t!("logs-date", year = date.year(), month = usize::from(date.month().unsigned_abs()), day = date.day())
 }
 
-/// `23:35:45.119`
-pub fn clock(at: At) -> String {
-    let time = civil(at);
+/// Formats a time of day, such as `23:35:45.119`.
+pub fn format_clock(at: LogTime) -> String {
+    let time = to_datetime(at);
     format!("{:02}:{:02}:{:02}.{:03}", time.hour(), time.minute(), time.second(), time.millisecond())
 }
 
-/// Whether both are of one day, and that day is known.
-pub fn same_day(one: At, other: At) -> bool {
-    civil(one).date() == civil(other).date()
+/// Whether two times fall on the same UTC date.
+pub fn same_day(one: LogTime, other: LogTime) -> bool {
+    to_datetime(one).date() == to_datetime(other).date()
 }
 
-pub fn has_date(at: At) -> bool {
+pub fn has_date(at: LogTime) -> bool {
     at > YEAR
 }
 
-/// `1.3 s`
-pub fn length(microseconds: At) -> String {
-    say::span(microseconds / 1000)
+/// Formats a duration, such as `1.3 s`.
+pub fn format_duration(microseconds: LogTime) -> String {
+    say::format_duration_ms(microseconds / 1000)
 }

@@ -1,38 +1,37 @@
-//! The events of the logs as JSON lines, in the words of `share::event_lines`: what a run prints and what logs tell can be
-//! read by the same eyes.
+//! Writes the analyzed events as JSON Lines in the same format as a simulated run's trace, so the same tools can read
+//! both.
 
-use super::leads::leads;
-use super::names::Id;
-use super::outages::outages;
-use super::record::Record;
-use super::reigns::{End, Reign};
-use super::sign::{Office, Refusal, Sign, What, Why};
-use super::stamp::{At, SECOND};
-use super::summary::Unix;
+use super::leads::event_causes;
+use super::names::MemberId;
+use super::outages::find_outages;
+use super::record::ClusterLog;
+use super::reigns::{Tenure, TenureEnd};
+use super::sign::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDownReason};
+use super::stamp::{LogTime, SECOND};
+use super::summary::UnixTime;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
 #[derive(Clone)]
-pub(super) enum Event {
-    Sign(What),
-    Leads(Reign),
-    /// Inferred: the process ended.
+pub(super) enum TraceEvent {
+    Logged(LogEventKind),
+    TenureStart(Tenure),
+    /// Inferred: the process exited.
     Down,
-    /// Inferred: it was frozen or cut off.
-    Silent,
+    /// Inferred: the process was paused or isolated.
+    Unresponsive,
 }
 
-/// A line of the trace.
 #[derive(Serialize)]
-pub struct Line<'a> {
+pub struct TraceLine<'a> {
     at_us: u64,
-    at_unix: Unix,
+    at_unix: UnixTime,
     kind: &'static str,
     event: usize,
     node: usize,
     member: &'a str,
     #[serde(flatten)]
-    told: Told<'a>,
+    details: Details<'a>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pre_vote: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,7 +41,8 @@ pub struct Line<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     elected: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    own_reign: Option<bool>,
+    #[serde(rename = "own_reign")]
+    own_term: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     inferred: Option<bool>,
     cause: Option<usize>,
@@ -50,177 +50,207 @@ pub struct Line<'a> {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Told<'a> {
+enum Details<'a> {
     Role {
         role: &'static str,
-        reign: Option<u64>,
+        #[serde(rename = "reign")]
+        term: Option<u64>,
         follows: Option<&'a str>,
     },
-    Tale {
-        tale: &'static str,
+    Event {
+        #[serde(rename = "tale")]
+        name: &'static str,
         peer: Option<&'a str>,
-        reign: Option<u64>,
+        #[serde(rename = "reign")]
+        term: Option<u64>,
     },
-    /// The index, the term or 0, and what tells the value from others.
-    Decision {
-        tale: &'static str,
+    /// `numbers` holds the index, the term (or 0) and a digest of the value.
+    Commit {
+        #[serde(rename = "tale")]
+        name: &'static str,
         numbers: [u64; 3],
     },
-    Nothing {},
+    Empty {},
 }
 
-/// A line an event.
-pub fn trace<'a>(record: &'a Record, reigns: &[Reign]) -> impl Iterator<Item = Line<'a>> {
-    let events = events(record, reigns);
-    let causes = leads(record, &events);
-    events.into_iter().zip(causes).enumerate().map(|(number, ((at, who, event), cause))| {
-        let member = record.members.iter().position(|member| *member == who);
-        let line = Line {
-            at_us: u64::try_from(at - record.first).unwrap_or(0),
-            at_unix: Unix(at),
-            kind: kind(&event),
+/// The trace, one line per event.
+pub fn trace_lines<'a>(log: &'a ClusterLog, tenures: &[Tenure]) -> impl Iterator<Item = TraceLine<'a>> {
+    let events = collect_events(log, tenures);
+    let causes = event_causes(log, &events);
+    events.into_iter().zip(causes).enumerate().map(|(number, ((at, member, event), cause))| {
+        let member_index = log.members.iter().position(|member_index| *member_index == member);
+        let line = TraceLine {
+            at_us: u64::try_from(at - log.first).unwrap_or(0),
+            at_unix: UnixTime(at),
+            kind: kind_id(&event),
             event: number + 1,
-            node: member.map_or(0, |index| index + 1),
-            member: record.name(who),
-            told: Told::Nothing {},
+            node: member_index.map_or(0, |index| index + 1),
+            member: log.name(member),
+            details: Details::Empty {},
             pre_vote: None,
             reason: None,
             already: None,
             elected: None,
-            own_reign: None,
+            own_term: None,
             inferred: None,
             cause: cause.map(|cause| cause + 1),
         };
         match event {
-            Event::Sign(what) => line.telling(record, what),
-            Event::Leads(reign) => Line {
-                told: Told::Role { role: "leader", reign: reign.term, follows: None },
-                already: Some(reign.from.is_none()),
-                elected: Some(reign.office != Office::Appointed && !reign.resumed),
-                own_reign: (reign.office == Office::Proposed).then_some(true),
-                inferred: Some(reign.from.is_none() || reign.is_heard || reign.resumed),
+            TraceEvent::Logged(kind) => line.with_details(log, kind),
+            TraceEvent::TenureStart(tenure) => TraceLine {
+                details: Details::Role { role: "leader", term: tenure.term, follows: None },
+                already: Some(tenure.from.is_none()),
+                elected: Some(tenure.leader_kind != LeaderKind::Configured && !tenure.resumed),
+                own_term: (tenure.leader_kind == LeaderKind::OwnBallot).then_some(true),
+                inferred: Some(tenure.from.is_none() || tenure.reported_by_peers || tenure.resumed),
                 ..line
             },
-            Event::Down | Event::Silent => Line { inferred: Some(true), ..line },
+            TraceEvent::Down | TraceEvent::Unresponsive => TraceLine { inferred: Some(true), ..line },
         }
     })
 }
 
-/// What the logs say and what follows from it, in order of time.
-fn events(record: &Record, reigns: &[Reign]) -> Vec<(At, Id, Event)> {
-    let is_told = |what: What| {
-        !matches!(what, What::Leads { .. } | What::Leading | What::Term { .. } | What::Watched | What::Alone)
+/// Logged and inferred events in time order.
+fn collect_events(log: &ClusterLog, tenures: &[Tenure]) -> Vec<(LogTime, MemberId, TraceEvent)> {
+    let is_traced = |kind: LogEventKind| {
+        !matches!(
+            kind,
+            LogEventKind::BecameLeader { .. }
+                | LogEventKind::ActedAsLeader
+                | LogEventKind::InTerm { .. }
+                | LogEventKind::MonitoringStarted
+                | LogEventKind::Isolated
+        )
     };
-    // One start may say more than once that it is one.
-    let mut started: BTreeMap<Id, At> = BTreeMap::new();
-    let mut is_said = |sign: &Sign| {
-        let is_start = sign.what == What::Started && !record.system.tells_all;
-        is_start && started.insert(sign.who, sign.at).is_some_and(|before| sign.at - before < SECOND)
+    // One startup may log several start events.
+    let mut started: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    let mut is_repeated_start = |event: &LogEvent| {
+        let is_start = event.kind == LogEventKind::Started && !log.system.is_complete;
+        is_start && started.insert(event.member, event.at).is_some_and(|before| event.at - before < SECOND)
     };
-    let signs = record.signs.iter().filter(|sign| is_told(sign.what) && !is_said(sign));
-    let mut events: Vec<(At, Id, Event)> = signs.map(|sign| (sign.at, sign.who, Event::Sign(sign.what))).collect();
-    let outages = if record.system.tells_all { Vec::new() } else { outages(record) };
-    events.extend(outages.iter().map(|outage| (outage.from, outage.who, Event::Down)));
-    for reign in reigns {
-        // It may have been lost before anybody wrote a line.
-        let first = record.first.min(reign.until.unwrap_or(record.first));
-        events.push((reign.from.unwrap_or(first), reign.leader, Event::Leads(reign.clone())));
-        if let (Some(until), Some(End::Lost | End::Restarted)) = (reign.until, reign.end)
-            && !outages.iter().any(|outage| outage.who == reign.leader && outage.from == until)
+    let logged = log.events.iter().filter(|event| is_traced(event.kind) && !is_repeated_start(event));
+    let mut events: Vec<(LogTime, MemberId, TraceEvent)> =
+        logged.map(|event| (event.at, event.member, TraceEvent::Logged(event.kind))).collect();
+    let outages = if log.system.is_complete { Vec::new() } else { find_outages(log) };
+    events.extend(outages.iter().map(|outage| (outage.from, outage.member, TraceEvent::Down)));
+    for tenure in tenures {
+        // The leader may have been lost before the first line.
+        let first = log.first.min(tenure.until.unwrap_or(log.first));
+        events.push((tenure.from.unwrap_or(first), tenure.leader, TraceEvent::TenureStart(tenure.clone())));
+        if let (Some(until), Some(TenureEnd::Lost | TenureEnd::Restarted)) = (tenure.until, tenure.end)
+            && !outages.iter().any(|outage| outage.member == tenure.leader && outage.from == until)
         {
-            events.push((until, reign.leader, Event::Silent));
+            events.push((until, tenure.leader, TraceEvent::Unresponsive));
         }
     }
-    // Whoever led before comes first, then what others noticed; whoever wins comes after the votes.
+    // Break ties: the initial leader first, then failures and what peers noticed, and a winner after its votes.
     events.sort_by_key(|(at, _, event)| match event {
-        Event::Leads(reign) if reign.from.is_none() => (*at, 0),
-        Event::Down | Event::Silent | Event::Sign(What::Crashes | What::Pauses) => (*at, 1),
-        // At one moment a reason comes before what follows from it.
-        Event::Sign(
-            What::HandsOver { .. } | What::LosesLeader { .. } | What::Stops | What::Breaks { .. } | What::Leaves,
+        TraceEvent::TenureStart(tenure) if tenure.from.is_none() => (*at, 0),
+        TraceEvent::Down
+        | TraceEvent::Unresponsive
+        | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => (*at, 1),
+        // A cause sorts before its effects.
+        TraceEvent::Logged(
+            LogEventKind::Handover { .. }
+            | LogEventKind::LostLeader { .. }
+            | LogEventKind::ShutdownRequested
+            | LogEventKind::FatalError { .. }
+            | LogEventKind::Left,
         ) => (*at, 2),
-        Event::Sign(_) => (*at, 3),
-        Event::Leads(_) => (*at, 4),
+        TraceEvent::Logged(_) => (*at, 3),
+        TraceEvent::TenureStart(_) => (*at, 4),
     });
     events
 }
 
-fn kind(event: &Event) -> &'static str {
+fn kind_id(event: &TraceEvent) -> &'static str {
     match event {
-        Event::Leads(_) => "became",
-        Event::Silent | Event::Sign(What::Pauses) => "paused",
-        Event::Down | Event::Sign(What::Crashes) => "crashed",
-        Event::Sign(What::Started) => "booted",
-        Event::Sign(What::Follows { .. } | What::Stands { .. } | What::StepsDown(_)) => "became",
-        Event::Sign(_) => "told",
+        TraceEvent::TenureStart(_) => "became",
+        TraceEvent::Unresponsive | TraceEvent::Logged(LogEventKind::Paused) => "paused",
+        TraceEvent::Down | TraceEvent::Logged(LogEventKind::Crashed) => "crashed",
+        TraceEvent::Logged(LogEventKind::Started) => "booted",
+        TraceEvent::Logged(
+            LogEventKind::BecameFollower { .. } | LogEventKind::BecameCandidate { .. } | LogEventKind::SteppedDown(_),
+        ) => "became",
+        TraceEvent::Logged(_) => "told",
     }
 }
 
-impl<'a> Line<'a> {
-    fn telling(self, record: &'a Record, what: What) -> Line<'a> {
-        let name = |member: Id| record.name(member);
-        let role = |role, reign, leader: Option<Id>| Told::Role { role, reign, follows: leader.map(name) };
-        let tale = |tale, peer: Option<Id>, reign| Told::Tale { tale, peer: peer.map(name), reign };
-        match what {
-            What::Follows { leader, term } => Line { told: role("follower", term, leader), ..self },
-            What::Stands { term, only_asks } => {
-                Line { told: role("candidate", term, None), pre_vote: Some(only_asks), ..self }
+impl<'a> TraceLine<'a> {
+    fn with_details(self, log: &'a ClusterLog, kind: LogEventKind) -> TraceLine<'a> {
+        let name_of = |member: MemberId| log.name(member);
+        let role = |role, term, leader: Option<MemberId>| Details::Role { role, term, follows: leader.map(name_of) };
+        let named = |named, peer: Option<MemberId>, term| Details::Event { name: named, peer: peer.map(name_of), term };
+        match kind {
+            LogEventKind::BecameFollower { leader, term } => {
+                TraceLine { details: role("follower", term, leader), ..self }
             }
-            What::StepsDown(why) => Line { told: role("follower", None, None), reason: reason(why), ..self },
-            What::Stops => Line { told: tale("asked_to_stop", None, None), ..self },
-            What::Sees { leader, term } => Line { told: tale("sees_leader", Some(leader), term), ..self },
-            What::LosesLeader { leader, term } => Line { told: tale("lost_leader", leader, term), ..self },
-            What::LosesPeer { peer, .. } => Line { told: tale("lost_peer", Some(peer), None), ..self },
-            What::FindsPeer { peer } => Line { told: tale("found_peer", Some(peer), None), ..self },
-            What::Votes { candidate, term, only_asked } => {
-                Line { told: tale("voted", Some(candidate), term), pre_vote: Some(only_asked), ..self }
+            LogEventKind::BecameCandidate { term, pre_vote } => {
+                TraceLine { details: role("candidate", term, None), pre_vote: Some(pre_vote), ..self }
             }
-            What::Refuses { candidate, term, why } => {
-                Line { told: tale("refused_vote", Some(candidate), term), reason: refusal(why), ..self }
+            LogEventKind::SteppedDown(reason) => {
+                TraceLine { details: role("follower", None, None), reason: step_down_reason_id(reason), ..self }
             }
-            What::HandsOver { to } => Line { told: tale("hands_over", to, None), ..self },
-            What::Decides { index, term, value } => {
-                let tale = if term.is_some() { "committed" } else { "chosen" };
-                Line { told: Told::Decision { tale, numbers: [index, term.unwrap_or(0), value] }, ..self }
+            LogEventKind::ShutdownRequested => TraceLine { details: named("asked_to_stop", None, None), ..self },
+            LogEventKind::SawLeader { leader, term } => {
+                TraceLine { details: named("sees_leader", Some(leader), term), ..self }
             }
-            What::StoreFails => Line { told: tale("store_fails", None, None), ..self },
-            What::Breaks { disk_full } => {
+            LogEventKind::LostLeader { leader, term } => {
+                TraceLine { details: named("lost_leader", leader, term), ..self }
+            }
+            LogEventKind::LostPeer { peer, .. } => TraceLine { details: named("lost_peer", Some(peer), None), ..self },
+            LogEventKind::FoundPeer { peer } => TraceLine { details: named("found_peer", Some(peer), None), ..self },
+            LogEventKind::Voted { candidate, term, pre_vote } => {
+                TraceLine { details: named("voted", Some(candidate), term), pre_vote: Some(pre_vote), ..self }
+            }
+            LogEventKind::RefusedVote { candidate, term, reason } => TraceLine {
+                details: named("refused_vote", Some(candidate), term),
+                reason: refusal_reason_id(reason),
+                ..self
+            },
+            LogEventKind::Handover { to } => TraceLine { details: named("hands_over", to, None), ..self },
+            LogEventKind::Committed { index, term, value } => {
+                let name = if term.is_some() { "committed" } else { "chosen" };
+                TraceLine { details: Details::Commit { name, numbers: [index, term.unwrap_or(0), value] }, ..self }
+            }
+            LogEventKind::StoreFailed => TraceLine { details: named("store_fails", None, None), ..self },
+            LogEventKind::FatalError { disk_full } => {
                 let reason = disk_full.then_some("disk_full");
-                Line { told: tale("breaks", None, None), reason, ..self }
+                TraceLine { details: named("breaks", None, None), reason, ..self }
             }
-            What::Joins { votes: true } => Line { told: tale("joins", None, None), ..self },
-            What::Joins { .. } => Line { told: tale("learns", None, None), ..self },
-            What::Leaves => Line { told: tale("leaves", None, None), ..self },
-            What::Started
-            | What::Crashes
-            | What::Pauses
-            | What::Leads { .. }
-            | What::Leading
-            | What::Term { .. }
-            | What::Watched
-            | What::Alone
-            | What::Sent(_)
-            | What::Received { .. }
-            | What::AheadOf { .. } => self,
+            LogEventKind::Joined { is_voter: true } => TraceLine { details: named("joins", None, None), ..self },
+            LogEventKind::Joined { .. } => TraceLine { details: named("learns", None, None), ..self },
+            LogEventKind::Left => TraceLine { details: named("leaves", None, None), ..self },
+            LogEventKind::Started
+            | LogEventKind::Crashed
+            | LogEventKind::Paused
+            | LogEventKind::BecameLeader { .. }
+            | LogEventKind::ActedAsLeader
+            | LogEventKind::InTerm { .. }
+            | LogEventKind::MonitoringStarted
+            | LogEventKind::Isolated
+            | LogEventKind::Sent(_)
+            | LogEventKind::Received { .. }
+            | LogEventKind::ClockAhead { .. } => self,
         }
     }
 }
 
-fn reason(why: Why) -> Option<&'static str> {
-    Some(match why {
-        Why::NoMajority => "no_majority",
-        Why::NewerTerm => "newer_term",
-        Why::StoreFailed => "store_failed",
-        Why::Stopped => "stopped",
-        Why::NeverServed => "never_served",
-        Why::NobodyLeads | Why::Unsaid => return None,
+fn step_down_reason_id(reason: StepDownReason) -> Option<&'static str> {
+    Some(match reason {
+        StepDownReason::LostQuorum => "no_majority",
+        StepDownReason::HigherTerm => "newer_term",
+        StepDownReason::StoreFailed => "store_failed",
+        StepDownReason::Stopped => "stopped",
+        StepDownReason::NeverServed => "never_served",
+        StepDownReason::NoLeader | StepDownReason::Unknown => return None,
     })
 }
 
-fn refusal(why: Refusal) -> Option<&'static str> {
-    Some(match why {
-        Refusal::HasLeader => "has_leader",
-        Refusal::VotedOrBehind => "voted_or_behind",
-        Refusal::Unsaid => return None,
+fn refusal_reason_id(reason: RefusalReason) -> Option<&'static str> {
+    Some(match reason {
+        RefusalReason::HasLeader => "has_leader",
+        RefusalReason::VotedOrBehind => "voted_or_behind",
+        RefusalReason::Unknown => return None,
     })
 }

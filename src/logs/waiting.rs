@@ -1,101 +1,104 @@
-//! The times in which nobody led, and why they took so long.
+//! Finds the periods without a leader and explains why they lasted as long as they did.
 
-use super::names::Id;
-use super::record::Record;
-use super::reigns::{Reign, is_known};
-use super::sign::{Office, Sign, What, Why};
-use super::stamp::{At, SECOND};
-use super::story::Teller;
-use super::times::length;
+use super::names::MemberId;
+use super::record::ClusterLog;
+use super::reigns::{Tenure, is_gap_observed};
+use super::sign::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use super::stamp::{LogTime, SECOND};
+use super::story::Reporter;
+use super::times::format_duration;
 use crate::words::messages::logs as say;
 use std::collections::BTreeSet;
 
-/// Shorter times without a leader are not worth a word.
-const NOTABLE: At = SECOND / 20;
+/// Shorter gaps are not reported.
+const MIN_GAP: LogTime = SECOND / 20;
 
 #[derive(Clone, Copy)]
 pub(super) struct Gap {
-    pub from: At,
-    /// None: to the end of the logs.
-    pub until: Option<At>,
+    pub from: LogTime,
+    /// `None` if the gap lasts to the end of the logs.
+    pub until: Option<LogTime>,
 }
 
-/// When nobody led after each reign, in its part of the cluster.
-pub(super) fn gaps(record: &Record, reigns: &[Reign]) -> Vec<Option<Gap>> {
-    let mut latest = At::MIN;
-    let latest_ends: Vec<At> = reigns
+/// The leaderless gap after each tenure, within the same shard.
+pub(super) fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
+    let mut latest = LogTime::MIN;
+    let latest_ends: Vec<LogTime> = tenures
         .iter()
-        .map(|reign| {
-            latest = latest.max(reign.until.unwrap_or(At::MAX));
+        .map(|tenure| {
+            latest = latest.max(tenure.until.unwrap_or(LogTime::MAX));
             latest
         })
         .collect();
-    let gap = |(index, reign): (usize, &Reign)| {
-        let from = reign.until?;
-        let until = if record.system.many_leaders {
-            Some(next(record, reigns, index)?.from?)
+    let gap_after = |(index, tenure): (usize, &Tenure)| {
+        let from = tenure.until?;
+        let until = if log.system.is_sharded {
+            Some(next_tenure(log, tenures, index)?.from?)
         } else {
-            let begun = reigns.partition_point(|other| other.from.is_none_or(|begins| begins <= from));
-            if latest_ends[begun - 1] > from {
+            let started_count = tenures.partition_point(|other| other.from.is_none_or(|start| start <= from));
+            if latest_ends[started_count - 1] > from {
                 return None;
             }
-            reigns.get(begun).and_then(|next| next.from)
+            tenures.get(started_count).and_then(|next| next.from)
         };
-        let end = until.unwrap_or(record.last);
-        (end - from > NOTABLE && is_known(record, reign, from, end)).then_some(Gap { from, until })
+        let end = until.unwrap_or(log.last);
+        (end - from > MIN_GAP && is_gap_observed(log, tenure, from, end)).then_some(Gap { from, until })
     };
-    reigns.iter().enumerate().map(gap).collect()
+    tenures.iter().enumerate().map(gap_after).collect()
 }
 
-/// The reign that followed another in the same part of the cluster.
-pub(super) fn next<'a>(record: &Record, reigns: &'a [Reign], index: usize) -> Option<&'a Reign> {
-    reigns[index + 1..].iter().find(|next| match record.system.many_leaders {
-        true => next.instead_of == Some(reigns[index].leader),
-        false => !next.resumed && next.office != Office::Appointed,
+/// The tenure that follows the one at `index` in the same shard.
+pub(super) fn next_tenure<'a>(log: &ClusterLog, tenures: &'a [Tenure], index: usize) -> Option<&'a Tenure> {
+    tenures[index + 1..].iter().find(|next| match log.system.is_sharded {
+        true => next.replaces == Some(tenures[index].leader),
+        false => !next.resumed && next.leader_kind != LeaderKind::Configured,
     })
 }
 
-impl Teller<'_> {
-    /// Why nobody led for so long after this reign, if there was a reason; and that nobody did to the end.
-    pub(super) fn wait(&self, index: usize) -> Option<String> {
+impl Reporter<'_> {
+    /// Describes the gap after a tenure if it has a known reason or lasts to the end of the logs.
+    pub(super) fn describe_gap(&self, index: usize) -> Option<String> {
         let Gap { from, until } = self.gaps[index]?;
-        let is_planned = self.next(index).is_some_and(|next| next.planned);
-        let reason = if is_planned { String::new() } else { self.delay(from, until) };
+        let is_planned = self.successor(index).is_some_and(|next| next.planned);
+        let reason = if is_planned { String::new() } else { self.explain_gap(from, until) };
         match until {
-            None => Some(t!("report-leaderless-to-end", duration = length(self.record.last - from)) + &reason),
-            Some(until) => {
-                (!reason.is_empty()).then(|| t!("report-leaderless", duration = length(until - from)) + &reason)
-            }
+            None => Some(t!("report-leaderless-to-end", duration = format_duration(self.log.last - from)) + &reason),
+            Some(until) => (!reason.is_empty())
+                .then(|| t!("report-leaderless", duration = format_duration(until - from)) + &reason),
         }
     }
 
-    /// How long there was no leader before this one, unless that is told by itself.
-    pub(super) fn after_a_gap(&self, reign: &Reign) -> String {
-        let ended = reign.from.and_then(|from| self.before.get(&from).copied());
-        let untold = ended.filter(|&index| self.waits[index].is_none()).and_then(|index| self.gaps[index]);
-        match untold.map(|gap| gap.from).zip(reign.from) {
-            Some((from, until)) => say::leaderless_before(&length(until - from)),
+    /// A clause with the length of the gap before `tenure`, unless that gap has its own sentence.
+    pub(super) fn describe_preceding_gap(&self, tenure: &Tenure) -> String {
+        let ended = tenure.from.and_then(|from| self.tenure_by_gap_end.get(&from).copied());
+        let unreported = ended.filter(|&index| self.gap_sentences[index].is_none()).and_then(|index| self.gaps[index]);
+        match unreported.map(|gap| gap.from).zip(tenure.from) {
+            Some((from, until)) => say::leaderless_before(&format_duration(until - from)),
             None => String::new(),
         }
     }
 
-    /// `end`: None: to the end of the logs.
-    fn delay(&self, from: At, end: Option<At>) -> String {
-        let until = end.unwrap_or(self.record.last);
-        let signs = self.record.signs_between(from, until);
-        let system = self.record.system;
-        if !system.by_majority {
-            let failed = signs.iter().any(|sign| sign.what == What::StoreFails);
-            if let Some((back, who)) = self.judge_back(from, until) {
-                return say::until_voter_back(self.name(who), &self.moment(back));
+    /// The reasons for a gap. `end` is `None` if it lasts to the end of the logs.
+    fn explain_gap(&self, from: LogTime, end: Option<LogTime>) -> String {
+        let until = end.unwrap_or(self.log.last);
+        let events = self.log.events_between(from, until);
+        let system = self.log.system;
+        if !system.uses_quorum {
+            let store_failed = events.iter().any(|event| event.kind == LogEventKind::StoreFailed);
+            if let Some((back_at, member)) = self.returning_sentinel(from, until) {
+                return say::voter_returned(self.name(member), &self.format_time(back_at));
             }
-            if let Some(who) = self.tries_in_vain(from, until) {
-                return say::lock_holder_failed(self.name(who));
+            if let Some(member) = self.failed_lock_holder(from, until) {
+                return say::lock_holder_failed(self.name(member));
             }
-            return match (failed, system.by_lock) {
-                (true, _) => say::store_unreachable(&self.terms),
-                // Whoever steps down or is told to stop gives up its hold.
-                (false, true) if signs.iter().any(|sign| matches!(sign.what, What::Stops | What::StepsDown(_))) => {
+            return match (store_failed, system.uses_lock) {
+                (true, _) => say::store_unreachable(&self.vocab),
+                // A leader that steps down or shuts down releases its lock.
+                (false, true)
+                    if events.iter().any(|event| {
+                        matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::SteppedDown(_))
+                    }) =>
+                {
                     String::new()
                 }
                 (false, true) => t!("report-lease-expiry").into(),
@@ -103,56 +106,73 @@ impl Teller<'_> {
             };
         }
         let mut out = String::new();
-        let down = |at: At| self.outages.iter().filter(move |outage| outage.covers(at)).map(|outage| outage.who);
-        let lacks_majority = |at: At| self.record.lacks_majority(down(at), at);
-        let back = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.who))).find(|&(back, _)| {
-            let is_in_time = from < back && back <= until;
-            is_in_time && lacks_majority(back - 1) && !lacks_majority(back)
-        });
-        if let Some((back, who)) = back {
-            out += &say::until_back(self.name(who), &self.moment(back));
+        let down =
+            |at: LogTime| self.outages.iter().filter(move |outage| outage.covers(at)).map(|outage| outage.member);
+        let lacks_quorum = |at: LogTime| self.log.lacks_quorum(down(at), at);
+        let back_at =
+            self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member))).find(|&(back_at, _)| {
+                let is_in_time = from < back_at && back_at <= until;
+                is_in_time && lacks_quorum(back_at - 1) && !lacks_quorum(back_at)
+            });
+        if let Some((back_at, member)) = back_at {
+            out += &say::quorum_restored(self.name(member), &self.format_time(back_at));
         }
-        if end.is_none() && lacks_majority(until) {
-            let missing: Vec<Id> = down(until).filter(|&who| self.record.changes.has_vote(who, until)).collect();
-            out += &say::without_majority(&self.names(&missing));
+        if end.is_none() && lacks_quorum(until) {
+            let missing: Vec<MemberId> =
+                down(until).filter(|&member| self.log.membership.is_voter(member, until)).collect();
+            out += &say::no_quorum(&self.names(&missing));
         }
-        let won = self.begun_at(until).and_then(|reign| reign.term);
-        let in_vain: Vec<(Id, u64)> = signs
+        let winning_term = self.tenure_starting_at(until).and_then(|tenure| tenure.term);
+        let failed_elections: Vec<(MemberId, u64)> = events
             .iter()
-            .filter_map(|sign| match sign.what {
-                What::Stands { term: Some(term), only_asks: false } if Some(term) != won => Some((sign.who, term)),
+            .filter_map(|event| match event.kind {
+                LogEventKind::BecameCandidate { term: Some(term), pre_vote: false } if Some(term) != winning_term => {
+                    Some((event.member, term))
+                }
                 _ => None,
             })
             .collect();
-        let terms = in_vain.iter().map(|(_, term)| *term);
+        let terms = failed_elections.iter().map(|(_, term)| *term);
         if let (Some(first), Some(last)) = (terms.clone().min(), terms.max()) {
-            let who: BTreeSet<Id> = in_vain.iter().map(|(who, _)| *who).collect();
-            out += &say::failed_elections(&self.names(&who.into_iter().collect::<Vec<Id>>()), &self.terms, first, last);
+            let candidates: BTreeSet<MemberId> = failed_elections.iter().map(|(candidates, _)| *candidates).collect();
+            out += &say::failed_elections(
+                &self.names(&candidates.into_iter().collect::<Vec<MemberId>>()),
+                &self.vocab,
+                first,
+                last,
+            );
         }
         out
     }
 
-    fn begun_at(&self, at: At) -> Option<&Reign> {
-        let first = self.reigns.partition_point(|reign| reign.from < Some(at));
-        self.reigns.get(first).filter(|reign| reign.from == Some(at))
+    fn tenure_starting_at(&self, at: LogTime) -> Option<&Tenure> {
+        let first = self.tenures.partition_point(|tenure| tenure.from < Some(at));
+        self.tenures.get(first).filter(|tenure| tenure.from == Some(at))
     }
 
-    /// The next leader, if it held its lock already, and could not go on.
-    fn tries_in_vain(&self, from: At, until: At) -> Option<Id> {
-        let next = self.begun_at(until)?.leader;
-        let fails = |sign: &Sign| {
-            sign.who == next && matches!(sign.what, What::Breaks { .. } | What::StepsDown(Why::NeverServed))
+    /// The next leader, if it already held the lock during the gap but failed to start serving.
+    fn failed_lock_holder(&self, from: LogTime, until: LogTime) -> Option<MemberId> {
+        let next = self.tenure_starting_at(until)?.leader;
+        let fails = |event: &LogEvent| {
+            event.member == next
+                && matches!(
+                    event.kind,
+                    LogEventKind::FatalError { .. } | LogEventKind::SteppedDown(StepDownReason::NeverServed)
+                )
         };
-        self.record.signs_between(from + 1, until - 1).iter().any(fails).then_some(next)
+        self.log.events_between(from + 1, until - 1).iter().any(fails).then_some(next)
     }
 
-    /// Where others choose the leader, who of them came back just before they did.
-    fn judge_back(&self, from: At, until: At) -> Option<(At, Id)> {
-        let signs = self.record.signs_between(from, until);
-        let stood = signs.iter().find(|sign| matches!(sign.what, What::Stands { .. }))?.at;
-        let judges: BTreeSet<Id> =
-            signs.iter().filter(|sign| matches!(sign.what, What::Votes { .. })).map(|sign| sign.who).collect();
-        let back = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.who)));
-        back.filter(|(back, who)| from < *back && *back < stood && judges.contains(who)).max()
+    /// The last voting sentinel that came back before the election, and when it did.
+    fn returning_sentinel(&self, from: LogTime, until: LogTime) -> Option<(LogTime, MemberId)> {
+        let events = self.log.events_between(from, until);
+        let election_at = events.iter().find(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }))?.at;
+        let voters: BTreeSet<MemberId> = events
+            .iter()
+            .filter(|event| matches!(event.kind, LogEventKind::Voted { .. }))
+            .map(|event| event.member)
+            .collect();
+        let back_at = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member)));
+        back_at.filter(|(back_at, member)| from < *back_at && *back_at < election_at && voters.contains(member)).max()
     }
 }

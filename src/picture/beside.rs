@@ -1,156 +1,155 @@
-//! What lies beside a node: its ballot slip, its caption, and its log as a strip or its state as a card.
+//! Draws the details next to a node: its vote slip, its caption, and its log strip or state card.
 
-use super::facts::{Member, NodeFacts};
-use super::geometry::{Point, Rect, short};
-use super::layout::{Side, Spot};
-use super::phrases::{caption, escape, name, shown, stage_word, wax};
-use super::placing::{CAPTION, CARD, STRIP};
-use super::slip::slip_markup;
-use crate::sim::inspection::{Cell, Shown};
+use super::facts::{NodeModel, ObservedMember};
+use super::geometry::{Point, Rect, fmt_num};
+use super::layout::{NodeSpot, Side};
+use super::phrases::{escape_xml, format_value, node_caption, process_name, stage_label, term_class};
+use super::placing::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX};
+use super::slip::render_slip;
+use crate::sim::inspection::{DisplayValue, LogCell};
 use std::fmt::Write;
 
-/// Width of a cell of the strip.
-const CELL: f64 = 17.0;
+const CELL_WIDTH_PX: f64 = 17.0;
 
-/// All of it, around the origin.
-pub fn data_markup(facts: &NodeFacts, spot: &Spot) -> String {
+/// Draws a node's details, relative to the node's center.
+pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
     let mut svg = String::new();
-    let is_bare = spot.block.is_some_and(|(room, _)| room.h <= CAPTION);
-    if let (Some(slip), true) = (facts.slip, spot.radius >= 18.0 && spot.slip.w > 0.0) {
+    let is_caption_only = spot.block.is_some_and(|(rect, _)| rect.h <= CAPTION_HEIGHT_PX);
+    if let (Some(slip), true) = (node.slip, spot.radius >= 18.0 && spot.slip.w > 0.0) {
         let class = if slip.binding { "full" } else { "outlined" };
-        let room = moved(spot.slip, spot.at);
-        svg.push_str(&match &facts.member {
-            None => slip_markup(room, &name(slip.to), Some(slip.reign), class),
-            Some(Member { vote, .. }) => {
-                let wide = 7.4 * vote.chars().count() as f64 + 12.0;
-                slip_markup(Rect { w: room.w.max(wide), ..room }, vote, Some(slip.reign), class)
+        let rect = relative_to(spot.slip, spot.center);
+        svg.push_str(&match &node.observed {
+            None => render_slip(rect, &process_name(slip.candidate), Some(slip.term), class),
+            Some(ObservedMember { vote, .. }) => {
+                let width = 7.4 * vote.chars().count() as f64 + 12.0;
+                render_slip(Rect { w: rect.w.max(width), ..rect }, vote, Some(slip.term), class)
             }
         });
     }
-    let Some((room, side)) = spot.block else { return svg };
-    let room = moved(room, spot.at);
-    let is_card = !facts.card.is_empty();
-    let words = caption(facts).filter(|_| !is_card || room.h > CARD);
+    let Some((rect, side)) = spot.block else { return svg };
+    let rect = relative_to(rect, spot.center);
+    let is_card = !node.card.is_empty();
+    let text = node_caption(node).filter(|_| !is_card || rect.h > CARD_HEIGHT_PX);
     svg.push_str("<g class=\"beside\">");
-    let above = match (&words, is_card, side) {
-        (Some(_), ..) => CAPTION,
+    let top_offset = match (&text, is_card, side) {
+        (Some(_), ..) => CAPTION_HEIGHT_PX,
         (None, true, _) => 0.0,
         (None, false, Side::Below) => 5.0,
         (None, false, _) => 9.5,
     };
-    if let Some(words) = &words {
+    if let Some(text) = &text {
         let (x, anchor) = match side {
-            Side::Right => (room.x, "start"),
-            Side::Left => (room.right(), "end"),
-            _ => (room.centre().x, "middle"),
+            Side::Right => (rect.x, "start"),
+            Side::Left => (rect.right(), "end"),
+            _ => (rect.center().x, "middle"),
         };
-        // Too long a line has smaller letters.
-        let size = (room.w / (0.51 * words.chars().count() as f64)).min(13.0);
+        // Shrink the font to fit a long caption.
+        let size = (rect.w / (0.51 * text.chars().count() as f64)).min(13.0);
         let _ = write!(
             svg,
             "<text class=\"cap\" x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" style=\"font-size:{}px\">{}</text>",
-            short(x),
-            short(room.y + 12.0),
-            short(size),
-            escape(words)
+            fmt_num(x),
+            fmt_num(rect.y + 12.0),
+            fmt_num(size),
+            escape_xml(text)
         );
     }
-    let top = room.y + above;
-    if is_bare {
-        // Panels tell the rest.
+    let top = rect.y + top_offset;
+    if is_caption_only {
+        // There is only room for the caption. The panels show the rest.
     } else if is_card {
-        svg.push_str(&card_markup(facts, room, top));
+        svg.push_str(&render_card(node, rect, top));
     } else {
-        svg.push_str(&strip_markup(facts, room, top, side));
+        svg.push_str(&render_log_strip(node, rect, top, side));
     }
     svg.push_str("</g>");
     svg
 }
 
-fn moved(room: Rect, origin: Point) -> Rect {
-    Rect::new(room.x - origin.x, room.y - origin.y, room.w, room.h)
+fn relative_to(rect: Rect, origin: Point) -> Rect {
+    Rect::new(rect.x - origin.x, rect.y - origin.y, rect.w, rect.h)
 }
 
-fn strip_markup(facts: &NodeFacts, room: Rect, top: f64, side: Side) -> String {
-    let lettered = facts.strip.iter().any(|cell| cell.letter != ' ');
-    let width = if lettered { 37.0 } else { CELL };
-    let fits = (((room.w - 26.0) / width).floor() as usize).max(1);
-    let skipped = facts.strip.len().saturating_sub(fits);
-    let cells = &facts.strip[skipped..];
-    let hidden = facts.strip_hidden + skipped as u64;
+fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> String {
+    let has_letters = node.strip.iter().any(|cell| cell.prefix != ' ');
+    let width = if has_letters { 37.0 } else { CELL_WIDTH_PX };
+    let max_cells = (((rect.w - 26.0) / width).floor() as usize).max(1);
+    let skipped = node.strip.len().saturating_sub(max_cells);
+    let cells = &node.strip[skipped..];
+    let hidden = node.strip_hidden + skipped as u64;
     if cells.is_empty() && hidden == 0 {
         return String::new();
     }
-    let more = if hidden > 0 && !lettered { format!("+{hidden}") } else { String::new() };
-    let more_width = if more.is_empty() { 0.0 } else { 8.0 + 7.0 * more.len() as f64 };
-    let total = width * cells.len() as f64 + more_width;
+    let overflow = if hidden > 0 && !has_letters { format!("+{hidden}") } else { String::new() };
+    let overflow_width = if overflow.is_empty() { 0.0 } else { 8.0 + 7.0 * overflow.len() as f64 };
+    let total = width * cells.len() as f64 + overflow_width;
     let start = match side {
-        Side::Right => room.x,
-        Side::Left => room.right() - total,
-        _ => room.centre().x - total / 2.0,
+        Side::Right => rect.x,
+        Side::Left => rect.right() - total,
+        _ => rect.center().x - total / 2.0,
     };
     let mut svg = String::new();
-    if !more.is_empty() {
+    if !overflow.is_empty() {
         let _ = write!(
             svg,
-            "<text class=\"more\" x=\"{}\" y=\"{}\">{more}</text>",
-            short(start + more_width - 5.0),
-            short(top + 11.5)
+            "<text class=\"more\" x=\"{}\" y=\"{}\">{overflow}</text>",
+            fmt_num(start + overflow_width - 5.0),
+            fmt_num(top + 11.5)
         );
     }
     for (index, cell) in cells.iter().enumerate() {
-        let x = start + more_width + width * index as f64;
-        svg.push_str(&cell_markup(cell, Rect::new(x + 0.75, top, width - 1.5, STRIP)));
+        let x = start + overflow_width + width * index as f64;
+        svg.push_str(&render_cell(cell, Rect::new(x + 0.75, top, width - 1.5, STRIP_HEIGHT_PX)));
     }
     svg
 }
 
-fn cell_markup(cell: &Cell, room: Rect) -> String {
+fn render_cell(cell: &LogCell, rect: Rect) -> String {
     let class = if cell.settled { "cell" } else { "cell un" };
-    let words = if cell.letter == ' ' { cell.number.to_string() } else { format!("{} {}", cell.letter, cell.number) };
-    let squeeze = if words.chars().count() as f64 * 6.0 > room.w - 1.0 {
-        format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", short(room.w - 3.0))
+    let text = if cell.prefix == ' ' { cell.number.to_string() } else { format!("{} {}", cell.prefix, cell.number) };
+    let fit_attrs = if text.chars().count() as f64 * 6.0 > rect.w - 1.0 {
+        format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", fmt_num(rect.w - 3.0))
     } else {
         String::new()
     };
     format!(
-        "<g class=\"{class} {}\"><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"15\" rx=\"2\"/><text x=\"{}\" y=\"{}\"{squeeze}>{words}</text></g>",
-        wax(Some(cell.reign)),
-        short(room.x),
-        short(room.y),
-        short(room.w),
-        short(room.centre().x),
-        short(room.y + 11.5),
+        "<g class=\"{class} {}\"><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"15\" rx=\"2\"/><text x=\"{}\" y=\"{}\"{fit_attrs}>{text}</text></g>",
+        term_class(Some(cell.term)),
+        fmt_num(rect.x),
+        fmt_num(rect.y),
+        fmt_num(rect.w),
+        fmt_num(rect.center().x),
+        fmt_num(rect.y + 11.5),
     )
 }
 
-/// Up to two facts in a small box, reigns in their wax.
-fn card_markup(facts: &NodeFacts, room: Rect, top: f64) -> String {
-    let width = room.w.min(132.0);
-    let x = room.centre().x - width / 2.0;
+/// Draws up to two rows of node state in a small box, with terms in their term color.
+fn render_card(node: &NodeModel, rect: Rect, top: f64) -> String {
+    let width = rect.w.min(132.0);
+    let x = rect.center().x - width / 2.0;
     let mut svg = format!(
         "<rect class=\"card\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\"/>",
-        short(x),
-        short(top),
-        short(width),
-        short(CARD)
+        fmt_num(x),
+        fmt_num(top),
+        fmt_num(width),
+        fmt_num(CARD_HEIGHT_PX)
     );
-    for (index, row) in facts.card.iter().take(2).enumerate() {
+    for (index, row) in node.card.iter().take(2).enumerate() {
         let y = top + 12.5 + 15.0 * index as f64;
         let class = match row.value {
-            Shown::Reign(reign) => wax(Some(reign)),
+            DisplayValue::Term(term) => term_class(Some(term)),
             _ => "plain",
         };
-        let value = shown(&row.value);
+        let value = format_value(&row.value);
         let value = if value.is_empty() { "–".to_owned() } else { value };
         let _ = write!(
             svg,
             "<text class=\"card-label\" x=\"{}\" y=\"{y}\">{}</text><text class=\"card-value {class}\" x=\"{}\" y=\"{y}\">{}</text>",
-            short(x + 6.0),
-            escape(&stage_word("row", row.id)),
-            short(x + width - 6.0),
-            escape(&value),
-            y = short(y),
+            fmt_num(x + 6.0),
+            escape_xml(&stage_label("row", row.id)),
+            fmt_num(x + width - 6.0),
+            escape_xml(&value),
+            y = fmt_num(y),
         );
     }
     svg
@@ -159,46 +158,46 @@ fn card_markup(facts: &NodeFacts, room: Rect, top: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::{Layout, View};
-    use crate::sim::inspection::Row;
+    use crate::picture::layout::{Layout, StageConfig};
+    use crate::sim::inspection::InspectorRow;
     use crate::sim::measures::Status;
-    use crate::sim::place::Place;
-    use crate::sim::reign::Reign;
+    use crate::sim::place::ProcessId;
+    use crate::sim::reign::Term;
 
-    fn facts(status: Status) -> NodeFacts {
-        NodeFacts { place: Some(Place::Node(2)), status, ..NodeFacts::default() }
+    fn node_model(status: Status) -> NodeModel {
+        NodeModel { process: Some(ProcessId::Node(2)), status, ..NodeModel::default() }
     }
 
-    fn view() -> View {
-        View { width: 936.0, height: 498.0, nodes: 5, ..View::default() }
+    fn default_config() -> StageConfig {
+        StageConfig { width: 936.0, height: 498.0, nodes: 5, ..StageConfig::default() }
     }
 
     #[test]
-    fn a_card_under_a_caption_ends_with_its_room() {
-        let mut facts = facts(Status::Down);
-        let row = |id| Row { id, value: Shown::Nothing, durable: true };
-        facts.card = vec![row("promised"), row("accepted")];
-        let spot = Layout::new(View { cards: true, ..view() }).spots[2];
-        let data = data_markup(&facts, &spot);
-        let number = |name: &str| {
-            let card = data.split("class=\"card\"").nth(1).expect("a card");
+    fn card_below_caption_fits_in_its_block() {
+        let mut node = node_model(Status::Down);
+        let row = |id| InspectorRow { id, value: DisplayValue::Empty, durable: true };
+        node.card = vec![row("promised"), row("accepted")];
+        let spot = Layout::new(StageConfig { cards: true, ..default_config() }).spots[2];
+        let svg = render_details(&node, &spot);
+        let card_attr = |name: &str| {
+            let card = svg.split("class=\"card\"").nth(1).expect("a card");
             let text = card.split(&format!(" {name}=\"")).nth(1).and_then(|rest| rest.split('"').next());
             text.and_then(|text| text.parse::<f64>().ok()).expect("a number")
         };
-        assert!(data.contains("class=\"cap\""), "a caption: {data}");
-        let room = moved(spot.block.expect("room").0, spot.at);
-        assert!(number("y") + number("height") <= room.bottom(), "{data}");
+        assert!(svg.contains("class=\"cap\""), "a caption: {svg}");
+        let rect = relative_to(spot.block.expect("a details block").0, spot.center);
+        assert!(card_attr("y") + card_attr("height") <= rect.bottom(), "{svg}");
     }
 
     #[test]
-    fn a_strip_counts_what_it_does_not_show() {
-        let mut facts = facts(Status::Up);
-        let cell = |settled| Cell { number: 8, letter: ' ', reign: Reign::counted(8), settled };
-        facts.strip = vec![cell(true), cell(true), cell(false)];
-        facts.strip_hidden = 12;
-        let layout = Layout::new(View { store: true, headline: true, logs: true, ..view() });
-        let data = data_markup(&facts, &layout.spots[1]);
-        assert!(data.contains("+12"));
-        assert_eq!(data.matches("cell un").count(), 1);
+    fn log_strip_shows_count_of_hidden_entries() {
+        let mut node = node_model(Status::Up);
+        let cell = |settled| LogCell { number: 8, prefix: ' ', term: Term::new(8), settled };
+        node.strip = vec![cell(true), cell(true), cell(false)];
+        node.strip_hidden = 12;
+        let layout = Layout::new(StageConfig { store: true, headline: true, logs: true, ..default_config() });
+        let svg = render_details(&node, &layout.spots[1]);
+        assert!(svg.contains("+12"));
+        assert_eq!(svg.matches("cell un").count(), 1);
     }
 }

@@ -1,99 +1,100 @@
-//! Several leaders at once: who follows the same one lies on its colour.
+//! Shades the region around each leader and its followers in the term color when there are several leaders.
 
-use super::facts::NodeFacts;
-use super::geometry::{Point, short, within};
-use super::layout::{Layout, Spot};
-use super::phrases::wax;
+use super::facts::NodeModel;
+use super::geometry::{Point, clamp, fmt_num};
+use super::layout::{Layout, NodeSpot};
+use super::phrases::term_class;
 use crate::sim::measures::Status;
-use crate::sim::order::put_in_order;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::reign::{Role, Term};
 use std::fmt::Write;
 
-/// A country reaches so far beyond the rings of its nodes.
-const COAST: f64 = 8.0;
+/// How far a region extends beyond the timer rings of its nodes.
+const PADDING_PX: f64 = 8.0;
 
-/// The countries of these nodes.
-pub fn countries_of<'a>(nodes: impl Iterator<Item = &'a NodeFacts>, layout: &Layout) -> String {
-    let (reigns, led): (Vec<_>, Vec<_>) = nodes.map(allegiance).unzip();
-    countries_markup(&led.into_iter().flatten().collect::<Vec<_>>(), &reigns, layout)
+pub fn render_regions_for_nodes<'a>(nodes: impl Iterator<Item = &'a NodeModel>, layout: &Layout) -> String {
+    let (terms, leader_terms): (Vec<_>, Vec<_>) = nodes.map(active_terms).unzip();
+    render_term_regions(&leader_terms.into_iter().flatten().collect::<Vec<_>>(), &terms, layout)
 }
 
-/// The reign that a node serves in, and the one that it leads.
-pub fn allegiance(facts: &NodeFacts) -> (Option<Reign>, Option<Reign>) {
-    let reign = facts.standing.reign.filter(|_| facts.status == Status::Up);
-    (reign, reign.filter(|_| facts.standing.role == Role::Leader))
+/// Returns a running node's current term, and the same term again if the node is its leader.
+pub fn active_terms(node: &NodeModel) -> (Option<Term>, Option<Term>) {
+    let term = node.role_state.term.filter(|_| node.status == Status::Up);
+    (term, term.filter(|_| node.role_state.role == Role::Leader))
 }
 
-/// `reigns` has, by node, the reign that it serves in, if it is up; `led` are those that somebody leads.
-pub fn countries_markup(led: &[Reign], reigns: &[Option<Reign>], layout: &Layout) -> String {
-    if led.len() < 2 {
+/// Draws a region for each of `leader_terms`, if there are at least two. `terms` holds each node's term, or `None`
+/// unless the node is up.
+pub fn render_term_regions(leader_terms: &[Term], terms: &[Option<Term>], layout: &Layout) -> String {
+    if leader_terms.len() < 2 {
         return String::new();
     }
     let mut svg = String::new();
-    for &reign in led {
-        let of = |ours: bool| {
-            let spots = layout.spots.iter().zip(reigns).filter(move |(_, other)| (**other == Some(reign)) == ours);
-            spots.map(|(spot, _)| *spot).collect::<Vec<Spot>>()
+    for &term in leader_terms {
+        let spots_where = |in_term: bool| {
+            let spots = layout.spots.iter().zip(terms).filter(move |(_, other)| (**other == Some(term)) == in_term);
+            spots.map(|(spot, _)| *spot).collect::<Vec<NodeSpot>>()
         };
-        let (own, others) = (of(true), of(false));
-        let Some(reach) = own.first().map(|spot| spot.outer() + COAST) else { continue };
-        let hull = hull(own.iter().map(|spot| spot.at).collect());
-        let is_one = others.iter().all(|other| distance(&hull, other.at) > reach + other.outer());
-        let shores = if is_one { vec![hull] } else { own.iter().map(|spot| vec![spot.at]).collect() };
-        for shore in shores {
-            let line: Vec<String> = shore.iter().map(|at| format!("{} {}", short(at.x), short(at.y))).collect();
+        let (members, others) = (spots_where(true), spots_where(false));
+        let Some(radius) = members.first().map(|spot| spot.outer_radius() + PADDING_PX) else { continue };
+        let hull = convex_hull(members.iter().map(|spot| spot.center).collect());
+        let is_contiguous =
+            others.iter().all(|other| distance_to_polygon(&hull, other.center) > radius + other.outer_radius());
+        let outlines = if is_contiguous { vec![hull] } else { members.iter().map(|spot| vec![spot.center]).collect() };
+        for outline in outlines {
+            let points: Vec<String> = outline.iter().map(|at| format!("{} {}", fmt_num(at.x), fmt_num(at.y))).collect();
             let _ = write!(
                 svg,
                 "<path class=\"country {}\" d=\"M{}Z\" stroke-width=\"{}\"/>",
-                wax(Some(reign)),
-                line.join("L"),
-                short(2.0 * reach)
+                term_class(Some(term)),
+                points.join("L"),
+                fmt_num(2.0 * radius)
             );
         }
     }
     svg
 }
 
-/// Positive if `c` lies left of the way from `a` to `b`.
-fn turn(a: Point, b: Point, c: Point) -> f64 {
+/// Positive if `c` is to the left of the line from `a` to `b`.
+fn cross_product(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
-/// The corners of the smallest convex shape around all of them, in order.
-fn hull(mut points: Vec<Point>) -> Vec<Point> {
-    put_in_order(&mut points, |at| ((8.0 * at.x) as i64, (8.0 * at.y) as i64));
+/// The vertices of the convex hull, in order (monotone chain algorithm).
+fn convex_hull(mut points: Vec<Point>) -> Vec<Point> {
+    insertion_sort_by_key(&mut points, |at| ((8.0 * at.x) as i64, (8.0 * at.y) as i64));
     if points.len() < 3 {
         return points;
     }
-    let side = |points: &mut dyn Iterator<Item = Point>| {
-        let mut side: Vec<Point> = Vec::new();
+    let half_hull = |points: &mut dyn Iterator<Item = Point>| {
+        let mut chain: Vec<Point> = Vec::new();
         for point in points {
-            while let [.., a, b] = side[..]
-                && turn(a, b, point) <= 0.0
+            while let [.., a, b] = chain[..]
+                && cross_product(a, b, point) <= 0.0
             {
-                side.pop();
+                chain.pop();
             }
-            side.push(point);
+            chain.push(point);
         }
-        side.pop();
-        side
+        chain.pop();
+        chain
     };
-    let mut corners = side(&mut points.iter().copied());
-    corners.extend(side(&mut points.iter().rev().copied()));
+    let mut corners = half_hull(&mut points.iter().copied());
+    corners.extend(half_hull(&mut points.iter().rev().copied()));
     corners
 }
 
-/// From a point to a convex shape; nothing from within.
-fn distance(shape: &[Point], point: Point) -> f64 {
-    let edges = (0..shape.len()).map(|index| (shape[index], shape[(index + 1) % shape.len()]));
-    if shape.len() > 2 && edges.clone().all(|(a, b)| turn(a, b, point) >= 0.0) {
+/// Distance from a point to a convex polygon, or 0 if the point is inside.
+fn distance_to_polygon(polygon: &[Point], point: Point) -> f64 {
+    let edges = (0..polygon.len()).map(|index| (polygon[index], polygon[(index + 1) % polygon.len()]));
+    if polygon.len() > 2 && edges.clone().all(|(a, b)| cross_product(a, b, point) >= 0.0) {
         return 0.0;
     }
     let to_edge = |(a, b): (Point, Point)| {
         let (x, y) = (b.x - a.x, b.y - a.y);
-        let along = ((point.x - a.x) * x + (point.y - a.y) * y) / (x * x + y * y).max(1e-9);
-        let along = within(along, 0.0, 1.0);
-        let (x, y) = (point.x - a.x - along * x, point.y - a.y - along * y);
+        let fraction = ((point.x - a.x) * x + (point.y - a.y) * y) / (x * x + y * y).max(1e-9);
+        let fraction = clamp(fraction, 0.0, 1.0);
+        let (x, y) = (point.x - a.x - fraction * x, point.y - a.y - fraction * y);
         (x * x + y * y).sqrt()
     };
     edges.map(to_edge).fold(f64::MAX, f64::min)
@@ -102,22 +103,22 @@ fn distance(shape: &[Point], point: Point) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::View;
+    use crate::picture::layout::StageConfig;
 
-    fn drawn(reigns: [u64; 5]) -> String {
-        let view = View { width: 1_280.0, height: 600.0, nodes: 5, headline: true, ..View::default() };
-        let reigns = reigns.map(|number| Some(Reign::counted(number)));
-        countries_markup(&[Reign::counted(1), Reign::counted(2)], &reigns, &Layout::new(view))
+    fn render(terms: [u64; 5]) -> String {
+        let config = StageConfig { width: 1_280.0, height: 600.0, nodes: 5, headline: true, ..StageConfig::default() };
+        let terms = terms.map(|number| Some(Term::new(number)));
+        render_term_regions(&[Term::new(1), Term::new(2)], &terms, &Layout::new(config))
     }
 
     #[test]
-    fn neighbours_lie_on_one_land() {
-        assert_eq!(drawn([1, 1, 2, 2, 2]).matches("<path").count(), 2);
+    fn adjacent_nodes_share_one_region() {
+        assert_eq!(render([1, 1, 2, 2, 2]).matches("<path").count(), 2);
     }
 
     #[test]
-    fn a_land_never_takes_in_a_node_of_the_other() {
-        let svg = drawn([1, 2, 1, 2, 2]);
+    fn region_never_encloses_a_node_of_another_term() {
+        let svg = render([1, 2, 1, 2, 2]);
         assert!(svg.matches("<path").count() > 2, "{svg}");
     }
 }

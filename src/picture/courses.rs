@@ -1,205 +1,241 @@
-//! A message on its way as SVG: its lane, what flies on it, and the words beside it.
+//! Draws one in-flight message: its track, its glyph or speech bubble, and its label.
 
-use super::geometry::{Lane, Point, Rect, degrees_of, short, within};
-use super::glyphs::{glyph_markup, lost_markup};
-use super::lanes::lane_of;
+use super::geometry::{Point, Rect, Track, atan2_degrees, clamp, fmt_num};
+use super::glyphs::{loss_marker, render_glyph};
+use super::lanes::route_message;
 use super::layout::Layout;
-use super::links::{WALL, arrow_head};
-use super::motion::{Course, End};
-use super::phrases::{escape, lost_because, stage_word};
-use super::speech::{kind_id, says, speech_markup, stretch};
-use crate::sim::event::Loss;
-use crate::sim::message::Kind;
+use super::links::{BARRIER_FRACTION, render_arrowhead};
+use super::motion::{Delivery, VisibleMessage};
+use super::phrases::{escape_xml, loss_label, stage_label};
+use super::speech::{bubble_range, bubble_text, kind_id, render_bubble};
+use crate::sim::event::LossReason;
+use crate::sim::message::MessageKind;
 
-/// The parts of one message. What flies is moved along the lane, which starts at the origin and goes right.
-pub struct Drawn {
-    /// Puts the origin at the start of the lane.
+/// The SVG fragments of one message. In their coordinate system, the track starts at the origin and points right.
+pub struct MessageSprite {
+    /// SVG transform from track coordinates to stage coordinates.
     pub transform: String,
-    pub lane: Lane,
-    /// The rest of the way, dotted, with its arrow; nothing if it does not arrive.
-    pub ahead: String,
-    /// What flies, around the origin of [`Drawn::flying`].
+    pub track: Track,
+    /// Dotted arrow to the receiver. Empty if the message will not arrive.
+    pub remaining_path: String,
+    /// The glyph or speech bubble, centered on the origin.
     pub glyph: String,
-    /// What is left where it was lost; nothing if it arrives.
-    pub ruin: &'static str,
-    /// Where the words lie, if there is room for them.
+    /// The marker left where the message is lost. Empty if it arrives.
+    pub lost_glyph: &'static str,
+    /// Bounds of the label, if there is space for it.
     pub label: Option<Rect>,
-    /// It gets no further than this part of the way: a lost message stops before it would be hidden.
-    pub stop: f64,
-    /// What speaks stays between these parts of its way, where its words cover nothing.
-    pub stays: Option<(f64, f64)>,
-    /// Where the words start, seen from what flies, and their anchor.
-    beside: (f64, f64, &'static str),
-    words: String,
+    /// The fraction of the track at which the message stops. A lost message stops early if a node would hide it.
+    pub max_progress: f64,
+    /// The part of the track where the speech bubble covers nothing, if the message has a bubble.
+    pub bubble_range: Option<(f64, f64)>,
+    /// The label's x and y offset from the glyph, and its `text-anchor`.
+    label_offset: (f64, f64, &'static str),
+    label_text: String,
 }
 
-impl Drawn {
-    /// `taken` is where words lie already, `flying` all that is on its way with this one.
-    pub fn new(course: &Course, flying: &[Course], layout: &Layout, taken: &[Rect], kinds: &'static [Kind]) -> Drawn {
-        let (lane, end) = rest_of(course, layout);
-        let words = match course.end {
-            End::Arrives => {
-                let name = stage_word("message", kind_id(kinds, course.kind));
-                t!("stage-message-label", name, to = course.name.to)
+impl MessageSprite {
+    /// Lays out `message`. `in_flight` holds all visible messages, and `occupied` the labels placed so far.
+    pub fn new(
+        message: &VisibleMessage,
+        in_flight: &[VisibleMessage],
+        layout: &Layout,
+        occupied: &[Rect],
+        kinds: &'static [MessageKind],
+    ) -> MessageSprite {
+        let (track, stop) = track_and_stop(message, layout);
+        let label_text = match message.delivery {
+            Delivery::Arrives => {
+                let name = stage_label("message", kind_id(kinds, message.kind));
+                t!("stage-message-label", name, to = message.id.to)
             }
-            End::Held => t!("stage-undelivered-queued").to_owned(),
-            End::Lost(why, _) => lost_because(why, course.name.to),
+            Delivery::Stalled => t!("stage-undelivered-queued").to_owned(),
+            Delivery::Lost(reason, _) => loss_label(reason, message.id.to),
         };
-        let arrives = matches!(course.end, End::Arrives);
-        let taken = [taken, &crosses(course, flying, layout)].concat();
-        let rests = lane.at(end);
-        let speech = says(course, flying, layout, kinds);
-        let stays = speech.and_then(|words| stretch(&lane, words, course.name, layout));
-        let found = label_place(layout, &taken, rests.x, rests.y, 8.0 + 6.6 * words.chars().count() as f64);
-        // Among many nodes the way that is left would only be one more line.
-        let ahead = if arrives && !layout.view.is_dense() {
-            let degrees = degrees_of(lane.length, -4.0 * lane.bow);
-            let arrow = arrow_head(Point::new(lane.length, 0.0).around(4.0, 4.0, degrees), degrees, "ah");
-            format!("<path class=\"togo\" d=\"{}\"/>{arrow}", lane.path(1.0))
+        let arrives = matches!(message.delivery, Delivery::Arrives);
+        let occupied = [occupied, &loss_marker_rects(message, in_flight, layout)].concat();
+        let label_anchor = track.point_at(stop);
+        let bubble = bubble_text(message, in_flight, layout, kinds);
+        let bubble_range = bubble.and_then(|text| bubble_range(&track, text, message.id, layout));
+        let placement = place_label(
+            layout,
+            &occupied,
+            label_anchor.x,
+            label_anchor.y,
+            8.0 + 6.6 * label_text.chars().count() as f64,
+        );
+        // With many nodes, the remaining path only adds clutter.
+        let remaining_path = if arrives && !layout.config.is_dense() {
+            let degrees = atan2_degrees(track.length, -4.0 * track.bend);
+            let arrow = render_arrowhead(Point::new(track.length, 0.0).on_ellipse(4.0, 4.0, degrees), degrees, "ah");
+            format!("<path class=\"togo\" d=\"{}\"/>{arrow}", track.svg_path(1.0))
         } else {
             String::new()
         };
-        Drawn {
+        MessageSprite {
             transform: format!(
                 "translate({} {}) rotate({})",
-                short(lane.start.x),
-                short(lane.start.y),
-                short(lane.degrees)
+                fmt_num(track.start.x),
+                fmt_num(track.start.y),
+                fmt_num(track.degrees)
             ),
-            lane,
-            ahead,
-            glyph: speech.map_or_else(
-                || glyph_markup(course.shape, course.reign, course.name.from, course.name.to),
-                |words| speech_markup(words, course, layout),
+            track,
+            remaining_path,
+            glyph: bubble.map_or_else(
+                || render_glyph(message.shape, message.term, message.id.from, message.id.to),
+                |text| render_bubble(text, message, layout),
             ),
-            stays,
-            ruin: if arrives { "" } else { lost_markup() },
-            label: found.map(|(room, ..)| room),
-            stop: if arrives { 1.0 } else { end },
-            beside: found.map_or((0.0, -15.0, "middle"), |(_, dx, dy, anchor)| (dx, dy, anchor)),
-            words,
+            bubble_range,
+            lost_glyph: if arrives { "" } else { loss_marker() },
+            label: placement.map(|(rect, ..)| rect),
+            max_progress: if arrives { 1.0 } else { stop },
+            label_offset: placement.map_or((0.0, -15.0, "middle"), |(_, dx, dy, anchor)| (dx, dy, anchor)),
+            label_text,
         }
     }
 
-    /// Where it is drawn when it has come so far: what speaks, where its words can be read.
-    pub fn seen_at(&self, part: f64) -> f64 {
-        self.stays.map_or(part, |(from, to)| within(part, from, to))
+    /// Limits `progress` to the range in which the speech bubble is readable.
+    pub fn clamp_to_bubble_range(&self, progress: f64) -> f64 {
+        self.bubble_range.map_or(progress, |(from, to)| clamp(progress, from, to))
     }
 
-    /// Upright on the lane, whatever its direction.
+    /// Wraps `markup` in a rotation that cancels the track's, so that it stays upright.
     pub fn upright(&self, markup: &str) -> String {
-        format!("<g transform=\"rotate({})\">{markup}</g>", short(-self.lane.degrees))
+        format!("<g transform=\"rotate({})\">{markup}</g>", fmt_num(-self.track.degrees))
     }
 
-    /// The words beside what flies.
-    pub fn words(&self, class: &str) -> String {
-        let (x, y, anchor) = self.beside;
+    pub fn render_label(&self, class: &str) -> String {
+        let (x, y, anchor) = self.label_offset;
         format!(
             "<text class=\"ml {class}\" x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\">{}</text>",
-            short(x),
-            short(y),
-            escape(&self.words)
+            fmt_num(x),
+            fmt_num(y),
+            escape_xml(&self.label_text)
         )
     }
 
-    /// For the page: both what flies and what is left of it, and the words; the style says which is seen.
-    pub fn flying(&self) -> String {
+    /// Draws the glyph, the loss marker, the label and a click target for the web app. CSS selects which are visible.
+    pub fn render_interactive(&self) -> String {
         self.upright(&format!(
             "<circle class=\"hit\" r=\"16\"/><g class=\"as-sent\">{}</g><g class=\"as-lost\">{}</g>{}",
             self.glyph,
-            self.ruin,
-            self.words("near")
+            self.lost_glyph,
+            self.render_label("near")
         ))
     }
 }
 
-/// Needs no words: the line of a partition says why it goes no further.
-pub fn is_plain(course: &Course, is_parted: bool) -> bool {
-    is_parted && matches!(course.end, End::Lost(Loss::Cut, _) | End::Held)
+/// Whether the partition line already shows why the message stopped, so that it needs no label.
+pub fn is_blocked_by_partition(message: &VisibleMessage, is_partitioned: bool) -> bool {
+    is_partitioned && matches!(message.delivery, Delivery::Lost(LossReason::LinkCut, _) | Delivery::Stalled)
 }
 
-/// Its way, and the part of it where its words lie: half of it, or where it is lost, before it would be hidden.
-fn rest_of(course: &Course, layout: &Layout) -> (Lane, f64) {
-    let lane = lane_of(course.name, course.copy, layout);
-    let mut part = match course.end {
-        End::Arrives => return (lane, 0.5),
-        End::Held => WALL,
-        End::Lost(_, at) => f64::from(at) / 1_000.0,
+/// The message's track and the fraction at which its label goes: halfway, or the last unobscured point before it is
+/// lost.
+fn track_and_stop(message: &VisibleMessage, layout: &Layout) -> (Track, f64) {
+    let track = route_message(message.id, message.copy, layout);
+    let mut progress = match message.delivery {
+        Delivery::Arrives => return (track, 0.5),
+        Delivery::Stalled => BARRIER_FRACTION,
+        Delivery::Lost(_, at) => f64::from(at) / 1_000.0,
     };
-    while part > 0.3 && is_hidden(layout, lane.at(part)) {
-        part -= 0.04;
+    while progress > 0.3 && is_obscured(layout, track.point_at(progress)) {
+        progress -= 0.04;
     }
-    (lane, part)
+    (track, progress)
 }
 
-/// Where the others of a lost message's kind lie; what still flies to the same dead node will lie there too.
-fn crosses(course: &Course, flying: &[Course], layout: &Layout) -> Vec<Rect> {
-    if course.end == End::Arrives {
+/// Bounds of the other loss markers, which a lost message's label must avoid. Includes messages still heading for the
+/// same crashed node.
+fn loss_marker_rects(message: &VisibleMessage, in_flight: &[VisibleMessage], layout: &Layout) -> Vec<Rect> {
+    if message.delivery == Delivery::Arrives {
         return Vec::new();
     }
-    let others = flying.iter().filter(|other| (other.name, other.copy) != (course.name, course.copy));
-    let lost = others.filter_map(|other| match (course.end, other.end) {
-        (End::Lost(Loss::ReceiverDown, _), End::Arrives) if other.name.to == course.name.to => {
-            Some(Course { end: course.end, ..*other })
+    let others = in_flight.iter().filter(|other| (other.id, other.copy) != (message.id, message.copy));
+    let lost = others.filter_map(|other| match (message.delivery, other.delivery) {
+        (Delivery::Lost(LossReason::ReceiverDown, _), Delivery::Arrives) if other.id.to == message.id.to => {
+            Some(VisibleMessage { delivery: message.delivery, ..*other })
         }
-        (_, End::Arrives) => None,
+        (_, Delivery::Arrives) => None,
         _ => Some(*other),
     });
-    let cross = |other: Course| {
-        let (lane, part) = rest_of(&other, layout);
-        Rect::around(lane.at(part), 24.0, 24.0)
+    let marker_rect = |other: VisibleMessage| {
+        let (track, progress) = track_and_stop(&other, layout);
+        Rect::from_center(track.point_at(progress), 24.0, 24.0)
     };
-    lost.map(cross).collect()
+    lost.map(marker_rect).collect()
 }
 
-/// Behind a node, its slip or its words.
-fn is_hidden(layout: &Layout, at: Point) -> bool {
+/// Whether a node, its vote slip or its details block covers this point.
+fn is_obscured(layout: &Layout, at: Point) -> bool {
     layout.spots.iter().any(|spot| {
-        at.distance(spot.at) < spot.outer() + 8.0
-            || spot.slip.meets_disc(at, 10.0)
-            || spot.block.is_some_and(|(block, _)| block.meets_disc(at, 10.0))
+        at.distance(spot.center) < spot.outer_radius() + 8.0
+            || spot.slip.intersects_circle(at, 10.0)
+            || spot.block.is_some_and(|(block, _)| block.intersects_circle(at, 10.0))
     })
 }
 
-/// Above, below, right or left of where a message rests: the first that covers nothing.
-fn label_place(layout: &Layout, taken: &[Rect], x: f64, y: f64, width: f64) -> Option<(Rect, f64, f64, &'static str)> {
-    let places = [
+/// Finds the first free position for a label: above, below, right or left of (`x`, `y`).
+fn place_label(
+    layout: &Layout,
+    occupied: &[Rect],
+    x: f64,
+    y: f64,
+    width: f64,
+) -> Option<(Rect, f64, f64, &'static str)> {
+    let candidates = [
         (Rect::new(x - width / 2.0, y - 30.0, width, 18.0), 0.0, -16.0, "middle"),
         (Rect::new(x - width / 2.0, y + 12.0, width, 18.0), 0.0, 26.0, "middle"),
         (Rect::new(x + 13.0, y - 9.0, width, 18.0), 15.0, 4.5, "start"),
         (Rect::new(x - 13.0 - width, y - 9.0, width, 18.0), -15.0, 4.5, "end"),
     ];
-    places.into_iter().find(|(room, ..)| layout.is_free(*room, None) && !taken.iter().any(|other| other.meets(*room)))
+    candidates
+        .into_iter()
+        .find(|(rect, ..)| layout.is_free(*rect, None) && !occupied.iter().any(|other| other.intersects(*rect)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::View;
-    use crate::sim::fault::MessageName;
+    use crate::picture::layout::StageConfig;
+    use crate::sim::fault::MessageId;
     use crate::sim::message::Shape;
-    use crate::sim::place::Place;
+    use crate::sim::place::ProcessId;
 
     #[test]
-    fn words_lie_beside_the_crosses_of_others() {
-        let layout = Layout::new(View { width: 936.0, height: 506.0, nodes: 5, headline: true, ..View::default() });
-        let course = |from: u8, end: End| Course {
-            name: MessageName { from: Place::Node(from), to: Place::Node(1), nth: 0 },
+    fn label_avoids_loss_markers_of_other_messages() {
+        let layout = Layout::new(StageConfig {
+            width: 936.0,
+            height: 506.0,
+            nodes: 5,
+            headline: true,
+            ..StageConfig::default()
+        });
+        let message_from = |from: u8, delivery: Delivery| VisibleMessage {
+            id: MessageId { from: ProcessId::Node(from), to: ProcessId::Node(1), nth: 0 },
             copy: 0,
             kind: 0,
-            shape: Shape::Ask,
-            reign: None,
+            shape: Shape::Request,
+            term: None,
             sent_at: 0,
             arrives_at: 1_000,
-            end,
+            delivery,
         };
-        let lost = End::Lost(Loss::ReceiverDown, 900);
-        // One has been lost, the others will be.
-        let flying = [course(2, lost), course(3, End::Arrives), course(4, End::Arrives), course(5, End::Arrives)];
-        let label = Drawn::new(&flying[0], &flying, &layout, &[], &[]).label.expect("room for words");
+        let lost = Delivery::Lost(LossReason::ReceiverDown, 900);
+        // The first message is already lost, and the others will be.
+        let in_flight = [
+            message_from(2, lost),
+            message_from(3, Delivery::Arrives),
+            message_from(4, Delivery::Arrives),
+            message_from(5, Delivery::Arrives),
+        ];
+        let label =
+            MessageSprite::new(&in_flight[0], &in_flight, &layout, &[], &[]).label.expect("space for the label");
         for from in 3..=5 {
-            let (lane, part) = rest_of(&course(from, lost), &layout);
-            assert!(!label.meets_disc(lane.at(part), 10.0), "the cross of N{from}");
+            let (track, progress) = track_and_stop(&message_from(from, lost), &layout);
+            assert!(
+                !label.intersects_circle(track.point_at(progress), 10.0),
+                "label covers the loss marker of N{from}"
+            );
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Patterns and marks that the picture refers to.
+//! Shared SVG definitions: hatch patterns and fault icons.
 
-pub const DEFS: &str = concat!(
+pub const SVG_DEFS: &str = concat!(
     "<pattern id=\"hatch-rest\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">",
     "<path class=\"hatch\" d=\"M0 0v6\"/></pattern>",
     "<pattern id=\"hatch-seal\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">",

@@ -1,102 +1,101 @@
-//! Plain facts of a picture: a node, a link, a partition.
+//! View models of the nodes, links and partitions on the stage.
 
-use crate::sim::inspection::{Cell, Row, Shown, Slip};
+use crate::sim::inspection::{CastVote, DisplayValue, InspectorRow, LogCell};
 use crate::sim::measures::Status;
 use crate::sim::members::Members;
-use crate::sim::place::Place;
-use crate::sim::reign::{Standing, Token};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{FencingToken, RoleState};
 use crate::sim::time::Micros;
 
-/// How many cells a strip shows before it only counts.
-pub const CELLS: usize = 7;
+/// The most cells that a log strip shows. Older entries appear only as a count.
+pub const MAX_STRIP_CELLS: usize = 7;
 
-/// What a node is to the decisions of its cluster.
+/// A node's place in the cluster configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Membership {
     #[default]
-    Votes,
-    /// It gets whatever is written, and has no vote.
-    Learns,
-    Outside,
+    Voter,
+    /// Replicates the log but does not vote.
+    Learner,
+    NonMember,
 }
 
 impl Membership {
-    pub fn of(members: Members, place: Place) -> Membership {
-        match place {
-            Place::Node(_) if members.may_vote(place) => Membership::Votes,
-            Place::Node(_) if members.learners.contains(place) => Membership::Learns,
-            Place::Node(_) => Membership::Outside,
-            _ => Membership::Votes,
+    pub fn from_members(members: Members, process: ProcessId) -> Membership {
+        match process {
+            ProcessId::Node(_) if members.may_vote(process) => Membership::Voter,
+            ProcessId::Node(_) if members.learners.contains(process) => Membership::Learner,
+            ProcessId::Node(_) => Membership::NonMember,
+            _ => Membership::Voter,
         }
     }
 }
 
-/// One place as the picture needs it.
+/// Everything needed to draw one process.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct NodeFacts {
-    pub place: Option<Place>,
+pub struct NodeModel {
+    pub process: Option<ProcessId>,
     pub status: Status,
-    pub standing: Standing,
-    /// What it believed when it crashed, if it led.
-    pub line: Option<(&'static str, Shown)>,
-    /// What is told below it, beside what is unusual.
-    pub caption: Vec<(&'static str, Shown)>,
-    pub slip: Option<Slip>,
-    /// The newest cells, oldest first.
-    pub strip: Vec<Cell>,
-    /// How many older ones there are.
+    pub role_state: RoleState,
+    /// The second line inside the node, as a label id and a value, such as `("term", 8)`.
+    pub subtitle: Option<(&'static str, DisplayValue)>,
+    /// Protocol-specific caption parts, as label ids and values.
+    pub caption: Vec<(&'static str, DisplayValue)>,
+    pub slip: Option<CastVote>,
+    /// The most recent log cells, oldest first.
+    pub strip: Vec<LogCell>,
+    /// The number of older cells left out of `strip`.
     pub strip_hidden: u64,
-    pub card: Vec<Row>,
-    pub waits_for: Vec<Place>,
+    pub card: Vec<InspectorRow>,
+    pub waits_for: Vec<ProcessId>,
     pub wiped: bool,
-    pub cut_off: bool,
-    /// Since when it has been down or paused.
+    pub isolated: bool,
+    /// When the process crashed or was paused.
     pub since: Micros,
-    /// Parts per million.
-    pub drift: i32,
-    /// Messages that wait for it to wake.
-    pub inbox: usize,
-    /// Who follows it, while it leads and not everybody does.
-    pub followed_by: Option<Vec<Place>>,
-    /// The timer that its ring shows.
+    /// Clock drift, in parts per million.
+    pub drift_ppm: i32,
+    /// The number of messages queued while the process is paused.
+    pub inbox_len: usize,
+    /// Set if the node is one of several leaders and not every voter follows it.
+    pub followers: Option<Vec<ProcessId>>,
+    /// Name of the timer that the timer ring shows.
     pub timer: Option<&'static str>,
-    /// The token it writes with, while it leads and works.
-    pub token: Option<Token>,
-    /// Counted on its own bench: how many, of how many needed.
-    pub counted: Option<(u8, u8)>,
-    /// The same in words, of two majorities while both are needed.
-    pub majorities: Option<String>,
+    /// The fencing token of a leader that writes to the store.
+    pub token: Option<FencingToken>,
+    /// The votes that this node has received, and the number it needs.
+    pub tally: Option<(u8, u8)>,
+    /// The vote count as text during joint consensus, when two majorities are needed.
+    pub joint_tally: Option<String>,
     pub membership: Membership,
-    /// Of a cluster that was observed, not simulated.
-    pub member: Option<Member>,
+    /// Set if the node comes from the logs of a real cluster.
+    pub observed: Option<ObservedMember>,
 }
 
-/// A member of a real cluster: it has a name of its own, and not all of it is known.
+/// A member of a real cluster, which has its own name and whose state may be only partly known.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Member {
+pub struct ObservedMember {
     pub name: String,
-    /// Stands below it.
-    pub says: String,
-    /// Whether it follows, stands or leads is known.
+    pub caption: String,
+    /// Whether the member's role is known.
     pub has_role: bool,
-    /// The name of whom it voted for.
+    /// Name of the member that it voted for.
     pub vote: String,
 }
 
-/// One link, the lower place first.
+/// The state of the link between two processes, where `a` is less than `b`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LinkFacts {
-    pub a: Place,
-    pub b: Place,
-    pub cut_there: bool,
-    pub cut_back: bool,
+pub struct LinkModel {
+    pub a: ProcessId,
+    pub b: ProcessId,
+    pub cut_a_to_b: bool,
+    pub cut_b_to_a: bool,
     pub slow: bool,
     pub lossy: bool,
 }
 
-/// The groups of a partition, and when it was made.
+/// The groups of a network partition, and when it began.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct PartitionFacts {
-    pub groups: Vec<Vec<Place>>,
+pub struct PartitionModel {
+    pub groups: Vec<Vec<ProcessId>>,
     pub since: Option<Micros>,
 }

@@ -1,14 +1,14 @@
-//! Points, boxes and outlines: the arithmetic of the picture, without a browser.
+//! 2D geometry and number formatting for the stage.
 
 use std::f64::consts::PI;
 use std::fmt::Write;
 
-/// Cosine and sine of an angle in degrees, by + - * / alone: a picture is the same to the byte on every machine,
-/// whatever its mathematics library.
-pub fn cosine_sine(degrees: f64) -> (f64, f64) {
-    let turned = degrees - 360.0 * (degrees / 360.0).trunc();
-    let quarter = (turned / 90.0).round();
-    let x = (turned - 90.0 * quarter) * (PI / 180.0);
+/// Cosine and sine of an angle in degrees. Uses only basic arithmetic, so that the SVG output is byte-identical
+/// regardless of the platform's math library.
+pub fn cos_sin(degrees: f64) -> (f64, f64) {
+    let reduced = degrees - 360.0 * (degrees / 360.0).trunc();
+    let quadrant = (reduced / 90.0).round();
+    let x = (reduced - 90.0 * quadrant) * (PI / 180.0);
     let square = x * x;
     let series = |from: f64| {
         let mut term = 1.0;
@@ -21,36 +21,37 @@ pub fn cosine_sine(degrees: f64) -> (f64, f64) {
         }
         sum
     };
-    let (cosine, sine) = (series(1.0), x * series(2.0));
-    match quarter as i64 & 3 {
-        0 => (cosine, sine),
-        1 => (-sine, cosine),
-        2 => (-cosine, -sine),
-        _ => (sine, -cosine),
+    let (cos, sin) = (series(1.0), x * series(2.0));
+    match quadrant as i64 & 3 {
+        0 => (cos, sin),
+        1 => (-sin, cos),
+        2 => (-cos, -sin),
+        _ => (sin, -cos),
     }
 }
 
-/// The angle of a direction, in degrees, clockwise from three o'clock.
-pub fn degrees_of(x: f64, y: f64) -> f64 {
-    let (long, short) = (x.abs().max(y.abs()), x.abs().min(y.abs()));
-    if long == 0.0 {
+/// The angle of the vector (`x`, `y`) in degrees, clockwise from the positive x axis. Platform-independent, like
+/// `cos_sin`.
+pub fn atan2_degrees(x: f64, y: f64) -> f64 {
+    let (major, minor) = (x.abs().max(y.abs()), x.abs().min(y.abs()));
+    if major == 0.0 {
         return 0.0;
     }
-    let halved = |slope: f64| slope / (1.0 + (1.0 + slope * slope).sqrt());
-    let slope = halved(halved(short / long));
+    let half_angle = |slope: f64| slope / (1.0 + (1.0 + slope * slope).sqrt());
+    let slope = half_angle(half_angle(minor / major));
     let mut sum = 0.0;
     let mut power = slope;
-    for odd in 0..10 {
-        sum += power / f64::from(2 * odd + 1);
+    for k in 0..10 {
+        sum += power / f64::from(2 * k + 1);
         power *= -slope * slope;
     }
-    let eighth = sum * 4.0 * 180.0 / PI;
-    let quarter = if y.abs() > x.abs() { 90.0 - eighth } else { eighth };
+    let octant_angle = sum * 4.0 * 180.0 / PI;
+    let quadrant_angle = if y.abs() > x.abs() { 90.0 - octant_angle } else { octant_angle };
     match (x < 0.0, y < 0.0) {
-        (false, false) => quarter,
-        (true, false) => 180.0 - quarter,
-        (true, true) => quarter - 180.0,
-        (false, true) => -quarter,
+        (false, false) => quadrant_angle,
+        (true, false) => 180.0 - quadrant_angle,
+        (true, true) => quadrant_angle - 180.0,
+        (false, true) => -quadrant_angle,
     }
 }
 
@@ -65,12 +66,12 @@ impl Point {
         Point { x, y }
     }
 
-    pub fn shifted(self, dx: f64, dy: f64) -> Point {
+    pub fn offset(self, dx: f64, dy: f64) -> Point {
         Point::new(self.x + dx, self.y + dy)
     }
 
-    pub fn towards(self, other: Point, part: f64) -> Point {
-        Point::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
+    pub fn lerp(self, other: Point, fraction: f64) -> Point {
+        Point::new(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
     }
 
     pub fn distance(self, other: Point) -> f64 {
@@ -78,10 +79,10 @@ impl Point {
         (x * x + y * y).sqrt()
     }
 
-    /// The point at this angle (degrees, clockwise from three o'clock) on an ellipse around this one.
-    pub fn around(self, across: f64, down: f64, degrees: f64) -> Point {
-        let (cosine, sine) = cosine_sine(degrees);
-        Point::new(self.x + across * cosine, self.y + down * sine)
+    /// The point at an angle on an ellipse centered on `self`. Angles run clockwise from the positive x axis.
+    pub fn on_ellipse(self, radius_x: f64, radius_y: f64, degrees: f64) -> Point {
+        let (cos, sin) = cos_sin(degrees);
+        Point::new(self.x + radius_x * cos, self.y + radius_y * sin)
     }
 }
 
@@ -98,13 +99,13 @@ impl Rect {
         Rect { x, y, w, h }
     }
 
-    pub fn around(centre: Point, w: f64, h: f64) -> Rect {
-        Rect::new(centre.x - w / 2.0, centre.y - h / 2.0, w, h)
+    pub fn from_center(center: Point, w: f64, h: f64) -> Rect {
+        Rect::new(center.x - w / 2.0, center.y - h / 2.0, w, h)
     }
 
-    /// With so much more on every side.
-    pub fn grown(self, by: f64) -> Rect {
-        Rect::new(self.x - by, self.y - by, self.w + 2.0 * by, self.h + 2.0 * by)
+    /// Grows the rectangle by `margin` on every side.
+    pub fn inflate(self, margin: f64) -> Rect {
+        Rect::new(self.x - margin, self.y - margin, self.w + 2.0 * margin, self.h + 2.0 * margin)
     }
 
     pub fn right(self) -> f64 {
@@ -115,28 +116,28 @@ impl Rect {
         self.y + self.h
     }
 
-    pub fn centre(self) -> Point {
+    pub fn center(self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
-    pub fn meets(self, other: Rect) -> bool {
+    pub fn intersects(self, other: Rect) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
-    pub fn meets_disc(self, centre: Point, radius: f64) -> bool {
-        // Not `clamp`: to complain of its bounds it brings along the tables that write fractions.
-        let nearest = Point::new(centre.x.max(self.x).min(self.right()), centre.y.max(self.y).min(self.bottom()));
-        nearest.distance(centre) < radius
+    pub fn intersects_circle(self, center: Point, radius: f64) -> bool {
+        // `f64::clamp` would link in float formatting for its panic message.
+        let nearest = Point::new(center.x.max(self.x).min(self.right()), center.y.max(self.y).min(self.bottom()));
+        nearest.distance(center) < radius
     }
 
-    pub fn holds(self, other: Rect) -> bool {
+    pub fn contains(self, other: Rect) -> bool {
         self.x <= other.x && self.y <= other.y && self.right() >= other.right() && self.bottom() >= other.bottom()
     }
 }
 
-/// A number as it is written into the picture: one decimal, none if whole.
-pub fn short(number: f64) -> String {
-    // By whole numbers: writing fractions takes tables of ten kilobytes.
+/// Formats a number for SVG with one decimal place, or none if it is whole.
+pub fn fmt_num(number: f64) -> String {
+    // Use integer arithmetic, because float formatting adds 10 KB of tables to the binary.
     let tenths = (number * 10.0).round_ties_even() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     match (tenths.abs() / 10, tenths.abs() % 10) {
@@ -145,148 +146,155 @@ pub fn short(number: f64) -> String {
     }
 }
 
-/// The number, or the bound that it is beyond.
-pub fn within(number: f64, low: f64, high: f64) -> f64 {
-    // Not `clamp`: it can complain of its bounds, and for that writes fractions too.
+/// Limits `number` to `low..=high` without panicking.
+pub fn clamp(number: f64, low: f64, high: f64) -> f64 {
+    // `f64::clamp` would link in float formatting for its panic message.
     number.max(low).min(high)
 }
 
-/// Units of the stage as a length of CSS.
-pub fn rem(units: f64) -> String {
-    let thousandths = (units * 62.5).round() as i64;
+/// Converts stage pixels to a CSS length in `rem`.
+pub fn to_rem(px: f64) -> String {
+    let thousandths = (px * 62.5).round() as i64;
     let sign = if thousandths < 0 { "-" } else { "" };
     format!("{sign}{}.{:03}rem", thousandths.abs() / 1_000, thousandths.abs() % 1_000)
 }
 
-/// The outline of a wax seal: a ring of convex scallops.
-pub fn seal_path(centre: Point, radius: f64, scallops: u32) -> String {
+/// SVG path data for a seal, the scalloped circle that marks leaders and fencing tokens.
+pub fn seal_path(center: Point, radius: f64, scallops: u32) -> String {
     let step = 360.0 / f64::from(scallops);
-    let corner = |index: u32| centre.around(radius, radius, step * f64::from(index) - 90.0 + step / 2.0);
-    let scallop = short(2.0 * radius * cosine_sine(180.0 / f64::from(scallops)).1 * 0.56);
-    let mut path = format!("M{} {}", short(corner(0).x), short(corner(0).y));
+    let corner = |index: u32| center.on_ellipse(radius, radius, step * f64::from(index) - 90.0 + step / 2.0);
+    let scallop = fmt_num(2.0 * radius * cos_sin(180.0 / f64::from(scallops)).1 * 0.56);
+    let mut path = format!("M{} {}", fmt_num(corner(0).x), fmt_num(corner(0).y));
     for index in 1..=scallops {
         let next = corner(index % scallops);
-        let _ = write!(path, "A{scallop} {scallop} 0 0 1 {} {}", short(next.x), short(next.y));
+        let _ = write!(path, "A{scallop} {scallop} 0 0 1 {} {}", fmt_num(next.x), fmt_num(next.y));
     }
     path.push('Z');
     path
 }
 
-/// The lane of messages from one place to another: beside the straight line, so that two that fly
-/// towards each other pass on either side.
+/// The line or curve along which a message travels. It is offset from the center line so that messages in opposite
+/// directions pass each other.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct Lane {
+pub struct Track {
     pub start: Point,
     pub end: Point,
     pub length: f64,
-    /// Degrees, clockwise from three o'clock.
+    /// Direction from `start` to `end`, clockwise from the positive x axis.
     pub degrees: f64,
-    /// How far its middle is from the straight line.
-    pub bow: f64,
+    /// Distance of the curve's midpoint from the straight line, or 0 for a straight track.
+    pub bend: f64,
 }
 
-impl Lane {
-    pub fn new(from: Point, from_radius: f64, to: Point, to_radius: f64, aside: f64) -> Lane {
+impl Track {
+    pub fn new(from: Point, from_radius: f64, to: Point, to_radius: f64, lateral: f64) -> Track {
         let distance = from.distance(to).max(1.0);
         let (along_x, along_y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
-        let (side_x, side_y) = (-along_y * aside, along_x * aside);
+        let (side_x, side_y) = (-along_y * lateral, along_x * lateral);
         let length = (distance - from_radius - to_radius).max(1.0);
-        let start = from.shifted(along_x * from_radius + side_x, along_y * from_radius + side_y);
-        Lane {
+        let start = from.offset(along_x * from_radius + side_x, along_y * from_radius + side_y);
+        Track {
             start,
-            end: start.shifted(along_x * length, along_y * length),
+            end: start.offset(along_x * length, along_y * length),
             length,
-            degrees: degrees_of(along_x, along_y),
-            bow: 0.0,
+            degrees: atan2_degrees(along_x, along_y),
+            bend: 0.0,
         }
     }
 
-    /// After this part of the way, seen from the start along the straight line.
-    pub fn along(&self, part: f64) -> Point {
-        Point::new(self.length * part, 4.0 * self.bow * part * (1.0 - part))
+    /// The point at `fraction` of the track in track coordinates, where the x axis runs from `start` to `end`.
+    pub fn local_point(&self, fraction: f64) -> Point {
+        Point::new(self.length * fraction, 4.0 * self.bend * fraction * (1.0 - fraction))
     }
 
-    /// The same on the stage.
-    pub fn at(&self, part: f64) -> Point {
-        let aside = self.along(part).y / self.length;
+    /// The point at `fraction` of the track in stage coordinates.
+    pub fn point_at(&self, fraction: f64) -> Point {
+        let lateral = self.local_point(fraction).y / self.length;
         let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
-        self.start.towards(self.end, part).shifted(-y * aside, x * aside)
+        self.start.lerp(self.end, fraction).offset(-y * lateral, x * lateral)
     }
 
-    /// The way so far, from the origin.
-    pub fn path(&self, part: f64) -> String {
-        let at = self.along(part);
-        if self.bow == 0.0 {
-            return format!("M0 0H{}", short(at.x));
+    /// SVG path data for the track up to `fraction`, in track coordinates.
+    pub fn svg_path(&self, fraction: f64) -> String {
+        let at = self.local_point(fraction);
+        if self.bend == 0.0 {
+            return format!("M0 0H{}", fmt_num(at.x));
         }
-        format!("M0 0Q{} {} {} {}", short(at.x / 2.0), short(2.0 * self.bow * part), short(at.x), short(at.y))
+        format!(
+            "M0 0Q{} {} {} {}",
+            fmt_num(at.x / 2.0),
+            fmt_num(2.0 * self.bend * fraction),
+            fmt_num(at.x),
+            fmt_num(at.y)
+        )
     }
 
-    /// Puts there what flies.
-    pub fn transform(&self, part: f64) -> String {
-        let at = self.along(part);
-        if self.bow == 0.0 {
-            format!("translate({})", short(at.x))
+    /// The SVG transform that moves a glyph to `fraction` of the track.
+    pub fn svg_transform(&self, fraction: f64) -> String {
+        let at = self.local_point(fraction);
+        if self.bend == 0.0 {
+            format!("translate({})", fmt_num(at.x))
         } else {
-            format!("translate({} {})", short(at.x), short(at.y))
+            format!("translate({} {})", fmt_num(at.x), fmt_num(at.y))
         }
     }
 }
 
-/// A smooth curve through all these points.
+/// SVG path data for a Catmull-Rom spline through `points`.
 pub fn smooth_path(points: &[Point]) -> String {
     let Some(first) = points.first() else { return String::new() };
-    let mut path = format!("M{} {}", short(first.x), short(first.y));
+    let mut path = format!("M{} {}", fmt_num(first.x), fmt_num(first.y));
     let at = |index: isize| points[index.clamp(0, points.len() as isize - 1) as usize];
     for index in 0..points.len() as isize - 1 {
-        let (before, here, next, after) = (at(index - 1), at(index), at(index + 1), at(index + 2));
-        let leave = here.shifted((next.x - before.x) / 6.0, (next.y - before.y) / 6.0);
-        let reach = next.shifted((here.x - after.x) / 6.0, (here.y - after.y) / 6.0);
-        for point in [leave, reach, next] {
-            let letter = if point == leave { "C" } else { " " };
-            let _ = write!(path, "{letter}{} {}", short(point.x), short(point.y));
+        let (before, current, next, after) = (at(index - 1), at(index), at(index + 1), at(index + 2));
+        let control_1 = current.offset((next.x - before.x) / 6.0, (next.y - before.y) / 6.0);
+        let control_2 = next.offset((current.x - after.x) / 6.0, (current.y - after.y) / 6.0);
+        for point in [control_1, control_2, next] {
+            let command = if point == control_1 { "C" } else { " " };
+            let _ = write!(path, "{command}{} {}", fmt_num(point.x), fmt_num(point.y));
         }
     }
     path
 }
 
-/// Twice the area of the triangle: its sign says to which side the way turns.
-pub fn turn(a: Point, b: Point, c: Point) -> f64 {
+/// Twice the signed area of the triangle. The sign tells which way the path from `a` through `b` to `c` turns.
+pub fn cross_product(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
-/// Which of these points lie on the other side of a drawn line than the first one. The line goes on straight
-/// beyond both its ends.
-pub fn sides(line: &[Point], points: &[Point]) -> Vec<bool> {
+/// For each point, whether a hand-drawn `line` separates it from the first point. The line is extended at both ends.
+pub fn classify_sides(line: &[Point], points: &[Point]) -> Vec<bool> {
     let Some(&reference) = points.first() else { return Vec::new() };
-    let long = prolonged(line);
-    let crossings = |to: Point| long.windows(2).filter(|piece| cross(reference, to, piece[0], piece[1])).count();
+    let extended = extend_line(line);
+    let crossings = |to: Point| {
+        extended.windows(2).filter(|segment| segments_intersect(reference, to, segment[0], segment[1])).count()
+    };
     points.iter().map(|&point| crossings(point) % 2 == 1).collect()
 }
 
-/// The line with both ends drawn out far beyond the stage.
-fn prolonged(line: &[Point]) -> Vec<Point> {
-    const FAR: f64 = 5_000.0;
-    const GRIP: usize = 6;
+/// Extends both ends of a polyline far beyond the stage.
+fn extend_line(line: &[Point]) -> Vec<Point> {
+    const EXTENSION_PX: f64 = 5_000.0;
+    const DIRECTION_SAMPLES: usize = 6;
     let (Some(&first), Some(&last)) = (line.first(), line.last()) else { return Vec::new() };
     if line.len() < 2 || first.distance(last) < 1.0 {
         return Vec::new();
     }
-    // The direction is taken over a few points: a hand trembles where it starts and stops.
-    let away = |end: Point, inner: Point| {
+    // Take the direction from several points, because a hand-drawn line is jittery at its ends.
+    let extrapolate = |end: Point, inner: Point| {
         let length = end.distance(inner).max(0.001);
-        end.shifted((end.x - inner.x) / length * FAR, (end.y - inner.y) / length * FAR)
+        end.offset((end.x - inner.x) / length * EXTENSION_PX, (end.y - inner.y) / length * EXTENSION_PX)
     };
-    let grip = GRIP.min(line.len() - 1);
-    let mut long = vec![away(first, line[grip])];
-    long.extend_from_slice(line);
-    long.push(away(last, line[line.len() - 1 - grip]));
-    long
+    let samples = DIRECTION_SAMPLES.min(line.len() - 1);
+    let mut extended = vec![extrapolate(first, line[samples])];
+    extended.extend_from_slice(line);
+    extended.push(extrapolate(last, line[line.len() - 1 - samples]));
+    extended
 }
 
-fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
-    let turn = |p: Point, q: Point, r: Point| turn(p, q, r) > 0.0;
-    turn(a, c, d) != turn(b, c, d) && turn(a, b, c) != turn(a, b, d)
+fn segments_intersect(a: Point, b: Point, c: Point, d: Point) -> bool {
+    let turns_left = |p: Point, q: Point, r: Point| cross_product(p, q, r) > 0.0;
+    turns_left(a, c, d) != turns_left(b, c, d) && turns_left(a, b, c) != turns_left(a, b, d)
 }
 
 #[cfg(test)]
@@ -294,46 +302,49 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_from_top_to_bottom_parts_left_from_right() {
+    fn vertical_line_separates_left_from_right() {
         let line = [Point::new(50.0, 20.0), Point::new(55.0, 50.0), Point::new(50.0, 80.0)];
         let points = [Point::new(10.0, 10.0), Point::new(10.0, 90.0), Point::new(90.0, 0.0), Point::new(90.0, 90.0)];
-        assert_eq!(sides(&line, &points), [false, false, true, true]);
+        assert_eq!(classify_sides(&line, &points), [false, false, true, true]);
     }
 
     #[test]
-    fn a_dot_parts_nothing() {
+    fn zero_length_line_separates_nothing() {
         let dot = [Point::new(50.0, 50.0), Point::new(50.0, 50.0)];
-        assert_eq!(sides(&dot, &[Point::new(0.0, 0.0), Point::new(90.0, 90.0)]), [false, false]);
+        assert_eq!(classify_sides(&dot, &[Point::new(0.0, 0.0), Point::new(90.0, 90.0)]), [false, false]);
     }
 
     #[test]
-    fn opposite_lanes_do_not_meet() {
+    fn opposite_tracks_do_not_overlap() {
         let (left, right) = (Point::new(0.0, 0.0), Point::new(200.0, 0.0));
-        let there = Lane::new(left, 50.0, right, 50.0, 7.0);
-        let back = Lane::new(right, 50.0, left, 50.0, 7.0);
-        assert_eq!((there.start, there.end, there.length), (Point::new(50.0, 7.0), Point::new(150.0, 7.0), 100.0));
-        assert!((back.start.y + 7.0).abs() < 1e-9 && (back.start.x - 150.0).abs() < 1e-9);
+        let forward = Track::new(left, 50.0, right, 50.0, 7.0);
+        let reverse = Track::new(right, 50.0, left, 50.0, 7.0);
+        assert_eq!(
+            (forward.start, forward.end, forward.length),
+            (Point::new(50.0, 7.0), Point::new(150.0, 7.0), 100.0)
+        );
+        assert!((reverse.start.y + 7.0).abs() < 1e-9 && (reverse.start.x - 150.0).abs() < 1e-9);
     }
 
     #[test]
-    fn angles_agree_with_the_library() {
+    fn trigonometry_matches_std() {
         for tenth in -7_200..7_200_i32 {
             let degrees = f64::from(tenth) / 10.0;
-            let (cosine, sine) = cosine_sine(degrees);
-            let (true_sine, true_cosine) = degrees.to_radians().sin_cos();
-            assert!((cosine - true_cosine).abs() < 1e-12 && (sine - true_sine).abs() < 1e-12, "{degrees}");
-            assert!((degrees_of(cosine, sine) - true_sine.atan2(true_cosine).to_degrees()).abs() % 360.0 < 1e-9);
+            let (cos, sin) = cos_sin(degrees);
+            let (std_sin, std_cos) = degrees.to_radians().sin_cos();
+            assert!((cos - std_cos).abs() < 1e-12 && (sin - std_sin).abs() < 1e-12, "{degrees}");
+            assert!((atan2_degrees(cos, sin) - std_sin.atan2(std_cos).to_degrees()).abs() % 360.0 < 1e-9);
         }
-        assert_eq!((degrees_of(0.0, 0.0), degrees_of(0.0, 1.0), degrees_of(-1.0, 0.0)), (0.0, 90.0, 180.0));
+        assert_eq!((atan2_degrees(0.0, 0.0), atan2_degrees(0.0, 1.0), atan2_degrees(-1.0, 0.0)), (0.0, 90.0, 180.0));
     }
 
     #[test]
-    fn numbers_are_written_short() {
-        assert_eq!([short(1.0), short(-0.01), short(2.25), short(3.96)], ["1", "0", "2.2", "4"]);
+    fn fmt_num_keeps_at_most_one_decimal() {
+        assert_eq!([fmt_num(1.0), fmt_num(-0.01), fmt_num(2.25), fmt_num(3.96)], ["1", "0", "2.2", "4"]);
     }
 
     #[test]
-    fn a_seal_is_closed_and_has_its_scallops() {
+    fn seal_path_is_closed_with_one_arc_per_scallop() {
         let path = seal_path(Point::new(0.0, 0.0), 40.0, 18);
         assert_eq!(path.matches('A').count(), 18);
         assert!(path.ends_with('Z'));

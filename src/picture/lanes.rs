@@ -1,131 +1,139 @@
-//! The way of a message: beside the straight line, and around whoever stands on it.
+//! Chooses a track for each message that avoids other nodes.
 
-use super::geometry::{Lane, Point, Rect, turn};
-use super::layout::{Layout, RING, Spot, side_column};
-use crate::sim::fault::MessageName;
-use crate::sim::place::{Census, Place};
+use super::geometry::{Point, Rect, Track, cross_product};
+use super::layout::{Layout, NodeSpot, RING_MARGIN_PX, side_column_width};
+use crate::sim::fault::MessageId;
+use crate::sim::place::{ProcessId, Topology};
 
-/// Messages fly beside the straight line; copies of one a little further out. Where others stand in the way, those of the
-/// store go to another place of its edge, and the rest make a bow.
-pub fn lane_of(name: MessageName, copy: u8, layout: &Layout) -> Lane {
-    const BOWS: [f64; 8] = [0.0, 30.0, 50.0, 80.0, 110.0, 150.0, 200.0, 250.0];
-    let spot = |place: Place| spot_of(place, layout);
-    let gates = |place: Place, other: Place| match (spot(place), layout.ensemble, spot(other)) {
-        // Whichever of its servers is meant, the service is one box, straight below.
-        (_, Some(room), Some(other)) if layout.is_closed() && matches!(place, Place::Server(_)) => {
-            vec![(Point::new(other.at.x, room.y), 6.0)]
+/// Finds a track for a message, offset from the center line. Duplicates (`copy` > 0) are offset further. If a node is
+/// in the way, the track uses another point on the store's edge, or bends.
+pub fn route_message(id: MessageId, copy: u8, layout: &Layout) -> Track {
+    const BENDS_PX: [f64; 8] = [0.0, 30.0, 50.0, 80.0, 110.0, 150.0, 200.0, 250.0];
+    let spot = |process: ProcessId| find_spot(process, layout);
+    let anchors = |process: ProcessId, other: ProcessId| match (spot(process), layout.service_box, spot(other)) {
+        // A collapsed service is a single box, so aim straight down regardless of the server.
+        (_, Some(rect), Some(other)) if layout.is_service_collapsed() && matches!(process, ProcessId::Server(_)) => {
+            vec![(Point::new(other.center.x, rect.y), 6.0)]
         }
-        (Some(spot), ..) => vec![(spot.at, spot.gate() + 4.0)],
-        (None, ..) => store_gates(layout),
+        (Some(spot), ..) => vec![(spot.center, spot.message_radius() + 4.0)],
+        (None, ..) => store_anchors(layout),
     };
-    let (from, to) = (gates(name.from, name.to), gates(name.to, name.from));
-    let further = 7.0 + 9.0 * f64::from(copy.min(3));
-    let inwards = if turn(from[0].0, to[0].0, layout.centre) < 0.0 { -1.0 } else { 1.0 };
-    let others: Vec<&Spot> =
-        layout.spots.iter().filter(|&other| spot(name.from) != Some(other) && spot(name.to) != Some(other)).collect();
-    // In a row the timer's ring may be touched.
-    let clear = if layout.ensemble.is_some() { 3.0 } else { RING };
-    let is_stores = name.from == Place::Store || name.to == Place::Store;
-    let right = layout.view.width - if is_stores { 0.0 } else { side_column(&layout.view) };
-    let is_free = |lane: &Lane| {
-        (1..20).map(|part| lane.at(f64::from(part) / 20.0)).all(|at| {
-            let is_inside = at.x.min(at.y).min(right - at.x).min(layout.view.height - at.y) > 8.0;
-            let in_words = layout.headline.is_some_and(|room| room.meets_disc(at, 2.0));
-            is_inside && !in_words && !others.iter().any(|other| at.distance(other.at) < other.radius + clear)
+    let (from, to) = (anchors(id.from, id.to), anchors(id.to, id.from));
+    let offset = 7.0 + 9.0 * f64::from(copy.min(3));
+    let inward_sign = if cross_product(from[0].0, to[0].0, layout.center) < 0.0 { -1.0 } else { 1.0 };
+    let others: Vec<&NodeSpot> =
+        layout.spots.iter().filter(|&other| spot(id.from) != Some(other) && spot(id.to) != Some(other)).collect();
+    // In the row layout, a track may cross a timer ring.
+    let clearance = if layout.service_box.is_some() { 3.0 } else { RING_MARGIN_PX };
+    let involves_store = id.from == ProcessId::Store || id.to == ProcessId::Store;
+    let right = layout.config.width - if involves_store { 0.0 } else { side_column_width(&layout.config) };
+    let is_free = |track: &Track| {
+        (1..20).map(|step| track.point_at(f64::from(step) / 20.0)).all(|at| {
+            let is_inside = at.x.min(at.y).min(right - at.x).min(layout.config.height - at.y) > 8.0;
+            let in_headline = layout.headline.is_some_and(|rect| rect.intersects_circle(at, 2.0));
+            is_inside
+                && !in_headline
+                && !others.iter().any(|other| at.distance(other.center) < other.radius + clearance)
         })
     };
-    let ends = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
-    // In a bow, those that fly towards each other pass one inside the other.
-    let wider = further + if name.from > name.to { 9.0 } else { -5.0 };
-    let mut lanes = BOWS.iter().flat_map(|&bow| [bow, -bow]).flat_map(|bow| {
-        ends.clone().map(move |((from, from_gate), (to, to_gate))| match bow == 0.0 {
-            true => Lane::new(from, from_gate, to, to_gate, further),
-            false => {
-                Lane { bow: (bow + wider * bow.signum()) * inwards, ..Lane::new(from, from_gate, to, to_gate, 0.0) }
-            }
+    let endpoints = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
+    // Bend opposite directions by different amounts so that they do not overlap.
+    let extra_bend = offset + if id.from > id.to { 9.0 } else { -5.0 };
+    let mut candidates = BENDS_PX.iter().flat_map(|&bend| [bend, -bend]).flat_map(|bend| {
+        endpoints.clone().map(move |((from, from_radius), (to, to_radius))| match bend == 0.0 {
+            true => Track::new(from, from_radius, to, to_radius, offset),
+            false => Track {
+                bend: (bend + extra_bend * bend.signum()) * inward_sign,
+                ..Track::new(from, from_radius, to, to_radius, 0.0)
+            },
         })
     });
-    lanes.clone().find(is_free).or_else(|| lanes.next()).unwrap_or_default()
+    candidates.clone().find(is_free).or_else(|| candidates.next()).unwrap_or_default()
 }
 
-/// Where messages to and from the store may end, the usual place first.
-fn store_gates(layout: &Layout) -> Vec<(Point, f64)> {
-    let edge = layout.store.unwrap_or(Rect::new(0.0, 0.0, 0.0, layout.view.height));
-    let aside = |step: i32| 20.0 * f64::from(step / 2 * (1 - step % 2 * 2));
+/// The points on the store's edge where a track may end, best first.
+fn store_anchors(layout: &Layout) -> Vec<(Point, f64)> {
+    let store = layout.store.unwrap_or(Rect::new(0.0, 0.0, 0.0, layout.config.height));
+    let y_offset = |step: i32| 20.0 * f64::from(step / 2 * (1 - step % 2 * 2));
     (1..30)
-        .map(|step| layout.store_gate.shifted(0.0, aside(step)))
-        .filter(|gate| gate.y > edge.y + 8.0 && gate.y < edge.bottom() - 8.0)
-        .map(|gate| (gate, 4.0))
+        .map(|step| layout.store_anchor.offset(0.0, y_offset(step)))
+        .filter(|anchor| anchor.y > store.y + 8.0 && anchor.y < store.bottom() - 8.0)
+        .map(|anchor| (anchor, 4.0))
         .collect()
 }
 
-/// The store has none.
-pub fn spot_of(place: Place, layout: &Layout) -> Option<&Spot> {
-    let census = Census { nodes: layout.view.nodes, servers: layout.view.servers };
-    if place == Place::Store { None } else { layout.spots.get(census.slot(place)) }
+/// The position of a process, or `None` for the store.
+pub fn find_spot(process: ProcessId, layout: &Layout) -> Option<&NodeSpot> {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
+    if process == ProcessId::Store { None } else { layout.spots.get(topology.slot(process)) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::View;
+    use crate::picture::layout::StageConfig;
 
-    fn name(from: u8, to: u8) -> MessageName {
-        MessageName { from: Place::Node(from), to: Place::Node(to), nth: 0 }
+    fn message_id(from: u8, to: u8) -> MessageId {
+        MessageId { from: ProcessId::Node(from), to: ProcessId::Node(to), nth: 0 }
     }
 
     #[test]
-    fn messages_pass_beside_nodes_that_stand_in_the_way() {
-        let view = View { width: 936.0, height: 488.0, nodes: 5, servers: 1, headline: true, ..View::default() };
-        let row = Layout::new(view);
-        let ring = Layout::new(View { servers: 0, ..view });
+    fn tracks_avoid_nodes_in_between() {
+        let config =
+            StageConfig { width: 936.0, height: 488.0, nodes: 5, servers: 1, headline: true, ..StageConfig::default() };
+        let row = Layout::new(config);
+        let ring = Layout::new(StageConfig { servers: 0, ..config });
         for (from, to) in [(1, 5), (5, 1), (2, 4), (1, 2)] {
-            let name = MessageName { from: Place::Node(from), to: Place::Node(to), nth: 0 };
+            let id = MessageId { from: ProcessId::Node(from), to: ProcessId::Node(to), nth: 0 };
             for layout in [&row, &ring] {
-                let lane = lane_of(name, 0, layout);
-                let met = |part: u32| {
-                    let at = lane.at(f64::from(part) / 20.0);
-                    layout.spots.iter().any(|spot| at.distance(spot.at) < spot.radius)
+                let track = route_message(id, 0, layout);
+                let hits_node = |step: u32| {
+                    let at = track.point_at(f64::from(step) / 20.0);
+                    layout.spots.iter().any(|spot| at.distance(spot.center) < spot.radius)
                 };
-                assert!(!(0..=20).any(met), "{from} to {to}");
+                assert!(!(0..=20).any(hits_node), "{from} to {to}");
             }
         }
     }
 
     #[test]
-    fn a_bow_ends_where_it_should_and_stays_on_the_stage() {
-        let view = View { width: 936.0, height: 488.0, nodes: 25, headline: true, ..View::default() };
-        let layout = Layout::new(view);
+    fn bent_tracks_reach_their_nodes_and_stay_inside_the_ring() {
+        let config = StageConfig { width: 936.0, height: 488.0, nodes: 25, headline: true, ..StageConfig::default() };
+        let layout = Layout::new(config);
         for (from, to) in (2..=25).flat_map(|other| [(1, other), (other, 1)]) {
-            let lane = lane_of(name(from, to), 0, &layout);
-            for (end, node) in [(lane.at(0.0), from), (lane.at(1.0), to)] {
+            let track = route_message(message_id(from, to), 0, &layout);
+            for (end, node) in [(track.point_at(0.0), from), (track.point_at(1.0), to)] {
                 let spot = layout.spots[usize::from(node) - 1];
-                assert!(end.distance(spot.at) < spot.gate() + 12.0, "N{from} to N{to}");
+                assert!(end.distance(spot.center) < spot.message_radius() + 12.0, "N{from} to N{to}");
             }
-            let strays = |part: u32| lane.at(f64::from(part) / 10.0).distance(layout.centre) > layout.down + 8.0;
-            assert!(!(0..=10).any(strays), "N{from} to N{to}");
+            let is_outside_ring =
+                |step: u32| track.point_at(f64::from(step) / 10.0).distance(layout.center) > layout.radius_y + 8.0;
+            assert!(!(0..=10).any(is_outside_ring), "N{from} to N{to}");
         }
     }
 
     #[test]
-    fn what_is_sent_to_the_store_passes_between_the_nodes() {
-        let of = |width, height, nodes| View { width, height, nodes, store: true, ..View::default() };
-        for (view, node) in [of(640.0, 304.0, 5), of(360.0, 351.0, 3), of(360.0, 351.0, 5)]
-            .into_iter()
-            .flat_map(|view| (1..=view.nodes).map(move |node| (view, node)))
+    fn store_tracks_pass_between_nodes() {
+        let store_config =
+            |width, height, nodes| StageConfig { width, height, nodes, store: true, ..StageConfig::default() };
+        for (config, node) in
+            [store_config(640.0, 304.0, 5), store_config(360.0, 351.0, 3), store_config(360.0, 351.0, 5)]
+                .into_iter()
+                .flat_map(|config| (1..=config.nodes).map(move |node| (config, node)))
         {
-            let layout = Layout::new(view);
-            let there = MessageName { to: Place::Store, ..name(node, 1) };
-            let back = MessageName { from: Place::Store, ..name(1, node) };
-            let lane = lane_of(there, 0, &layout);
-            for lane in [lane, lane_of(back, 0, &layout)] {
+            let layout = Layout::new(config);
+            let request = MessageId { to: ProcessId::Store, ..message_id(node, 1) };
+            let response = MessageId { from: ProcessId::Store, ..message_id(1, node) };
+            let track = route_message(request, 0, &layout);
+            for track in [track, route_message(response, 0, &layout)] {
                 let mut others = layout.spots.iter().enumerate().filter(|(index, _)| index + 1 != usize::from(node));
-                let met = others.any(|(_, spot)| {
-                    (0..=20).any(|part| lane.at(f64::from(part) / 20.0).distance(spot.at) < spot.outer())
+                let hits_node = others.any(|(_, spot)| {
+                    (0..=20)
+                        .any(|step| track.point_at(f64::from(step) / 20.0).distance(spot.center) < spot.outer_radius())
                 });
-                assert!(!met, "N{node}, {view:?}: {lane:?}");
+                assert!(!hits_node, "N{node}, {config:?}: {track:?}");
             }
-            assert!((lane.end.x - layout.store_gate.x).abs() < 16.0, "from N{node}");
+            assert!((track.end.x - layout.store_anchor.x).abs() < 16.0, "from N{node}");
         }
     }
 }

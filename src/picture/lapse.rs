@@ -1,107 +1,129 @@
-//! How long whoever leads may still be silent: a bar that runs out, and the time in words.
+//! A countdown bar that shows when the leader's lease or session expires.
 
-use super::geometry::{Point, short};
-use super::phrases::wax;
-use crate::sim::inspection::{Inspection, Shown};
+use super::geometry::{Point, fmt_num};
+use super::phrases::term_class;
+use crate::sim::inspection::{DisplayValue, Inspection};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::reign::Reign;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::Term;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::words::messages::picture_line::{countdown, or_leads};
+use crate::words::messages::picture_line::{countdown, successor_suffix};
 use std::fmt::Write;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Lapse {
-    pub leader: Place,
-    pub reign: Option<Reign>,
-    /// When it was heard of last, and when its place is lost.
-    pub from: Micros,
-    pub to: Micros,
-    /// It must renew a lease; else to be heard of is enough.
-    pub renews: bool,
-    /// Who is appointed when it is lost, where that is certain.
-    pub next: Option<Place>,
+pub struct LeaderCountdown {
+    pub leader: ProcessId,
+    pub term: Option<Term>,
+    /// When the leader last renewed its lease or sent a heartbeat.
+    pub renewed_at: Micros,
+    pub expires_at: Micros,
+    /// Whether the leader must renew a lease. Otherwise, heartbeats are enough.
+    pub is_lease: bool,
+    /// The node that will be appointed on expiry, if that is certain.
+    pub successor: Option<ProcessId>,
 }
 
-/// One process: where, how it is, and what it shows.
-pub type Told<'a> = (Place, Status, &'a Inspection);
+/// A process with its status and its inspected state.
+pub type ProcessState<'a> = (ProcessId, Status, &'a Inspection);
 
-/// What the service counts, by its own timer if it has one for this; else what those count who wait. Of those only who has seen
-/// the `newest` record may act on it.
-pub fn lapses(all: &[Told<'_>], newest: &Inspection, judge: Option<Place>) -> Option<(Micros, Micros)> {
-    let version = |page: &Inspection| page.rows.iter().find(|row| row.id == "version").map(|row| row.value.clone());
-    let counting = || {
-        let up =
-            all.iter().filter(|(place, status, _)| *status == Status::Up && (place.is_node() || judge == Some(*place)));
-        up.filter_map(|(_, _, page)| Some((page.lapses?, version(page) == version(newest))))
+/// The start and end of the leader's timeout, as tracked by the running nodes and by `service_leader`. Only a process
+/// that has seen the `newest` record can take over, so the earliest of their deadlines counts. If none has seen it, the
+/// latest deadline is used.
+pub fn leader_deadline(
+    processes: &[ProcessState<'_>],
+    newest: &Inspection,
+    service_leader: Option<ProcessId>,
+) -> Option<(Micros, Micros)> {
+    let version =
+        |inspection: &Inspection| inspection.rows.iter().find(|row| row.id == "version").map(|row| row.value.clone());
+    let deadlines = || {
+        let up = processes.iter().filter(|(process, status, _)| {
+            *status == Status::Up && (process.is_node() || service_leader == Some(*process))
+        });
+        up.filter_map(|(_, _, inspection)| Some((inspection.leader_expiry?, version(inspection) == version(newest))))
     };
-    let by_who_knows = counting().filter(|(_, knows)| *knows).map(|(lapses, _)| lapses).min_by_key(|(_, to)| *to);
-    by_who_knows.or_else(|| counting().map(|(lapses, _)| lapses).max_by_key(|(_, to)| *to))
+    let earliest_informed = deadlines()
+        .filter(|(_, is_current)| *is_current)
+        .map(|(interval, _)| interval)
+        .min_by_key(|(_, expires_at)| *expires_at);
+    earliest_informed.or_else(|| deadlines().map(|(interval, _)| interval).max_by_key(|(_, expires_at)| *expires_at))
 }
 
-/// Whom a service has on record: `holder` of a lease, or appointed `leader`, and under which number.
-pub fn recorded(page: &Inspection) -> Option<(Place, Option<Reign>, bool)> {
-    let row = |id: &str| page.rows.iter().find(|row| row.id == id).map(|row| &row.value);
-    let number = |id| if let Some(Shown::Number(number)) = row(id) { Some(Reign::counted(*number)) } else { None };
+/// The lease holder or appointed leader that a service has on record, its term, and whether it holds a lease.
+pub fn recorded_leader(inspection: &Inspection) -> Option<(ProcessId, Option<Term>, bool)> {
+    let row = |id: &str| inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value);
+    let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(Term::new(*number)) } else { None };
     match (row("holder"), row("leader")) {
-        (Some(Shown::Place(holder)), _) => Some((*holder, number("transitions"), true)),
-        (_, Some(Shown::Place(leader))) => Some((*leader, number("epoch"), false)),
+        (Some(DisplayValue::Process(holder)), _) => Some((*holder, number("transitions"), true)),
+        (_, Some(DisplayValue::Process(leader))) => Some((*leader, number("epoch"), false)),
         _ => None,
     }
 }
 
-/// Whom the service appoints if the `leader` falls now: the first other one in sync. Not before all agree that it is: it may be down,
-/// or its earlier life may count yet.
-pub fn successor(sim: &dyn Simulation, all: &[Told<'_>], newest: &Inspection, leader: Place) -> Option<Place> {
-    let Some(Shown::Places(in_sync)) = newest.rows.iter().find(|row| row.id == "in_sync").map(|row| &row.value) else {
+/// The node that the controller would appoint if `leader` failed now: the first other in-sync replica. `None` until
+/// that node agrees that it is in sync, since it may be down or its previous incarnation may still be registered.
+pub fn predict_successor(
+    sim: &dyn Simulation,
+    processes: &[ProcessState<'_>],
+    newest: &Inspection,
+    leader: ProcessId,
+) -> Option<ProcessId> {
+    let Some(DisplayValue::Processes(in_sync)) =
+        newest.rows.iter().find(|row| row.id == "in_sync").map(|row| &row.value)
+    else {
         return None;
     };
     let kernel = sim.kernel();
-    let first = *in_sync.iter().find(|&&place| place != leader)?;
-    let service = Place::Server(1);
-    let is_heard = !kernel.network.is_cut(first, service) && !kernel.network.is_cut(service, first);
-    let knows =
-        |(place, status, page): &Told<'_>| *place == first && *status == Status::Up && page.standing.title == "in_sync";
-    (is_heard && kernel.taken_out == 0 && all.iter().any(knows)).then_some(first)
+    let first = *in_sync.iter().find(|&&process| process != leader)?;
+    let service = ProcessId::Server(1);
+    let is_connected = !kernel.network.is_cut(first, service) && !kernel.network.is_cut(service, first);
+    let confirms_in_sync = |(process, status, inspection): &ProcessState<'_>| {
+        *process == first && *status == Status::Up && inspection.role_state.label_id == "in_sync"
+    };
+    (is_connected && kernel.disabled_rules == 0 && processes.iter().any(confirms_in_sync)).then_some(first)
 }
 
-impl Lapse {
-    /// The last moment at which the bar changed: it goes in steps, so that most frames leave it alone.
-    pub fn step_before(&self, now: Micros) -> Micros {
+impl LeaderCountdown {
+    /// When the bar last changed. It shrinks in steps so that most frames need no redraw.
+    pub fn last_step_at(&self, now: Micros) -> Micros {
         const STEPS: u64 = 50;
-        let whole = self.to.saturating_sub(self.from).max(1);
-        self.from + now.saturating_sub(self.from) * STEPS / whole * whole / STEPS
+        let total = self.expires_at.saturating_sub(self.renewed_at).max(1);
+        self.renewed_at + now.saturating_sub(self.renewed_at) * STEPS / total * total / STEPS
     }
 
-    /// The bar begins here and is so wide; the words stand right of it. `size` is that of their letters. The bar makes way for them if
-    /// both have only so much room.
-    pub fn markup(&self, at: Point, (wide, room): (f64, f64), size: f64, now: Micros) -> String {
-        let (whole, left) = (self.to.saturating_sub(self.from).max(1), self.to.saturating_sub(now));
-        let part = left.min(whole) as f64 / whole as f64;
-        let high = 0.75 * size;
-        let bar = |wide: f64| {
-            let [x, y, wide, high] = [at.x, at.y - high / 2.0, wide, high].map(short);
-            format!("<rect x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{high}\" rx=\"{}\"/>", short(size / 4.0))
+    /// Draws the bar at `at`, with its label to the right. The bar is narrower than `width` if the two would exceed
+    /// `available`.
+    pub fn render(&self, at: Point, (width, available): (f64, f64), font_size: f64, now: Micros) -> String {
+        let (total, remaining) =
+            (self.expires_at.saturating_sub(self.renewed_at).max(1), self.expires_at.saturating_sub(now));
+        let fraction = remaining.min(total) as f64 / total as f64;
+        let height = 0.75 * font_size;
+        let bar = |width: f64| {
+            let [x, y, width, height] = [at.x, at.y - height / 2.0, width, height].map(fmt_num);
+            format!(
+                "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{}\"/>",
+                fmt_num(font_size / 4.0)
+            )
         };
-        let (before, time) = match left {
-            0 if self.renews => (t!("stage-lease-expired", node = self.leader), String::new()),
-            _ => countdown(self.leader, left, self.renews),
+        let (prefix, time) = match remaining {
+            0 if self.is_lease => (t!("stage-lease-expired", node = self.leader), String::new()),
+            _ => countdown(self.leader, remaining, self.is_lease),
         };
-        let next = self.next.map(or_leads).unwrap_or_default();
-        // However many letters the time has.
-        let letters = 6 + before.chars().count() + next.chars().count();
-        let wide = wide.min(room - (0.8 + 0.52 * letters as f64) * size).max(0.0);
-        let mut svg = format!("<g class=\"{}\"><g class=\"country\">{}</g>", wax(self.reign), bar(wide));
-        if left > 0 {
-            let _ = write!(svg, "<g class=\"cell\">{}</g>", bar(wide * part));
+        let suffix = self.successor.map(successor_suffix).unwrap_or_default();
+        // Reserve a fixed six characters for the time so that the bar keeps its width.
+        let chars = 6 + prefix.chars().count() + suffix.chars().count();
+        let width = width.min(available - (0.8 + 0.52 * chars as f64) * font_size).max(0.0);
+        let mut svg = format!("<g class=\"{}\"><g class=\"country\">{}</g>", term_class(self.term), bar(width));
+        if remaining > 0 {
+            let _ = write!(svg, "<g class=\"cell\">{}</g>", bar(width * fraction));
         }
         let _ = write!(
             svg,
-            "</g><text class=\"record\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{before}<tspan class=\"record name\">{time}</tspan>{next}</text>",
-            short(at.x + wide + 0.8 * size),
-            short(at.y + 0.35 * size),
-            short(size),
+            "</g><text class=\"record\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{prefix}<tspan class=\"record name\">{time}</tspan>{suffix}</text>",
+            fmt_num(at.x + width + 0.8 * font_size),
+            fmt_num(at.y + 0.35 * font_size),
+            fmt_num(font_size),
         );
         svg
     }
@@ -113,85 +135,97 @@ mod tests {
     use crate::picture::scene::Scene;
     use crate::scenarios::algorithm::Algorithm;
     use crate::scenarios::scenario::Scenario;
-    use crate::sim::fault::{By, Fault, Who};
+    use crate::sim::fault::{Fault, Initiator, Target};
     use crate::sim::time::SECOND;
 
     #[test]
-    fn the_bar_goes_in_steps_and_is_empty_in_time() {
-        let lapse = Lapse { leader: Place::Node(1), reign: None, from: 1_000, to: 4_000, renews: true, next: None };
+    fn bar_shrinks_in_steps_and_empties_at_expiry() {
+        let bar = LeaderCountdown {
+            leader: ProcessId::Node(1),
+            term: None,
+            renewed_at: 1_000,
+            expires_at: 4_000,
+            is_lease: true,
+            successor: None,
+        };
         assert_eq!(
-            [0, 1_000, 1_059, 1_060, 3_999, 4_000].map(|now| lapse.step_before(now)),
+            [0, 1_000, 1_059, 1_060, 3_999, 4_000].map(|now| bar.last_step_at(now)),
             [1_000, 1_000, 1_000, 1_060, 3_940, 4_000]
         );
     }
 
     #[test]
-    fn a_service_that_is_down_gives_nobody_time() {
-        for family in ["lease", "appointed"] {
-            let mut sim = Scenario::new(Algorithm::by_id(family).expect("a family")).open().expect("opens");
+    fn crashed_service_shows_no_countdown() {
+        for protocol in ["lease", "appointed"] {
+            let mut sim = Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")).open().expect("opens");
             sim.run_until(5 * SECOND);
-            assert!(!Scene::of(sim.as_ref()).queue.is_silent, "{family}");
-            sim.inject(By::Visitor, &Fault::Crash(Who::At(Place::Server(1))));
-            let queue = Scene::of(sim.as_ref()).queue;
-            assert!(queue.is_silent && queue.lapse.is_none(), "{family}: {:?}", queue.lapse);
+            assert!(!Scene::from_sim(sim.as_ref()).service.is_unavailable, "{protocol}");
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(ProcessId::Server(1))));
+            let queue = Scene::from_sim(sim.as_ref()).service;
+            assert!(queue.is_unavailable && queue.countdown.is_none(), "{protocol}: {:?}", queue.countdown);
         }
     }
 
     #[test]
-    fn nobody_takes_the_place_before_the_bar_has_run_out() {
-        for (family, seed) in
-            ["lease", "zookeeper", "appointed"].into_iter().flat_map(|it| (1..=3).map(move |seed| (it, seed)))
+    fn leader_does_not_change_before_countdown_expires() {
+        for (protocol, seed) in ["lease", "zookeeper", "appointed"]
+            .into_iter()
+            .flat_map(|protocol| (1..=3).map(move |seed| (protocol, seed)))
         {
-            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id(family).expect("a family")) };
+            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")) };
             let mut sim = scenario.open().expect("opens");
             sim.run_until(20 * SECOND);
-            let first = Scene::of(sim.as_ref()).queue.lapse.expect("somebody leads");
-            assert!(first.from <= sim.now() && first.to > sim.now(), "{family}, {seed}: {first:?}");
-            sim.inject(By::Visitor, &Fault::Crash(Who::At(first.leader)));
+            let first = Scene::from_sim(sim.as_ref()).service.countdown.expect("a leader");
+            assert!(first.renewed_at <= sim.now() && first.expires_at > sim.now(), "{protocol}, {seed}: {first:?}");
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(first.leader)));
             let mut last = first;
             while last.leader == first.leader {
-                assert!(sim.now() < 200 * SECOND, "{family}, {seed}: {last:?}");
+                assert!(sim.now() < 200 * SECOND, "{protocol}, {seed}: {last:?}");
                 sim.step();
-                let Some(now) = Scene::of(sim.as_ref()).queue.lapse else { continue };
+                let Some(current) = Scene::from_sim(sim.as_ref()).service.countdown else { continue };
                 assert!(
-                    now.leader == first.leader || sim.now() >= last.to,
-                    "{family}, {seed}: {last:?} at {}",
+                    current.leader == first.leader || sim.now() >= last.expires_at,
+                    "{protocol}, {seed}: {last:?} at {}",
                     sim.now()
                 );
-                last = now;
+                last = current;
             }
         }
     }
 
     #[test]
-    fn who_is_said_to_lead_next_does() {
-        let mut said = 0;
+    fn predicted_successor_becomes_leader() {
+        let mut predictions = 0;
         for seed in 1..=12 {
-            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("appointed").expect("a family")) };
+            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("appointed").expect("a known protocol")) };
             let mut sim = scenario.open().expect("opens");
-            let first = Place::Node(2 + (seed % 3) as u8);
-            let before = match seed % 4 {
-                0 => Fault::Crash(Who::At(first)),
-                1 => Fault::Isolate(Who::At(first)),
-                2 => Fault::Pause(Who::At(first)),
+            let first = ProcessId::Node(2 + (seed % 3) as u8);
+            let fault = match seed % 4 {
+                0 => Fault::Crash(Target::Process(first)),
+                1 => Fault::Isolate(Target::Process(first)),
+                2 => Fault::Pause(Target::Process(first)),
                 _ => Fault::Heal,
             };
             sim.run_until(5 * SECOND);
-            sim.inject(By::Visitor, &before);
-            // It may be back before the controller takes it for dead.
+            sim.inject(Initiator::User, &fault);
+            // The node may restart before the controller declares it dead.
             sim.run_until(sim.now() + seed * SECOND / 4);
-            sim.inject(By::Visitor, &Fault::Restart(Who::At(first)));
+            sim.inject(Initiator::User, &Fault::Restart(Target::Process(first)));
             sim.run_until(sim.now() + seed * SECOND / 8);
-            let Some(Lapse { leader, next: Some(next), .. }) = Scene::of(sim.as_ref()).queue.lapse else { continue };
-            said += 1;
-            sim.inject(By::Visitor, &Fault::Crash(Who::At(leader)));
-            while Scene::of(sim.as_ref()).queue.lapse.is_none_or(|lapse| lapse.leader == leader) {
-                assert!(sim.now() < 60 * SECOND, "seed {seed}: nobody follows {leader}");
+            let Some(LeaderCountdown { leader, successor: Some(next), .. }) =
+                Scene::from_sim(sim.as_ref()).service.countdown
+            else {
+                continue;
+            };
+            predictions += 1;
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+            while Scene::from_sim(sim.as_ref()).service.countdown.is_none_or(|countdown| countdown.leader == leader) {
+                assert!(sim.now() < 60 * SECOND, "seed {seed}: no successor to {leader}");
                 sim.step();
             }
-            let lapse = Scene::of(sim.as_ref()).queue.lapse;
-            assert_eq!(lapse.map(|lapse| lapse.leader), Some(next), "seed {seed}");
+            let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
+            assert_eq!(countdown.map(|countdown| countdown.leader), Some(next), "seed {seed}");
         }
-        assert!(said > 6, "{said} times");
+        assert!(predictions > 6, "{predictions} times");
     }
 }

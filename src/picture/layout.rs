@@ -1,68 +1,69 @@
-//! Where everything stands on the stage: a pure function of the room there is and of how many take part.
-//! One unit is one sixteenth of the root font size, so that text keeps its size whatever the room.
+//! Positions everything on the stage, as a pure function of the available size and the number of processes.
+//!
+//! One stage pixel is 1/16 rem, so text keeps its size however large the stage is.
 
 mod ring;
 pub mod rows;
 
 use super::geometry::{Point, Rect};
 use super::placing::place_blocks;
-use ring::{angle, ring, sizes_of};
+use ring::{angle, arrange_ring, preferred_radii};
 
-/// The room a stage has, and what it must hold.
+/// The size of the stage and what it must show.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct View {
+pub struct StageConfig {
     pub width: f64,
     pub height: f64,
     pub nodes: u8,
-    /// Servers of a recipe: the nodes then stand in a row above one box.
+    /// The number of coordination service servers. If there are any, the nodes form a row above the service box.
     pub servers: u8,
-    /// The box is open: its servers stand in it one by one, otherwise as three small ones.
-    pub open: bool,
-    /// Keep room for the store's ledger at the right.
+    /// Whether the service box shows its servers at full size.
+    pub expanded: bool,
+    /// Reserve space on the right for the store's ledger.
     pub store: bool,
-    /// Keep room at the right for the key, or for what is offered in its place.
-    pub key: bool,
-    /// Keep room for the headline at the upper left.
+    /// Reserve space on the right for the legend, or for the panel that replaces it.
+    pub legend: bool,
+    /// Reserve space at the upper left for the headline.
     pub headline: bool,
-    /// Beside the nodes are cards, which are higher than log strips.
+    /// Show a state card next to each node. Cards are taller than log strips.
     pub cards: bool,
-    /// Beside each node stands the log it keeps.
+    /// Show a log strip next to each node.
     pub logs: bool,
     pub projector: bool,
-    /// Do without log strips, captions and key, so that the ring has room.
-    pub small: bool,
+    /// Omit log strips, captions and the legend to make space for the ring.
+    pub force_compact: bool,
 }
 
-impl View {
-    /// Phones and small frames: no log strips, no captions, no key.
+impl StageConfig {
+    /// Whether to omit log strips, captions and the legend, as on phones and in small embeds.
     pub fn is_compact(&self) -> bool {
-        self.small || self.width < WIDE || self.height < 340.0
+        self.force_compact || self.width < COMPACT_BREAKPOINT_PX || self.height < 340.0
     }
 
-    /// Wide enough for margins at both sides: words at the left, the store or panels at the right. The ring stands between
-    /// them and never moves.
+    /// Whether the stage is wide enough for two margins: the headline on the left, and the store or panels on the
+    /// right. The ring then has a fixed position between them.
     pub fn has_margins(&self) -> bool {
-        self.headline && !self.small && self.width >= ROOMY && self.height >= 430.0
+        self.headline && !self.force_compact && self.width >= MARGINS_BREAKPOINT_PX && self.height >= 430.0
     }
 
-    /// A window that is low for its width, with nothing beside the nodes: the ring takes the width.
-    pub fn is_low(&self) -> bool {
-        let is_framed = self.headline || self.is_compact();
-        is_framed && self.width > 2.0 * self.height && !self.shows_kept() && !self.has_margins()
+    /// Whether the stage is short for its width and shows no node state, so that the ring can use the full width.
+    pub fn is_short(&self) -> bool {
+        let is_constrained = self.headline || self.is_compact();
+        is_constrained && self.width > 2.0 * self.height && !self.shows_node_state() && !self.has_margins()
     }
 
-    /// Beside each node stands what it keeps: its log, or a card where the family has one.
-    pub fn shows_kept(&self) -> bool {
+    /// Whether each node has a log strip or a state card next to it.
+    pub fn shows_node_state(&self) -> bool {
         self.logs || self.cards
     }
 
-    /// More nodes than can be told apart by more than name and shape.
+    /// Whether there are too many nodes to show more than a name and a shape for each.
     pub fn is_dense(&self) -> bool {
         self.nodes > 9
     }
 }
 
-/// Which side of a node its caption and its log strip are on.
+/// The side of a node on which its caption and log strip are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
     Below,
@@ -71,293 +72,307 @@ pub enum Side {
     Above,
 }
 
-/// Where one node stands, with all that belongs to it.
+/// The position of a node and of the elements attached to it.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Spot {
-    pub at: Point,
+pub struct NodeSpot {
+    pub center: Point,
     pub radius: f64,
     pub badge: Point,
-    /// Of no size where it is not drawn.
+    /// Bounds of the vote slip. Empty if the slip is not drawn.
     pub slip: Rect,
-    /// Caption and log strip, if there is room for them.
+    /// Bounds of the details block (caption, and log strip or card), if there is space for it.
     pub block: Option<(Rect, Side)>,
 }
 
-impl Spot {
-    fn new(at: Point, radius: f64) -> Spot {
+impl NodeSpot {
+    fn new(center: Point, radius: f64) -> NodeSpot {
         let slip = if radius < 36.0 {
-            Rect::around(at.shifted(0.72 * radius + 10.0, 0.66 * radius + 9.0), 26.0, 17.0)
+            Rect::from_center(center.offset(0.72 * radius + 10.0, 0.66 * radius + 9.0), 26.0, 17.0)
         } else {
-            Rect::around(at.shifted(0.75 * radius + 17.0, 0.62 * radius + 13.0), 30.0, 19.0)
+            Rect::from_center(center.offset(0.75 * radius + 17.0, 0.62 * radius + 13.0), 30.0, 19.0)
         };
-        Spot { at, radius, badge: at.shifted(-0.825 * radius, -0.775 * radius), slip, block: None }
+        NodeSpot { center, radius, badge: center.offset(-0.825 * radius, -0.775 * radius), slip, block: None }
     }
 
-    /// The outer edge of the timer ring.
-    pub fn outer(&self) -> f64 {
-        self.radius + RING
+    /// The radius including the timer ring.
+    pub fn outer_radius(&self) -> f64 {
+        self.radius + RING_MARGIN_PX
     }
 
-    /// Where messages start and end.
-    pub fn gate(&self) -> f64 {
+    /// The distance from the center at which message tracks start and end.
+    pub fn message_radius(&self) -> f64 {
         self.radius + 12.0
     }
 }
 
-/// The whole arrangement.
+/// The computed positions of everything on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Layout {
-    pub view: View,
-    /// Nodes first, then servers: the order of the world's slots.
-    pub spots: Vec<Spot>,
-    pub centre: Point,
-    pub across: f64,
-    pub down: f64,
+    pub config: StageConfig,
+    /// Indexed by slot: nodes first, then servers.
+    pub spots: Vec<NodeSpot>,
+    pub center: Point,
+    pub radius_x: f64,
+    pub radius_y: f64,
     pub headline: Option<Rect>,
     pub store: Option<Rect>,
-    /// Where messages to and from the store end.
-    pub store_gate: Point,
-    pub key: Option<Rect>,
-    /// The box around the servers of a recipe.
-    pub ensemble: Option<Rect>,
-    /// In it: where the queue of znodes is drawn.
-    pub queue: Option<Rect>,
-    /// Where votes are counted just now: no message speaks there.
-    pub counts: Vec<Rect>,
+    /// The point where messages to and from the store end.
+    pub store_anchor: Point,
+    pub legend: Option<Rect>,
+    /// The box around the coordination service's servers.
+    pub service_box: Option<Rect>,
+    /// The part of `service_box` that shows the znode queue.
+    pub queue_area: Option<Rect>,
+    /// Bounds of the vote tallies currently shown. Speech bubbles avoid them.
+    pub tally_rects: Vec<Rect>,
 }
 
-/// From the node's edge to the outer edge of its timer ring.
-pub const RING: f64 = 10.0;
-/// A server in the closed box.
-pub const PIP: f64 = 13.0;
-/// An ensemble's box narrower than this has its servers closer together and a smaller button.
-const TIGHT: f64 = 410.0;
-const EDGE: f64 = 6.0;
-/// Half a badge.
-pub const BADGE: f64 = 13.5;
-/// From here on words have room beside the ring.
-const WIDE: f64 = 620.0;
-const SIDE_COLUMN: f64 = 262.0;
-/// From here on there are margins.
-pub const ROOMY: f64 = 1_180.0;
-const MARGIN: f64 = 296.0;
-const COLUMN: f64 = 230.0;
-const SMALL_SIDE_COLUMN: f64 = 206.0;
+/// Distance from a node's edge to the outer edge of its timer ring.
+pub const RING_MARGIN_PX: f64 = 10.0;
+/// Radius of a server in the collapsed service box.
+pub const MINI_SERVER_RADIUS_PX: f64 = 13.0;
+/// A service box narrower than this packs its servers closer and has a smaller button.
+const NARROW_SERVICE_WIDTH_PX: f64 = 410.0;
+const EDGE_MARGIN_PX: f64 = 6.0;
+pub const BADGE_RADIUS_PX: f64 = 13.5;
+/// The minimum width at which the headline fits next to the ring.
+const COMPACT_BREAKPOINT_PX: f64 = 620.0;
+const SIDE_COLUMN_PX: f64 = 262.0;
+/// The minimum width at which the stage has side margins.
+pub const MARGINS_BREAKPOINT_PX: f64 = 1_180.0;
+const MARGIN_PX: f64 = 296.0;
+const HEADLINE_COLUMN_PX: f64 = 230.0;
+const SMALL_SIDE_COLUMN_PX: f64 = 206.0;
 
 impl Layout {
-    /// In projector mode nodes are 15 % larger, or as much as fits. Where the whole has no room, less is drawn of it.
-    pub fn new(view: View) -> Layout {
-        let sizes: &[f64] = if view.projector { &[1.15, 1.07, 1.0] } else { &[1.0] };
-        for &size in sizes {
-            let layout = Layout::sized(view, size);
-            let is_right = layout.roominess() > 0.0 && (layout.has_all_blocks() || !view.projector);
-            if is_right || view.is_compact() {
+    /// Computes the layout, falling back to the compact one if it does not fit. Presentation mode enlarges nodes by up
+    /// to 15%.
+    pub fn new(config: StageConfig) -> Layout {
+        let scales: &[f64] = if config.projector { &[1.15, 1.07, 1.0] } else { &[1.0] };
+        for &scale in scales {
+            let layout = Layout::with_scale(config, scale);
+            let fits = layout.score() > 0.0 && (layout.has_all_blocks() || !config.projector);
+            if fits || config.is_compact() {
                 return layout;
             }
         }
-        Layout::new(View { small: true, ..view })
+        Layout::new(StageConfig { force_compact: true, ..config })
     }
 
-    /// For a stage beside which other things have columns of their own: nothing is kept free at its right.
-    pub fn alone(view: View) -> Layout {
-        let with = |kept: f64| View { width: view.width + kept, ..view };
-        let kept = [MARGIN, SIDE_COLUMN].into_iter().find(|&kept| side_column(&with(kept)) == kept);
-        let mut layout = Layout::new(with(kept.unwrap_or(0.0)));
-        // Nothing counts the votes there: each voter bears its own.
-        layout.spots.iter_mut().for_each(|spot| spot.slip = Spot::new(spot.at, spot.radius).slip);
+    /// Computes a layout that reserves nothing on the right, for a stage whose panels are outside it.
+    pub fn without_side_column(config: StageConfig) -> Layout {
+        let widened = |extra_width: f64| StageConfig { width: config.width + extra_width, ..config };
+        let extra_width = [MARGIN_PX, SIDE_COLUMN_PX]
+            .into_iter()
+            .find(|&extra_width| side_column_width(&widened(extra_width)) == extra_width);
+        let mut layout = Layout::new(widened(extra_width.unwrap_or(0.0)));
+        // These stages have no tallies, so every voter shows its own vote slip.
+        layout.spots.iter_mut().for_each(|spot| spot.slip = NodeSpot::new(spot.center, spot.radius).slip);
         layout
     }
 
-    /// The headline stands beside the top node, left of the ring, or above it: wherever that leaves the ring largest.
-    fn sized(view: View, size: f64) -> Layout {
-        let arranged = |x: f64, y: f64| Layout::arranged(view, size, Point::new(x, y));
-        if view.has_margins() {
-            return arranged(left_margin(&view), 0.0);
+    /// Puts the headline next to the top node, left of the ring or above it, whichever leaves the largest ring.
+    fn with_scale(config: StageConfig, scale: f64) -> Layout {
+        let with_inset = |x: f64, y: f64| Layout::arrange(config, scale, Point::new(x, y));
+        if config.has_margins() {
+            return with_inset(left_margin(&config), 0.0);
         }
-        if view.is_compact() && has_headline(&view) {
-            return arranged(COLUMN, 0.0);
+        if config.is_compact() && has_headline(&config) {
+            return with_inset(HEADLINE_COLUMN_PX, 0.0);
         }
-        if !has_headline(&view) {
-            return arranged(0.0, 0.0);
+        if !has_headline(&config) {
+            return with_inset(0.0, 0.0);
         }
-        let mut best = arranged(0.0, headline_needs(view.width - side_column(&view) - 32.0) + 12.0);
+        let mut best = with_inset(0.0, headline_height(config.width - side_column_width(&config) - 32.0) + 12.0);
         for column in [0.0, 230.0, 290.0, 200.0] {
-            let other = arranged(column, 0.0);
-            if other.roominess() > best.roominess() {
+            let other = with_inset(column, 0.0);
+            if other.score() > best.score() {
                 best = other;
             }
         }
         best
     }
 
-    /// The same with each node moved by so much, as far as nodes may stand.
-    pub fn moved(mut self, by: &[Point]) -> Layout {
-        if by.is_empty() {
+    /// Moves each node by its offset, keeping it on the stage.
+    pub fn with_offsets(mut self, offsets: &[Point]) -> Layout {
+        if offsets.is_empty() {
             return self;
         }
-        let right = self.view.width - side_column(&self.view);
-        let bottom = self.ensemble.map_or(self.view.height, |room| room.y);
-        let nodes = usize::from(self.view.nodes);
-        for (spot, by) in self.spots.iter_mut().take(nodes).zip(by) {
-            let far = spot.outer() + EDGE;
-            let x = (spot.at.x + by.x).min(right - far).max(far);
-            let y = (spot.at.y + by.y).min(bottom - far).max(far);
-            *spot = Spot::new(Point::new(x, y), spot.radius);
+        let right = self.config.width - side_column_width(&self.config);
+        let bottom = self.service_box.map_or(self.config.height, |rect| rect.y);
+        let nodes = usize::from(self.config.nodes);
+        for (spot, offset) in self.spots.iter_mut().take(nodes).zip(offsets) {
+            let margin = spot.outer_radius() + EDGE_MARGIN_PX;
+            let x = (spot.center.x + offset.x).min(right - margin).max(margin);
+            let y = (spot.center.y + offset.y).min(bottom - margin).max(margin);
+            *spot = NodeSpot::new(Point::new(x, y), spot.radius);
         }
-        self.leave_out_slips();
+        self.hide_unused_slips();
         self.spots.iter_mut().for_each(|spot| spot.block = None);
         place_blocks(&mut self);
         self
     }
 
-    /// A node's ballot is drawn with what it keeps.
-    fn leave_out_slips(&mut self) {
-        if self.view.is_compact() || !self.view.shows_kept() {
-            self.spots.iter_mut().for_each(|spot| spot.slip = Rect::around(spot.at, 0.0, 0.0));
+    /// Hides the vote slips unless node state is shown.
+    fn hide_unused_slips(&mut self) {
+        if self.config.is_compact() || !self.config.shows_node_state() {
+            self.spots.iter_mut().for_each(|spot| spot.slip = Rect::from_center(spot.center, 0.0, 0.0));
         }
     }
 
     fn has_all_blocks(&self) -> bool {
-        self.spots.iter().take(usize::from(self.view.nodes)).all(|spot| spot.block.is_some())
+        self.spots.iter().take(usize::from(self.config.nodes)).all(|spot| spot.block.is_some())
     }
 
-    /// How large the ring or the row is; 0 where the headline or a service has no room.
-    fn roominess(&self) -> f64 {
-        let nodes = &self.spots[..usize::from(self.view.nodes.max(1))];
-        let (size, is_large) = match self.ensemble {
-            Some(room) => (nodes[0].radius, !nodes.iter().any(|spot| room.meets_disc(spot.at, spot.outer() + 4.0))),
+    /// Rates the layout by the size of its ring or row. Returns 0 if the headline or the service box does not fit.
+    fn score(&self) -> f64 {
+        let nodes = &self.spots[..usize::from(self.config.nodes.max(1))];
+        let (size, is_large) = match self.service_box {
+            Some(rect) => (
+                nodes[0].radius,
+                !nodes.iter().any(|spot| rect.intersects_circle(spot.center, spot.outer_radius() + 4.0)),
+            ),
             None => {
-                let is_large = self.view.is_dense() || nodes[0].radius > 0.7 * sizes_of(&self.view).0;
-                (self.across.min(self.down), is_large)
+                let is_large = self.config.is_dense() || nodes[0].radius > 0.7 * preferred_radii(&self.config).0;
+                (self.radius_x.min(self.radius_y), is_large)
             }
         };
-        let is_inside = nodes.iter().all(|spot| spot.at.x + spot.outer() < self.view.width - side_column(&self.view));
-        let width = self.headline.map_or(0.0, |room| room.w);
-        match is_large && is_inside && (width > 0.0 || !has_headline(&self.view)) {
+        let is_inside = nodes
+            .iter()
+            .all(|spot| spot.center.x + spot.outer_radius() < self.config.width - side_column_width(&self.config));
+        let width = self.headline.map_or(0.0, |rect| rect.w);
+        match is_large && is_inside && (width > 0.0 || !has_headline(&self.config)) {
             true if width > 0.0 && width < 200.0 => 0.8 * size,
             true => size,
             false => 0.0,
         }
     }
 
-    /// The nodes keep so far from the left and from above, for the headline.
-    fn arranged(view: View, size: f64, inset: Point) -> Layout {
-        let side = side_column(&view);
-        let arena = view.width - side;
-        let mut layout = match rows::brought().filter(|_| view.servers > 0) {
-            Some(rows) => rows(view, arena, inset),
-            None => ring(view, arena, size, inset),
+    /// Computes a layout that leaves `inset` free at the left and top for the headline.
+    fn arrange(config: StageConfig, scale: f64, inset: Point) -> Layout {
+        let side_width = side_column_width(&config);
+        let area_width = config.width - side_width;
+        let mut layout = match rows::registered().filter(|_| config.servers > 0) {
+            Some(arrange_row) => arrange_row(config, area_width, inset),
+            None => arrange_ring(config, area_width, scale, inset),
         };
-        layout.leave_out_slips();
-        layout.store = (view.store && side > 0.0).then(|| store_box(&view, side));
-        layout.store_gate = match layout.store {
+        layout.hide_unused_slips();
+        layout.store = (config.store && side_width > 0.0).then(|| store_rect(&config, side_width));
+        layout.store_anchor = match layout.store {
             Some(store) => Point::new(store.x - 8.0, store.y + store.h.min(260.0) / 2.0),
-            None => Point::new(view.width - 14.0, 14.0),
+            None => Point::new(config.width - 14.0, 14.0),
         };
-        layout.key = (view.key && side > 0.0 && !view.is_compact() && view.height >= key_needs(&view)).then(|| {
-            // The left margin is free below the headline.
-            let x = if view.has_margins() { 24.0 } else { view.width - 246.0 };
-            Rect::new(x, view.height - 128.0, 230.0, 116.0)
+        layout.legend = (config.legend
+            && side_width > 0.0
+            && !config.is_compact()
+            && config.height >= min_height_for_legend(&config))
+        .then(|| {
+            // The left margin has space below the headline.
+            let x = if config.has_margins() { 24.0 } else { config.width - 246.0 };
+            Rect::new(x, config.height - 128.0, 230.0, 116.0)
         });
-        layout.headline = has_headline(&view).then(|| headline_box(&layout, inset)).flatten();
+        layout.headline = has_headline(&config).then(|| headline_rect(&layout, inset)).flatten();
         place_blocks(&mut layout);
         layout
     }
 
-    /// The box of everything that is drawn whatever happens: nothing else may be put there.
-    pub fn is_free(&self, room: Rect, leave_out: Option<usize>) -> bool {
-        let whole = Rect::new(2.0, 2.0, self.view.width - side_column(&self.view) - 4.0, self.view.height - 4.0);
-        let fixed = [self.headline, self.store, self.key, self.ensemble];
-        whole.holds(room)
-            && !fixed.iter().flatten().chain(&self.counts).any(|other| other.meets(room))
+    /// Whether `rect` is on the stage and overlaps nothing in the layout, apart from the details block of node
+    /// `ignore_block`.
+    pub fn is_free(&self, rect: Rect, ignore_block: Option<usize>) -> bool {
+        let bounds =
+            Rect::new(2.0, 2.0, self.config.width - side_column_width(&self.config) - 4.0, self.config.height - 4.0);
+        let fixed = [self.headline, self.store, self.legend, self.service_box];
+        bounds.contains(rect)
+            && !fixed.iter().flatten().chain(&self.tally_rects).any(|other| other.intersects(rect))
             && !self.spots.iter().enumerate().any(|(index, spot)| {
-                room.meets_disc(spot.at, spot.outer() + 1.0)
-                    || room.meets_disc(spot.badge, BADGE)
-                    || room.meets(spot.slip)
-                    || leave_out != Some(index) && spot.block.is_some_and(|(block, _)| block.meets(room))
+                rect.intersects_circle(spot.center, spot.outer_radius() + 1.0)
+                    || rect.intersects_circle(spot.badge, BADGE_RADIUS_PX)
+                    || rect.intersects(spot.slip)
+                    || ignore_block != Some(index) && spot.block.is_some_and(|(block, _)| block.intersects(rect))
             })
     }
 
-    /// Where the ensemble's box has its words, left of its servers, and the button that opens it, right of them.
-    pub fn ensemble_words(&self) -> Option<(Rect, Rect)> {
-        let (room, first) = self.queue.and(self.ensemble).zip(self.spots.get(usize::from(self.view.nodes)))?;
-        let (inset, high) = if self.view.has_margins() { (20.0, 46.0) } else { (12.0, 34.0) };
-        let wide = first.at.x - first.radius - 6.0 - room.x - inset;
-        let words = Rect::new(room.x + inset, first.at.y - high / 2.0, wide.min(200.0), high);
-        let wide = match (room.w < TIGHT, self.view.open) {
+    /// Bounds of the service box's status text (left of the servers) and of its expand button (right of them).
+    pub fn service_header_rects(&self) -> Option<(Rect, Rect)> {
+        let (rect, first) =
+            self.queue_area.and(self.service_box).zip(self.spots.get(usize::from(self.config.nodes)))?;
+        let (inset, height) = if self.config.has_margins() { (20.0, 46.0) } else { (12.0, 34.0) };
+        let width = first.center.x - first.radius - 6.0 - rect.x - inset;
+        let status = Rect::new(rect.x + inset, first.center.y - height / 2.0, width.min(200.0), height);
+        let width = match (rect.w < NARROW_SERVICE_WIDTH_PX, self.config.expanded) {
             (false, _) => 88.0,
             (true, false) => 80.0,
             (true, true) => 56.0,
         };
-        Some((words, Rect::new(room.right() - wide - inset, first.at.y - 16.0, wide, 32.0)))
+        Some((status, Rect::new(rect.right() - width - inset, first.center.y - 16.0, width, 32.0)))
     }
 
-    /// What serves the nodes is drawn as one: what its servers tell each other is inside.
-    pub fn is_closed(&self) -> bool {
-        self.view.servers == 1 || self.view.servers > 1 && !self.view.open
+    /// Whether the service is drawn as a single box, which hides the messages between its servers.
+    pub fn is_service_collapsed(&self) -> bool {
+        self.config.servers == 1 || self.config.servers > 1 && !self.config.expanded
     }
 
-    /// The angle of a node on the ring, in degrees from three o'clock.
+    /// A node's angle on the ring, in degrees clockwise from the positive x axis.
     pub fn angle(&self, index: usize) -> f64 {
-        angle(index, self.view.nodes)
+        angle(index, self.config.nodes)
     }
 }
 
-/// What the store, or what is offered in its place, takes at the right.
-pub(super) fn side_column(view: &View) -> f64 {
-    match (view.is_compact(), view.store) {
-        // For the last row the ring is larger, and nothing hangs beside it.
-        _ if view.has_margins() && view.projector && !view.store => 64.0,
-        _ if view.has_margins() => MARGIN,
-        (_, true) if view.width >= 760.0 => SIDE_COLUMN,
-        (true, true) if view.width >= 480.0 => SMALL_SIDE_COLUMN,
-        (false, false) if view.key && view.width >= 900.0 => SIDE_COLUMN,
+/// The width reserved on the right for the store, or for the panel that replaces it.
+pub(super) fn side_column_width(config: &StageConfig) -> f64 {
+    match (config.is_compact(), config.store) {
+        // Presentation mode has no side panel, which leaves more space for the ring.
+        _ if config.has_margins() && config.projector && !config.store => 64.0,
+        _ if config.has_margins() => MARGIN_PX,
+        (_, true) if config.width >= 760.0 => SIDE_COLUMN_PX,
+        (true, true) if config.width >= 480.0 => SMALL_SIDE_COLUMN_PX,
+        (false, false) if config.legend && config.width >= 900.0 => SIDE_COLUMN_PX,
         _ => 0.0,
     }
 }
 
-/// Words for the last row need more of it.
-pub(super) fn left_margin(view: &View) -> f64 {
-    if view.projector { 0.3 * view.width } else { MARGIN }
+/// Width of the left margin. Presentation mode needs more for its larger text.
+pub(super) fn left_margin(config: &StageConfig) -> f64 {
+    if config.projector { 0.3 * config.width } else { MARGIN_PX }
 }
 
-fn store_box(view: &View, side: f64) -> Rect {
-    let width = side - 32.0;
-    if view.is_compact() {
-        return Rect::new(view.width - width - 12.0, 12.0, width, view.height - 24.0);
+fn store_rect(config: &StageConfig, side_width: f64) -> Rect {
+    let width = side_width - 32.0;
+    if config.is_compact() {
+        return Rect::new(config.width - width - 12.0, 12.0, width, config.height - 24.0);
     }
-    let below = if view.height >= key_needs(view) { 150.0 } else { 16.0 };
-    Rect::new(view.width - width - 16.0, 22.0, width, view.height - 22.0 - below)
+    let bottom_margin = if config.height >= min_height_for_legend(config) { 150.0 } else { 16.0 };
+    Rect::new(config.width - width - 16.0, 22.0, width, config.height - 22.0 - bottom_margin)
 }
 
-/// The ledger needs the height more than the legend does.
-fn key_needs(view: &View) -> f64 {
-    if view.store { 560.0 } else { 400.0 }
+/// The stage height needed to show the legend. The ledger has priority over it.
+fn min_height_for_legend(config: &StageConfig) -> f64 {
+    if config.store { 560.0 } else { 400.0 }
 }
 
-fn has_headline(view: &View) -> bool {
-    // In a low frame words have a column of their own, or none beside a store.
-    let has_column = !view.is_compact() || !view.store || view.width >= 900.0;
-    view.headline && view.width >= WIDE && has_column
+fn has_headline(config: &StageConfig) -> bool {
+    // On a compact stage the headline needs its own column, which fits alongside the store only at large widths.
+    let has_column = !config.is_compact() || !config.store || config.width >= 900.0;
+    config.headline && config.width >= COMPACT_BREAKPOINT_PX && has_column
 }
 
-/// The narrower, the more lines.
-fn headline_needs(width: f64) -> f64 {
+/// Estimates the height of the headline when it is wrapped to `width`.
+fn headline_height(width: f64) -> f64 {
     48.0 + 17_400.0 / width
 }
 
-/// The widest box at the upper left that covers nothing.
-fn headline_box(layout: &Layout, inset: Point) -> Option<Rect> {
-    if layout.view.has_margins() {
-        return Some(Rect::new(24.0, 48.0, left_margin(&layout.view) - 32.0, 176.0));
+/// The widest rectangle at the upper left that overlaps nothing.
+fn headline_rect(layout: &Layout, inset: Point) -> Option<Rect> {
+    if layout.config.has_margins() {
+        return Some(Rect::new(24.0, 48.0, left_margin(&layout.config) - 32.0, 176.0));
     }
-    if layout.view.is_compact() {
-        return Some(Rect::new(16.0, 12.0, inset.x - 24.0, layout.view.height - 24.0));
+    if layout.config.is_compact() {
+        return Some(Rect::new(16.0, 12.0, inset.x - 24.0, layout.config.height - 24.0));
     }
-    let room = |width: u16| Rect::new(20.0, 16.0, f64::from(width), headline_needs(f64::from(width)));
+    let rect_with_width = |width: u16| Rect::new(20.0, 16.0, f64::from(width), headline_height(f64::from(width)));
     if inset.y > 0.0 {
-        return Some(room((layout.view.width - side_column(&layout.view)) as u16 - 32));
+        return Some(rect_with_width((layout.config.width - side_column_width(&layout.config)) as u16 - 32));
     }
-    let is_free = |room: &Rect| layout.is_free(Rect { w: room.w + 10.0, h: room.h + 4.0, ..*room }, None);
-    (150..=272).rev().map(room).find(is_free)
+    let is_free = |rect: &Rect| layout.is_free(Rect { w: rect.w + 10.0, h: rect.h + 4.0, ..*rect }, None);
+    (150..=272).rev().map(rect_with_width).find(is_free)
 }

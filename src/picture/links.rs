@@ -1,51 +1,54 @@
-//! Links as SVG: a thin line, a wide one to hit, and what is wrong with it.
+//! Draws the network links between processes, with their faults and click targets.
 
-use super::facts::LinkFacts;
-use super::geometry::{Lane, Point, short};
+use super::facts::LinkModel;
+use super::geometry::{Point, Track, fmt_num};
 use super::layout::Layout;
-use super::phrases::name;
-use crate::sim::place::{Census, Place};
+use super::phrases::process_name;
+use crate::sim::place::{ProcessId, Topology};
 use crate::words::messages::picture as say;
 use std::fmt::Write;
 
-/// The part of the way at which a cut link ends.
-pub const WALL: f64 = 0.2;
+/// The fraction of a cut link at which its barrier is drawn.
+pub const BARRIER_FRACTION: f64 = 0.2;
 
-/// All links between processes. Those that a partition cuts need no walls where its line tells: in a ring.
-pub fn links_markup(links: &[LinkFacts], layout: &Layout, is_parted: bool) -> String {
-    let census = Census { nodes: layout.view.nodes, servers: layout.view.servers };
+/// Draws all links. In the ring layout, links that cross a partition have no barriers, because the partition line shows
+/// the cut.
+pub fn render_links(links: &[LinkModel], layout: &Layout, is_partitioned: bool) -> String {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
     let mut svg = String::new();
     for link in links {
-        let is_told = is_parted && link.cut_there && link.cut_back;
-        let in_row = layout.view.servers > 0;
-        // Clients of a service talk to its servers only: a whole link between two of them says nothing.
-        let is_idle = in_row && link.a.is_node() == link.b.is_node() && (is_told || !link.cut_there && !link.cut_back);
-        if is_idle {
+        let crosses_partition = is_partitioned && link.cut_a_to_b && link.cut_b_to_a;
+        let in_row = layout.config.servers > 0;
+        // Clients talk only to servers, so skip links within either group unless they were cut individually.
+        let is_irrelevant = in_row
+            && link.a.is_node() == link.b.is_node()
+            && (crosses_partition || !link.cut_a_to_b && !link.cut_b_to_a);
+        if is_irrelevant {
             continue;
         }
-        let spot = |place: Place| layout.spots.get(census.slot(place));
+        let spot = |process: ProcessId| layout.spots.get(topology.slot(process));
         let (Some(from), Some(to)) = (spot(link.a), spot(link.b)) else { continue };
-        let straight = Lane::new(from.at, from.outer(), to.at, to.outer(), 0.0);
+        let straight = Track::new(from.center, from.outer_radius(), to.center, to.outer_radius(), 0.0);
         let _ = write!(
             svg,
             "<g class=\"link{}\"{} data-a=\"{}\" data-b=\"{}\">{}<path class=\"hit\" d=\"{}\"/></g>",
-            class(link),
-            spoken(link),
+            link_class(link),
+            aria_attrs(link),
             link.a.code(),
             link.b.code(),
-            if is_told && !in_row {
-                format!("<path class=\"lk parted\" d=\"{}\"/>", line(from.at, to.at))
+            if crosses_partition && !in_row {
+                format!("<path class=\"lk parted\" d=\"{}\"/>", line_path(from.center, to.center))
             } else {
-                line_markup(link, from.at, to.at, &straight, from.outer(), to.outer())
+                render_link_line(link, from.center, to.center, &straight, from.outer_radius(), to.outer_radius())
             },
-            line(straight.start, straight.end),
+            line_path(straight.start, straight.end),
         );
     }
     svg
 }
 
-fn class(link: &LinkFacts) -> &'static str {
-    match (link.cut_there && link.cut_back, link.cut_there || link.cut_back, link.slow, link.lossy) {
+fn link_class(link: &LinkModel) -> &'static str {
+    match (link.cut_a_to_b && link.cut_b_to_a, link.cut_a_to_b || link.cut_b_to_a, link.slow, link.lossy) {
         (true, _, _, _) => " cut",
         (_, true, _, _) => " one-way",
         (_, _, true, _) => " slow",
@@ -54,10 +57,10 @@ fn class(link: &LinkFacts) -> &'static str {
     }
 }
 
-/// What a screen reader says of it. A whole link is no news: with nine nodes there are 36 of them.
-fn spoken(link: &LinkFacts) -> String {
-    let (a, b) = (name(link.a), name(link.b));
-    let words = match (link.cut_there, link.cut_back) {
+/// ARIA attributes for a link. Healthy links are hidden from screen readers, since nine nodes have 36 of them.
+fn aria_attrs(link: &LinkModel) -> String {
+    let (a, b) = (process_name(link.a), process_name(link.b));
+    let text = match (link.cut_a_to_b, link.cut_b_to_a) {
         (true, true) => t!("stage-link-cut", a, b),
         (true, false) => say::link_cut_one_way(&a, &b, [&a, &b]),
         (false, true) => say::link_cut_one_way(&a, &b, [&b, &a]),
@@ -65,77 +68,87 @@ fn spoken(link: &LinkFacts) -> String {
         _ if link.lossy => t!("stage-link-lossy", a, b),
         _ => return " aria-hidden=\"true\"".into(),
     };
-    format!(" role=\"img\" aria-label=\"{words}\"")
+    format!(" role=\"img\" aria-label=\"{text}\"")
 }
 
-fn line(start: Point, end: Point) -> String {
-    format!("M{} {}L{} {}", short(start.x), short(start.y), short(end.x), short(end.y))
+fn line_path(start: Point, end: Point) -> String {
+    format!("M{} {}L{} {}", fmt_num(start.x), fmt_num(start.y), fmt_num(end.x), fmt_num(end.y))
 }
 
-fn line_markup(link: &LinkFacts, a: Point, b: Point, straight: &Lane, gate_a: f64, gate_b: f64) -> String {
-    match (link.cut_there, link.cut_back) {
-        (false, false) => format!("<path class=\"lk\" d=\"{}\"/>", line(a, b)),
+fn render_link_line(link: &LinkModel, a: Point, b: Point, straight: &Track, radius_a: f64, radius_b: f64) -> String {
+    match (link.cut_a_to_b, link.cut_b_to_a) {
+        (false, false) => format!("<path class=\"lk\" d=\"{}\"/>", line_path(a, b)),
         (true, true) => {
-            // A wall at either end: where what is sent from there stops.
-            let walls = [WALL, 1.0 - WALL].map(|part| straight.start.towards(straight.end, part));
+            // Draw a barrier near each end, where messages from that side stop.
+            let barriers =
+                [BARRIER_FRACTION, 1.0 - BARRIER_FRACTION].map(|fraction| straight.start.lerp(straight.end, fraction));
             format!(
                 "<path class=\"lk\" d=\"{}{}\"/><path class=\"wall\" d=\"{}{}\"/>",
-                line(a, walls[0]),
-                line(walls[1], b),
-                wall(walls[0], straight.degrees),
-                wall(walls[1], straight.degrees)
+                line_path(a, barriers[0]),
+                line_path(barriers[1], b),
+                barrier_path(barriers[0], straight.degrees),
+                barrier_path(barriers[1], straight.degrees)
             )
         }
-        (there, _) => {
-            let (from, to, gate_from, gate_to) = if there { (a, b, gate_a, gate_b) } else { (b, a, gate_b, gate_a) };
-            let closed = Lane::new(from, gate_from, to, gate_to, 4.0);
-            let open = Lane::new(to, gate_to, from, gate_from, 4.0);
-            let stop = closed.start.towards(closed.end, WALL);
+        (cut_a_to_b, _) => {
+            let (from, to, from_radius, to_radius) =
+                if cut_a_to_b { (a, b, radius_a, radius_b) } else { (b, a, radius_b, radius_a) };
+            let blocked = Track::new(from, from_radius, to, to_radius, 4.0);
+            let open = Track::new(to, to_radius, from, from_radius, 4.0);
+            let stop = blocked.start.lerp(blocked.end, BARRIER_FRACTION);
             format!(
                 "<path class=\"lk\" d=\"{}\"/><path class=\"wall\" d=\"{}\"/><path class=\"lk open\" d=\"{}\"/>{}",
-                line(closed.start, stop),
-                wall(stop, closed.degrees),
-                line(open.start, open.end),
-                arrow_head(open.end, open.degrees, "lk-head")
+                line_path(blocked.start, stop),
+                barrier_path(stop, blocked.degrees),
+                line_path(open.start, open.end),
+                render_arrowhead(open.end, open.degrees, "lk-head")
             )
         }
     }
 }
 
-fn wall(at: Point, degrees: f64) -> String {
-    let (above, below) = (at.around(8.0, 8.0, degrees - 90.0), at.around(8.0, 8.0, degrees + 90.0));
-    line(above, below)
+fn barrier_path(at: Point, degrees: f64) -> String {
+    let (above, below) = (at.on_ellipse(8.0, 8.0, degrees - 90.0), at.on_ellipse(8.0, 8.0, degrees + 90.0));
+    line_path(above, below)
 }
 
-/// A triangle whose tip is here.
-pub fn arrow_head(tip: Point, degrees: f64, class: &str) -> String {
-    let back = tip.around(9.0, 9.0, degrees + 180.0);
-    let (left, right) = (back.around(4.0, 4.0, degrees - 90.0), back.around(4.0, 4.0, degrees + 90.0));
+/// Draws a triangle that points in the direction of `degrees`.
+pub fn render_arrowhead(tip: Point, degrees: f64, class: &str) -> String {
+    let back = tip.on_ellipse(9.0, 9.0, degrees + 180.0);
+    let (left, right) = (back.on_ellipse(4.0, 4.0, degrees - 90.0), back.on_ellipse(4.0, 4.0, degrees + 90.0));
     format!(
         "<path class=\"{class}\" d=\"M{} {}L{} {}L{} {}z\"/>",
-        short(tip.x),
-        short(tip.y),
-        short(left.x),
-        short(left.y),
-        short(right.x),
-        short(right.y)
+        fmt_num(tip.x),
+        fmt_num(tip.y),
+        fmt_num(left.x),
+        fmt_num(left.y),
+        fmt_num(right.x),
+        fmt_num(right.y)
     )
 }
 
-/// Thin arrows from those who wait to those they wait for.
-pub fn waits_markup(waits: &[(Place, Place)], layout: &Layout) -> String {
-    let census = Census { nodes: layout.view.nodes, servers: layout.view.servers };
+/// Draws a thin arrow from each waiting process to the process that it waits for.
+pub fn render_wait_arrows(waits: &[(ProcessId, ProcessId)], layout: &Layout) -> String {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
     let mut svg = String::new();
     for &(from, to) in waits {
-        let (Some(here), Some(there)) = (layout.spots.get(census.slot(from)), layout.spots.get(census.slot(to))) else {
+        let (Some(from_spot), Some(to_spot)) =
+            (layout.spots.get(topology.slot(from)), layout.spots.get(topology.slot(to)))
+        else {
             continue;
         };
-        let lane = Lane::new(here.at, here.outer() + 2.0, there.at, there.outer() + 2.0, 0.0);
+        let track = Track::new(
+            from_spot.center,
+            from_spot.outer_radius() + 2.0,
+            to_spot.center,
+            to_spot.outer_radius() + 2.0,
+            0.0,
+        );
         let _ = write!(
             svg,
             "<path class=\"waits\" d=\"{}\"/>{}",
-            line(lane.start, lane.end),
-            arrow_head(lane.end, lane.degrees, "waits-head")
+            line_path(track.start, track.end),
+            render_arrowhead(track.end, track.degrees, "waits-head")
         );
     }
     svg
@@ -146,17 +159,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_wrong_with_a_link_is_spoken() {
-        let whole = LinkFacts {
-            a: Place::Node(1),
-            b: Place::Node(2),
-            cut_there: false,
-            cut_back: false,
+    fn only_faulty_links_have_an_aria_label() {
+        let healthy = LinkModel {
+            a: ProcessId::Node(1),
+            b: ProcessId::Node(2),
+            cut_a_to_b: false,
+            cut_b_to_a: false,
             slow: false,
             lossy: false,
         };
-        assert_eq!(spoken(&whole), " aria-hidden=\"true\"");
-        let one_way = LinkFacts { cut_back: true, ..whole };
-        assert_eq!(spoken(&one_way), " role=\"img\" aria-label=\"Link between N1 and N2, N2 cannot reach N1\"");
+        assert_eq!(aria_attrs(&healthy), " aria-hidden=\"true\"");
+        let one_way = LinkModel { cut_b_to_a: true, ..healthy };
+        assert_eq!(aria_attrs(&one_way), " role=\"img\" aria-label=\"Link between N1 and N2, N2 cannot reach N1\"");
     }
 }

@@ -1,60 +1,68 @@
-//! The logs of all nodes side by side: who has which entry, and up to where it is settled for good.
+//! A table that compares the logs of all nodes and shows which entries are committed.
 
-use crate::sim::inspection::Cell;
-use crate::sim::place::Place;
+use crate::sim::inspection::LogCell;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 
-/// So many entries stand beside each other; older ones are left out.
-pub const COLUMNS: u64 = 12;
+/// The most log entries shown. Older entries are omitted.
+pub const MAX_COLUMNS: u64 = 12;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LogTable {
-    /// The index of the first column.
-    pub first: u64,
+    /// The log index of the first column.
+    pub first_index: u64,
     pub columns: u64,
-    /// Up to this index entries are settled.
-    pub settled: u64,
+    /// The highest committed index in the table, or 0 if there is none.
+    pub commit_index: u64,
     pub rows: Vec<LogRow>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LogRow {
-    pub place: Place,
-    /// By column, and whether others have settled on another entry there.
-    pub cells: Vec<Option<(Cell, bool)>>,
-    /// Settled entries that it lacks.
+    pub process: ProcessId,
+    /// The node's entry in each column, and whether it conflicts with the entry committed at that index.
+    pub cells: Vec<Option<(LogCell, bool)>>,
+    /// The number of committed entries that the node lacks.
     pub missing: u64,
 }
 
-/// None where nodes keep no log.
-pub fn log_table(sim: &dyn Simulation) -> Option<LogTable> {
-    let pages: Vec<_> = sim.kernel().census.nodes().map(|place| (place, sim.inspect(place))).collect();
-    let is_log = |cells: &[Cell]| cells.iter().all(|cell| cell.letter == ' ');
-    let logs: Vec<(Place, u64, &[Cell])> =
-        pages.iter().map(|(place, page)| (*place, page.strip_start.max(1), &page.strip[..])).collect();
+/// Returns `None` if the nodes have no logs.
+pub fn build_log_table(sim: &dyn Simulation) -> Option<LogTable> {
+    let inspections: Vec<_> = sim.kernel().topology.nodes().map(|process| (process, sim.inspect(process))).collect();
+    let is_log = |cells: &[LogCell]| cells.iter().all(|cell| cell.prefix == ' ');
+    let logs: Vec<(ProcessId, u64, &[LogCell])> = inspections
+        .iter()
+        .map(|(process, inspection)| (*process, inspection.log_start.max(1), &inspection.log[..]))
+        .collect();
     if logs.iter().all(|(.., cells)| cells.is_empty()) || !logs.iter().all(|(.., cells)| is_log(cells)) {
         return None;
     }
-    let last = logs.iter().map(|(_, start, cells)| start + cells.len() as u64 - 1).max()?;
-    let first = last.saturating_sub(COLUMNS - 1).max(1);
-    let at = |(_, start, cells): &(Place, u64, &[Cell]), index: u64| {
+    let last_index = logs.iter().map(|(_, start, cells)| start + cells.len() as u64 - 1).max()?;
+    let first_index = last_index.saturating_sub(MAX_COLUMNS - 1).max(1);
+    let entry_at = |(_, start, cells): &(ProcessId, u64, &[LogCell]), index: u64| {
         index.checked_sub(*start).and_then(|offset| cells.get(offset as usize).copied())
     };
-    let settled_at = |index: u64| logs.iter().filter_map(|log| at(log, index)).find(|cell| cell.settled);
-    let settled = (first..=last).filter(|&index| settled_at(index).is_some()).max().unwrap_or(0);
-    let row = |log: &(Place, u64, &[Cell])| {
+    let committed_at = |index: u64| logs.iter().filter_map(|log| entry_at(log, index)).find(|cell| cell.settled);
+    let commit_index = (first_index..=last_index).filter(|&index| committed_at(index).is_some()).max().unwrap_or(0);
+    let row = |log: &(ProcessId, u64, &[LogCell])| {
         let cell = |index: u64| {
-            let own = at(log, index)?;
-            Some((own, settled_at(index).is_some_and(|settled| settled.reign != own.reign)))
+            let own = entry_at(log, index)?;
+            Some((own, committed_at(index).is_some_and(|committed| committed.term != own.term)))
         };
-        let lacks = |&index: &u64| settled_at(index).is_some() && cell(index).is_none_or(|(_, is_other)| is_other);
+        let is_missing =
+            |&index: &u64| committed_at(index).is_some() && cell(index).is_none_or(|(_, conflicts)| conflicts);
         LogRow {
-            place: log.0,
-            cells: (first..=last).map(cell).collect(),
-            missing: (first..=last).filter(lacks).count() as u64,
+            process: log.0,
+            cells: (first_index..=last_index).map(cell).collect(),
+            missing: (first_index..=last_index).filter(is_missing).count() as u64,
         }
     };
-    Some(LogTable { first, columns: last + 1 - first, settled, rows: logs.iter().map(row).collect() })
+    Some(LogTable {
+        first_index,
+        columns: last_index + 1 - first_index,
+        commit_index,
+        rows: logs.iter().map(row).collect(),
+    })
 }
 
 #[cfg(test)]
@@ -62,42 +70,44 @@ mod tests {
     use super::*;
     use crate::scenarios::algorithm::Algorithm;
     use crate::scenarios::scenario::Scenario;
-    use crate::sim::fault::{By, Fault, Who};
-    use crate::sim::request::Word;
+    use crate::sim::fault::{Fault, Initiator, Target};
+    use crate::sim::request::ShortText;
     use crate::sim::time::SECOND;
 
-    fn run(family: &str) -> Box<dyn Simulation> {
-        let mut sim = Scenario::new(Algorithm::by_id(family).expect(family)).open_with_history(1_000).expect("opens");
+    fn run(protocol: &str) -> Box<dyn Simulation> {
+        let mut sim =
+            Scenario::new(Algorithm::by_id(protocol).expect(protocol)).open_with_history(1_000).expect("opens");
         sim.run_until(3 * SECOND);
         sim
     }
 
     #[test]
-    fn an_entry_that_one_node_lacks_is_counted_and_one_that_is_not_settled_stands_behind_the_line() {
+    fn counts_missing_entries_and_excludes_uncommitted_from_commit_index() {
         let mut sim = run("raft");
-        let leader = sim.kernel().resolve(Who::Leader).expect("a leader");
-        let away = sim.kernel().census.nodes().find(|&node| node != leader).expect("another");
-        let write = |sim: &mut Box<dyn Simulation>, word: &str| {
-            let word = Word::new(word).expect("a word");
-            sim.inject(By::Visitor, &Fault::Request(word, Who::At(leader)));
+        let leader = sim.kernel().resolve(Target::Leader).expect("a leader");
+        let isolated = sim.kernel().topology.nodes().find(|&node| node != leader).expect("another");
+        let write = |sim: &mut Box<dyn Simulation>, value: &str| {
+            let value = ShortText::new(value).expect("a valid value");
+            sim.inject(Initiator::User, &Fault::Write(value, Target::Process(leader)));
             let until = sim.now() + SECOND;
             sim.run_until(until);
         };
-        sim.inject(By::Visitor, &Fault::Isolate(Who::At(away)));
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(isolated)));
         write(&mut sim, "a");
-        let table = log_table(sim.as_ref()).expect("logs");
-        let row =
-            |table: &LogTable, place: Place| table.rows.iter().find(|row| row.place == place).cloned().expect("a row");
-        assert_eq!((row(&table, away).missing, row(&table, leader).missing), (1, 0));
-        assert_eq!(table.settled, table.columns);
-        sim.inject(By::Visitor, &Fault::Isolate(Who::At(leader)));
+        let table = build_log_table(sim.as_ref()).expect("logs");
+        let row = |table: &LogTable, process: ProcessId| {
+            table.rows.iter().find(|row| row.process == process).cloned().expect("a row")
+        };
+        assert_eq!((row(&table, isolated).missing, row(&table, leader).missing), (1, 0));
+        assert_eq!(table.commit_index, table.columns);
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(leader)));
         write(&mut sim, "b");
-        let table = log_table(sim.as_ref()).expect("logs");
-        assert!(row(&table, leader).cells.len() as u64 > table.settled || row(&table, leader).missing > 0);
+        let table = build_log_table(sim.as_ref()).expect("logs");
+        assert!(row(&table, leader).cells.len() as u64 > table.commit_index || row(&table, leader).missing > 0);
     }
 
     #[test]
-    fn who_keeps_no_log_has_no_table() {
-        assert_eq!(log_table(run("bully").as_ref()), None);
+    fn protocol_without_log_has_no_table() {
+        assert_eq!(build_log_table(run("bully").as_ref()), None);
     }
 }

@@ -1,10 +1,8 @@
-//! The picture of a cluster, without a browser: the page's stage and every exported picture are drawn by it.
+//! Draws the stage, the diagram of a cluster, as SVG. Both the web app and exported images use it, and it needs no
+//! browser.
 //!
-//! Where things stand: [`geometry`], [`layout`], `placing` (nothing overlaps). What is drawn, taken from a world: [`facts`], [`scene`],
-//! [`uses`], [`motion`] (where things are at an instant). The drawing as SVG text: [`portrait`] (a node) with its `badge` and what lies
-//! `beside` it, [`tally`] and [`seats`] (of votes), [`countries`] (of several leaders), [`links`], [`glyphs`] and [`courses`]
-//! (messages), their `lanes` and their `speech`, [`partition`], [`queue`] (of znodes) or [`record`] (of another service), [`lapse`] (of
-//! whoever leads there), [`ledger`] and [`work`] (of leaders), [`log_table`], [`legend`], [`defs`]. The few words: [`phrases`].
+//! A `Scene` captures what to draw from a simulation, a `Layout` positions it, and the `render_*` functions produce the
+//! markup.
 
 pub mod badge;
 pub mod beside;

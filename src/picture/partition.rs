@@ -1,98 +1,102 @@
-//! The line of a partition: one smooth curve around each smaller group, between its nodes and the others. Where they do not
-//! stand side by side, it goes from the middle around each of them. In a row the cut links tell.
+//! Draws a network partition as a curve around every group except the largest. A group whose nodes are not adjacent
+//! gets a loop from the center around each node. The row layout has no curve and shows cut links instead.
 
-use super::facts::PartitionFacts;
-use super::geometry::{Point, Rect, cosine_sine, short, smooth_path};
+use super::facts::PartitionModel;
+use super::geometry::{Point, Rect, cos_sin, fmt_num, smooth_path};
 use super::layout::Layout;
-use super::phrases::milliseconds;
-use super::placing::free_tag;
-use super::seats::Cut;
-use crate::sim::place::Place;
+use super::phrases::format_ms;
+use super::placing::place_label;
+use super::seats::Obstacles;
+use crate::sim::place::ProcessId;
 use std::fmt::Write;
 
-/// A partition as it is drawn.
+/// The SVG paths and the label of a partition.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Division {
+pub struct PartitionLine {
     pub paths: Vec<String>,
-    pub tag: Option<(Rect, String)>,
-    /// What the line covers, piece by piece.
-    pub line: Vec<Rect>,
+    pub label: Option<(Rect, String)>,
+    /// Small rectangles that together cover the line.
+    pub bounds: Vec<Rect>,
 }
 
-impl Division {
-    /// What it takes of the stage: the room of its words, if it has any, and then its line.
-    pub fn rooms(&self) -> Cut {
-        (self.tag.as_ref().map(|(room, _)| *room), self.line.clone())
+impl PartitionLine {
+    /// The areas that other elements must avoid: the label, if any, and the line.
+    pub fn obstacles(&self) -> Obstacles {
+        (self.label.as_ref().map(|(rect, _)| *rect), self.bounds.clone())
     }
 }
 
-/// Small rooms along this way, so wide.
-fn along(way: &[Point], wide: f64) -> Vec<Rect> {
-    let piece = move |ends: &[Point]| {
+/// Covers a polyline with squares of side `width`.
+fn cover_with_rects(polyline: &[Point], width: f64) -> Vec<Rect> {
+    let segment_rects = move |ends: &[Point]| {
         let (from, to) = (ends[0], ends[1]);
         let steps = (from.distance(to) / 10.0).ceil().max(1.0) as u32;
-        (0..=steps).map(move |step| Rect::around(from.towards(to, f64::from(step) / f64::from(steps)), wide, wide))
+        (0..=steps).map(move |step| Rect::from_center(from.lerp(to, f64::from(step) / f64::from(steps)), width, width))
     };
-    way.windows(2).flat_map(piece).collect()
+    polyline.windows(2).flat_map(segment_rects).collect()
 }
 
-pub fn division(facts: &PartitionFacts, layout: &Layout) -> Division {
-    if facts.groups.is_empty() {
-        return Division::default();
+pub fn layout_partition(partition: &PartitionModel, layout: &Layout) -> PartitionLine {
+    if partition.groups.is_empty() {
+        return PartitionLine::default();
     }
-    let nodes = usize::from(layout.view.nodes);
-    let groups = group_of_each(facts, nodes);
+    let nodes = usize::from(layout.config.nodes);
+    let groups = group_indices(partition, nodes);
     let largest = largest_group(&groups);
-    let (mut paths, mut line) = (Vec::new(), Vec::new());
+    let (mut paths, mut bounds) = (Vec::new(), Vec::new());
     let mut ends: Vec<Point> = Vec::new();
-    let smaller = (0..facts.groups.len()).filter(|&group| group != largest && layout.view.servers == 0);
-    for group in smaller {
-        let Some(arc) = arc_of(&groups, group) else {
+    let other_groups = (0..partition.groups.len()).filter(|&group| group != largest && layout.config.servers == 0);
+    for group in other_groups {
+        let Some(arc) = contiguous_arc(&groups, group) else {
             let members: Vec<usize> = (0..nodes).filter(|&index| groups[index] == group).collect();
-            paths.extend((!members.is_empty()).then(|| around_each(layout, &members)));
-            line.extend(
-                members.iter().flat_map(|&index| along(&[layout.centre, layout.spots[index].at], 2.0 * WAY + 6.0)),
-            );
+            paths.extend((!members.is_empty()).then(|| loop_around_nodes(layout, &members)));
+            bounds.extend(members.iter().flat_map(|&index| {
+                cover_with_rects(&[layout.center, layout.spots[index].center], 2.0 * CORRIDOR_HALF_WIDTH_PX + 6.0)
+            }));
             continue;
         };
-        let curve = around(layout, arc);
+        let curve = curve_around_arc(layout, arc);
         ends.extend([curve[curve.len() - 1], curve[0]]);
         paths.push(smooth_path(&curve));
-        line.extend(along(&curve, 16.0));
+        bounds.extend(cover_with_rects(&curve, 16.0));
     }
-    let words = match facts.since {
-        Some(at) => t!("stage-partition-heal-since", time = milliseconds(at)),
+    let text = match partition.since {
+        Some(at) => t!("stage-partition-heal-since", time = format_ms(at)),
         None => t!("stage-partition-heal").to_owned(),
     };
-    let size = (14.0 + 6.9 * words.chars().count() as f64, 26.0);
-    // In a row above the nodes: below them run their messages.
-    let over = layout.spots.first().filter(|_| layout.view.servers > 0);
-    ends.extend(over.map(|spot| Point::new(layout.centre.x, spot.at.y - spot.outer() - 24.0)));
-    let preferred: Vec<Point> = ends.iter().flat_map(|&end| beside(end, size)).chain(corners(layout)).collect();
-    let tag = (!layout.view.is_compact()).then(|| (free_tag(layout, size, &preferred), words));
-    Division { paths, tag, line }
+    let size = (14.0 + 6.9 * text.chars().count() as f64, 26.0);
+    // In the row layout, put the label above the nodes, because messages run below them.
+    let row_node = layout.spots.first().filter(|_| layout.config.servers > 0);
+    ends.extend(row_node.map(|spot| Point::new(layout.center.x, spot.center.y - spot.outer_radius() - 24.0)));
+    let preferred: Vec<Point> =
+        ends.iter().flat_map(|&end| label_candidates(end, size)).chain(fallback_label_positions(layout)).collect();
+    let label = (!layout.config.is_compact()).then(|| (place_label(layout, size, &preferred), text));
+    PartitionLine { paths, label, bounds }
 }
 
-fn beside(end: Point, size: (f64, f64)) -> Vec<Point> {
-    let reach = size.0 / 2.0;
+fn label_candidates(end: Point, size: (f64, f64)) -> Vec<Point> {
+    let half_width = size.0 / 2.0;
     let steps = [0.0, 18.0, -18.0, 36.0, -36.0, 60.0, -60.0];
-    steps.iter().flat_map(|&dy| [0.0, 0.6, -0.6, 1.0, -1.0].map(|part| end.shifted(part * reach, dy))).collect()
+    steps
+        .iter()
+        .flat_map(|&dy| [0.0, 0.6, -0.6, 1.0, -1.0].map(|fraction| end.offset(fraction * half_width, dy)))
+        .collect()
 }
 
-fn corners(layout: &Layout) -> Vec<Point> {
-    let (width, height) = (layout.view.width, layout.view.height);
+fn fallback_label_positions(layout: &Layout) -> Vec<Point> {
+    let (width, height) = (layout.config.width, layout.config.height);
     vec![
         Point::new(90.0, height - 20.0),
-        Point::new(layout.centre.x, height - 18.0),
+        Point::new(layout.center.x, height - 18.0),
         Point::new(width * 0.6, height - 18.0),
         Point::new(90.0, 150.0),
     ]
 }
 
-/// Nodes named in no group stay with the first.
-fn group_of_each(facts: &PartitionFacts, nodes: usize) -> Vec<usize> {
+/// The group index of each node. Nodes in no group belong to the first.
+fn group_indices(partition: &PartitionModel, nodes: usize) -> Vec<usize> {
     (1..=nodes as u8)
-        .map(|number| facts.groups.iter().position(|group| group.contains(&Place::Node(number))).unwrap_or(0))
+        .map(|number| partition.groups.iter().position(|group| group.contains(&ProcessId::Node(number))).unwrap_or(0))
         .collect()
 }
 
@@ -101,8 +105,9 @@ fn largest_group(groups: &[usize]) -> usize {
     groups.iter().copied().max_by_key(|&group| (size(group), std::cmp::Reverse(group))).unwrap_or(0)
 }
 
-/// The first and last node of a group whose members stand side by side.
-fn arc_of(groups: &[usize], group: usize) -> Option<(usize, usize)> {
+/// The first and last node index of a group whose nodes are adjacent on the ring. The last index may wrap past the node
+/// count.
+fn contiguous_arc(groups: &[usize], group: usize) -> Option<(usize, usize)> {
     let count = groups.len();
     let is_in = |index: usize| groups[index % count] == group;
     let starts: Vec<usize> = (0..count).filter(|&index| is_in(index) && !is_in(index + count - 1)).collect();
@@ -111,114 +116,123 @@ fn arc_of(groups: &[usize], group: usize) -> Option<(usize, usize)> {
     Some((first, first + length - 1))
 }
 
-fn around(layout: &Layout, (first, last): (usize, usize)) -> Vec<Point> {
-    let step = 360.0 / f64::from(layout.view.nodes.max(1));
+fn curve_around_arc(layout: &Layout, (first, last): (usize, usize)) -> Vec<Point> {
+    let step = 360.0 / f64::from(layout.config.nodes.max(1));
     let start = layout.angle(first) - step / 2.0;
     let end = layout.angle(last) + step / 2.0;
-    let at = |part: f64, degrees: f64| layout.centre.around(layout.across * part, layout.down * part, degrees);
+    let point_at =
+        |scale: f64, degrees: f64| layout.center.on_ellipse(layout.radius_x * scale, layout.radius_y * scale, degrees);
     let middle = (start + end) / 2.0;
-    let reach = |degrees: f64| {
-        let mut part = 1.34;
-        while part > 0.7 && !is_inside(layout, at(part, degrees)) {
-            part -= 0.03;
+    let max_scale = |degrees: f64| {
+        let mut scale = 1.34;
+        while scale > 0.7 && !is_inside(layout, point_at(scale, degrees)) {
+            scale -= 0.03;
         }
-        part
+        scale
     };
-    let (far_start, far_end) = (reach(start), reach(end));
+    let (start_scale, end_scale) = (max_scale(start), max_scale(end));
     let spread = (end - start) / 2.0;
     let inner = if spread > 100.0 { 0.36 } else { 0.46 };
-    let mut curve = vec![at(far_start, start)];
-    curve.extend((far_start > 1.04).then(|| at(0.94, start)));
-    curve.push(at(0.62, start + spread * 0.18));
-    curve.push(at(inner, middle));
-    curve.push(at(0.62, end - spread * 0.18));
-    curve.extend((far_end > 1.04).then(|| at(0.94, end)));
-    curve.push(at(far_end, end));
+    let mut curve = vec![point_at(start_scale, start)];
+    curve.extend((start_scale > 1.04).then(|| point_at(0.94, start)));
+    curve.push(point_at(0.62, start + spread * 0.18));
+    curve.push(point_at(inner, middle));
+    curve.push(point_at(0.62, end - spread * 0.18));
+    curve.extend((end_scale > 1.04).then(|| point_at(0.94, end)));
+    curve.push(point_at(end_scale, end));
     curve
 }
 
-/// Half as wide as the way to a node that the line goes around.
-const WAY: f64 = 18.0;
+/// Half the width of the corridor from the center to an enclosed node.
+const CORRIDOR_HALF_WIDTH_PX: f64 = 18.0;
 
-/// From the middle a way to each of these nodes, and a loop around it.
-fn around_each(layout: &Layout, members: &[usize]) -> String {
-    let (cosine, sine) = cosine_sine(180.0 / f64::from(layout.view.nodes.max(3)));
+/// SVG path data with a corridor from the center to each member, and a loop around it.
+fn loop_around_nodes(layout: &Layout, members: &[usize]) -> String {
+    let (cos, sin) = cos_sin(180.0 / f64::from(layout.config.nodes.max(3)));
     let mut path = String::new();
     for &index in members {
         let spot = &layout.spots[index];
-        let (far, reach) = (layout.centre.distance(spot.at), spot.outer() + 5.0);
-        let (x, y) = ((spot.at.x - layout.centre.x) / far, (spot.at.y - layout.centre.y) / far);
-        let along = |far: f64, aside: f64| {
-            let at = layout.centre.shifted(x * far - y * aside, y * far + x * aside);
-            format!("{} {}", short(at.x), short(at.y))
+        let (distance, radius) = (layout.center.distance(spot.center), spot.outer_radius() + 5.0);
+        let (x, y) = ((spot.center.x - layout.center.x) / distance, (spot.center.y - layout.center.y) / distance);
+        let point_text = |distance: f64, lateral: f64| {
+            let at = layout.center.offset(x * distance - y * lateral, y * distance + x * lateral);
+            format!("{} {}", fmt_num(at.x), fmt_num(at.y))
         };
-        let gate = far - (reach * reach - WAY * WAY).max(0.0).sqrt();
-        // Ways to neighbours part here.
-        let fork = (1.5 * WAY * cosine / sine).min(gate);
+        let loop_start = distance - (radius * radius - CORRIDOR_HALF_WIDTH_PX * CORRIDOR_HALF_WIDTH_PX).max(0.0).sqrt();
+        // Corridors to adjacent nodes diverge at this distance from the center.
+        let fork = (1.5 * CORRIDOR_HALF_WIDTH_PX * cos / sin).min(loop_start);
         let _ = write!(
             path,
             "{}{}L{}A{r} {r} 0 1 1 {}L{}",
             if path.is_empty() { "M" } else { "L" },
-            along(fork, -WAY),
-            along(gate, -WAY),
-            along(gate, WAY),
-            along(fork, WAY),
-            r = short(reach)
+            point_text(fork, -CORRIDOR_HALF_WIDTH_PX),
+            point_text(loop_start, -CORRIDOR_HALF_WIDTH_PX),
+            point_text(loop_start, CORRIDOR_HALF_WIDTH_PX),
+            point_text(fork, CORRIDOR_HALF_WIDTH_PX),
+            r = fmt_num(radius)
         );
     }
     path + "Z"
 }
 
 fn is_inside(layout: &Layout, point: Point) -> bool {
-    let right = layout.store.map_or(layout.view.width, |store| store.x);
-    let in_words = layout.headline.is_some_and(|room| room.meets_disc(point, 16.0));
-    point.x > 8.0 && point.y > 8.0 && point.x < right - 12.0 && point.y < layout.view.height - 8.0 && !in_words
+    let right = layout.store.map_or(layout.config.width, |store| store.x);
+    let in_headline = layout.headline.is_some_and(|rect| rect.intersects_circle(point, 16.0));
+    point.x > 8.0 && point.y > 8.0 && point.x < right - 12.0 && point.y < layout.config.height - 8.0 && !in_headline
 }
 
-/// "N1 N2 | N3 N4 N5".
-pub fn sides_in_words(sides: &[Vec<Place>]) -> String {
-    let side = |places: &Vec<Place>| places.iter().map(Place::to_string).collect::<Vec<_>>().join(" ");
-    sides.iter().map(side).collect::<Vec<_>>().join(" | ")
+/// Formats partition groups as `N1 N2 | N3 N4 N5`.
+pub fn format_groups(groups: &[Vec<ProcessId>]) -> String {
+    let format_group =
+        |processes: &Vec<ProcessId>| processes.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(" ");
+    groups.iter().map(format_group).collect::<Vec<_>>().join(" | ")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::View;
+    use crate::picture::layout::StageConfig;
 
     fn layout(nodes: u8) -> Layout {
-        Layout::new(View { width: 936.0, height: 488.0, nodes, store: true, headline: true, ..View::default() })
+        Layout::new(StageConfig {
+            width: 936.0,
+            height: 488.0,
+            nodes,
+            store: true,
+            headline: true,
+            ..StageConfig::default()
+        })
     }
 
-    fn cut(groups: &[&[u8]]) -> PartitionFacts {
-        let groups = groups.iter().map(|group| group.iter().map(|&n| Place::Node(n)).collect()).collect();
-        PartitionFacts { groups, since: Some(520_000) }
+    fn partition_of(groups: &[&[u8]]) -> PartitionModel {
+        let groups = groups.iter().map(|group| group.iter().map(|&n| ProcessId::Node(n)).collect()).collect();
+        PartitionModel { groups, since: Some(520_000) }
     }
 
     #[test]
-    fn neighbours_are_parted_by_one_curve_and_the_tag_is_free() {
+    fn adjacent_group_gets_one_curve_and_an_unobstructed_label() {
         for nodes in 3..=9_u8 {
             let layout = layout(nodes);
             for size in 1..nodes {
                 let first: Vec<u8> = (1..=size).collect();
                 let rest: Vec<u8> = (size + 1..=nodes).collect();
-                let division = division(&cut(&[&first, &rest]), &layout);
-                assert_eq!(division.paths.len(), 1, "{nodes} nodes, {size} apart");
-                let (tag, words) = division.tag.expect("a tag");
-                assert_eq!(words, "Partition at 520 ms · Heal");
-                assert!(layout.is_free(tag, None), "{nodes} nodes, {size} apart: tag at {tag:?}");
+                let line = layout_partition(&partition_of(&[&first, &rest]), &layout);
+                assert_eq!(line.paths.len(), 1, "{nodes} nodes, {size} apart");
+                let (label, text) = line.label.expect("a label");
+                assert_eq!(text, "Partition at 520 ms · Heal");
+                assert!(layout.is_free(label, None), "{nodes} nodes, {size} apart: label at {label:?}");
             }
         }
     }
 
     #[test]
-    fn a_group_across_the_start_of_the_ring_is_one_arc() {
-        assert_eq!(arc_of(&[0, 0, 1, 1, 0], 0), Some((4, 6)));
-        assert_eq!(arc_of(&[0, 1, 0, 1], 0), None);
+    fn group_that_wraps_around_the_ring_is_one_arc() {
+        assert_eq!(contiguous_arc(&[0, 0, 1, 1, 0], 0), Some((4, 6)));
+        assert_eq!(contiguous_arc(&[0, 1, 0, 1], 0), None);
     }
 
     #[test]
-    fn whoever_is_in_no_group_stays_with_the_first() {
-        assert_eq!(group_of_each(&cut(&[&[1], &[3]]), 3), [0, 0, 1]);
+    fn ungrouped_node_joins_first_group() {
+        assert_eq!(group_indices(&partition_of(&[&[1], &[3]]), 3), [0, 0, 1]);
     }
 }

@@ -1,52 +1,53 @@
-//! The few words of the stage, and how names, reigns and times are written on it.
+//! Text on the stage: labels, captions, screen reader descriptions and formatting helpers.
 
-use super::facts::{Membership, NodeFacts};
-use crate::sim::event::Loss;
-use crate::sim::inspection::Shown;
+use super::facts::{Membership, NodeModel};
+use crate::sim::event::LossReason;
+use crate::sim::inspection::DisplayValue;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
 use crate::sim::time::Micros;
 use crate::words::catalog::{self, Message};
-use crate::words::lookup::plain;
-use crate::words::numbers::percent;
+use crate::words::lookup::fallback_name;
+use crate::words::numbers::format_percent;
 
-/// The class that gives a reign its wax; grey where there is none. When the colours begin again, lines are dashed.
-pub fn wax(reign: Option<Reign>) -> &'static str {
+/// The CSS class that sets a term's color, or gray without a term. The six colors repeat, with dashed lines on every
+/// second cycle.
+pub fn term_class(term: Option<Term>) -> &'static str {
     const CLASSES: [&str; 12] =
         ["r1", "r2", "r3", "r4", "r5", "r6", "r1 again", "r2 again", "r3 again", "r4 again", "r5 again", "r6 again"];
-    match reign {
-        Some(reign) if reign.number > 0 => CLASSES[((reign.number - 1) % 12) as usize],
+    match term {
+        Some(term) if term.number > 0 => CLASSES[((term.number - 1) % 12) as usize],
         _ => "rn",
     }
 }
 
-/// What is printed on a seal: the number, and for a ballot whose it is: `7`, `7·4`.
-pub fn slip_reign(reign: Option<Reign>) -> String {
-    match reign {
+/// Formats a term as `7`, or a ballot and its proposer as `7·4`.
+pub fn format_term(term: Option<Term>) -> String {
+    match term {
         None => String::new(),
-        Some(Reign { number, by: 0 }) => number.to_string(),
-        Some(Reign { number, by }) => format!("{number}·{by}"),
+        Some(Term { number, node: 0 }) => number.to_string(),
+        Some(Term { number, node: by }) => format!("{number}·{by}"),
     }
 }
 
-pub fn escape(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-pub fn name(place: Place) -> String {
-    place.to_string()
+pub fn process_name(process: ProcessId) -> String {
+    process.to_string()
 }
 
-pub fn names(places: &[Place]) -> String {
-    places.iter().map(|place| name(*place)).collect::<Vec<_>>().join(", ")
+pub fn format_processes(processes: &[ProcessId]) -> String {
+    processes.iter().map(|process| process_name(*process)).collect::<Vec<_>>().join(", ")
 }
 
-/// What differs between long names stands at their ends.
-pub fn shortened(name: &str, letters: usize) -> String {
+/// Shortens a name to `max_chars` by dropping its start, since long names tend to differ at the end.
+pub fn truncate_start(name: &str, max_chars: usize) -> String {
     let count = name.chars().count();
-    match count > letters.max(3) {
-        true => format!("…{}", name.chars().skip(count + 1 - letters.max(3)).collect::<String>()),
+    match count > max_chars.max(3) {
+        true => format!("…{}", name.chars().skip(count + 1 - max_chars.max(3)).collect::<String>()),
         false => name.to_owned(),
     }
 }
@@ -58,234 +59,233 @@ pub fn stage_message(group: &str, id: &str) -> Option<Message> {
 }
 
 /// A stage label without variables.
-pub fn stage_word(group: &str, id: &str) -> String {
-    stage_message(group, id).map_or_else(|| plain(id), |message| message.text().into())
+pub fn stage_label(group: &str, id: &str) -> String {
+    stage_message(group, id).map_or_else(|| fallback_name(id), |message| message.text().into())
 }
 
-/// A time in whole milliseconds: `1,520 ms`.
-pub fn milliseconds(at: Micros) -> String {
-    crate::words::numbers::instant(at) + " ms"
+/// Formats a time in whole milliseconds, such as `1,520 ms`.
+pub fn format_ms(at: Micros) -> String {
+    crate::words::numbers::format_instant(at) + " ms"
 }
 
-pub fn shown(value: &Shown) -> String {
+pub fn format_value(value: &DisplayValue) -> String {
     match value {
-        Shown::Number(number) => number.to_string(),
-        Shown::Numbers(numbers) => numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
-        Shown::Place(place) => name(*place),
-        Shown::Places(places) => names(places),
-        Shown::Reign(reign) => reign.to_string(),
-        Shown::Flag(flag) => if *flag { t!("stage-yes") } else { t!("stage-no") }.to_owned(),
-        Shown::Id(id) => stage_word("value", id),
-        Shown::Text(text) => text.clone(),
-        Shown::Nothing => String::new(),
+        DisplayValue::Number(number) => number.to_string(),
+        DisplayValue::Numbers(numbers) => numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
+        DisplayValue::Process(process) => process_name(*process),
+        DisplayValue::Processes(processes) => format_processes(processes),
+        DisplayValue::Term(term) => term.to_string(),
+        DisplayValue::Bool(flag) => if *flag { t!("stage-yes") } else { t!("stage-no") }.to_owned(),
+        DisplayValue::CatalogId(id) => stage_label("value", id),
+        DisplayValue::Text(text) => text.clone(),
+        DisplayValue::Empty => String::new(),
     }
 }
 
-/// The second line inside a node, `term 8`; only its value where the node is small.
-pub fn inside(facts: &NodeFacts, is_small: bool) -> String {
-    let Some((id, value)) = &facts.line else { return String::new() };
-    // Its own name stands there already.
-    if is_small && facts.place.is_some_and(|place| *value == Shown::Place(place)) {
+/// The second line inside a node, such as `term 8`. A small node shows only the value.
+pub fn node_subtitle(node: &NodeModel, is_small: bool) -> String {
+    let Some((id, value)) = &node.subtitle else { return String::new() };
+    // Do not repeat the node's own name.
+    if is_small && node.process.is_some_and(|process| *value == DisplayValue::Process(process)) {
         return String::new();
     }
-    let value = shown(value);
-    if is_small && !value.is_empty() { value } else { phrase("line", id, &value) }
+    let value = format_value(value);
+    if is_small && !value.is_empty() { value } else { label_with_value("line", id, &value) }
 }
 
 /// A stage label with its value, which may be empty.
-fn phrase(group: &str, id: &str, value: &str) -> String {
+fn label_with_value(group: &str, id: &str, value: &str) -> String {
     let mut text = match stage_message(group, id) {
         Some(message) => message.format(|_| Some(value.into())),
-        None => format!("{} {value}", plain(id)),
+        None => format!("{} {value}", fallback_name(id)),
     };
     text.truncate(text.trim_end().len());
     text
 }
 
-/// The line beside a node: what is unusual about it, if anything is.
-pub fn caption(facts: &NodeFacts) -> Option<String> {
-    if let Some(member) = &facts.member {
-        return Some(member.says.clone()).filter(|says| !says.is_empty());
+/// The caption next to a node: up to two notable things about its state.
+pub fn node_caption(node: &NodeModel) -> Option<String> {
+    if let Some(member) = &node.observed {
+        return Some(member.caption.clone()).filter(|text| !text.is_empty());
     }
-    let mut parts: Vec<String> = facts.caption.iter().map(|(id, value)| phrase("caption", id, &shown(value))).collect();
-    match facts.status {
-        Status::Down if facts.wiped => parts.push(t!("stage-node-disk-wiped-at", time = milliseconds(facts.since))),
-        Status::Down => parts.push(t!("stage-node-crashed-at", time = milliseconds(facts.since))),
-        Status::Paused if facts.inbox > 0 => parts.push(t!("stage-node-paused-queued", count = facts.inbox)),
-        Status::Paused => parts.push(t!("stage-node-paused-at", time = milliseconds(facts.since))),
+    let mut parts: Vec<String> =
+        node.caption.iter().map(|(id, value)| label_with_value("caption", id, &format_value(value))).collect();
+    match node.status {
+        Status::Down if node.wiped => parts.push(t!("stage-node-disk-wiped-at", time = format_ms(node.since))),
+        Status::Down => parts.push(t!("stage-node-crashed-at", time = format_ms(node.since))),
+        Status::Paused if node.inbox_len > 0 => parts.push(t!("stage-node-paused-queued", count = node.inbox_len)),
+        Status::Paused => parts.push(t!("stage-node-paused-at", time = format_ms(node.since))),
         Status::Up => {}
     }
-    let is_up = facts.status != Status::Down;
-    if is_up && facts.membership != Membership::Votes && facts.standing.role == Role::Follower {
-        parts.push(role(facts).to_owned());
+    let is_alive = node.status != Status::Down;
+    if is_alive && node.membership != Membership::Voter && node.role_state.role == Role::Follower {
+        parts.push(role_label(node).to_owned());
     }
-    if let Some(token) = facts.token {
+    if let Some(token) = node.token {
         parts.push(t!("stage-node-token", token));
     }
-    if facts.cut_off && facts.status != Status::Down {
+    if node.isolated && node.status != Status::Down {
         parts.push(t!("stage-node-isolated").to_owned());
     }
-    if let (Some(followers), Status::Up) = (&facts.followed_by, facts.status) {
+    if let (Some(followers), Status::Up) = (&node.followers, node.status) {
         parts.push(match followers.as_slice() {
             [] => t!("stage-node-no-followers").to_owned(),
-            [one] => t!("stage-node-one-follower", node = name(*one)),
-            some => t!("stage-node-followers", nodes = names(some)),
+            [one] => t!("stage-node-one-follower", node = process_name(*one)),
+            some => t!("stage-node-followers", nodes = format_processes(some)),
         });
     }
-    if facts.wiped && facts.status != Status::Down {
+    if node.wiped && node.status != Status::Down {
         parts.push(t!("stage-node-disk-wiped").to_owned());
     }
-    if facts.drift != 0 {
+    if node.drift_ppm != 0 {
         parts.push(t!(
             "stage-node-clock-drift",
-            sign = if facts.drift < 0 { "-" } else { "+" },
-            drift = percent(facts.drift.unsigned_abs())
+            sign = if node.drift_ppm < 0 { "-" } else { "+" },
+            drift = format_percent(node.drift_ppm.unsigned_abs())
         ));
     }
     parts.truncate(2);
     (!parts.is_empty()).then(|| parts.join(", "))
 }
 
-pub fn role(facts: &NodeFacts) -> &'static str {
-    match facts.standing.role {
-        Role::Follower if facts.membership == Membership::Learns => match facts.standing.title {
-            // What ZooKeeper calls them.
+pub fn role_label(node: &NodeModel) -> &'static str {
+    match node.role_state.role {
+        Role::Follower if node.membership == Membership::Learner => match node.role_state.label_id {
+            // ZooKeeper calls learners observers.
             "observing" | "looking" => t!("stage-role-observer"),
             _ => t!("stage-role-learner"),
         },
-        Role::Follower if facts.membership == Membership::Outside => t!("stage-role-non-member"),
+        Role::Follower if node.membership == Membership::NonMember => t!("stage-role-non-member"),
         Role::Follower => t!("stage-role-follower"),
         Role::Candidate => t!("stage-role-candidate"),
         Role::Leader => t!("stage-role-leader"),
     }
 }
 
-/// Breaks a text into lines of at most so many letters; what does not fit into so many lines ends in an ellipsis.
-pub fn wrapped(text: &str, letters: usize, lines: usize) -> Vec<String> {
-    let mut found: Vec<String> = vec![String::new()];
+/// Wraps text into at most `max_lines` lines of `max_chars` characters, ending with an ellipsis if it does not fit.
+pub fn wrap_text(text: &str, max_chars: usize, max_lines: usize) -> Vec<String> {
+    let mut lines: Vec<String> = vec![String::new()];
     for word in text.split(' ') {
-        let last = found.len() - 1;
-        let room = found[last].chars().count() + 1 + word.chars().count() <= letters;
-        if found[last].is_empty() {
-            found[last] = word.to_owned();
-        } else if room {
-            found[last].push(' ');
-            found[last].push_str(word);
-        } else if found.len() == lines {
-            found[last].push('…');
-            return found;
+        let last = lines.len() - 1;
+        let fits = lines[last].chars().count() + 1 + word.chars().count() <= max_chars;
+        if lines[last].is_empty() {
+            lines[last] = word.to_owned();
+        } else if fits {
+            lines[last].push(' ');
+            lines[last].push_str(word);
+        } else if lines.len() == max_lines {
+            lines[last].push('…');
+            return lines;
         } else {
-            found.push(word.to_owned());
+            lines.push(word.to_owned());
         }
     }
-    found
+    lines
 }
 
-/// What a screen reader says: "N4, candidate, term 8, voted for itself, 2 of 3 votes".
-pub fn spoken(facts: &NodeFacts, left: Option<Micros>) -> String {
-    let Some(place) = facts.place else { return String::new() };
-    let mut parts = vec![name(place)];
-    match facts.status {
+/// Describes a node for screen readers: "N4, candidate, term 8, voted for itself, 2 of 3 votes".
+pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
+    let Some(process) = node.process else { return String::new() };
+    let mut parts = vec![process_name(process)];
+    match node.status {
         Status::Down => {
-            parts.push(if facts.wiped { t!("stage-spoken-crashed-wiped") } else { t!("stage-node-crashed") }.to_owned())
+            parts.push(if node.wiped { t!("stage-spoken-crashed-wiped") } else { t!("stage-node-crashed") }.to_owned())
         }
-        Status::Paused => parts.extend([t!("stage-spoken-paused").to_owned(), role(facts).to_owned()]),
-        Status::Up => parts.push(role(facts).to_owned()),
+        Status::Paused => parts.extend([t!("stage-spoken-paused").to_owned(), role_label(node).to_owned()]),
+        Status::Up => parts.push(role_label(node).to_owned()),
     }
-    let line = inside(facts, false);
-    if !line.is_empty() {
-        parts.push(line);
+    let subtitle = node_subtitle(node, false);
+    if !subtitle.is_empty() {
+        parts.push(subtitle);
     }
-    if let Some(slip) = facts.slip.filter(|slip| slip.binding) {
-        parts.push(if slip.to == place {
+    if let Some(slip) = node.slip.filter(|slip| slip.binding) {
+        parts.push(if slip.candidate == process {
             t!("stage-spoken-voted-for-itself").to_owned()
         } else {
-            t!("stage-spoken-voted-for", node = name(slip.to))
+            t!("stage-spoken-voted-for", node = process_name(slip.candidate))
         });
     }
-    match (&facts.majorities, facts.counted, facts.standing.role) {
-        (Some(both), ..) => parts.push(both.clone()),
-        (None, Some((counted, needed)), Role::Candidate) => {
-            parts.push(t!("stage-spoken-votes", count = counted, needed))
-        }
+    match (&node.joint_tally, node.tally, node.role_state.role) {
+        (Some(joint_tally), ..) => parts.push(joint_tally.clone()),
+        (None, Some((votes, needed)), Role::Candidate) => parts.push(t!("stage-spoken-votes", count = votes, needed)),
         _ => {}
     }
-    if facts.cut_off {
+    if node.isolated {
         parts.push(t!("stage-node-isolated").to_owned());
     }
-    parts.extend(facts.caption.iter().map(|(id, value)| phrase("caption", id, &shown(value))));
-    if let [epoch, zxid, server] = facts.strip.as_slice()
-        && epoch.letter == 'e'
+    parts.extend(node.caption.iter().map(|(id, value)| label_with_value("caption", id, &format_value(value))));
+    if let [epoch, zxid, server] = node.strip.as_slice()
+        && epoch.prefix == 'e'
     {
         let (epoch, zxid, server) = (epoch.number, zxid.number, server.number);
         parts.push(t!("stage-spoken-zab-vote", server, epoch, zxid));
-    } else if !facts.strip.is_empty() && place.is_node() {
-        let entries = facts.strip_hidden + facts.strip.len() as u64;
-        let settled = facts.strip_hidden + facts.strip.iter().filter(|cell| cell.settled).count() as u64;
-        parts.push(t!("stage-spoken-log", count = entries, committed = settled));
+    } else if !node.strip.is_empty() && process.is_node() {
+        let entries = node.strip_hidden + node.strip.len() as u64;
+        let committed = node.strip_hidden + node.strip.iter().filter(|cell| cell.settled).count() as u64;
+        parts.push(t!("stage-spoken-log", count = entries, committed));
     }
-    if let (Some(left), true) = (left, facts.status != Status::Down) {
-        parts.push(t!("stage-spoken-timeout", milliseconds = left / 1_000));
+    if let (Some(remaining), true) = (remaining, node.status != Status::Down) {
+        parts.push(t!("stage-spoken-timeout", milliseconds = remaining / 1_000));
     }
     parts.join(", ")
 }
 
-/// Why a message did not arrive, in the few words that fit beside it.
-pub fn lost_because(why: Loss, to: Place) -> String {
-    match why {
-        Loss::Cut => t!("stage-undelivered-link-down").to_owned(),
-        Loss::Chance => t!("stage-undelivered-packet-loss").to_owned(),
-        Loss::Dropped => t!("stage-undelivered-dropped").to_owned(),
-        Loss::ReceiverDown => t!("stage-undelivered-receiver-down", node = name(to)),
-        Loss::ConnectionBroke => t!("stage-undelivered-connection-lost").to_owned(),
+/// A short label that says why a message was lost.
+pub fn loss_label(reason: LossReason, to: ProcessId) -> String {
+    match reason {
+        LossReason::LinkCut => t!("stage-undelivered-link-down").to_owned(),
+        LossReason::Random => t!("stage-undelivered-packet-loss").to_owned(),
+        LossReason::Dropped => t!("stage-undelivered-dropped").to_owned(),
+        LossReason::ReceiverDown => t!("stage-undelivered-receiver-down", node = process_name(to)),
+        LossReason::ConnectionReset => t!("stage-undelivered-connection-lost").to_owned(),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::inspection::Slip;
+    use crate::sim::inspection::CastVote;
 
-    fn candidate() -> NodeFacts {
-        let mut facts = NodeFacts { place: Some(Place::Node(4)), ..NodeFacts::default() };
-        facts.standing.role = Role::Candidate;
-        facts.line = Some(("term", Shown::Number(8)));
-        facts.slip = Some(Slip { to: Place::Node(4), reign: Reign::counted(8), binding: true });
-        facts.counted = Some((2, 3));
-        facts
+    fn candidate() -> NodeModel {
+        let mut node = NodeModel { process: Some(ProcessId::Node(4)), ..NodeModel::default() };
+        node.role_state.role = Role::Candidate;
+        node.subtitle = Some(("term", DisplayValue::Number(8)));
+        node.slip = Some(CastVote { candidate: ProcessId::Node(4), term: Term::new(8), binding: true });
+        node.tally = Some((2, 3));
+        node
     }
 
     #[test]
-    fn a_seal_bears_a_ballot_as_a_pair() {
-        assert_eq!(slip_reign(Some(Reign::counted(7))), "7");
-        assert_eq!(slip_reign(Some(Reign { number: 7, by: 4 })), "7·4");
+    fn ballot_is_formatted_as_a_pair() {
+        assert_eq!(format_term(Some(Term::new(7))), "7");
+        assert_eq!(format_term(Some(Term { number: 7, node: 4 })), "7·4");
     }
 
     #[test]
-    fn a_node_says_what_it_is() {
-        let words = "N4, candidate, term 8, voted for itself, 2 of 3 votes, times out in 322 milliseconds";
-        assert_eq!(spoken(&candidate(), Some(322_400)), words);
+    fn node_description_lists_role_term_vote_and_timeout() {
+        let text = "N4, candidate, term 8, voted for itself, 2 of 3 votes, times out in 322 milliseconds";
+        assert_eq!(describe_node(&candidate(), Some(322_400)), text);
     }
 
     #[test]
-    fn reigns_six_apart_share_a_wax_and_no_more() {
-        let classes = [1, 2, 6, 7, 13].map(|number| wax(Some(Reign::counted(number))));
+    fn term_colors_repeat_every_six_terms() {
+        let classes = [1, 2, 6, 7, 13].map(|number| term_class(Some(Term::new(number))));
         assert_eq!(classes, ["r1", "r2", "r6", "r1 again", "r1"]);
-        assert_eq!(wax(None), "rn");
+        assert_eq!(term_class(None), "rn");
     }
 
     #[test]
-    fn captions_tell_only_what_is_unusual() {
-        assert_eq!(caption(&candidate()), None);
-        let down = NodeFacts { status: Status::Down, since: 1_520_000, ..candidate() };
-        assert_eq!(caption(&down).as_deref(), Some("crashed at 1,520 ms"));
-        let cut = NodeFacts { cut_off: true, drift: 200_000, ..candidate() };
-        assert_eq!(caption(&cut).as_deref(), Some("isolated, clock +20%"));
+    fn caption_mentions_only_unusual_state() {
+        assert_eq!(node_caption(&candidate()), None);
+        let down = NodeModel { status: Status::Down, since: 1_520_000, ..candidate() };
+        assert_eq!(node_caption(&down).as_deref(), Some("crashed at 1,520 ms"));
+        let isolated = NodeModel { isolated: true, drift_ppm: 200_000, ..candidate() };
+        assert_eq!(node_caption(&isolated).as_deref(), Some("isolated, clock +20%"));
     }
 
     #[test]
-    fn long_texts_break_and_end() {
-        assert_eq!(wrapped("one two three", 7, 2), ["one two", "three"]);
-        assert_eq!(wrapped("one two three four", 7, 2), ["one two", "three…"]);
+    fn long_text_wraps_and_ends_with_ellipsis() {
+        assert_eq!(wrap_text("one two three", 7, 2), ["one two", "three"]);
+        assert_eq!(wrap_text("one two three four", 7, 2), ["one two", "three…"]);
     }
 }

@@ -1,151 +1,158 @@
-//! One node as SVG: role by shape and letter, reign by wax.
+//! Draws a node. Its shape and badge show the role, and its color shows the term.
 
-use super::badge::{badge_markup, marks_markup};
-use super::facts::{Membership, NodeFacts};
-use super::geometry::{Point, seal_path, short, within};
-use super::glyphs::glyph_markup;
-use super::layout::Spot;
-use super::phrases::{escape, inside, name, shortened, wax};
+use super::badge::{render_badge, render_fault_marks};
+use super::facts::{Membership, NodeModel};
+use super::geometry::{Point, clamp, fmt_num, seal_path};
+use super::glyphs::render_glyph;
+use super::layout::NodeSpot;
+use super::phrases::{escape_xml, node_subtitle, process_name, term_class, truncate_start};
 use crate::sim::measures::Status;
 use crate::sim::message::Shape;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use std::fmt::Write;
 
-/// The node itself, around the origin: its body, its name, its badge.
-pub fn body_markup(facts: &NodeFacts, spot: &Spot) -> String {
-    let Some(place) = facts.place else { return String::new() };
+/// Draws a node's shape, name, badge and fencing token, centered on the origin.
+pub fn render_node_body(node: &NodeModel, spot: &NodeSpot) -> String {
+    let Some(process) = node.process else { return String::new() };
     let radius = spot.radius;
-    // The server that leads a service wears a small grey seal: it has no reign among the nodes.
-    let leads_service = facts.standing.title == "server_leading" && facts.status != Status::Down;
-    let leads = facts.standing.role == Role::Leader && facts.status != Status::Down || leads_service;
-    let is_outside = facts.membership == Membership::Outside && facts.standing.role == Role::Follower;
-    let mut svg = format!("<g class=\"{}\">", wax(facts.standing.reign));
-    if leads {
+    // The leader of the coordination service gets a gray seal, because it has no term among the client nodes.
+    let leads_service = node.role_state.label_id == "server_leading" && node.status != Status::Down;
+    let is_leader = node.role_state.role == Role::Leader && node.status != Status::Down || leads_service;
+    let is_non_member = node.membership == Membership::NonMember && node.role_state.role == Role::Follower;
+    let mut svg = format!("<g class=\"{}\">", term_class(node.role_state.term));
+    if is_leader {
         let scallops = if radius < 24.0 { 14 } else { 18 };
         let _ = write!(
             svg,
             "<g class=\"stamp\"><path class=\"seal\" d=\"{}\"/><circle class=\"seal-in\" r=\"{}\"/></g>",
             seal_path(Point::default(), radius + 1.0, scallops),
-            short(radius - 5.0)
+            fmt_num(radius - 5.0)
         );
     } else {
-        let class = match (facts.status, facts.standing.role) {
+        let class = match (node.status, node.role_state.role) {
             (Status::Down, _) => "nd dead",
             (_, Role::Candidate) => "nd cand",
-            _ if is_outside => "card",
+            _ if is_non_member => "card",
             _ => "nd",
         };
-        let _ = write!(svg, "<circle class=\"{class}\" r=\"{}\"/>", short(radius));
-        // Where others have a timer that runs down.
-        if facts.membership == Membership::Learns && facts.status != Status::Down {
-            let _ = write!(svg, "<circle class=\"waits\" r=\"{}\"/>", short(radius + 7.0));
+        let _ = write!(svg, "<circle class=\"{class}\" r=\"{}\"/>", fmt_num(radius));
+        // A learner has no election timer, so draw a plain ring instead.
+        if node.membership == Membership::Learner && node.status != Status::Down {
+            let _ = write!(svg, "<circle class=\"waits\" r=\"{}\"/>", fmt_num(radius + 7.0));
         }
     }
-    if facts.status == Status::Paused {
-        let hatch = if leads { "hatch-seal" } else { "hatch-rest" };
-        let _ = write!(svg, "<circle r=\"{}\" fill=\"url(#{hatch})\"/>", short(radius));
+    if node.status == Status::Paused {
+        let hatch = if is_leader { "hatch-seal" } else { "hatch-rest" };
+        let _ = write!(svg, "<circle r=\"{}\" fill=\"url(#{hatch})\"/>", fmt_num(radius));
     }
-    let (line, small) = second_line(facts, radius);
-    let tone = match (facts.status, leads) {
+    let (subtitle, subtitle_size) = fit_subtitle(node, radius);
+    let text_class = match (node.status, is_leader) {
         (Status::Down, _) => " off",
-        _ if is_outside => " off",
+        _ if is_non_member => " off",
         (_, true) => " on",
         _ => "",
     };
-    let (called, size) = called(facts, place, radius);
-    let lift = if line.is_empty() { size * 0.36 } else { radius * 0.02 };
+    let (label, font_size) = fit_name(node, process, radius);
+    let name_y = if subtitle.is_empty() { font_size * 0.36 } else { radius * 0.02 };
     let _ = write!(
         svg,
-        "<text class=\"nm{tone}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-        short(lift),
-        short(size),
-        escape(&called)
+        "<text class=\"nm{text_class}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
+        fmt_num(name_y),
+        fmt_num(font_size),
+        escape_xml(&label)
     );
-    if !line.is_empty() {
+    if !subtitle.is_empty() {
         let _ = write!(
             svg,
-            "<text class=\"sub{tone}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-            short(drop_of(radius)),
-            short(small),
-            escape(&line)
+            "<text class=\"sub{text_class}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
+            fmt_num(subtitle_y(radius)),
+            fmt_num(subtitle_size),
+            escape_xml(&subtitle)
         );
     }
     svg.push_str("</g>");
     if radius >= 18.0 {
-        let at = Point::new(spot.badge.x - spot.at.x, spot.badge.y - spot.at.y);
-        // What a server of a service does is said by its seal and its name, not by a role among the nodes.
-        let has_role = facts.member.as_ref().is_none_or(|member| member.has_role);
-        if place.is_node() && has_role || facts.status != Status::Up {
-            svg.push_str(&badge_markup(facts, at));
+        let at = Point::new(spot.badge.x - spot.center.x, spot.badge.y - spot.center.y);
+        // A running server has no role among the client nodes, so it gets no badge.
+        let has_role = node.observed.as_ref().is_none_or(|member| member.has_role);
+        if process.is_node() && has_role || node.status != Status::Up {
+            svg.push_str(&render_badge(node, at));
         }
-        svg.push_str(&marks_markup(facts, radius));
+        svg.push_str(&render_fault_marks(node, radius));
     }
-    // What it writes with: the page that its writes fly as.
-    if facts.token.is_some() && facts.status != Status::Down {
+    // Show the fencing token with the same glyph as the node's writes.
+    if node.token.is_some() && node.status != Status::Down {
         let rim = radius.max(20.0);
         let _ = write!(
             svg,
             "<g class=\"carries\" transform=\"translate({} {})scale(.8)\">{}</g>",
-            short(rim * 0.74),
-            short(rim * -0.72),
-            glyph_markup(Shape::Write, facts.token, place, Place::Store)
+            fmt_num(rim * 0.74),
+            fmt_num(rim * -0.72),
+            render_glyph(Shape::Write, node.token, process, ProcessId::Store)
         );
     }
     svg
 }
 
-/// How far below its middle a node has its second line.
-fn drop_of(radius: f64) -> f64 {
+/// The distance from a node's center down to its subtitle.
+fn subtitle_y(radius: f64) -> f64 {
     (radius * 0.43).max(14.0)
 }
 
-/// The second line and the size of its letters. Of one that is too long the value must do, and none is better than one that
-/// cannot be read.
-fn second_line(facts: &NodeFacts, radius: f64) -> (String, f64) {
-    let room = (radius * radius - drop_of(radius) * drop_of(radius)).max(0.0).sqrt() * 2.0 - 6.0;
+/// The subtitle and its font size. Falls back to the value alone, and then to nothing, if the text would be too small
+/// to read.
+fn fit_subtitle(node: &NodeModel, radius: f64) -> (String, f64) {
+    let available = (radius * radius - subtitle_y(radius) * subtitle_y(radius)).max(0.0).sqrt() * 2.0 - 6.0;
     for is_short in [radius < 33.0, true] {
-        let line = inside(facts, is_short);
-        let size = (radius * 0.36).max(13.0).min(room / (0.51 * line.chars().count() as f64));
-        if size > 10.5 && radius >= 20.0 {
-            return (line, size);
+        let subtitle = node_subtitle(node, is_short);
+        let font_size = (radius * 0.36).max(13.0).min(available / (0.51 * subtitle.chars().count() as f64));
+        if font_size > 10.5 && radius >= 20.0 {
+            return (subtitle, font_size);
         }
     }
     (String::new(), 0.0)
 }
 
-/// Its name, and the size of its letters. Names of real members may be long.
-fn called(facts: &NodeFacts, place: Place, radius: f64) -> (String, f64) {
-    let usual = within(radius * 0.49, 12.0, 34.0);
-    let Some(member) = &facts.member else { return (name(place), usual) };
-    let room = 1.72 * radius / 0.56;
-    let letters = member.name.chars().count();
-    let size = within(room / letters.max(1) as f64, 12.0, usual);
-    (shortened(&member.name, (room / size) as usize), size)
+/// The node's name and its font size. Long names of observed members are shrunk and truncated.
+fn fit_name(node: &NodeModel, process: ProcessId, radius: f64) -> (String, f64) {
+    let default_size = clamp(radius * 0.49, 12.0, 34.0);
+    let Some(member) = &node.observed else { return (process_name(process), default_size) };
+    let available = 1.72 * radius / 0.56;
+    let chars = member.name.chars().count();
+    let font_size = clamp(available / chars.max(1) as f64, 12.0, default_size);
+    (truncate_start(&member.name, (available / font_size) as usize), font_size)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::{Layout, View};
-    use crate::sim::reign::Reign;
+    use crate::picture::layout::{Layout, StageConfig};
+    use crate::sim::reign::Term;
 
-    fn spot() -> Spot {
-        let view =
-            View { width: 936.0, height: 498.0, nodes: 5, store: true, headline: true, logs: true, ..View::default() };
-        Layout::new(view).spots[1]
+    fn default_spot() -> NodeSpot {
+        let config = StageConfig {
+            width: 936.0,
+            height: 498.0,
+            nodes: 5,
+            store: true,
+            headline: true,
+            logs: true,
+            ..StageConfig::default()
+        };
+        Layout::new(config).spots[1]
     }
 
-    fn facts(role: Role, status: Status) -> NodeFacts {
-        let mut facts = NodeFacts { place: Some(Place::Node(2)), status, ..NodeFacts::default() };
-        facts.standing.role = role;
-        facts.standing.reign = Some(Reign::counted(8));
-        facts
+    fn node_model(role: Role, status: Status) -> NodeModel {
+        let mut node = NodeModel { process: Some(ProcessId::Node(2)), status, ..NodeModel::default() };
+        node.role_state.role = role;
+        node.role_state.term = Some(Term::new(8));
+        node
     }
 
     #[test]
-    fn a_role_is_told_by_shape_and_letter() {
-        let body = |role, status| body_markup(&facts(role, status), &spot());
+    fn shape_and_letter_show_the_role() {
+        let body = |role, status| render_node_body(&node_model(role, status), &default_spot());
         assert!(body(Role::Leader, Status::Up).contains("class=\"seal\""));
         assert!(body(Role::Leader, Status::Up).contains(">L<"));
         assert!(body(Role::Candidate, Status::Up).contains("nd cand"));
@@ -156,17 +163,23 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_that_writes_carries_its_token_at_its_rim() {
-        let mut facts = facts(Role::Leader, Status::Up);
-        assert!(!body_markup(&facts, &spot()).contains("carries"));
-        facts.token = Some(Reign::counted(8));
-        let compact =
-            Layout::new(View { width: 375.0, height: 330.0, nodes: 5, store: true, headline: true, ..View::default() });
-        for spot in [spot(), compact.spots[1]] {
-            let body = body_markup(&facts, &spot);
+    fn writing_leader_shows_its_fencing_token() {
+        let mut node = node_model(Role::Leader, Status::Up);
+        assert!(!render_node_body(&node, &default_spot()).contains("carries"));
+        node.token = Some(Term::new(8));
+        let compact = Layout::new(StageConfig {
+            width: 375.0,
+            height: 330.0,
+            nodes: 5,
+            store: true,
+            headline: true,
+            ..StageConfig::default()
+        });
+        for spot in [default_spot(), compact.spots[1]] {
+            let body = render_node_body(&node, &spot);
             assert!(body.contains("carries") && body.contains("class=\"page\""), "{body}");
         }
-        facts.status = Status::Down;
-        assert!(!body_markup(&facts, &spot()).contains("carries"));
+        node.status = Status::Down;
+        assert!(!render_node_body(&node, &default_spot()).contains("carries"));
     }
 }

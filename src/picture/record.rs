@@ -1,90 +1,97 @@
-//! What a service of one server has on record, in its box: who holds the lease, or whom the controller appointed.
+//! Draws the state of a single-server service: the lease holder, or the leader that the controller appointed.
 
-use super::geometry::{Point, Rect, short};
-use super::glyphs::seal_markup;
-use super::lapse::Lapse;
+use super::geometry::{Point, Rect, fmt_num};
+use super::glyphs::render_seal;
+use super::lapse::LeaderCountdown;
 use super::layout::Layout;
-use super::phrases::escape;
-use crate::sim::inspection::{Inspection, Shown};
-use crate::sim::place::Place;
-use crate::sim::reign::Reign;
+use super::phrases::escape_xml;
+use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::Term;
 use crate::sim::time::Micros;
-use crate::words::messages::picture_line::{controller, lease};
+use crate::words::messages::picture_line::{controller_rows, lease_rows};
 
-/// The height of its box where the letters have their own size.
-const HIGH: f64 = 130.0;
+/// The height of the service box at which text is drawn at scale 1.
+const BASE_HEIGHT_PX: f64 = 130.0;
 
-/// Two short columns, each a name and a value.
-pub type Record = [(&'static str, String); 2];
+/// Two columns, each with a label and a value.
+pub type ServiceRecord = [(&'static str, String); 2];
 
-/// None for a server of an ensemble: its queue is drawn instead.
-pub fn record_of(page: &Inspection) -> Option<Record> {
-    let row = |id: &str| page.rows.iter().find(|row| row.id == id).map(|row| &row.value);
-    let number = |id| if let Some(Shown::Number(number)) = row(id) { Some(*number) } else { None };
-    let place = |id| if let Some(Shown::Place(place)) = row(id) { Some(*place) } else { None };
-    if let Some(holders) = number("transitions") {
-        return Some(lease(place("holder"), holders, number("version").unwrap_or(0)));
+/// Returns `None` for a ZooKeeper server, which shows its znode queue instead.
+pub fn service_record(inspection: &Inspection) -> Option<ServiceRecord> {
+    let row = |id: &str| inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value);
+    let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(*number) } else { None };
+    let process = |id| if let Some(DisplayValue::Process(process)) = row(id) { Some(*process) } else { None };
+    if let Some(transitions) = number("transitions") {
+        return Some(lease_rows(process("holder"), transitions, number("version").unwrap_or(0)));
     }
-    let Some(Shown::Places(in_sync)) = row("in_sync") else { return None };
-    Some(controller(place("leader"), number("epoch").unwrap_or(0), in_sync))
+    let Some(DisplayValue::Processes(in_sync)) = row("in_sync") else { return None };
+    Some(controller_rows(process("leader"), number("epoch").unwrap_or(0), in_sync))
 }
 
-fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
-    let [x, y, size] = [x, y, size].map(short);
-    format!("<text class=\"record{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{}</text>", escape(words))
+fn render_text(class: &str, x: f64, y: f64, font_size: f64, text: &str) -> String {
+    let [x, y, size] = [x, y, font_size].map(fmt_num);
+    format!(
+        "<text class=\"record{class}\" x=\"{x}\" y=\"{y}\" style=\"font-size:{size}px\">{}</text>",
+        escape_xml(text)
+    )
 }
 
-/// Left and right of the server, and as large as there is room for.
-pub fn record_markup(record: &Record, leader: Option<(Place, Option<Reign>, bool)>, layout: &Layout) -> String {
-    let Some(room) = layout.ensemble else { return String::new() };
+/// Draws the two columns on either side of the server, scaled to fit the service box.
+pub fn render_record(
+    record: &ServiceRecord,
+    leader: Option<(ProcessId, Option<Term>, bool)>,
+    layout: &Layout,
+) -> String {
+    let Some(rect) = layout.service_box else { return String::new() };
     let [(left, left_value), (right, right_value)] = record;
-    if layout.view.is_compact() {
-        let (x, end, top) = (room.x + 12.0, room.right() - 12.0, room.y + 18.0);
+    if layout.config.is_compact() {
+        let (x, end, top) = (rect.x + 12.0, rect.right() - 12.0, rect.y + 18.0);
         return [
-            text(" name", x, top, 12.0, left),
-            text("", x, top + 16.0, 12.0, left_value),
-            text(" name end", end, top, 12.0, right),
-            text(" end", end, top + 16.0, 12.0, right_value),
+            render_text(" name", x, top, 12.0, left),
+            render_text("", x, top + 16.0, 12.0, left_value),
+            render_text(" name end", end, top, 12.0, right),
+            render_text(" end", end, top + 16.0, 12.0, right_value),
         ]
         .concat();
     }
-    let size = room.h / HIGH;
-    let (x, end, y) = (room.x + 20.0 * size, room.right() - 20.0 * size, |down: f64| room.y + down * size);
-    let seal = leader.map(|(_, reign, _)| seal_markup(Point::new(x + 17.0 * size, y(64.0)), 17.0 * size, reign));
-    let beside = if seal.is_some() { 44.0 * size } else { 0.0 };
+    let scale = rect.h / BASE_HEIGHT_PX;
+    let (x, end, y) = (rect.x + 20.0 * scale, rect.right() - 20.0 * scale, |offset: f64| rect.y + offset * scale);
+    let seal = leader.map(|(_, term, _)| render_seal(Point::new(x + 17.0 * scale, y(64.0)), 17.0 * scale, term));
+    let indent = if seal.is_some() { 44.0 * scale } else { 0.0 };
     [
-        text(" name", x, y(30.0), 17.0 * size, left),
+        render_text(" name", x, y(30.0), 17.0 * scale, left),
         seal.unwrap_or_default(),
-        text(" name", x + beside, y(71.0), 21.0 * size, left_value),
-        text(" name end", end, y(30.0), 14.0 * size, right),
-        text(" end", end, y(70.0), 15.0 * size, right_value),
+        render_text(" name", x + indent, y(71.0), 21.0 * scale, left_value),
+        render_text(" name end", end, y(30.0), 14.0 * scale, right),
+        render_text(" end", end, y(70.0), 15.0 * scale, right_value),
     ]
     .concat()
 }
 
-/// Where the last line in the box begins, and the size of its letters.
-fn last_line(room: Rect, layout: &Layout) -> (Point, f64) {
-    let size = if layout.view.is_compact() { 0.75 } else { room.h / HIGH };
-    let inset = if layout.view.is_compact() { (12.0, 14.0) } else { (20.0 * size, 24.0 * size) };
-    (Point::new(room.x + inset.0, room.bottom() - inset.1), 16.0 * size)
+/// The start point and font size of the bottom line in the service box.
+fn footer_position(rect: Rect, layout: &Layout) -> (Point, f64) {
+    let scale = if layout.config.is_compact() { 0.75 } else { rect.h / BASE_HEIGHT_PX };
+    let inset = if layout.config.is_compact() { (12.0, 14.0) } else { (20.0 * scale, 24.0 * scale) };
+    (Point::new(rect.x + inset.0, rect.bottom() - inset.1), 16.0 * scale)
 }
 
-/// The bar of whoever leads, below all that.
-pub fn lapse_markup(lapse: &Lapse, layout: &Layout, now: Micros) -> String {
-    let Some(room) = layout.ensemble else { return String::new() };
-    let (at, size) = last_line(room, layout);
-    lapse.markup(at, (0.3 * room.w, room.right() - at.x - size), size, now)
+/// Draws the leader's countdown at the bottom of the service box.
+pub fn render_record_countdown(countdown: &LeaderCountdown, layout: &Layout, now: Micros) -> String {
+    let Some(rect) = layout.service_box else { return String::new() };
+    let (at, font_size) = footer_position(rect, layout);
+    countdown.render(at, (0.3 * rect.w, rect.right() - at.x - font_size), font_size, now)
 }
 
-/// In its place, while the service is down or paused.
-pub fn silent_markup(layout: &Layout) -> String {
-    let Some(room) = layout.ensemble else { return String::new() };
-    let (at, size) = last_line(room, layout);
-    text(" name", at.x, at.y + 0.35 * size, size, t!("stage-service-unavailable"))
+/// Draws the notice that replaces the countdown while the service is down or paused.
+pub fn render_unavailable(layout: &Layout) -> String {
+    let Some(rect) = layout.service_box else { return String::new() };
+    let (at, font_size) = footer_position(rect, layout);
+    render_text(" name", at.x, at.y + 0.35 * font_size, font_size, t!("stage-service-unavailable"))
 }
 
-/// What a screen reader says.
-pub fn spoken(record: &Record) -> String {
+/// Describes the record for screen readers.
+pub fn describe_record(record: &ServiceRecord) -> String {
     let [(left, left_value), (right, right_value)] = record;
     format!("{left}: {left_value}. {right}: {right_value}.")
 }
@@ -94,27 +101,30 @@ mod tests {
     use super::*;
     use crate::scenarios::algorithm::Algorithm;
     use crate::scenarios::scenario::Scenario;
-    use crate::sim::fault::{By, Fault, Who};
+    use crate::sim::fault::{Fault, Initiator, Target};
     use crate::sim::time::SECOND;
 
     #[test]
-    fn the_box_says_what_the_service_has_on_record() {
-        let said = |family: &str, crash: bool| {
-            let mut sim = Scenario::new(Algorithm::by_id(family).expect("a family")).open().expect("opens");
+    fn record_describes_lease_holder_or_appointed_leader() {
+        let description = |protocol: &str, crash: bool| {
+            let mut sim = Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")).open().expect("opens");
             sim.run_until(5 * SECOND);
             if crash {
-                sim.inject(By::Visitor, &Fault::Crash(Who::Leader));
+                sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
                 sim.run_until(20 * SECOND);
             }
-            record_of(&sim.inspect(Place::Server(1))).map(|record| spoken(&record))
+            service_record(&sim.inspect(ProcessId::Server(1))).map(|record| describe_record(&record))
         };
-        let held = said("lease", false).expect("a lease");
-        assert!(held.starts_with("Lease: held by N") && held.contains("acquired 1×"), "{held}");
-        assert!(said("lease", true).expect("a lease").contains("acquired 2×"));
-        let led = said("appointed", false).expect("a partition");
-        assert!(led.contains("epoch 1") && led.ends_with("ISR: N1 N2 N3 N4 N5."), "{led}");
-        let led = said("appointed", true).expect("a partition");
-        assert!(led.contains("epoch 2") && led.matches(" N").count() == 5, "{led}");
-        assert_eq!(said("zookeeper", false), None);
+        let lease_text = description("lease", false).expect("a lease");
+        assert!(lease_text.starts_with("Lease: held by N") && lease_text.contains("acquired 1×"), "{lease_text}");
+        assert!(description("lease", true).expect("a lease").contains("acquired 2×"));
+        let controller_text = description("appointed", false).expect("a partition");
+        assert!(
+            controller_text.contains("epoch 1") && controller_text.ends_with("ISR: N1 N2 N3 N4 N5."),
+            "{controller_text}"
+        );
+        let controller_text = description("appointed", true).expect("a partition");
+        assert!(controller_text.contains("epoch 2") && controller_text.matches(" N").count() == 5, "{controller_text}");
+        assert_eq!(description("zookeeper", false), None);
     }
 }

@@ -1,250 +1,273 @@
-//! What is to be drawn, taken from a world: plain facts that change only when something happened.
-//! Whatever moves with time alone (rings, messages) is in [`super::motion`].
+//! Captures what the stage shows of a simulation. A scene changes only when an event occurs. See `motion` for the parts
+//! that change continuously.
 
-use super::facts::{CELLS, LinkFacts, Membership, NodeFacts, PartitionFacts};
-use super::queue::{QueueFacts, queue_facts};
-use super::tally::{Tallies, tallies};
+use super::facts::{LinkModel, MAX_STRIP_CELLS, Membership, NodeModel, PartitionModel};
+use super::queue::{ServiceModel, service_model};
+use super::tally::{Tallies, select_tallies};
 use crate::sim::fault::Fault;
-use crate::sim::inspection::{Inspection, Ring};
+use crate::sim::inspection::{Inspection, TimerProgress};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::reign::{Role, Standing};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, RoleState};
 use crate::sim::simulation::Simulation;
 use crate::sim::store::Job;
 use crate::words::asides;
 
-/// The whole picture at one instant.
+/// Everything on the stage at one instant, apart from messages.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Scene {
-    pub nodes: Vec<NodeFacts>,
-    pub rings: Vec<Option<Ring>>,
-    pub links: Vec<LinkFacts>,
-    pub partition: PartitionFacts,
+    pub nodes: Vec<NodeModel>,
+    pub rings: Vec<Option<TimerProgress>>,
+    pub links: Vec<LinkModel>,
+    pub partition: PartitionModel,
     pub tallies: Option<Tallies>,
-    pub queue: QueueFacts,
+    pub service: ServiceModel,
 }
 
 impl Scene {
-    pub fn of(sim: &dyn Simulation) -> Scene {
-        let pages: Vec<Inspection> = processes(sim).map(|place| sim.inspect(place)).collect();
-        let nodes = processes(sim).zip(&pages).map(|(place, page)| node_facts(sim, place, page)).collect();
+    pub fn from_sim(sim: &dyn Simulation) -> Scene {
+        let inspections: Vec<Inspection> = all_processes(sim).map(|process| sim.inspect(process)).collect();
+        let nodes = all_processes(sim)
+            .zip(&inspections)
+            .map(|(process, inspection)| node_model(sim, process, inspection))
+            .collect();
         let kernel = sim.kernel();
-        let told: Vec<_> = processes(sim)
-            .zip(&pages)
-            .map(|(place, page)| (place, kernel.statuses[kernel.census.slot(place)], page))
+        let states: Vec<_> = all_processes(sim)
+            .zip(&inspections)
+            .map(|(process, inspection)| (process, kernel.statuses[kernel.topology.slot(process)], inspection))
             .collect();
         Scene {
-            queue: queue_facts(sim, &told),
+            service: service_model(sim, &states),
             nodes,
-            rings: pages.iter().map(|page| page.ring).collect(),
-            links: link_facts(sim),
-            partition: partition_facts(sim),
-            tallies: tallies(sim, &pages),
+            rings: inspections.iter().map(|inspection| inspection.timer_progress).collect(),
+            links: link_models(sim),
+            partition: partition_model(sim),
+            tallies: select_tallies(sim, &inspections),
         }
     }
 }
 
-/// Every place that runs a process: nodes, then servers.
-pub fn processes(sim: &dyn Simulation) -> impl Iterator<Item = Place> + use<> {
-    let census = sim.kernel().census;
-    (0..census.processes()).map(move |slot| census.place(slot))
+/// All processes in slot order: nodes, then servers.
+pub fn all_processes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
+    let topology = sim.kernel().topology;
+    (0..topology.process_count()).map(move |slot| topology.process_at(slot))
 }
 
-pub fn node_facts(sim: &dyn Simulation, place: Place, page: &Inspection) -> NodeFacts {
+pub fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection) -> NodeModel {
     let kernel = sim.kernel();
-    let slot = kernel.census.slot(place);
-    let (body, status) = (&kernel.bodies[slot], kernel.statuses[slot]);
-    let hidden = page.strip.len().saturating_sub(CELLS);
+    let slot = kernel.topology.slot(process);
+    let (runtime, status) = (&kernel.runtimes[slot], kernel.statuses[slot]);
+    let hidden = inspection.log.len().saturating_sub(MAX_STRIP_CELLS);
     let is_down = status == Status::Down;
-    NodeFacts {
-        place: Some(place),
+    NodeModel {
+        process: Some(process),
         status,
-        standing: if is_down { Standing { reign: page.standing.reign, ..Standing::default() } } else { page.standing },
-        line: page.line.clone(),
-        caption: if is_down { Vec::new() } else { page.caption.clone() },
-        slip: page.slip,
-        strip: page.strip[hidden..].to_vec(),
-        strip_hidden: page.strip_start.saturating_sub(1) + hidden as u64,
-        card: page.card.clone(),
-        waits_for: if is_down { Vec::new() } else { page.waits_for.clone() },
-        wiped: body.wiped,
-        cut_off: is_cut_off(sim, place),
-        since: if status == Status::Up { 0 } else { body.since },
-        drift: kernel.drift(slot),
-        inbox: body.inbox.len(),
-        followed_by: followed_by(sim, place),
-        timer: page.ring.and_then(|ring| sim.timer_names().get(usize::from(ring.timer)).copied()),
-        token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| works(sim, slot)),
-        counted: page.bench.as_ref().map(|bench| (super::tally::taken(bench), bench.needed)),
-        majorities: asides::brought().and_then(|it| (it.majorities)(page)),
-        membership: Membership::of(kernel.members, place),
-        member: None,
+        role_state: if is_down {
+            RoleState { term: inspection.role_state.term, ..RoleState::default() }
+        } else {
+            inspection.role_state
+        },
+        subtitle: inspection.subtitle.clone(),
+        caption: if is_down { Vec::new() } else { inspection.caption.clone() },
+        slip: inspection.vote,
+        strip: inspection.log[hidden..].to_vec(),
+        strip_hidden: inspection.log_start.saturating_sub(1) + hidden as u64,
+        card: inspection.card.clone(),
+        waits_for: if is_down { Vec::new() } else { inspection.waits_for.clone() },
+        wiped: runtime.wiped,
+        isolated: is_isolated(sim, process),
+        since: if status == Status::Up { 0 } else { runtime.status_since },
+        drift_ppm: kernel.drift(slot),
+        inbox_len: runtime.inbox.len(),
+        followers: partial_followers(sim, process),
+        timer: inspection.timer_progress.and_then(|ring| sim.timer_names().get(usize::from(ring.timer)).copied()),
+        token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| is_writing(sim, slot)),
+        tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
+        joint_tally: asides::installed().and_then(|asides| (asides.joint_tally)(inspection)),
+        membership: Membership::from_members(kernel.members, process),
+        observed: None,
     }
 }
 
-/// Leads, and writes to the store.
-fn works(sim: &dyn Simulation, slot: usize) -> bool {
+/// Whether the process is a leader that writes to the store.
+fn is_writing(sim: &dyn Simulation, slot: usize) -> bool {
     let kernel = sim.kernel();
-    kernel.work.job != Job::None && kernel.statuses[slot] != Status::Down && kernel.standings[slot].role == Role::Leader
+    kernel.workload.job != Job::None
+        && kernel.statuses[slot] != Status::Down
+        && kernel.role_states[slot].role == Role::Leader
 }
 
-/// Nothing it sends arrives, nothing it is sent arrives.
-fn is_cut_off(sim: &dyn Simulation, place: Place) -> bool {
+/// Whether all links to and from the process are cut.
+fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
     let network = &sim.kernel().network;
-    let mut others = processes(sim).filter(|&other| other != place).peekable();
-    others.peek().is_some() && others.all(|other| network.is_cut(place, other) && network.is_cut(other, place))
+    let mut others = all_processes(sim).filter(|&other| other != process).peekable();
+    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
 }
 
-/// The followers of one of several leaders, unless everybody that is up follows it. Of the only one the headline tells.
-fn followed_by(sim: &dyn Simulation, place: Place) -> Option<Vec<Place>> {
+/// The followers of one of several leaders. `None` if all voters follow it, or if it is the only leader, which the
+/// headline covers.
+fn partial_followers(sim: &dyn Simulation, process: ProcessId) -> Option<Vec<ProcessId>> {
     let kernel = sim.kernel();
-    let slot = kernel.census.slot(place);
-    let leads = |&slot: &usize| kernel.standings[slot].role == Role::Leader && kernel.statuses[slot] != Status::Down;
-    // Clients of a service wait for their turn: they follow nobody's reign.
-    let is_one_of_several = || (0..usize::from(kernel.census.nodes)).filter(leads).count() > 1;
-    if kernel.census.servers > 0 || !place.is_node() || !leads(&slot) || !is_one_of_several() {
+    let slot = kernel.topology.slot(process);
+    let is_leader =
+        |&slot: &usize| kernel.role_states[slot].role == Role::Leader && kernel.statuses[slot] != Status::Down;
+    // Clients of a coordination service wait their turn and follow no leader.
+    let is_one_of_several = || (0..usize::from(kernel.topology.nodes)).filter(is_leader).count() > 1;
+    if kernel.topology.servers > 0 || !process.is_node() || !is_leader(&slot) || !is_one_of_several() {
         return None;
     }
-    let follows = |other: &Place| {
-        let slot_of = kernel.census.slot(*other);
-        kernel.statuses[slot_of] == Status::Up
-            && !kernel.network.is_cut(place, *other)
-            && kernel.standings[slot_of].follows == Some(place)
-            && kernel.standings[slot_of].reign == kernel.standings[slot].reign
+    let follows = |other: &ProcessId| {
+        let other_slot = kernel.topology.slot(*other);
+        kernel.statuses[other_slot] == Status::Up
+            && !kernel.network.is_cut(process, *other)
+            && kernel.role_states[other_slot].leader == Some(process)
+            && kernel.role_states[other_slot].term == kernel.role_states[slot].term
     };
-    let others = || kernel.census.nodes().filter(|&other| other != place && kernel.members.may_vote(other));
-    let followers: Vec<Place> = others().filter(follows).collect();
+    let others = || kernel.topology.nodes().filter(|&other| other != process && kernel.members.may_vote(other));
+    let followers: Vec<ProcessId> = others().filter(follows).collect();
     (followers.len() < others().count()).then_some(followers)
 }
 
-pub fn link_facts(sim: &dyn Simulation) -> Vec<LinkFacts> {
+pub fn link_models(sim: &dyn Simulation) -> Vec<LinkModel> {
     let kernel = sim.kernel();
-    let normal = kernel.network.wires.latency.1;
-    let places: Vec<Place> = processes(sim).collect();
+    let max_latency = kernel.network.config.latency.1;
+    let processes: Vec<ProcessId> = all_processes(sim).collect();
     let mut links = Vec::new();
-    for (index, &a) in places.iter().enumerate() {
-        for &b in &places[index + 1..] {
-            let (there, back) = (kernel.network.link(a, b), kernel.network.link(b, a));
-            let is_slow = |wires: crate::sim::fault::LinkWires| wires.latency.is_some_and(|(_, high)| high > normal);
-            let is_lossy = |wires: crate::sim::fault::LinkWires| wires.loss.is_some_and(|loss| loss > 0);
-            links.push(LinkFacts {
+    for (index, &a) in processes.iter().enumerate() {
+        for &b in &processes[index + 1..] {
+            let (a_to_b, b_to_a) = (kernel.network.link(a, b), kernel.network.link(b, a));
+            let is_slow =
+                |network: crate::sim::fault::LinkConfig| network.latency.is_some_and(|(_, max)| max > max_latency);
+            let is_lossy = |network: crate::sim::fault::LinkConfig| network.loss.is_some_and(|loss| loss > 0);
+            links.push(LinkModel {
                 a,
                 b,
-                cut_there: there.cut,
-                cut_back: back.cut,
-                slow: is_slow(there.wires) || is_slow(back.wires),
-                lossy: is_lossy(there.wires) || is_lossy(back.wires),
+                cut_a_to_b: a_to_b.cut,
+                cut_b_to_a: b_to_a.cut,
+                slow: is_slow(a_to_b.overrides) || is_slow(b_to_a.overrides),
+                lossy: is_lossy(a_to_b.overrides) || is_lossy(b_to_a.overrides),
             });
         }
     }
     links
 }
 
-pub fn partition_facts(sim: &dyn Simulation) -> PartitionFacts {
+pub fn partition_model(sim: &dyn Simulation) -> PartitionModel {
     let groups = sim.kernel().network.groups.clone();
     if groups.is_empty() {
-        return PartitionFacts::default();
+        return PartitionModel::default();
     }
     let now = sim.now();
-    let acts = sim.history().acts.iter().rev();
-    let made = acts.filter(|act| act.at <= now).find(|act| matches!(act.fault, Fault::Partition(_)));
-    PartitionFacts { groups, since: made.map(|act| act.at) }
+    let actions = sim.history().actions.iter().rev();
+    let latest = actions.filter(|action| action.at <= now).find(|action| matches!(action.fault, Fault::Partition(_)));
+    PartitionModel { groups, since: latest.map(|action| action.at) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::tally::Sits;
+    use crate::picture::tally::SeatState;
     use crate::scenarios::algorithm::Algorithm;
     use crate::scenarios::scenario::Scenario;
-    use crate::sim::fault::{By, LinkWires, Who};
+    use crate::sim::fault::{Initiator, LinkConfig, Target};
     use crate::sim::time::{MILLISECOND, SECOND};
 
-    fn led_cluster() -> (Box<dyn Simulation>, Place) {
+    fn cluster_with_leader() -> (Box<dyn Simulation>, ProcessId) {
         let raft = Algorithm::by_id("raft").expect("raft");
         let mut sim = Scenario::new(raft).open_with_history(1_000).expect("opens");
         sim.run_until(3 * SECOND);
-        let leader = sim.kernel().resolve(Who::Leader).expect("a leader");
+        let leader = sim.kernel().resolve(Target::Leader).expect("a leader");
         (sim, leader)
     }
 
-    fn facts(scene: &Scene, place: Place) -> &NodeFacts {
-        scene.nodes.iter().find(|facts| facts.place == Some(place)).expect("that node")
+    fn find_node(scene: &Scene, process: ProcessId) -> &NodeModel {
+        scene.nodes.iter().find(|node| node.process == Some(process)).expect("that node")
     }
 
     #[test]
-    fn a_leader_is_heard_by_a_majority_and_followed_by_all() {
-        let (sim, leader) = led_cluster();
-        let scene = Scene::of(sim.as_ref());
-        assert_eq!(facts(&scene, leader).standing.role, Role::Leader);
-        assert_eq!(facts(&scene, leader).followed_by, None, "nothing unusual to tell");
-        let bench = scene.tallies.expect("a bench");
-        assert_eq!((bench.counts.len(), bench.counts[0].by, bench.counts[0].leads), (1, leader, true));
-        assert!(bench.counts[0].taken() >= 3);
+    fn healthy_leader_has_a_quorum_and_no_follower_caption() {
+        let (sim, leader) = cluster_with_leader();
+        let scene = Scene::from_sim(sim.as_ref());
+        assert_eq!(find_node(&scene, leader).role_state.role, Role::Leader);
+        assert_eq!(find_node(&scene, leader).followers, None, "all nodes follow the leader");
+        let tallies = scene.tallies.expect("a tally");
+        assert_eq!((tallies.items.len(), tallies.items[0].owner, tallies.items[0].is_leader), (1, leader, true));
+        assert!(tallies.items[0].granted() >= 3);
     }
 
     #[test]
-    fn a_crashed_leader_keeps_its_disk_and_loses_its_role() {
-        let (mut sim, leader) = led_cluster();
-        sim.inject(By::Visitor, &Fault::Crash(Who::At(leader)));
-        let scene = Scene::of(sim.as_ref());
-        let crashed = facts(&scene, leader);
-        assert_eq!((crashed.status, crashed.standing.role, crashed.since), (Status::Down, Role::Follower, 3 * SECOND));
+    fn crashed_leader_keeps_its_log_and_loses_its_role() {
+        let (mut sim, leader) = cluster_with_leader();
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+        let scene = Scene::from_sim(sim.as_ref());
+        let crashed = find_node(&scene, leader);
+        assert_eq!(
+            (crashed.status, crashed.role_state.role, crashed.since),
+            (Status::Down, Role::Follower, 3 * SECOND)
+        );
         assert!(!crashed.strip.is_empty(), "the log is on disk");
-        assert_eq!(scene.rings[sim.kernel().census.slot(leader)], None);
-        sim.inject(By::Visitor, &Fault::Wipe(Who::At(leader)));
-        let scene = Scene::of(sim.as_ref());
-        assert!(facts(&scene, leader).wiped && facts(&scene, leader).strip.is_empty());
+        assert_eq!(scene.rings[sim.kernel().topology.slot(leader)], None);
+        sim.inject(Initiator::User, &Fault::Wipe(Target::Process(leader)));
+        let scene = Scene::from_sim(sim.as_ref());
+        assert!(find_node(&scene, leader).wiped && find_node(&scene, leader).strip.is_empty());
     }
 
     #[test]
-    fn a_partition_shows_its_groups_and_when_it_was_made() {
-        let (mut sim, _) = led_cluster();
-        let side = |numbers: &[u8]| numbers.iter().map(|&n| Who::At(Place::Node(n))).collect::<Vec<_>>();
-        sim.inject(By::Visitor, &Fault::Partition(vec![side(&[1, 2]), side(&[3, 4, 5])]));
+    fn partition_has_its_groups_and_start_time() {
+        let (mut sim, _) = cluster_with_leader();
+        let side = |numbers: &[u8]| numbers.iter().map(|&n| Target::Process(ProcessId::Node(n))).collect::<Vec<_>>();
+        sim.inject(Initiator::User, &Fault::Partition(vec![side(&[1, 2]), side(&[3, 4, 5])]));
         sim.run_until(3 * SECOND + 5 * MILLISECOND);
-        let scene = Scene::of(sim.as_ref());
+        let scene = Scene::from_sim(sim.as_ref());
         assert_eq!((scene.partition.groups.len(), scene.partition.since), (2, Some(3 * SECOND)));
-        let cut = scene.links.iter().filter(|link| link.cut_there && link.cut_back).count();
+        let cut = scene.links.iter().filter(|link| link.cut_a_to_b && link.cut_b_to_a).count();
         assert_eq!(cut, 6);
-        sim.inject(By::Visitor, &Fault::Heal);
-        assert_eq!(Scene::of(sim.as_ref()).partition, PartitionFacts::default());
+        sim.inject(Initiator::User, &Fault::Heal);
+        assert_eq!(Scene::from_sim(sim.as_ref()).partition, PartitionModel::default());
     }
 
     #[test]
-    fn one_way_cuts_slow_links_and_isolation_are_told_apart() {
-        let (mut sim, _) = led_cluster();
-        let (one, two, three) = (Who::At(Place::Node(1)), Who::At(Place::Node(2)), Who::At(Place::Node(3)));
-        sim.inject(By::Visitor, &Fault::Cut { from: two, to: one, both: false });
-        let wires = LinkWires { latency: Some((SECOND, SECOND)), loss: None };
-        sim.inject(By::Visitor, &Fault::Rewire { from: one, to: three, both: true, wires });
-        sim.inject(By::Visitor, &Fault::Isolate(Who::At(Place::Node(5))));
-        let scene = Scene::of(sim.as_ref());
+    fn distinguishes_one_way_cuts_slow_links_and_isolation() {
+        let (mut sim, _) = cluster_with_leader();
+        let (one, two, three) = (
+            Target::Process(ProcessId::Node(1)),
+            Target::Process(ProcessId::Node(2)),
+            Target::Process(ProcessId::Node(3)),
+        );
+        sim.inject(Initiator::User, &Fault::CutLink { from: two, to: one, both: false });
+        let network = LinkConfig { latency: Some((SECOND, SECOND)), loss: None };
+        sim.inject(Initiator::User, &Fault::ConfigureLink { from: one, to: three, both: true, config: network });
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(5))));
+        let scene = Scene::from_sim(sim.as_ref());
         let link = |a, b| {
-            *scene.links.iter().find(|link| link.a == Place::Node(a) && link.b == Place::Node(b)).expect("a link")
+            *scene
+                .links
+                .iter()
+                .find(|link| link.a == ProcessId::Node(a) && link.b == ProcessId::Node(b))
+                .expect("a link")
         };
-        assert!(!link(1, 2).cut_there && link(1, 2).cut_back);
+        assert!(!link(1, 2).cut_a_to_b && link(1, 2).cut_b_to_a);
         assert!(link(1, 3).slow && !link(1, 4).slow);
-        assert!(facts(&scene, Place::Node(5)).cut_off && !facts(&scene, Place::Node(1)).cut_off);
+        assert!(find_node(&scene, ProcessId::Node(5)).isolated && !find_node(&scene, ProcessId::Node(1)).isolated);
     }
 
     #[test]
-    fn an_election_fills_the_bench_and_shows_grants_on_their_way() {
-        let (mut sim, leader) = led_cluster();
-        sim.inject(By::Visitor, &Fault::Crash(Who::At(leader)));
-        let mut coming = false;
-        let mut down = false;
+    fn election_tally_shows_in_flight_votes_and_crashed_voters() {
+        let (mut sim, leader) = cluster_with_leader();
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+        let mut saw_in_flight = false;
+        let mut saw_down = false;
         for _ in 0..2_000 {
             sim.step();
-            let Some(bench) = Scene::of(sim.as_ref()).tallies else { continue };
-            let count = &bench.counts[0];
-            coming |= count.seats.iter().any(|(_, sits)| *sits == Sits::Coming);
-            down |= count.seats.contains(&(leader, Sits::Down));
-            if count.leads {
+            let Some(tallies) = Scene::from_sim(sim.as_ref()).tallies else { continue };
+            let tally = &tallies.items[0];
+            saw_in_flight |= tally.seats.iter().any(|(_, state)| *state == SeatState::InFlight);
+            saw_down |= tally.seats.contains(&(leader, SeatState::Down));
+            if tally.is_leader {
                 break;
             }
         }
-        assert!(coming && down);
-        assert!(sim.kernel().resolve(Who::Leader).is_some_and(|next| next != leader));
+        assert!(saw_in_flight && saw_down);
+        assert!(sim.kernel().resolve(Target::Leader).is_some_and(|next| next != leader));
     }
 }

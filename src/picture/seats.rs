@@ -1,25 +1,25 @@
-//! Counts of votes as they are drawn: seats at the node that counts, and how many of them it needs.
+//! Places and draws vote tallies: a row of seats, one per voter, next to the node that counts the votes.
 
-use super::geometry::{Point, Rect, short};
-use super::layout::{Layout, Spot, left_margin};
-use super::phrases::{escape, name, stage_word, wax};
-use super::tally::{Count, Sits, Tallies, taken_of};
-use crate::sim::place::{Census, Place};
+use super::geometry::{Point, Rect, fmt_num};
+use super::layout::{Layout, NodeSpot, left_margin};
+use super::phrases::{escape_xml, process_name, stage_label, term_class};
+use super::tally::{SeatState, Tallies, Tally, count_granted};
+use crate::sim::place::{ProcessId, Topology};
 use crate::words::messages::picture as say;
 use std::fmt::Write;
 
-/// A row of seats, and what is said of it: the longest words first. There are two rows while two majorities are needed.
-struct Row {
-    seats: Vec<(Place, Sits)>,
+/// One row of seats with its alternative labels, longest first. Joint consensus has two rows.
+struct SeatRow {
+    seats: Vec<(ProcessId, SeatState)>,
     needed: u8,
-    words: Vec<String>,
+    labels: Vec<String>,
 }
 
-/// How much of a count is drawn: near its node only, with seats, and with which of its words. Words alone say nothing elsewhere.
-/// That of two majorities then names its node: who sits there does not tell.
-type Drawn = (bool, bool, Option<usize>);
-const ONE: [Drawn; 3] = [(false, true, Some(0)), (false, true, None), (true, false, Some(0))];
-const TWO: [Drawn; 7] = [
+/// A way to draw a tally: whether it must be near its node, whether it has seats, and which label it uses. A label
+/// without seats needs to be near its node, unless it names the node, as distant joint consensus labels do.
+type Variant = (bool, bool, Option<usize>);
+const SINGLE_VARIANTS: [Variant; 3] = [(false, true, Some(0)), (false, true, None), (true, false, Some(0))];
+const JOINT_VARIANTS: [Variant; 7] = [
     (true, true, Some(0)),
     (true, true, Some(1)),
     (false, true, Some(0)),
@@ -29,228 +29,243 @@ const TWO: [Drawn; 7] = [
     (false, false, Some(1)),
 ];
 
-/// From a node to its count.
-const NEXT_TO: f64 = 7.0;
+/// Gap between a node's timer ring and its tally.
+const NODE_GAP_PX: f64 = 7.0;
 
-/// A count as it is drawn: of many seats there may be room for the words alone, or for none.
-pub struct Placed<'a> {
-    count: &'a Count,
-    rows: Vec<Row>,
-    seat: f64,
+/// A tally with its position. The seats or the labels are omitted if space is tight.
+pub struct PlacedTally<'a> {
+    tally: &'a Tally,
+    rows: Vec<SeatRow>,
+    seat_radius: f64,
     has_seats: bool,
-    /// Of each row, if there is room for them.
-    pub words: Vec<String>,
-    pub room: Rect,
+    /// One label per row, or empty if the labels do not fit.
+    pub labels: Vec<String>,
+    pub rect: Rect,
 }
 
-impl Placed<'_> {
-    pub fn by(&self) -> Place {
-        self.count.by
+impl PlacedTally<'_> {
+    pub fn owner(&self) -> ProcessId {
+        self.tally.owner
     }
 
-    /// Where its seats are, before the words.
-    pub fn seats(&self) -> Rect {
-        Rect { w: if self.has_seats { seats_wide(&self.rows, self.seat) } else { 0.0 }, ..self.room }
+    /// Bounds of the seats, excluding the labels.
+    pub fn seats_rect(&self) -> Rect {
+        Rect { w: if self.has_seats { seats_width(&self.rows, self.seat_radius) } else { 0.0 }, ..self.rect }
     }
 }
 
-/// What a cut takes of the stage: the room of its words, and its line, piece by piece.
-pub type Cut = (Option<Rect>, Vec<Rect>);
+/// The areas that a partition occupies: its label, and rectangles that cover its line.
+pub type Obstacles = (Option<Rect>, Vec<Rect>);
 
-/// Each count at the node that counts. What else stands on the stage is left free.
-pub fn tallies_markup(facts: &Tallies, layout: &Layout, cut: &Cut) -> String {
-    placed(facts, layout, cut).iter().map(tally_markup).collect()
+/// Draws each tally near its node, avoiding everything else on the stage.
+pub fn render_tallies(tallies: &Tallies, layout: &Layout, obstacles: &Obstacles) -> String {
+    place_tallies(tallies, layout, obstacles).iter().map(render_tally).collect()
 }
 
-/// Where the counts are drawn.
-pub fn rooms(facts: &Tallies, layout: &Layout, cut: &Cut) -> Vec<Rect> {
-    placed(facts, layout, cut).iter().map(|placed| placed.room).collect()
+pub fn tally_rects(tallies: &Tallies, layout: &Layout, obstacles: &Obstacles) -> Vec<Rect> {
+    place_tallies(tallies, layout, obstacles).iter().map(|placed| placed.rect).collect()
 }
 
-/// The radius of a seat.
-fn seat_of(count: &Count, layout: &Layout) -> f64 {
-    let usual = if layout.view.has_margins() { 13.0 } else { 10.0 };
-    if count.both.is_some() { usual - 1.0 } else { usual }
+fn seat_radius_for(tally: &Tally, layout: &Layout) -> f64 {
+    let radius = if layout.config.has_margins() { 13.0 } else { 10.0 };
+    if tally.joint_voters.is_some() { radius - 1.0 } else { radius }
 }
 
-/// Which counts are worth showing, and where. The middle stays empty for messages as long as there is other room.
-pub fn placed<'a>(facts: &'a Tallies, layout: &Layout, (tag, line): &Cut) -> Vec<Placed<'a>> {
-    let census = Census { nodes: layout.view.nodes, servers: layout.view.servers };
-    // That everybody still answers a leader is no news.
-    let is_news = |count: &Count| !count.leads || count.both.is_some() || facts.counts.iter().any(|other| other.alone);
-    let mut shown: Vec<Placed<'a>> = Vec::new();
-    for count in facts.counts.iter().filter(|count| is_news(count)) {
-        let Some(spot) = layout.spots.get(census.slot(count.by)) else { continue };
-        let (rows, seat) = (rows(count), seat_of(count, layout));
-        let high = pitch_down(seat) * rows.len() as f64;
-        let taken =
-            |room: &Rect| shown.iter().map(|other| &other.room).chain(tag).chain(line).any(|other| other.meets(*room));
-        let find = |&(near, has_seats, words): &Drawn| {
-            let said = |words: usize| {
-                let of_row = |row: &Row| match near || rows.len() == 1 {
-                    true => row.words[words].clone(),
-                    false => t!("stage-tally-of-node", node = name(count.by), tally = row.words[words]),
-                };
-                rows.iter().map(of_row).collect::<Vec<String>>()
-            };
-            let words = words.map_or(Vec::new(), said);
-            let seats = if has_seats { seats_wide(&rows, seat) } else { 0.0 };
-            let letters = words.iter().map(|words| words.chars().count()).max();
-            let wide = seats + letters.map_or(0.0, |letters| 6.0 + 0.66 * seat * letters as f64);
-            // Beside another node they would seem to be that one's.
-            let is_another_s = |room: &Rect| {
-                let own = Rect { w: if has_seats { seats } else { wide }, ..*room };
-                let mut others = layout.spots.iter().filter(|other| *other != spot);
-                near && others.any(|other| own.meets_disc(other.at, other.outer() + NEXT_TO + 4.0))
-            };
-            let taken = |room: &Rect| taken(room) || is_another_s(room);
-            Some((has_seats, words, room(layout, spot, (wide, high), near, facts.counts.len() > 2, taken)?))
+/// Selects the tallies to show and positions them. The center of the ring is a last resort, since messages cross it.
+pub fn place_tallies<'a>(
+    tallies: &'a Tallies,
+    layout: &Layout,
+    (partition_label, partition_bounds): &Obstacles,
+) -> Vec<PlacedTally<'a>> {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
+    // Show a leader's tally only during joint consensus, or if some node cannot reach a quorum.
+    let is_relevant = |tally: &Tally| {
+        !tally.is_leader || tally.joint_voters.is_some() || tallies.items.iter().any(|other| other.lacks_quorum)
+    };
+    let mut placed: Vec<PlacedTally<'a>> = Vec::new();
+    for tally in tallies.items.iter().filter(|tally| is_relevant(tally)) {
+        let Some(spot) = layout.spots.get(topology.slot(tally.owner)) else { continue };
+        let (rows, seat_radius) = (seat_rows(tally), seat_radius_for(tally, layout));
+        let height = row_height(seat_radius) * rows.len() as f64;
+        let overlaps = |rect: &Rect| {
+            placed
+                .iter()
+                .map(|other| &other.rect)
+                .chain(partition_label)
+                .chain(partition_bounds)
+                .any(|other| other.intersects(*rect))
         };
-        let drawn: &[Drawn] = if rows.len() > 1 { &TWO } else { &ONE };
-        if let Some((has_seats, words, room)) = drawn.iter().find_map(find) {
-            shown.push(Placed { count, rows, seat, has_seats, words, room });
+        let try_variant = |&(near, has_seats, label_index): &Variant| {
+            let labels_at = |index: usize| {
+                let row_label = |row: &SeatRow| match near || rows.len() == 1 {
+                    true => row.labels[index].clone(),
+                    false => t!("stage-tally-of-node", node = process_name(tally.owner), tally = row.labels[index]),
+                };
+                rows.iter().map(row_label).collect::<Vec<String>>()
+            };
+            let labels = label_index.map_or(Vec::new(), labels_at);
+            let seats_px = if has_seats { seats_width(&rows, seat_radius) } else { 0.0 };
+            let chars = labels.iter().map(|label| label.chars().count()).max();
+            let width = seats_px + chars.map_or(0.0, |chars| 6.0 + 0.66 * seat_radius * chars as f64);
+            // Seats next to another node would appear to belong to that node.
+            let is_near_other_node = |rect: &Rect| {
+                let own = Rect { w: if has_seats { seats_px } else { width }, ..*rect };
+                let mut others = layout.spots.iter().filter(|other| *other != spot);
+                near && others
+                    .any(|other| own.intersects_circle(other.center, other.outer_radius() + NODE_GAP_PX + 4.0))
+            };
+            let is_blocked = |rect: &Rect| overlaps(rect) || is_near_other_node(rect);
+            Some((
+                has_seats,
+                labels,
+                find_free_rect(layout, spot, (width, height), near, tallies.items.len() > 2, is_blocked)?,
+            ))
+        };
+        let variants: &[Variant] = if rows.len() > 1 { &JOINT_VARIANTS } else { &SINGLE_VARIANTS };
+        if let Some((has_seats, labels, rect)) = variants.iter().find_map(try_variant) {
+            placed.push(PlacedTally { tally, rows, seat_radius, has_seats, labels, rect });
         }
     }
-    shown
+    placed
 }
 
-fn rows(count: &Count) -> Vec<Row> {
-    let row = |(index, (seats, needed)): (usize, (Vec<(Place, Sits)>, u8))| {
-        let words = match count.both {
-            None => vec![says(count)],
+fn seat_rows(tally: &Tally) -> Vec<SeatRow> {
+    let row = |(index, (seats, needed)): (usize, (Vec<(ProcessId, SeatState)>, u8))| {
+        let labels = match tally.joint_voters {
+            None => vec![tally_label(tally)],
             Some(_) => {
-                let taken = taken_of(&seats).min(needed.into());
-                say::joint_tally(index == 0, taken, needed, &stage_word("unit", count.counts)).into()
+                let granted = count_granted(&seats).min(needed.into());
+                say::joint_tally(index == 0, granted, needed, &stage_label("unit", tally.unit)).into()
             }
         };
-        Row { seats, needed, words }
+        SeatRow { seats, needed, labels }
     };
-    count.majorities().into_iter().enumerate().map(row).collect()
+    tally.majorities().into_iter().enumerate().map(row).collect()
 }
 
-fn seats_wide(rows: &[Row], seat: f64) -> f64 {
-    pitch(seat) * rows.iter().map(|row| row.seats.len()).max().unwrap_or(0) as f64 + 2.0
+fn seats_width(rows: &[SeatRow], seat_radius: f64) -> f64 {
+    seat_pitch(seat_radius) * rows.iter().map(|row| row.seats.len()).max().unwrap_or(0) as f64 + 2.0
 }
 
-/// From one row to the next.
-fn pitch_down(seat: f64) -> f64 {
-    2.0 * seat + 8.0
+fn row_height(seat_radius: f64) -> f64 {
+    2.0 * seat_radius + 8.0
 }
 
-fn pitch(seat: f64) -> f64 {
-    2.0 * seat + 3.0
+fn seat_pitch(seat_radius: f64) -> f64 {
+    2.0 * seat_radius + 3.0
 }
 
-fn says(count: &Count) -> String {
-    match (count.leads, count.alone) {
+fn tally_label(tally: &Tally) -> String {
+    match (tally.is_leader, tally.lacks_quorum) {
         (true, true) => t!("stage-tally-no-quorum").to_owned(),
         (true, false) => t!("stage-tally-quorum").to_owned(),
         (false, _) => {
-            t!("stage-tally", count = count.taken(), needed = count.needed, unit = stage_word("unit", count.counts))
+            t!("stage-tally", count = tally.granted(), needed = tally.needed, unit = stage_label("unit", tally.unit))
         }
     }
 }
 
-/// Outside the ring above or below its node, beside it, or towards the middle: the first that covers nothing. `near` the node it
-/// may also stand a little lower beside it, and nowhere else.
-fn room(
+/// Finds the first free position for a tally: outside the ring, beside the node, or toward the center. If `near` is
+/// set, only positions next to the node are tried.
+fn find_free_rect(
     layout: &Layout,
-    spot: &Spot,
-    (wide, high): (f64, f64),
+    spot: &NodeSpot,
+    (width, height): (f64, f64),
     near: bool,
-    is_one_of_many: bool,
-    taken: impl Fn(&Rect) -> bool,
+    has_many_tallies: bool,
+    is_blocked: impl Fn(&Rect) -> bool,
 ) -> Option<Rect> {
-    let far = spot.outer() + NEXT_TO;
-    let out = if spot.at.y > layout.centre.y { 1.0 } else { -1.0 };
+    let distance = spot.outer_radius() + NODE_GAP_PX;
+    let outward_sign = if spot.center.y > layout.center.y { 1.0 } else { -1.0 };
     let side = match near {
-        // On the other side hangs what can be done to the node.
-        true if spot.at.x < layout.centre.x - 1.0 => 1.0,
+        // The node's action buttons are on the other side.
+        true if spot.center.x < layout.center.x - 1.0 => 1.0,
         true => -1.0,
-        false if spot.at.x < layout.centre.x => -1.0,
+        false if spot.center.x < layout.center.x => -1.0,
         false => 1.0,
     };
-    let up_or_down = |way: f64| Point::new(spot.at.x, spot.at.y + way * (far + high / 2.0));
-    let beside = |way: f64| Point::new(spot.at.x + way * (far + wide / 2.0), spot.at.y);
-    // Messages to neighbours leave room at the outer corner.
-    let corner = up_or_down(-out).shifted(side * (wide / 2.0 - 0.6 * spot.radius), 0.0);
-    let middle = if near { beside(side) } else { layout.centre };
-    let places = [up_or_down(out), beside(side), corner, beside(-side), up_or_down(-out), middle];
-    // The left margin is for words.
-    let margin = if layout.view.has_margins() { left_margin(&layout.view) } else { 6.0 };
-    let inside = |at: Point| {
-        let x = (at.x - wide / 2.0).min(layout.view.width - wide - 6.0).max(margin);
-        Rect::new(x, at.y - high / 2.0, wide, high)
+    let up_or_down = |sign: f64| Point::new(spot.center.x, spot.center.y + sign * (distance + height / 2.0));
+    let beside = |sign: f64| Point::new(spot.center.x + sign * (distance + width / 2.0), spot.center.y);
+    // Messages to neighboring nodes leave the outer corner free.
+    let corner = up_or_down(-outward_sign).offset(side * (width / 2.0 - 0.6 * spot.radius), 0.0);
+    let middle = if near { beside(side) } else { layout.center };
+    let positions = [up_or_down(outward_sign), beside(side), corner, beside(-side), up_or_down(-outward_sign), middle];
+    // The left margin is reserved for the headline.
+    let margin = if layout.config.has_margins() { left_margin(&layout.config) } else { 6.0 };
+    let clamped_rect = |at: Point| {
+        let x = (at.x - width / 2.0).min(layout.config.width - width - 6.0).max(margin);
+        Rect::new(x, at.y - height / 2.0, width, height)
     };
-    let down = |step: i32| layout.centre.shifted(0.0, f64::from(step) * (high + 6.0));
-    let aside = |step: i32| match near {
-        true => beside(side).shifted(0.0, f64::from(step) * high / 4.0),
-        false => down(step),
+    let near_center = |step: i32| layout.center.offset(0.0, f64::from(step) * (height + 6.0));
+    let fallback = |step: i32| match near {
+        true => beside(side).offset(0.0, f64::from(step) * height / 4.0),
+        false => near_center(step),
     };
-    // Of many none stands in the middle: there is read what they tell each other.
-    let most = if is_one_of_many && !near { 5 } else { 10 };
-    let mut rooms = places.into_iter().chain([1, -1, 2, -2].map(aside)).take(most).map(inside);
-    rooms.find(|room| layout.is_free(*room, None) && !taken(room))
+    // With many tallies, keep the center free so that messages stay readable.
+    let max_candidates = if has_many_tallies && !near { 5 } else { 10 };
+    let mut candidates =
+        positions.into_iter().chain([1, -1, 2, -2].map(fallback)).take(max_candidates).map(clamped_rect);
+    candidates.find(|rect| layout.is_free(*rect, None) && !is_blocked(rect))
 }
 
-fn tally_markup(placed: &Placed<'_>) -> String {
-    let Placed { count, room, seat, .. } = *placed;
-    let binding = if count.binding { "" } else { " outlined" };
-    let pitch = pitch(seat);
-    let mut svg = format!("<g class=\"tally {}{binding}\">", wax(count.reign));
-    let beside = room.x + if placed.has_seats { seats_wide(&placed.rows, seat) - 2.0 } else { 0.0 };
+fn render_tally(placed: &PlacedTally<'_>) -> String {
+    let PlacedTally { tally, rect, seat_radius, .. } = *placed;
+    let binding = if tally.binding { "" } else { " outlined" };
+    let pitch = seat_pitch(seat_radius);
+    let mut svg = format!("<g class=\"tally {}{binding}\">", term_class(tally.term));
+    let label_x = rect.x + if placed.has_seats { seats_width(&placed.rows, seat_radius) - 2.0 } else { 0.0 };
     for (index, row) in placed.rows.iter().enumerate() {
-        let y = room.y + seat + 1.0 + pitch_down(seat) * index as f64;
+        let y = rect.y + seat_radius + 1.0 + row_height(seat_radius) * index as f64;
         if placed.has_seats {
-            for (seats, (place, sits)) in row.seats.iter().enumerate() {
-                let x = room.x + pitch * (seats as f64 + 0.5);
-                svg.push_str(&seat_markup(Point::new(x, y), seat, *place, *sits));
+            for (column, (process, state)) in row.seats.iter().enumerate() {
+                let x = rect.x + pitch * (column as f64 + 0.5);
+                svg.push_str(&render_seat(Point::new(x, y), seat_radius, *process, *state));
             }
             let _ = write!(
                 svg,
                 "<path class=\"bracket\" d=\"M{} {}v5h{}v-5\"/>",
-                short(room.x),
-                short(y + seat + 1.5),
-                short(pitch * f64::from(row.needed) - 3.0)
+                fmt_num(rect.x),
+                fmt_num(y + seat_radius + 1.5),
+                fmt_num(pitch * f64::from(row.needed) - 3.0)
             );
         }
-        if let Some(words) = placed.words.get(index) {
+        if let Some(text) = placed.labels.get(index) {
             let _ = write!(
                 svg,
                 "<text class=\"tally-says\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{}</text>",
-                short(beside + 6.0),
-                short(y + 0.4 * seat),
-                short(1.3 * seat),
-                escape(words)
+                fmt_num(label_x + 6.0),
+                fmt_num(y + 0.4 * seat_radius),
+                fmt_num(1.3 * seat_radius),
+                escape_xml(text)
             );
         }
     }
     svg + "</g>"
 }
 
-fn seat_markup(at: Point, radius: f64, place: Place, sits: Sits) -> String {
-    let class = match sits {
-        Sits::Taken => "taken",
-        Sits::Coming => "coming",
-        Sits::Refused => "refused",
-        Sits::Empty => "empty",
-        Sits::Down => "down",
+fn render_seat(at: Point, radius: f64, process: ProcessId, state: SeatState) -> String {
+    let class = match state {
+        SeatState::Granted => "taken",
+        SeatState::InFlight => "coming",
+        SeatState::Rejected => "refused",
+        SeatState::Pending => "empty",
+        SeatState::Down => "down",
     };
-    let (x, y) = (short(at.x), short(at.y));
+    let (x, y) = (fmt_num(at.x), fmt_num(at.y));
     let mut svg = format!(
         "<g class=\"seat {class}\"><circle cx=\"{x}\" cy=\"{y}\" r=\"{}\"/><text x=\"{x}\" y=\"{}\">{}</text>",
-        short(radius),
-        short(at.y + 4.4),
-        place.number()
+        fmt_num(radius),
+        fmt_num(at.y + 4.4),
+        process.number()
     );
-    if sits == Sits::Refused {
+    if state == SeatState::Rejected {
         let arm = radius * 0.7;
         let _ = write!(
             svg,
             "<path class=\"strike\" d=\"M{} {}l{d} {d}\"/>",
-            short(at.x - arm),
-            short(at.y - arm),
-            d = short(2.0 * arm)
+            fmt_num(at.x - arm),
+            fmt_num(at.y - arm),
+            d = fmt_num(2.0 * arm)
         );
     }
     svg.push_str("</g>");
@@ -260,60 +275,72 @@ fn seat_markup(at: Point, radius: f64, place: Place, sits: Sits) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::picture::layout::View;
-    use crate::sim::reign::Reign;
+    use crate::picture::layout::StageConfig;
+    use crate::sim::reign::Term;
 
-    fn count(by: u8, nodes: u8) -> Count {
-        Count {
-            by: Place::Node(by),
-            reign: Some(Reign::counted(1)),
-            counts: "votes",
+    fn empty_tally(owner: u8, nodes: u8) -> Tally {
+        Tally {
+            owner: ProcessId::Node(owner),
+            term: Some(Term::new(1)),
+            unit: "votes",
             binding: true,
             needed: nodes / 2 + 1,
-            seats: (1..=nodes).map(|node| (Place::Node(node), Sits::Empty)).collect(),
-            both: None,
-            leads: false,
-            alone: false,
+            seats: (1..=nodes).map(|node| (ProcessId::Node(node), SeatState::Pending)).collect(),
+            joint_voters: None,
+            is_leader: false,
+            lacks_quorum: false,
         }
     }
 
     #[test]
-    fn a_count_has_its_seats_where_there_is_room_and_its_words_where_there_is_little() {
-        let drawn = |width, height, nodes| {
-            let layout = Layout::new(View { width, height, nodes, ..View::default() });
-            let facts = Tallies { counts: vec![count(2, nodes)], tables: Vec::new() };
-            placed(&facts, &layout, &Cut::default()).first().map(|placed| (placed.has_seats, !placed.words.is_empty()))
+    fn tally_omits_seats_when_space_is_tight() {
+        let placement = |width, height, nodes| {
+            let layout = Layout::new(StageConfig { width, height, nodes, ..StageConfig::default() });
+            let tallies = Tallies { items: vec![empty_tally(2, nodes)], vote_tables: Vec::new() };
+            place_tallies(&tallies, &layout, &Obstacles::default())
+                .first()
+                .map(|placed| (placed.has_seats, !placed.labels.is_empty()))
         };
-        assert_eq!(drawn(1_280.0, 600.0, 5), Some((true, true)));
-        assert!(drawn(320.0, 250.0, 9).is_none_or(|(has_seats, _)| !has_seats));
+        assert_eq!(placement(1_280.0, 600.0, 5), Some((true, true)));
+        assert!(placement(320.0, 250.0, 9).is_none_or(|(has_seats, _)| !has_seats));
     }
 
     #[test]
-    fn a_leader_shows_its_count_only_when_too_few_are_left_to_one() {
-        let layout = Layout::new(View { width: 936.0, height: 456.0, nodes: 5, ..View::default() });
-        let drawn = |alone| {
-            let of = |by, alone| Count { leads: true, alone, ..count(by, 5) };
-            tallies_markup(
-                &Tallies { counts: vec![of(3, false), of(1, alone)], tables: Vec::new() },
+    fn leader_tallies_appear_only_if_one_lacks_a_quorum() {
+        let layout = Layout::new(StageConfig { width: 936.0, height: 456.0, nodes: 5, ..StageConfig::default() });
+        let render = |lacks_quorum| {
+            let leader_tally = |owner, lacks_quorum| Tally { is_leader: true, lacks_quorum, ..empty_tally(owner, 5) };
+            render_tallies(
+                &Tallies {
+                    items: vec![leader_tally(3, false), leader_tally(1, lacks_quorum)],
+                    vote_tables: Vec::new(),
+                },
                 &layout,
-                &Cut::default(),
+                &Obstacles::default(),
             )
         };
-        assert_eq!(drawn(false), "");
-        let svg = drawn(true);
+        assert_eq!(render(false), "");
+        let svg = render(true);
         assert!(svg.contains(">quorum</text>") && svg.contains(">no quorum</text>"), "{svg}");
     }
 
     #[test]
-    fn two_majorities_have_a_row_each_and_a_voter_of_both_sits_in_both() {
-        let layout = Layout::new(View { width: 1_280.0, height: 600.0, nodes: 5, headline: true, ..View::default() });
-        let nodes = |numbers: [u8; 3]| numbers.map(Place::Node).to_vec();
-        let mut changing = Count { both: Some([nodes([1, 2, 3]), nodes([3, 4, 5])]), ..count(3, 5) };
-        for (place, sits) in &mut changing.seats {
-            *sits = if place.number() > 2 { Sits::Taken } else { Sits::Empty };
+    fn joint_consensus_draws_two_rows_with_shared_voters_in_both() {
+        let layout = Layout::new(StageConfig {
+            width: 1_280.0,
+            height: 600.0,
+            nodes: 5,
+            headline: true,
+            ..StageConfig::default()
+        });
+        let nodes = |numbers: [u8; 3]| numbers.map(ProcessId::Node).to_vec();
+        let mut joint = Tally { joint_voters: Some([nodes([1, 2, 3]), nodes([3, 4, 5])]), ..empty_tally(3, 5) };
+        for (process, state) in &mut joint.seats {
+            *state = if process.number() > 2 { SeatState::Granted } else { SeatState::Pending };
         }
-        assert!(!changing.has_enough(), "all new voters, and one of the old");
-        let svg = tallies_markup(&Tallies { counts: vec![changing], tables: Vec::new() }, &layout, &Cut::default());
+        assert!(!joint.has_quorum(), "all new voters, and one of the old");
+        let svg =
+            render_tallies(&Tallies { items: vec![joint], vote_tables: Vec::new() }, &layout, &Obstacles::default());
         assert!(svg.contains("old: 1 of 2") && svg.contains("new: 2 of 2"), "{svg}");
         assert_eq!((svg.matches(">3</text>").count(), svg.matches("\"bracket\"").count()), (2, 2), "{svg}");
     }

@@ -1,95 +1,102 @@
-//! What a message says while it flies, where there is room for its words.
+//! Speech bubbles, which replace a message's glyph with a short text where there is space.
 
-use super::geometry::{Lane, Rect, cosine_sine, short};
-use super::lanes::{lane_of, spot_of};
-use super::layout::{Layout, side_column};
-use super::motion::{Course, End};
-use super::phrases::{escape, stage_message};
-use crate::sim::fault::MessageName;
-use crate::sim::leader_work::{STORE_KIND, STORE_KINDS};
-use crate::sim::message::{Kind, Shape};
-use crate::sim::place::Place;
+use super::geometry::{Rect, Track, cos_sin, fmt_num};
+use super::lanes::{find_spot, route_message};
+use super::layout::{Layout, side_column_width};
+use super::motion::{Delivery, VisibleMessage};
+use super::phrases::{escape_xml, stage_message};
+use crate::sim::fault::MessageId;
+use crate::sim::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::message::{MessageKind, Shape};
+use crate::sim::place::ProcessId;
 
-/// Its own words, where there is room for them: of one kind the first on its way speaks for all.
-pub fn says(course: &Course, flying: &[Course], layout: &Layout, kinds: &'static [Kind]) -> Option<&'static str> {
-    // What waits at a cut says nothing: the cut does.
-    if layout.view.is_dense() || course.shape == Shape::Reply || course.end == End::Held {
+/// The text of a message's bubble, if it gets one. Of the messages of one kind, only the earliest with enough space
+/// does.
+pub fn bubble_text(
+    message: &VisibleMessage,
+    in_flight: &[VisibleMessage],
+    layout: &Layout,
+    kinds: &'static [MessageKind],
+) -> Option<&'static str> {
+    // A stalled message needs no bubble, because the cut link explains it.
+    if layout.config.is_dense() || message.shape == Shape::Reply || message.delivery == Delivery::Stalled {
         return None;
     }
-    let id = kind_id(kinds, course.kind);
-    let negative = (course.shape == Shape::Refuse).then(|| stage_message("bubble", &format!("{id}-no"))).flatten();
-    let said = negative.or_else(|| stage_message("bubble", id))?.text();
-    let has_room = |course: &Course| {
-        let lane = lane_of(course.name, course.copy, layout);
-        lane.length > 60.0 && stretch(&lane, said, course.name, layout).is_some()
+    let id = kind_id(kinds, message.kind);
+    let negative = (message.shape == Shape::Reject).then(|| stage_message("bubble", &format!("{id}-no"))).flatten();
+    let text = negative.or_else(|| stage_message("bubble", id))?.text();
+    let has_room = |message: &VisibleMessage| {
+        let track = route_message(message.id, message.copy, layout);
+        track.length > 60.0 && bubble_range(&track, text, message.id, layout).is_some()
     };
-    let order = |course: &Course| (course.sent_at, course.name.from, course.name.to);
-    let is_before = |other: &Course| {
-        (other.kind, other.shape) == (course.kind, course.shape) && order(other) < order(course) && has_room(other)
+    let order = |message: &VisibleMessage| (message.sent_at, message.id.from, message.id.to);
+    let is_before = |other: &VisibleMessage| {
+        (other.kind, other.shape) == (message.kind, message.shape) && order(other) < order(message) && has_room(other)
     };
-    (has_room(course) && !flying.iter().any(is_before)).then_some(said)
+    (has_room(message) && !in_flight.iter().any(is_before)).then_some(text)
 }
 
-/// How large words are: small pictures speak low, one for the last row loudly.
-fn voice(layout: &Layout) -> f64 {
-    match (layout.view.has_margins(), layout.view.projector) {
+/// The scale of speech bubbles: smaller on small stages and larger in presentation mode.
+fn bubble_scale(layout: &Layout) -> f64 {
+    match (layout.config.has_margins(), layout.config.projector) {
         (true, true) => 1.4,
         (true, false) => 1.0,
-        _ if layout.view.width - side_column(&layout.view) < 480.0 => 0.72,
+        _ if layout.config.width - side_column_width(&layout.config) < 480.0 => 0.72,
         _ => 0.8,
     }
 }
 
-fn speech_width(words: &str) -> f64 {
-    26.0 + 8.4 * words.chars().count() as f64
+fn bubble_width(text: &str) -> f64 {
+    26.0 + 8.4 * text.chars().count() as f64
 }
 
-/// The longest part of its lane on which its words cover no node, neither those at the ends nor one beside its way, and no count.
-pub fn stretch(lane: &Lane, words: &str, name: MessageName, layout: &Layout) -> Option<(f64, f64)> {
+/// The longest range of a track, as fractions, in which a bubble covers no node and no tally.
+pub fn bubble_range(track: &Track, text: &str, id: MessageId, layout: &Layout) -> Option<(f64, f64)> {
     const STEPS: u8 = 24;
-    let (along, across) = cosine_sine(lane.degrees);
-    let (width, height) = (speech_width(words) * voice(layout), 34.0 * voice(layout));
-    let half = (along.abs() * width + across.abs() * height) / 2.0;
-    let least = (half + 4.0) / lane.length;
-    let ends = [name.from, name.to].map(|place| spot_of(place, layout));
+    let (cos, sin) = cos_sin(track.degrees);
+    let (width, height) = (bubble_width(text) * bubble_scale(layout), 34.0 * bubble_scale(layout));
+    let half_extent = (cos.abs() * width + sin.abs() * height) / 2.0;
+    let margin = (half_extent + 4.0) / track.length;
+    let ends = [id.from, id.to].map(|process| find_spot(process, layout));
     let others = || layout.spots.iter().filter(|&spot| !ends.contains(&Some(spot)));
-    let part = |step: u8| least + (1.0 - 2.0 * least) * f64::from(step) / f64::from(STEPS);
+    let fraction_at = |step: u8| margin + (1.0 - 2.0 * margin) * f64::from(step) / f64::from(STEPS);
     let is_free = |step: u8| {
-        let room = Rect::around(lane.at(part(step)), width, height);
-        !others().any(|spot| room.meets_disc(spot.at, spot.radius + 3.0))
-            && !layout.counts.iter().any(|count| count.meets(room))
+        let rect = Rect::from_center(track.point_at(fraction_at(step)), width, height);
+        !others().any(|spot| rect.intersects_circle(spot.center, spot.radius + 3.0))
+            && !layout.tally_rects.iter().any(|tally| tally.intersects(rect))
     };
-    let (mut longest, mut last, mut free) = (0, 0, 0);
+    let (mut longest, mut last, mut run_length) = (0, 0, 0);
     for step in 0..=STEPS {
-        free = if is_free(step) { free + 1 } else { 0 };
-        if free > longest {
-            (longest, last) = (free, step);
+        run_length = if is_free(step) { run_length + 1 } else { 0 };
+        if run_length > longest {
+            (longest, last) = (run_length, step);
         }
     }
-    (longest > 0 && least < 0.5).then(|| (part(last + 1 - longest), part(last)))
+    (longest > 0 && margin < 0.5).then(|| (fraction_at(last + 1 - longest), fraction_at(last)))
 }
 
-pub fn speech_markup(words: &str, course: &Course, layout: &Layout) -> String {
-    let wide = speech_width(words);
-    let size = voice(layout);
-    let class = match course.shape {
-        Shape::Ask => "asks",
-        Shape::Refuse if course.name.from == Place::Store => "refused",
-        Shape::Refuse => "asks",
+pub fn render_bubble(text: &str, message: &VisibleMessage, layout: &Layout) -> String {
+    let width = bubble_width(text);
+    let scale = bubble_scale(layout);
+    let class = match message.shape {
+        Shape::Request => "asks",
+        Shape::Reject if message.id.from == ProcessId::Store => "refused",
+        Shape::Reject => "asks",
         _ => "tells",
     };
-    let round = if matches!(course.shape, Shape::Beat | Shape::Entries | Shape::Order) { 16 } else { 3 };
+    let corner_radius =
+        if matches!(message.shape, Shape::Heartbeat | Shape::Entries | Shape::Command) { 16 } else { 3 };
     format!(
-        "<g class=\"speech {class}\" transform=\"scale({})\"><rect x=\"{}\" y=\"-16\" width=\"{}\" height=\"32\" rx=\"{round}\"/><text y=\"6\">{}</text></g>",
-        short(size),
-        short(-wide / 2.0),
-        short(wide),
-        escape(words)
+        "<g class=\"speech {class}\" transform=\"scale({})\"><rect x=\"{}\" y=\"-16\" width=\"{}\" height=\"32\" rx=\"{corner_radius}\"/><text y=\"6\">{}</text></g>",
+        fmt_num(scale),
+        fmt_num(-width / 2.0),
+        fmt_num(width),
+        escape_xml(text)
     )
 }
 
-/// The name of a kind of message, if the world has it.
-pub fn kind_id(kinds: &'static [Kind], kind: u8) -> &'static str {
-    let of_store = kind.checked_sub(STORE_KIND).and_then(|of_store| STORE_KINDS.get(usize::from(of_store)));
-    of_store.or_else(|| kinds.get(usize::from(kind))).map_or("message", |kind| kind.id)
+/// The id of a protocol or store message kind, or `"message"` if the kind is unknown.
+pub fn kind_id(kinds: &'static [MessageKind], kind: u8) -> &'static str {
+    let store_kind = kind.checked_sub(FIRST_STORE_KIND).and_then(|store_kind| STORE_KINDS.get(usize::from(store_kind)));
+    store_kind.or_else(|| kinds.get(usize::from(kind))).map_or("message", |kind| kind.id)
 }

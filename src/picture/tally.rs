@@ -1,163 +1,168 @@
-//! Counts of votes: whose is shown. [`super::seats`] draws them.
+//! Builds vote tallies and selects which ones the stage shows. `tally_view` draws them.
 
-use crate::sim::inspection::{Bench, Heard, Inspection, Seat};
+use crate::sim::inspection::{Inspection, QuorumCount, ReceivedVote, VoterStatus};
 use crate::sim::measures::Status;
-use crate::sim::order::put_in_order;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
 use crate::sim::simulation::Simulation;
-use crate::words::headline::runs_in_vain;
+use crate::words::headline::is_isolated_candidate;
 
-/// One seat as it is drawn.
+/// The state of one voter in a tally.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Sits {
-    Taken,
-    /// Granted, and on its way.
-    Coming,
-    Refused,
-    Empty,
+pub enum SeatState {
+    Granted,
+    /// The vote was granted, but the response has not arrived yet.
+    InFlight,
+    Rejected,
+    Pending,
     Down,
 }
 
-/// One node's count.
+/// The votes that one node has collected.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Count {
-    pub by: Place,
-    pub reign: Option<Reign>,
-    pub counts: &'static str,
+pub struct Tally {
+    pub owner: ProcessId,
+    pub term: Option<Term>,
+    /// Id of what is counted, such as `"votes"` or `"promises"`.
+    pub unit: &'static str,
     pub binding: bool,
     pub needed: u8,
-    /// Taken seats first.
-    pub seats: Vec<(Place, Sits)>,
-    /// The voters of before and those to come, while a majority of each is needed.
-    pub both: Option<[Vec<Place>; 2]>,
-    /// It leads: the majority is won whatever is heard just now.
-    pub leads: bool,
-    /// So few nodes are up and can be reached that no quorum is left to it.
-    pub alone: bool,
+    /// Granted votes come first.
+    pub seats: Vec<(ProcessId, SeatState)>,
+    /// The old and the new voters during joint consensus, which needs a majority of each.
+    pub joint_voters: Option<[Vec<ProcessId>; 2]>,
+    /// Whether the owner has already won the election, regardless of the current responses.
+    pub is_leader: bool,
+    /// Whether the owner can reach too few running nodes to form a quorum.
+    pub lacks_quorum: bool,
 }
 
-impl Count {
-    pub fn taken(&self) -> usize {
-        taken_of(&self.seats)
+impl Tally {
+    pub fn granted(&self) -> usize {
+        count_granted(&self.seats)
     }
 
-    /// The seats of each majority that is needed, and how many of them.
-    pub fn majorities(&self) -> Vec<(Vec<(Place, Sits)>, u8)> {
-        let Some(both) = &self.both else { return vec![(self.seats.clone(), self.needed)] };
-        let of = |voters: &Vec<Place>| {
-            let seats = self.seats.iter().copied().filter(|(place, _)| voters.contains(place)).collect();
+    /// The seats and the quorum size of each required majority.
+    pub fn majorities(&self) -> Vec<(Vec<(ProcessId, SeatState)>, u8)> {
+        let Some(joint_voters) = &self.joint_voters else { return vec![(self.seats.clone(), self.needed)] };
+        let majority = |voters: &Vec<ProcessId>| {
+            let seats = self.seats.iter().copied().filter(|(process, _)| voters.contains(process)).collect();
             (seats, voters.len() as u8 / 2 + 1)
         };
-        both.iter().map(of).collect()
+        joint_voters.iter().map(majority).collect()
     }
 
-    pub(super) fn has_enough(&self) -> bool {
-        self.majorities().iter().all(|(seats, needed)| taken_of(seats) >= usize::from(*needed))
+    pub(super) fn has_quorum(&self) -> bool {
+        self.majorities().iter().all(|(seats, needed)| count_granted(seats) >= usize::from(*needed))
     }
 }
 
-pub(super) fn taken_of(seats: &[(Place, Sits)]) -> usize {
-    seats.iter().filter(|(_, sits)| *sits == Sits::Taken).count()
+pub(super) fn count_granted(seats: &[(ProcessId, SeatState)]) -> usize {
+    seats.iter().filter(|(_, state)| *state == SeatState::Granted).count()
 }
 
-/// The counts worth showing: one, those of all rivals who split the vote, or those of several leaders.
+/// The tallies to show: a single one, or one per candidate in a split vote, or one per leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tallies {
-    pub counts: Vec<Count>,
-    /// The tables of votes of the servers that look for a leader.
-    pub tables: Vec<(Place, Vec<Heard>)>,
+    pub items: Vec<Tally>,
+    /// The votes received by each Zab server in the LOOKING state.
+    pub vote_tables: Vec<(ProcessId, Vec<ReceivedVote>)>,
 }
 
-pub fn taken(bench: &Bench) -> u8 {
-    bench.seats.iter().filter(|(_, seat)| *seat == Seat::Taken).count() as u8
+pub fn granted_votes(votes: &QuorumCount) -> u8 {
+    votes.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count() as u8
 }
 
-/// The count of the newest candidate; when nobody asks, of the leader that most can hear.
-pub fn tallies(sim: &dyn Simulation, pages: &[Inspection]) -> Option<Tallies> {
+/// Selects the newest candidate's tally, or the newest leader's if there is no election, along with those of its
+/// rivals.
+pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<Tallies> {
     let kernel = sim.kernel();
-    let mut counts: Vec<Count> = Vec::new();
-    for (slot, page) in pages.iter().enumerate() {
-        let Some(bench) = page.bench.as_ref().filter(|_| kernel.statuses[slot] != Status::Down) else { continue };
-        let by = kernel.census.place(slot);
-        if page.standing.role != Role::Candidate || !runs_in_vain(sim, by) {
-            counts.push(count(sim, by, page, bench));
+    let mut tallies: Vec<Tally> = Vec::new();
+    for (slot, inspection) in inspections.iter().enumerate() {
+        let Some(votes) = inspection.quorum.as_ref().filter(|_| kernel.statuses[slot] != Status::Down) else {
+            continue;
+        };
+        let owner = kernel.topology.process_at(slot);
+        if inspection.role_state.role != Role::Candidate || !is_isolated_candidate(sim, owner) {
+            tallies.push(build_tally(sim, owner, inspection, votes));
         }
     }
-    // Asking comes before having: an election is the news.
-    put_in_order(&mut counts, |count| {
-        let news = (!count.leads, count.binding, count.reign, count.taken());
-        std::cmp::Reverse((news, std::cmp::Reverse(count.by)))
+    // Candidates sort before leaders, because an election is more interesting.
+    insertion_sort_by_key(&mut tallies, |tally| {
+        let priority = (!tally.is_leader, tally.binding, tally.term, tally.granted());
+        std::cmp::Reverse((priority, std::cmp::Reverse(tally.owner)))
     });
-    if counts.iter().any(|count| count.leads) {
-        let newest = counts.iter().filter(|count| count.leads).filter_map(|count| count.reign).max();
-        // A candidate of an older reign than the leader's is no news.
-        counts.retain(|count| count.leads || count.reign > newest || newest.is_none());
+    if tallies.iter().any(|tally| tally.is_leader) {
+        let newest = tallies.iter().filter(|tally| tally.is_leader).filter_map(|tally| tally.term).max();
+        // Ignore candidates whose term is not newer than the leader's.
+        tallies.retain(|tally| tally.is_leader || tally.term > newest || newest.is_none());
     }
-    let first = counts.first()?.clone();
-    let rivals = counts.into_iter().skip(1).filter(|other| match first.leads {
-        true => other.leads,
-        // Of two majorities each side may have one: that is what there is to see.
-        false if other.both.is_some() => true,
-        false => !other.leads && other.reign == first.reign && other.counts == first.counts && other.binding,
+    let first = tallies.first()?.clone();
+    let rivals = tallies.into_iter().skip(1).filter(|other| match first.is_leader {
+        true => other.is_leader,
+        // In joint consensus each side may hold one of the two majorities, so show both.
+        false if other.joint_voters.is_some() => true,
+        false => !other.is_leader && other.term == first.term && other.unit == first.unit && other.binding,
     });
     let mut shown = vec![first.clone()];
     shown.extend(rivals);
-    if !first.leads && shown.iter().any(Count::has_enough) {
+    if !first.is_leader && shown.iter().any(Tally::has_quorum) {
         shown.truncate(1);
     }
-    let up = |slot: &usize| kernel.statuses[*slot] != Status::Down && !pages[*slot].heard.is_empty();
-    let table = |slot: usize| (kernel.census.place(slot), pages[slot].heard.clone());
-    Some(Tallies { counts: shown, tables: (0..pages.len()).filter(up).map(table).collect() })
+    let has_table =
+        |slot: &usize| kernel.statuses[*slot] != Status::Down && !inspections[*slot].received_votes.is_empty();
+    let table = |slot: usize| (kernel.topology.process_at(slot), inspections[slot].received_votes.clone());
+    Some(Tallies { items: shown, vote_tables: (0..inspections.len()).filter(has_table).map(table).collect() })
 }
 
-fn count(sim: &dyn Simulation, by: Place, page: &Inspection, bench: &Bench) -> Count {
+fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, votes: &QuorumCount) -> Tally {
     let kernel = sim.kernel();
-    let mut seats: Vec<(Place, Sits)> = bench
-        .seats
+    let mut seats: Vec<(ProcessId, SeatState)> = votes
+        .voters
         .iter()
-        .map(|&(place, seat)| {
-            let is_down = kernel.statuses[kernel.census.slot(place)] == Status::Down;
-            let sits = match seat {
-                Seat::Taken => Sits::Taken,
-                Seat::Refused => Sits::Refused,
-                Seat::Empty if is_coming(sim, place, by) => Sits::Coming,
-                Seat::Empty if is_down => Sits::Down,
-                Seat::Empty => Sits::Empty,
+        .map(|&(process, seat)| {
+            let is_down = kernel.statuses[kernel.topology.slot(process)] == Status::Down;
+            let state = match seat {
+                VoterStatus::Counted => SeatState::Granted,
+                VoterStatus::Rejected => SeatState::Rejected,
+                VoterStatus::Pending if is_grant_in_flight(sim, process, owner) => SeatState::InFlight,
+                VoterStatus::Pending if is_down => SeatState::Down,
+                VoterStatus::Pending => SeatState::Pending,
             };
-            (place, sits)
+            (process, state)
         })
         .collect();
-    let rank = |place: Place, sits: Sits| match sits {
-        Sits::Taken => (0, place != by, place),
-        Sits::Coming => (1, true, place),
-        _ => (2, true, place),
+    let rank = |process: ProcessId, state: SeatState| match state {
+        SeatState::Granted => (0, process != owner, process),
+        SeatState::InFlight => (1, true, process),
+        _ => (2, true, process),
     };
-    put_in_order(&mut seats, |&(place, sits)| rank(place, sits));
-    Count {
-        by,
-        reign: page.standing.reign,
-        counts: bench.counts,
-        binding: bench.binding,
-        needed: bench.needed,
+    insertion_sort_by_key(&mut seats, |&(process, state)| rank(process, state));
+    Tally {
+        owner,
+        term: inspection.role_state.term,
+        unit: votes.label_id,
+        binding: votes.binding,
+        needed: votes.needed,
         seats,
-        both: page.majorities().map(|both| both.map(<[Place]>::to_vec)),
-        leads: page.standing.role == Role::Leader,
-        alone: {
-            let reached = |other: &Place| {
-                kernel.statuses[kernel.census.slot(*other)] == Status::Up && !kernel.network.is_cut(by, *other)
+        joint_voters: inspection.joint_voters().map(|joint_voters| joint_voters.map(<[ProcessId]>::to_vec)),
+        is_leader: inspection.role_state.role == Role::Leader,
+        lacks_quorum: {
+            let is_reachable = |other: &ProcessId| {
+                kernel.statuses[kernel.topology.slot(*other)] == Status::Up && !kernel.network.is_cut(owner, *other)
             };
-            let others = bench.seats.iter().map(|(place, _)| *place).filter(|other| *other != by);
-            1 + others.filter(reached).count() < usize::from(bench.needed)
+            let others = votes.voters.iter().map(|(process, _)| *process).filter(|other| *other != owner);
+            1 + others.filter(is_reachable).count() < usize::from(votes.needed)
         },
     }
 }
 
-/// A granting slip flies from this voter to the one that counts.
-fn is_coming(sim: &dyn Simulation, from: Place, to: Place) -> bool {
-    use crate::sim::flights::FlightState::{Flying, InInbox};
+/// Whether a granted vote is in flight, or queued in the receiver's inbox.
+fn is_grant_in_flight(sim: &dyn Simulation, from: ProcessId, to: ProcessId) -> bool {
+    use crate::sim::flights::FlightState::{InFlight, InInbox};
     sim.kernel().flights.iter().any(|flight| {
-        matches!(flight.state, Flying | InInbox)
+        matches!(flight.state, InFlight | InInbox)
             && flight.shape == crate::sim::message::Shape::Grant
             && flight.message.from == from
             && flight.message.to == to

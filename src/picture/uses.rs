@@ -1,59 +1,60 @@
-//! What of the picture an algorithm makes use of.
+//! Determines which stage elements a protocol uses.
 
-use crate::protocols::CHARACTERISTIC_MESSAGES;
+use crate::protocols::LEGEND_MESSAGES;
 use crate::sim::message::{Purpose, Shape};
 use crate::sim::simulation::Simulation;
 
-/// What of the picture an algorithm makes use of: the legend and the middle of the ring say so.
+/// The stage elements that a protocol uses, which determine the legend's entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Uses {
-    /// Votes, shown as slips.
+pub struct StageFeatures {
+    /// Nodes cast votes, which are drawn as slips.
     pub votes: bool,
-    /// Promises and acceptances on disk, shown as cards.
+    /// Nodes persist promises and accepted values, which are drawn as cards.
     pub cards: bool,
-    /// Reigns with a number, and with it a wax.
-    pub reigns: bool,
-    /// A quorum of the nodes themselves.
+    /// Terms are numbered, and so have colors.
+    pub terms: bool,
+    /// The nodes form their own quorum, without a coordination service.
     pub quorum: bool,
-    /// Nodes that listen without a vote, and nodes that are no members.
+    /// The cluster has non-voting members.
     pub learners: bool,
-    /// They are called observers here.
+    /// Non-voting members are called observers, as in ZooKeeper.
     pub observers: bool,
-    pub others: bool,
+    /// Some nodes are not members of the cluster.
+    pub non_members: bool,
     /// The two message kinds that the legend names, with their shapes.
     pub messages: Option<&'static [(&'static str, Shape); 2]>,
 }
 
-impl Default for Uses {
-    fn default() -> Uses {
-        Uses {
+impl Default for StageFeatures {
+    fn default() -> StageFeatures {
+        StageFeatures {
             votes: true,
             cards: false,
-            reigns: true,
+            terms: true,
             quorum: true,
             learners: false,
             observers: false,
-            others: false,
+            non_members: false,
             messages: None,
         }
     }
 }
 
-impl Uses {
-    pub fn of(sim: &dyn Simulation) -> Uses {
-        let has = |purpose: Purpose| sim.kinds().iter().any(|kind| kind.is_for(purpose));
-        let has_kind = |id: &str| sim.kinds().iter().any(|kind| kind.id == id);
+impl StageFeatures {
+    pub fn from_sim(sim: &dyn Simulation) -> StageFeatures {
+        let has = |purpose: Purpose| sim.message_kinds().iter().any(|kind| kind.has_purpose(purpose));
+        let has_kind = |id: &str| sim.message_kinds().iter().any(|kind| kind.id == id);
         let kernel = sim.kernel();
-        let alone = kernel.census.servers == 0;
-        Uses {
+        let has_no_service = kernel.topology.servers == 0;
+        StageFeatures {
             votes: has(Purpose::Vote),
-            cards: has(Purpose::Pledge) && !has(Purpose::Vote),
-            reigns: kernel.has_tokens || !alone,
-            quorum: kernel.has_tokens && alone,
+            cards: has(Purpose::DurableVote) && !has(Purpose::Vote),
+            terms: kernel.has_fencing_tokens || !has_no_service,
+            quorum: kernel.has_fencing_tokens && has_no_service,
             learners: !kernel.members.learners.is_empty(),
-            observers: kernel.standings.iter().any(|standing| standing.title == "observing"),
-            others: kernel.members.everybody().len() < usize::from(kernel.census.nodes),
-            messages: CHARACTERISTIC_MESSAGES.iter().find(|pair| pair.iter().all(|(id, _)| has_kind(id))),
+            observers: kernel.role_states.iter().any(|role_state| role_state.label_id == "observing"),
+            non_members: kernel.members.all_nodes().len() < usize::from(kernel.topology.nodes),
+            messages: LEGEND_MESSAGES.iter().find(|pair| pair.iter().all(|(id, _)| has_kind(id))),
         }
     }
 }

@@ -1,59 +1,64 @@
-//! The work of a leader drawn for what it is: tickets for seats, runs of jobs, cells of a log; and what became of each.
+//! Icons for the work that leaders write to the store (seat tickets, job runs and log records) and for its status.
 
-use super::phrases::escape;
-use crate::sim::store::{Job, Outcome, Row};
-use crate::words::ledger::number;
-use crate::words::numbers::grouped;
+use super::phrases::escape_xml;
+use crate::sim::store::{Job, LedgerEntry, WriteOutcome};
+use crate::words::ledger::display_number;
+use crate::words::numbers::format_number;
 
-/// What stands of a row's work, as far as the rows at hand tell.
+/// What became of the work in a ledger row, judging by the available rows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Standing {
-    /// Nothing was done: refused, or a retry.
-    Nothing,
-    /// A seat sold, a record at its offset, a job finished.
+pub enum WorkStatus {
+    /// The write was rejected or was a retry, so it had no effect.
+    Skipped,
+    /// A seat was sold, a record was appended, or a job finished.
     Done,
-    /// A job started, which nobody has finished yet.
-    Begun,
-    /// A job started and not finished, though a later one was started.
-    Half,
-    /// Two leaders did it; this one came first, and its place in the rows is that of the one that came after.
-    Twice(usize),
-    /// Two leaders did it; this one came second.
-    Again,
+    /// The job has started and not yet finished.
+    Started,
+    /// The job never finished, and a later job has started.
+    Abandoned,
+    /// Another leader later did the same work, in the row with this index.
+    Overwritten(usize),
+    /// Another leader had already done the same work.
+    Duplicate,
 }
 
-/// What stands of every row. `rows` are in order of time, or the newest first.
-pub fn standings(job: Job, rows: &[Row]) -> Vec<Standing> {
-    rows.iter().map(|row| standing(job, row, rows)).collect()
+/// The status of each row. `rows` may be sorted oldest first or newest first.
+pub fn work_statuses(job: Job, rows: &[LedgerEntry]) -> Vec<WorkStatus> {
+    rows.iter().map(|row| work_status(job, row, rows)).collect()
 }
 
-fn standing(job: Job, row: &Row, rows: &[Row]) -> Standing {
-    if is_nothing(row) {
-        return Standing::Nothing;
+fn work_status(job: Job, row: &LedgerEntry, rows: &[LedgerEntry]) -> WorkStatus {
+    if is_skipped(row) {
+        return WorkStatus::Skipped;
     }
-    if row.victim.is_some() {
-        return Standing::Again;
+    if row.conflict.is_some() {
+        return WorkStatus::Duplicate;
     }
-    let is_mine = |other: &Row| other.victim.is_some_and(|victim| (victim.writer, victim.at) == (row.writer, row.at));
-    if let Some(by) = rows.iter().position(is_mine).filter(|_| !row.finishes) {
-        return Standing::Twice(by);
+    let overwrote_row =
+        |other: &LedgerEntry| other.conflict.is_some_and(|victim| (victim.writer, victim.at) == (row.writer, row.at));
+    if let Some(index) = rows.iter().position(overwrote_row).filter(|_| !row.finishes) {
+        return WorkStatus::Overwritten(index);
     }
     if job != Job::Scheduler || row.finishes {
-        return Standing::Done;
+        return WorkStatus::Done;
     }
-    let mut counted = rows.iter().filter(|other| !is_nothing(other));
-    if counted.clone().any(|other| other.finishes && other.number == row.number) {
-        return Standing::Done;
+    let mut applied = rows.iter().filter(|other| !is_skipped(other));
+    if applied.clone().any(|other| other.finishes && other.number == row.number) {
+        return WorkStatus::Done;
     }
-    if counted.any(|other| !other.finishes && other.number > row.number) { Standing::Half } else { Standing::Begun }
+    if applied.any(|other| !other.finishes && other.number > row.number) {
+        WorkStatus::Abandoned
+    } else {
+        WorkStatus::Started
+    }
 }
 
-fn is_nothing(row: &Row) -> bool {
-    matches!(row.outcome, Outcome::Refused | Outcome::Repeated)
+fn is_skipped(row: &LedgerEntry) -> bool {
+    matches!(row.outcome, WriteOutcome::Rejected | WriteOutcome::Duplicate)
 }
 
-/// The job's sign, in a box of 20 by 20.
-pub fn sign(job: Job) -> &'static str {
+/// A 20 × 20 icon for the kind of job.
+pub fn job_icon(job: Job) -> &'static str {
     match job {
         Job::None => "",
         Job::Database => {
@@ -68,66 +73,66 @@ pub fn sign(job: Job) -> &'static str {
     }
 }
 
-/// A row's work around the origin, 32 wide and 22 high, with the number that people know it by.
-pub fn work(job: Job, row: &Row, standing: Standing) -> String {
+/// Draws a row's work item and its display number, 32 × 22 and centered on the origin.
+pub fn render_work_item(job: Job, row: &LedgerEntry, status: WorkStatus) -> String {
     let (shape, x) = match job {
         Job::None => ("", 0.0),
-        Job::Database => (seat(standing), 0.0),
-        Job::Scheduler => run(standing),
-        Job::Partition => cell(standing),
+        Job::Database => (ticket_shape(status), 0.0),
+        Job::Scheduler => job_run_shape(status),
+        Job::Partition => log_cell_shape(status),
     };
-    let known_as = if is_nothing(row) { "\u{2013}".into() } else { grouped(number(job, row.number)) };
-    let squeeze =
-        if known_as.chars().count() > 3 { " textLength=\"20\" lengthAdjust=\"spacingAndGlyphs\"" } else { "" };
-    let inverse = if (job, standing) == (Job::Scheduler, Standing::Done) { " inverse" } else { "" };
-    let strike = match (job, standing) {
-        (Job::Database, Standing::Twice(_)) => "<path class=\"work lost\" d=\"M-15 5L15-5\"/>",
+    let label = if is_skipped(row) { "\u{2013}".into() } else { format_number(display_number(job, row.number)) };
+    let fit_attrs = if label.chars().count() > 3 { " textLength=\"20\" lengthAdjust=\"spacingAndGlyphs\"" } else { "" };
+    let inverse = if (job, status) == (Job::Scheduler, WorkStatus::Done) { " inverse" } else { "" };
+    let strike = match (job, status) {
+        (Job::Database, WorkStatus::Overwritten(_)) => "<path class=\"work lost\" d=\"M-15 5L15-5\"/>",
         _ => "",
     };
     format!(
-        "{shape}<text class=\"work-number{inverse}\" x=\"{x}\" y=\"4\"{squeeze}>{}</text>{strike}",
-        escape(&known_as)
+        "{shape}<text class=\"work-number{inverse}\" x=\"{x}\" y=\"4\"{fit_attrs}>{}</text>{strike}",
+        escape_xml(&label)
     )
 }
 
-/// A ticket.
-fn seat(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Nothing => {
+fn ticket_shape(status: WorkStatus) -> &'static str {
+    match status {
+        WorkStatus::Skipped => {
             "<path class=\"work dashed\" d=\"M-15-8.5h30v5.5a3 3 0 0 0 0 6v5.5h-30v-5.5a3 3 0 0 0 0-6z\"/>"
         }
-        Standing::Again => {
+        WorkStatus::Duplicate => {
             "<path class=\"work lost\" d=\"M-15-8.5h30v5.5a3 3 0 0 0 0 6v5.5h-30v-5.5a3 3 0 0 0 0-6z\"/>"
         }
         _ => "<path class=\"work\" d=\"M-15-8.5h30v5.5a3 3 0 0 0 0 6v5.5h-30v-5.5a3 3 0 0 0 0-6z\"/>",
     }
 }
 
-/// A capsule, and where its number stands: open while the job runs, full when it is done, torn off when nobody finished
-/// it, double when two ran it.
-fn run(standing: Standing) -> (&'static str, f64) {
-    match standing {
-        Standing::Nothing => {
+/// A capsule and the x offset of its number. The capsule is open while the job runs, solid when done, torn if
+/// abandoned, and doubled if the job ran twice.
+fn job_run_shape(status: WorkStatus) -> (&'static str, f64) {
+    match status {
+        WorkStatus::Skipped => {
             ("<rect class=\"work dashed\" x=\"-15\" y=\"-8.5\" width=\"30\" height=\"17\" rx=\"8.5\"/>", 0.0)
         }
-        Standing::Done => {
+        WorkStatus::Done => {
             ("<rect class=\"work solid\" x=\"-15\" y=\"-8.5\" width=\"30\" height=\"17\" rx=\"8.5\"/>", 0.0)
         }
-        Standing::Begun => ("<path class=\"work\" d=\"M12-8.5H-6.5a8.5 8.5 0 0 0 0 17H12\"/>", 0.0),
-        Standing::Half => ("<path class=\"work lost\" d=\"M11-8.5H-6.5a8.5 8.5 0 0 0 0 17H11l4-4-4-4.5 4-4z\"/>", -1.5),
-        Standing::Twice(_) | Standing::Again => (
+        WorkStatus::Started => ("<path class=\"work\" d=\"M12-8.5H-6.5a8.5 8.5 0 0 0 0 17H12\"/>", 0.0),
+        WorkStatus::Abandoned => {
+            ("<path class=\"work lost\" d=\"M11-8.5H-6.5a8.5 8.5 0 0 0 0 17H11l4-4-4-4.5 4-4z\"/>", -1.5)
+        }
+        WorkStatus::Overwritten(_) | WorkStatus::Duplicate => (
             "<rect class=\"work lost\" x=\"-11\" y=\"-10\" width=\"26\" height=\"16\" rx=\"8\"/><rect class=\"work lost front\" x=\"-15\" y=\"-6\" width=\"26\" height=\"16\" rx=\"8\"/>",
             -2.0,
         ),
     }
 }
 
-/// A cell of the log, chained to its neighbours, and where its number stands: of two records at one offset the second
-/// stands on a branch.
-fn cell(standing: Standing) -> (&'static str, f64) {
-    match standing {
-        Standing::Nothing => ("<rect class=\"work dashed\" x=\"-12\" y=\"-8.5\" width=\"27\" height=\"17\"/>", 1.5),
-        Standing::Again => (
+/// A log cell linked to its neighbors, and the x offset of its number. A second record at the same offset is drawn on a
+/// branch.
+fn log_cell_shape(status: WorkStatus) -> (&'static str, f64) {
+    match status {
+        WorkStatus::Skipped => ("<rect class=\"work dashed\" x=\"-12\" y=\"-8.5\" width=\"27\" height=\"17\"/>", 1.5),
+        WorkStatus::Duplicate => (
             "<path class=\"work\" d=\"M-12-11v22\"/><path class=\"work lost\" d=\"M-12 11q0-10 5-10\"/><rect class=\"work lost\" x=\"-7\" y=\"-8.5\" width=\"22\" height=\"17\"/>",
             4.0,
         ),
@@ -141,58 +146,78 @@ fn cell(standing: Standing) -> (&'static str, f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::place::Place;
-    use crate::sim::store::Victim;
+    use crate::sim::place::ProcessId;
+    use crate::sim::store::Conflict;
 
-    fn row(writer: u8, number: u64, at: u64, finishes: bool) -> Row {
-        let (outcome, victim) = (Outcome::Accepted, None);
-        Row { at, writer: Place::Node(writer), token: None, number, finishes, outcome, victim, newer: None, event: 0 }
+    fn row(writer: u8, number: u64, at: u64, finishes: bool) -> LedgerEntry {
+        let (outcome, victim) = (WriteOutcome::Accepted, None);
+        LedgerEntry {
+            at,
+            writer: ProcessId::Node(writer),
+            token: None,
+            number,
+            finishes,
+            outcome,
+            conflict: victim,
+            newer_token: None,
+            event: 0,
+        }
     }
 
-    fn over(row: Row, victim: &Row) -> Row {
-        let victim = Victim { writer: victim.writer, at: victim.at, number: victim.number };
-        Row { outcome: Outcome::Overwrote, victim: Some(victim), ..row }
+    fn overwriting(row: LedgerEntry, victim: &LedgerEntry) -> LedgerEntry {
+        let victim = Conflict { writer: victim.writer, at: victim.at, number: victim.number };
+        LedgerEntry { outcome: WriteOutcome::Overwrote, conflict: Some(victim), ..row }
     }
 
     #[test]
-    fn a_seat_sold_again_is_struck_by_the_row_that_wrote_over_it() {
+    fn double_booked_seat_is_struck_out() {
         let first = row(1, 7, 10, false);
-        let refused = Row { outcome: Outcome::Refused, ..row(3, 7, 30, false) };
-        let rows = [first, over(row(2, 7, 20, false), &first), refused, row(2, 8, 40, false)];
-        let standings = standings(Job::Database, &rows);
-        assert_eq!(standings, [Standing::Twice(1), Standing::Again, Standing::Nothing, Standing::Done]);
-        let drawn: Vec<String> =
-            rows.iter().zip(standings).map(|(row, standing)| work(Job::Database, row, standing)).collect();
-        assert!(drawn[0].contains("L15-5") && drawn[0].contains(">8<"), "struck, and known as seat 8: {}", drawn[0]);
-        assert!(drawn[2].contains("dashed") && drawn[2].contains("\u{2013}"), "{}", drawn[2]);
-        assert!(!drawn[1].contains("L15-5") && !drawn[3].contains("lost"));
+        let refused = LedgerEntry { outcome: WriteOutcome::Rejected, ..row(3, 7, 30, false) };
+        let rows = [first, overwriting(row(2, 7, 20, false), &first), refused, row(2, 8, 40, false)];
+        let statuses = work_statuses(Job::Database, &rows);
+        assert_eq!(
+            statuses,
+            [WorkStatus::Overwritten(1), WorkStatus::Duplicate, WorkStatus::Skipped, WorkStatus::Done]
+        );
+        let icons: Vec<String> =
+            rows.iter().zip(statuses).map(|(row, status)| render_work_item(Job::Database, row, status)).collect();
+        assert!(icons[0].contains("L15-5") && icons[0].contains(">8<"), "struck out and labeled seat 8: {}", icons[0]);
+        assert!(icons[2].contains("dashed") && icons[2].contains("\u{2013}"), "{}", icons[2]);
+        assert!(!icons[1].contains("L15-5") && !icons[3].contains("lost"));
     }
 
     #[test]
-    fn a_job_is_open_half_full_or_double() {
+    fn each_job_status_has_its_own_shape() {
         let start = row(1, 3, 10, false);
-        assert_eq!(standings(Job::Scheduler, &[start]), [Standing::Begun]);
-        assert_eq!(standings(Job::Scheduler, &[start, row(1, 3, 20, true)]), [Standing::Done; 2]);
-        let left = [start, row(2, 4, 30, false)];
-        assert_eq!(standings(Job::Scheduler, &left), [Standing::Half, Standing::Begun]);
-        let twice = [over(row(2, 3, 30, false), &start), start];
-        assert_eq!(standings(Job::Scheduler, &twice), [Standing::Again, Standing::Twice(0)], "newest first");
+        assert_eq!(work_statuses(Job::Scheduler, &[start]), [WorkStatus::Started]);
+        assert_eq!(work_statuses(Job::Scheduler, &[start, row(1, 3, 20, true)]), [WorkStatus::Done; 2]);
+        let abandoned = [start, row(2, 4, 30, false)];
+        assert_eq!(work_statuses(Job::Scheduler, &abandoned), [WorkStatus::Abandoned, WorkStatus::Started]);
+        let duplicated = [overwriting(row(2, 3, 30, false), &start), start];
+        assert_eq!(
+            work_statuses(Job::Scheduler, &duplicated),
+            [WorkStatus::Duplicate, WorkStatus::Overwritten(0)],
+            "newest first"
+        );
         let mut shapes: Vec<&str> =
-            [Standing::Begun, Standing::Half, Standing::Done, Standing::Again, Standing::Nothing]
-                .map(|standing| run(standing).0)
+            [WorkStatus::Started, WorkStatus::Abandoned, WorkStatus::Done, WorkStatus::Duplicate, WorkStatus::Skipped]
+                .map(|status| job_run_shape(status).0)
                 .to_vec();
         shapes.sort_unstable();
         shapes.dedup();
-        assert_eq!(shapes.len(), 5, "told apart by shape");
+        assert_eq!(shapes.len(), 5, "shapes must be distinct");
     }
 
     #[test]
-    fn a_log_forks_where_two_records_stand_at_one_offset() {
+    fn log_forks_when_two_records_share_an_offset() {
         let first = row(1, 5, 10, false);
-        let rows = [first, over(row(4, 5, 20, false), &first)];
-        let standings = standings(Job::Partition, &rows);
-        assert_eq!(standings, [Standing::Twice(1), Standing::Again]);
-        assert!(work(Job::Partition, &rows[1], standings[1]).contains("q0-10"), "a branch");
-        assert!(work(Job::Partition, &rows[0], Standing::Done).contains(">5<"), "offsets go by their own number");
+        let rows = [first, overwriting(row(4, 5, 20, false), &first)];
+        let statuses = work_statuses(Job::Partition, &rows);
+        assert_eq!(statuses, [WorkStatus::Overwritten(1), WorkStatus::Duplicate]);
+        assert!(render_work_item(Job::Partition, &rows[1], statuses[1]).contains("q0-10"), "a branch");
+        assert!(
+            render_work_item(Job::Partition, &rows[0], WorkStatus::Done).contains(">5<"),
+            "offsets are shown unchanged"
+        );
     }
 }

@@ -1,159 +1,161 @@
-//! What a visitor does to a run, and takes back.
+//! Applies user actions to a run, with undo and redo.
 
 use super::player::Player;
-use super::recording::Intervention;
-use crate::sim::event::What;
-use crate::sim::fault::{By, Fault, Who};
+use super::recording::UserAction;
+use crate::sim::event::EventKind;
+use crate::sim::fault::{Fault, Initiator, Target};
 use crate::sim::rule::Reason;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// As many acts as can be redone.
-const MOST_UNDONE: usize = 200;
+const MAX_REDO: usize = 200;
 
-/// What came of an act.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Outcome {
-    pub touched: Touched,
-    /// Why nothing was done; the run is as if it had not been tried.
-    pub refused: Option<Reason>,
-    /// The number of the future that was left behind, if this act changed the past.
-    pub left: Option<u32>,
+pub struct ActionOutcome {
+    pub changes: Changes,
+    /// The reason that the action was rejected. A rejected action leaves the run unchanged.
+    pub rejection: Option<Reason>,
+    /// Number of the branch that preserves the old future, if the action was applied in the past.
+    pub previous_branch: Option<u32>,
 }
 
-/// Nodes that lose patience at one moment, each after the one before it: the vote was split, which is one act.
-fn are_one(one: &Intervention, next: &Intervention) -> bool {
-    match (&one.fault, &next.fault) {
-        (Fault::TimeOutNow(Who::At(node)), Fault::TimeOutNow(Who::At(after))) => one.at == next.at && node < after,
+/// Forcing a split vote times out several nodes at the same instant, in ID order. Undo treats them as one action.
+fn is_same_undo_group(previous: &UserAction, next: &UserAction) -> bool {
+    match (&previous.fault, &next.fault) {
+        (Fault::TimeoutNow(Target::Process(node)), Fault::TimeoutNow(Target::Process(next_node))) => {
+            previous.at == next.at && node < next_node
+        }
         _ => false,
     }
 }
 
 impl Player {
-    /// Acts, now. Acting in the past keeps what followed as a fork and starts a new future.
-    pub fn intervene(&mut self, fault: Fault) -> Outcome {
-        let before = super::checkpoints::Checkpoint::of(self.simulation.as_mut(), &self.director);
-        let first = self.simulation.events();
-        let act = self.simulation.history().acts.len();
-        let steps = self.simulation.kernel().steps_now;
-        let touched = self.simulation.inject(By::Visitor, &fault);
-        if let Some(reason) = self.refusal_since(first, &fault) {
+    /// Applies a user action now. If now is in the past, the old future is saved as a branch.
+    pub fn apply_action(&mut self, fault: Fault) -> ActionOutcome {
+        let checkpoint = super::checkpoints::Checkpoint::capture(self.simulation.as_mut(), &self.scheduler);
+        let first_event = self.simulation.event_count();
+        let action_count = self.simulation.history().actions.len();
+        let steps_now = self.simulation.kernel().steps_this_instant;
+        let changes = self.simulation.inject(Initiator::User, &fault);
+        if let Some(reason) = self.rejection_since(first_event, &fault) {
             let mut history = std::mem::take(self.simulation.history_mut());
-            history.rewind(first, act, before.digest);
-            self.simulation = before.simulation;
+            history.rewind(first_event, action_count, checkpoint.digest);
+            self.simulation = checkpoint.simulation;
             *self.simulation.history_mut() = history;
-            return Outcome { touched: Touched::default(), refused: Some(reason), left: None };
+            return ActionOutcome { changes: Changes::default(), rejection: Some(reason), previous_branch: None };
         }
-        let left = (!self.is_live()).then(|| self.fork_here());
-        self.begin_new_future(first);
-        self.undone.clear();
-        self.recording.interventions.push(Intervention { at: self.now(), after: steps, fault });
-        self.count_act(&touched);
-        Outcome { touched, refused: None, left }
+        let previous_branch = (!self.is_live()).then(|| self.branch_here());
+        self.discard_future(first_event);
+        self.redo_stack.clear();
+        self.recording.actions.push(UserAction { at: self.now(), after_steps: steps_now, fault });
+        self.finish_action(&changes);
+        ActionOutcome { changes, rejection: None, previous_branch }
     }
 
     pub fn can_undo(&self) -> bool {
-        !self.recording.interventions.is_empty()
+        !self.recording.actions.is_empty()
     }
 
-    /// The act that [`Player::undo`] would take back.
-    pub fn last_act(&self) -> Option<&Fault> {
-        self.recording.interventions.last().map(|act| &act.fault)
+    /// The action that `undo` would revert.
+    pub fn last_action(&self) -> Option<&Fault> {
+        self.recording.actions.last().map(|action| &action.fault)
     }
 
-    /// What was done by hand is still to come: the run is played again.
-    pub fn will_act(&self) -> bool {
-        self.director.next_act < self.recording.interventions.len()
+    /// Whether recorded user actions are still ahead of the current moment.
+    pub fn has_pending_actions(&self) -> bool {
+        self.scheduler.next_action < self.recording.actions.len()
     }
 
     pub fn can_redo(&self) -> bool {
-        !self.undone.is_empty()
+        !self.redo_stack.is_empty()
     }
 
-    /// What was undone and can be redone, the next one last.
-    pub fn undone(&self) -> &[Intervention] {
-        &self.undone
+    /// The undone actions. The last one is redone first.
+    pub fn redo_stack(&self) -> &[UserAction] {
+        &self.redo_stack
     }
 
-    /// Takes up what an earlier player of the same run had undone.
-    pub fn adopt_undone(&mut self, undone: Vec<Intervention>) {
-        self.undone = undone;
-        self.undone.truncate(MOST_UNDONE);
+    /// Restores the redo stack from an earlier player of the same run.
+    pub fn restore_redo_stack(&mut self, redo_stack: Vec<UserAction>) {
+        self.redo_stack = redo_stack;
+        self.redo_stack.truncate(MAX_REDO);
     }
 
-    /// Takes back the visitor's last act and everything after it: now is the moment before it.
-    pub fn undo(&mut self) -> Option<Touched> {
-        let all = std::mem::take(&mut self.recording.interventions);
-        let apart = all.windows(2).rposition(|pair| !are_one(&pair[0], &pair[1]));
-        let kept = apart.map_or(0, |index| index + 1);
-        let first = all.get(kept)?.clone();
-        self.change_interventions(&all, all[..kept].to_vec());
-        self.go_to_place_of(first.at, first.after);
-        self.newest = self.moment();
-        // The next one to be redone is the last.
-        self.undone.extend(all[kept..].iter().rev().cloned());
-        let too_many = self.undone.len().saturating_sub(MOST_UNDONE);
-        self.undone.drain(..too_many);
-        Some(Touched::everything())
+    /// Removes the last user action and everything after it, and rewinds to the moment before it.
+    pub fn undo(&mut self) -> Option<Changes> {
+        let actions = std::mem::take(&mut self.recording.actions);
+        let boundary = actions.windows(2).rposition(|pair| !is_same_undo_group(&pair[0], &pair[1]));
+        let keep_count = boundary.map_or(0, |index| index + 1);
+        let first_undone = actions.get(keep_count)?.clone();
+        self.replace_actions(&actions, actions[..keep_count].to_vec());
+        self.seek_action_position(first_undone.at, first_undone.after_steps);
+        self.furthest = self.moment();
+        // Reversed, so that the earliest action is redone first.
+        self.redo_stack.extend(actions[keep_count..].iter().rev().cloned());
+        let excess = self.redo_stack.len().saturating_sub(MAX_REDO);
+        self.redo_stack.drain(..excess);
+        Some(Changes::all())
     }
 
-    /// Does again what was undone last.
-    pub fn redo(&mut self) -> Option<Touched> {
-        let mut touched = self.redo_one()?;
-        while let ([.., next], Some(done)) = (&self.undone[..], self.recording.interventions.last())
-            && are_one(done, next)
+    /// Reapplies the most recently undone action.
+    pub fn redo(&mut self) -> Option<Changes> {
+        let mut changes = self.redo_one()?;
+        while let ([.., next], Some(last)) = (&self.redo_stack[..], self.recording.actions.last())
+            && is_same_undo_group(last, next)
         {
-            touched = self.redo_one()?;
+            changes = self.redo_one()?;
         }
-        Some(touched)
+        Some(changes)
     }
 
-    fn redo_one(&mut self) -> Option<Touched> {
-        let act = self.undone.pop()?;
-        self.go_to_place_of(act.at, act.after);
-        let first = self.simulation.events();
-        self.begin_new_future(first);
-        let touched = self.simulation.inject(By::Visitor, &act.fault);
-        self.recording.interventions.push(act);
-        self.count_act(&touched);
-        Some(Touched::everything())
+    fn redo_one(&mut self) -> Option<Changes> {
+        let action = self.redo_stack.pop()?;
+        self.seek_action_position(action.at, action.after_steps);
+        let first_event = self.simulation.event_count();
+        self.discard_future(first_event);
+        let changes = self.simulation.inject(Initiator::User, &action.fault);
+        self.recording.actions.push(action);
+        self.finish_action(&changes);
+        Some(Changes::all())
     }
 
-    /// From this event on, nothing has happened yet.
-    fn begin_new_future(&mut self, first: u64) {
-        self.recording.interventions.truncate(self.director.next_act);
-        self.checkpoints.forget_after(self.director.done);
-        self.forget_from(first);
-        self.newest = self.moment();
+    /// Discards the actions, checkpoints and index entries from `first_event` on.
+    fn discard_future(&mut self, first_event: u64) {
+        self.recording.actions.truncate(self.scheduler.next_action);
+        self.checkpoints.discard_after(self.scheduler.steps);
+        self.truncate_indexes(first_event);
+        self.furthest = self.moment();
     }
 
-    fn count_act(&mut self, touched: &Touched) {
-        self.director.acted(touched, self.simulation.now());
-        self.after_something(touched);
+    fn finish_action(&mut self, changes: &Changes) {
+        self.scheduler.record_action(changes, self.simulation.now());
+        self.after_step(changes);
     }
 
-    /// Why nothing was done. A node that does not do what it is told does no more than say why.
-    fn refusal_since(&self, first: u64, fault: &Fault) -> Option<Reason> {
+    /// The reason that `fault` had no effect, if any. A node that rejects a command logs a single event with the
+    /// reason.
+    fn rejection_since(&self, first_event: u64, fault: &Fault) -> Option<Reason> {
         let history = self.simulation.history();
-        let refused =
-            (first..history.end()).any(|id| history.event(id).is_some_and(|event| event.what == What::NotActed));
-        let reason = history.event(first).and_then(|event| event.reason);
-        match refused {
+        let not_applied = (first_event..history.end())
+            .any(|id| history.event(id).is_some_and(|event| event.kind == EventKind::ActionFailed));
+        let reason = history.event(first_event).and_then(|event| event.reason);
+        match not_applied {
             true => Some(reason.unwrap_or(Reason("nobody_fits"))),
-            false => reason.filter(|_| (fault.is_order() || fault.changes_members()) && history.end() == first + 1),
+            false => reason
+                .filter(|_| (fault.is_admin_command() || fault.changes_members()) && history.end() == first_event + 1),
         }
     }
 
-    /// Replaces the interventions. Whatever the two lists do not share has not happened; now is before that.
-    pub(super) fn change_interventions(&mut self, old: &[Intervention], new: Vec<Intervention>) {
-        let shared = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
+    /// Replaces the recorded actions and rewinds to a checkpoint before the first difference between the two lists.
+    pub(super) fn replace_actions(&mut self, old: &[UserAction], new: Vec<UserAction>) {
+        let common_prefix = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
         for list in [old, &new] {
-            if let Some(act) = list.get(shared) {
-                self.checkpoints.forget_since(act, shared);
+            if let Some(action) = list.get(common_prefix) {
+                self.checkpoints.discard_since(action, common_prefix);
             }
         }
-        self.recording.interventions = new;
-        let done = self.director.done;
-        self.restore_before(|_, kept| kept <= done);
-        self.forget_from(self.simulation.events());
+        self.recording.actions = new;
+        let steps = self.scheduler.steps;
+        self.restore_checkpoint(|_, checkpoint_steps| checkpoint_steps <= steps);
+        self.truncate_indexes(self.simulation.event_count());
     }
 }

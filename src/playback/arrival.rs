@@ -1,4 +1,4 @@
-//! Entering a run at a moment of it, within bounds: whoever wrote the recording may have meant harm.
+//! Seeking with limits on work and memory, for opening untrusted recordings such as share links.
 
 use super::player::{Moment, Player};
 use super::recording::Recording;
@@ -7,103 +7,101 @@ use crate::sim::event::EventId;
 use crate::sim::kernel::Kernel;
 use crate::sim::time::{END_OF_TIME, MILLISECOND, Micros};
 
-/// Where a run is entered.
+/// The position at which to open a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Arrival {
-    /// At this time, after everything due then.
+pub enum SeekTarget {
+    /// This time, after all steps due by then.
     At(Micros),
-    /// Right after this event.
+    /// Immediately after this event.
     Event(EventId),
-    /// When exactly so many things have been done, at that time.
+    /// An exact time and step count.
     Moment(Moment),
-    /// A little after the last thing that the script does at a set time, or the visitor.
+    /// Shortly after the last user action or fixed-time script entry.
     End,
 }
 
-/// As many things are done on the way; about five seconds on a slow machine.
-const MOST_DONE: u64 = 1_000_000;
-/// Each time so many entries of a script make it that much less, for every step may ask all of them.
-const LONG_SCRIPT: u64 = 64;
-/// As many messages may be under way, and as many things in all may be due: more would not fit into a small machine.
-const MOST_UNDER_WAY: usize = 200_000;
-/// What [`Arrival::End`] shows of what came of the last act.
-const AFTERMATH: Micros = 400 * MILLISECOND;
+/// Step limit for one seek, about five seconds on a slow machine.
+const MAX_STEPS: u64 = 1_000_000;
+/// Every step may check all script entries, so this many entries count as one extra step.
+const SCRIPT_COST_DIVISOR: u64 = 64;
+/// Limit on messages in flight and on queued events, to fit in the memory of a small machine.
+const MAX_PENDING: usize = 200_000;
+/// How long `SeekTarget::End` plays past the last action to show its effect.
+const END_MARGIN: Micros = 400 * MILLISECOND;
 
-impl Arrival {
-    /// The start of the run.
-    pub const START: Arrival = Arrival::At(0);
+impl SeekTarget {
+    pub const START: SeekTarget = SeekTarget::At(0);
 }
 
 impl Player {
-    /// Goes there and stands there. False if the way is too long, or the run too busy, to be played at once: then it
-    /// stands where it gave up.
-    pub fn arrive(&mut self, arrival: Arrival) -> bool {
-        let end = self.director.done.saturating_add(most_done(&self.recording));
-        match arrival {
-            Arrival::At(at) => self.arrive_at(Moment { at, done: u64::MAX }, end),
-            Arrival::Moment(moment) => self.arrive_at(moment, end),
-            Arrival::End => {
-                let at = last_act(&self.recording) + AFTERMATH;
-                self.arrive_at(Moment { at, done: u64::MAX }, end)
+    /// Seeks to `target`. Returns false and stays where it stopped if the run exceeds the step or memory limit.
+    pub fn seek_bounded(&mut self, target: SeekTarget) -> bool {
+        let step_limit = self.scheduler.steps.saturating_add(step_budget(&self.recording));
+        match target {
+            SeekTarget::At(at) => self.seek_moment_bounded(Moment { at, steps: u64::MAX }, step_limit),
+            SeekTarget::Moment(moment) => self.seek_moment_bounded(moment, step_limit),
+            SeekTarget::End => {
+                let at = last_action_time(&self.recording) + END_MARGIN;
+                self.seek_moment_bounded(Moment { at, steps: u64::MAX }, step_limit)
             }
-            Arrival::Event(event) => {
-                if self.simulation.events() > event {
-                    self.restore_before(|checkpoint, _| checkpoint.events() <= event);
+            SeekTarget::Event(event) => {
+                if self.simulation.event_count() > event {
+                    self.restore_checkpoint(|checkpoint, _| checkpoint.event_count() <= event);
                 }
-                let has_happened = |player: &Player| player.simulation.events() > event;
+                let has_happened = |player: &Player| player.simulation.event_count() > event;
                 if !has_happened(self) {
-                    self.play_to(END_OF_TIME, |player| has_happened(player) || player.is_overdone(end));
+                    self.play_to(END_OF_TIME, |player| has_happened(player) || player.exceeds_limits(step_limit));
                 }
                 has_happened(self)
             }
         }
     }
 
-    fn arrive_at(&mut self, Moment { at, done }: Moment, end: u64) -> bool {
+    fn seek_moment_bounded(&mut self, Moment { at, steps }: Moment, step_limit: u64) -> bool {
         let at = at.min(END_OF_TIME);
-        let moment = Moment { at, done };
-        let is_past = |here: Moment| here.at > moment.at || here.done > moment.done;
-        if is_past(self.moment()) {
-            self.restore_before(|simulation, done| !is_past(Moment { at: simulation.now(), done }));
+        let moment = Moment { at, steps };
+        let is_beyond_target = |current: Moment| current.at > moment.at || current.steps > moment.steps;
+        if is_beyond_target(self.moment()) {
+            self.restore_checkpoint(|simulation, steps| !is_beyond_target(Moment { at: simulation.now(), steps }));
         }
-        while self.director.done < done {
-            let next = self.director.next(self.simulation.as_ref(), &self.recording.interventions);
+        while self.scheduler.steps < steps {
+            let next = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions);
             if next.is_none_or(|(due, _)| due > at) {
                 break;
             }
-            if self.is_overdone(end) {
+            if self.exceeds_limits(step_limit) {
                 return false;
             }
             self.play_to(at, |_| true);
         }
-        // With the next thing still due, waiting for it would skip it.
-        let next = self.director.next(self.simulation.as_ref(), &self.recording.interventions);
+        // Do not advance the clock past a pending step.
+        let next = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions);
         let until = next.map_or(at, |(due, _)| due.min(at)).max(self.now());
-        self.simulation.wait_until(until);
-        self.newest = self.newest.max(self.moment());
+        self.simulation.advance_to(until);
+        self.furthest = self.furthest.max(self.moment());
         true
     }
 
-    fn is_overdone(&self, end: u64) -> bool {
-        self.director.done >= end || is_crowded(self.simulation.kernel())
+    fn exceeds_limits(&self, step_limit: u64) -> bool {
+        self.scheduler.steps >= step_limit || is_overloaded(self.simulation.kernel())
     }
 }
 
-/// As many things may be done before a run is given up.
-pub fn most_done(recording: &Recording) -> u64 {
-    MOST_DONE / (1 + recording.scenario.script.len() as u64 / LONG_SCRIPT)
+/// The number of steps after which replaying `recording` is abandoned.
+pub fn step_budget(recording: &Recording) -> u64 {
+    MAX_STEPS / (1 + recording.scenario.script.len() as u64 / SCRIPT_COST_DIVISOR)
 }
 
-/// Whether so much is under way that it is given up.
-pub fn is_crowded(kernel: &Kernel) -> bool {
-    kernel.flights.len() > MOST_UNDER_WAY || kernel.queue.len() > MOST_UNDER_WAY
+/// Whether the simulation has too many messages in flight or queued events to continue.
+pub fn is_overloaded(kernel: &Kernel) -> bool {
+    kernel.flights.len() > MAX_PENDING || kernel.queue.len() > MAX_PENDING
 }
 
-/// The latest time at which the recording itself does something, as far as that is known beforehand.
-pub fn last_act(recording: &Recording) -> Micros {
+/// Time of the last user action or fixed-time script entry.
+pub fn last_action_time(recording: &Recording) -> Micros {
     let scripted = recording.scenario.script.iter().map(|entry| match entry.trigger {
         Trigger::At(_, high) => high,
         _ => 0,
     });
-    recording.interventions.iter().map(|act| act.at).chain(scripted).max().unwrap_or(0)
+    recording.actions.iter().map(|action| action.at).chain(scripted).max().unwrap_or(0)
 }

@@ -1,33 +1,31 @@
-//! Copies of the world taken on the way, so that going back does not mean beginning at the beginning.
+//! Periodic copies of the simulation, so that rewinding does not have to replay from the start.
 
-use super::director::Director;
-use super::recording::Intervention;
+use super::director::Scheduler;
+use super::recording::UserAction;
 use crate::sim::event::EventId;
-use crate::sim::history::Act;
+use crate::sim::history::Action;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 
-/// As many as are kept.
-const MOST: usize = 64;
+const MAX_CHECKPOINTS: usize = 64;
 
-/// How many things are done between two that are taken one after the other.
-const INTERVAL: u64 = 4_096;
+const INTERVAL_STEPS: u64 = 4_096;
 
-/// The world at one moment, right after something was done (or at the very start).
+/// The state of a run at the start or immediately after a step.
 pub struct Checkpoint {
     pub simulation: Box<dyn Simulation>,
-    pub director: Director,
+    pub scheduler: Scheduler,
     pub digest: u64,
-    pub acts: Vec<Act>,
+    pub actions: Vec<Action>,
 }
 
 impl Checkpoint {
-    pub fn of(simulation: &mut dyn Simulation, director: &Director) -> Checkpoint {
+    pub fn capture(simulation: &mut dyn Simulation, scheduler: &Scheduler) -> Checkpoint {
         Checkpoint {
             digest: simulation.history().digest(),
-            acts: simulation.history().acts.clone(),
+            actions: simulation.history().actions.clone(),
             simulation: simulation.checkpoint(),
-            director: director.clone(),
+            scheduler: scheduler.clone(),
         }
     }
 
@@ -35,78 +33,79 @@ impl Checkpoint {
         self.simulation.now()
     }
 
-    /// How many events had happened.
+    /// Number of events before the checkpoint.
     pub fn events(&self) -> EventId {
-        self.simulation.events()
+        self.simulation.event_count()
     }
 
-    /// Whether it was taken before this intervention, which comes after `earlier` others.
-    fn is_before(&self, act: &Intervention, earlier: usize) -> bool {
-        let steps = self.simulation.kernel().steps_now;
-        self.director.next_act <= earlier && (self.at() < act.at || self.at() == act.at && steps <= act.after)
+    /// Whether the checkpoint precedes `action`, which is at position `index` in the recording.
+    fn is_before(&self, action: &UserAction, index: usize) -> bool {
+        let steps_now = self.simulation.kernel().steps_this_instant;
+        self.scheduler.next_action <= index
+            && (self.at() < action.at || self.at() == action.at && steps_now <= action.after_steps)
     }
 }
 
-/// In order of time. The first is the start and never goes.
+/// Checkpoints in chronological order. The first is the start of the run and is never evicted.
 pub struct Checkpoints {
-    kept: Vec<Checkpoint>,
+    list: Vec<Checkpoint>,
 }
 
 impl Checkpoints {
     pub fn new(start: Checkpoint) -> Checkpoints {
-        Checkpoints { kept: vec![start] }
+        Checkpoints { list: vec![start] }
     }
 
     pub fn len(&self) -> usize {
-        self.kept.len()
+        self.list.len()
     }
 
     pub fn is_empty(&self) -> bool {
-        self.kept.is_empty()
+        self.list.is_empty()
     }
 
-    /// Whether it is time for another one, at this many things done.
-    pub fn is_wanted(&self, done: u64) -> bool {
-        done.is_multiple_of(INTERVAL) && self.kept.last().is_none_or(|newest| newest.director.done < done)
+    /// Whether a new checkpoint should be taken at this step count.
+    pub fn is_due(&self, steps: u64) -> bool {
+        steps.is_multiple_of(INTERVAL_STEPS) && self.list.last().is_none_or(|latest| latest.scheduler.steps < steps)
     }
 
-    pub fn keep(&mut self, checkpoint: Checkpoint) {
-        self.kept.push(checkpoint);
-        if self.kept.len() > MOST {
+    pub fn push(&mut self, checkpoint: Checkpoint) {
+        self.list.push(checkpoint);
+        if self.list.len() > MAX_CHECKPOINTS {
             self.thin();
         }
     }
 
-    /// Forgets the one that is missed least: the older, the wider the gaps may be, so that going back costs about
-    /// the same share of the way, however long the run.
+    /// Evicts the checkpoint that leaves the smallest gap relative to its age. This keeps the cost of a rewind roughly
+    /// proportional to its distance, however long the run is.
     fn thin(&mut self) {
-        let done = |index: usize| self.kept[index].director.done;
-        let newest = self.kept.len() - 1;
-        let width = |&index: &usize| {
-            let gap = done(index + 1) - done(index - 1);
-            gap.saturating_mul(1_024) / (done(newest) - done(index) + INTERVAL)
+        let steps_at = |index: usize| self.list[index].scheduler.steps;
+        let latest = self.list.len() - 1;
+        let relative_gap = |&index: &usize| {
+            let gap = steps_at(index + 1) - steps_at(index - 1);
+            gap.saturating_mul(1_024) / (steps_at(latest) - steps_at(index) + INTERVAL_STEPS)
         };
-        if let Some(index) = (1..newest).min_by_key(width) {
-            self.kept.remove(index);
+        if let Some(index) = (1..latest).min_by_key(relative_gap) {
+            self.list.remove(index);
         }
     }
 
-    /// The newest that fits, unless fewer than `memory` events would be played again after it: then an earlier one,
-    /// so that the log is not empty.
-    pub fn newest(&mut self, memory: EventId, fits: impl Fn(&Checkpoint) -> bool) -> &mut Checkpoint {
-        let newest = self.kept.iter().rposition(fits).unwrap_or(0);
-        let events = self.kept[newest].events();
-        let earlier = self.kept[..=newest].iter().rposition(|kept| kept.events() + memory <= events).unwrap_or(0);
-        &mut self.kept[earlier]
+    /// Finds the latest matching checkpoint, then goes back at least `min_replay` more events so that replaying refills
+    /// the event log. Falls back to the start.
+    pub fn latest_matching(&mut self, min_replay: EventId, predicate: impl Fn(&Checkpoint) -> bool) -> &mut Checkpoint {
+        let latest = self.list.iter().rposition(predicate).unwrap_or(0);
+        let events = self.list[latest].events();
+        let index =
+            self.list[..=latest].iter().rposition(|checkpoint| checkpoint.events() + min_replay <= events).unwrap_or(0);
+        &mut self.list[index]
     }
 
-    /// Forgets those that saw this intervention, or would have seen it.
-    pub fn forget_since(&mut self, act: &Intervention, earlier: usize) {
-        self.kept.retain(|kept| kept.director.done == 0 || kept.is_before(act, earlier));
+    /// Discards the checkpoints that do not precede `action`, which is at position `index` in the recording.
+    pub fn discard_since(&mut self, action: &UserAction, index: usize) {
+        self.list.retain(|checkpoint| checkpoint.scheduler.steps == 0 || checkpoint.is_before(action, index));
     }
 
-    /// Forgets those taken after this many things were done.
-    pub fn forget_after(&mut self, done: u64) {
-        self.kept.retain(|kept| kept.director.done <= done);
+    pub fn discard_after(&mut self, steps: u64) {
+        self.list.retain(|checkpoint| checkpoint.scheduler.steps <= steps);
     }
 }

@@ -1,109 +1,108 @@
-//! Decides what comes next: an event of the world, an entry of the script, or an act of the visitor.
-//! At equal times events come first, then the script, then the visitor; an entry whose cue has come true
-//! runs at once, right after the event that made it true.
+//! Chooses the next step of a run: a simulation event, a script entry or a recorded user action. Ties are broken in
+//! that order, except that an entry runs immediately after the event that satisfies its condition.
 
-use super::recording::{Intervention, Recording};
-use crate::scenarios::prompter::Prompter;
-use crate::sim::fault::By;
+use super::recording::{Recording, UserAction};
+use crate::scenarios::prompter::ScriptRunner;
+use crate::sim::fault::Initiator;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// What comes next.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Next {
-    /// Something happens in the world.
+pub enum NextStep {
+    /// The next event in the simulation's queue.
     Event,
-    /// The entry of the script with this index runs.
+    /// The script entry with this index.
     Script(usize),
-    /// The visitor does what the recording says.
-    Visitor,
+    /// The next recorded user action.
+    User,
 }
 
-/// How far a run has come with its script and its interventions.
+/// Tracks a run's progress through its script and recorded user actions.
 #[derive(Clone, Debug)]
-pub struct Director {
-    prompter: Prompter,
-    /// Index of the first intervention not carried out yet.
-    pub next_act: usize,
-    /// How many things have been done: events, entries and interventions.
-    pub done: u64,
+pub struct Scheduler {
+    script_runner: ScriptRunner,
+    /// Index of the next user action to replay.
+    pub next_action: usize,
+    /// Number of steps executed, counting events, script entries and user actions.
+    pub steps: u64,
 }
 
-impl Director {
-    pub fn new(recording: &Recording) -> Director {
+impl Scheduler {
+    pub fn new(recording: &Recording) -> Scheduler {
         let scenario = &recording.scenario;
-        Director { prompter: Prompter::new(&scenario.script, scenario.seed), next_act: 0, done: 0 }
+        Scheduler { script_runner: ScriptRunner::new(&scenario.script, scenario.seed), next_action: 0, steps: 0 }
     }
 
-    /// The same recording from its start, with another seed.
+    /// Restarts the recording with a new seed.
     pub fn restart(&mut self, seed: u64) {
-        self.prompter.restart(seed);
-        (self.next_act, self.done) = (0, 0);
+        self.script_runner.restart(seed);
+        (self.next_action, self.steps) = (0, 0);
     }
 
-    /// What comes next and when; `None` if nothing will ever happen any more.
-    pub fn next(&self, simulation: &dyn Simulation, acts: &[Intervention]) -> Option<(Micros, Next)> {
-        let thing = self.next_without_visitor(simulation);
-        let Some(act) = acts.get(self.next_act) else { return thing };
-        let visitor = Some((act.at.max(simulation.now()), Next::Visitor));
-        let Some((at, _)) = thing else { return visitor };
-        let steps = if at == simulation.now() { simulation.kernel().steps_now } else { 0 };
-        if act.at < at || act.at == at && act.after <= steps { visitor } else { thing }
+    /// The next step and its time, or `None` if the run has no steps left.
+    pub fn peek(&self, simulation: &dyn Simulation, actions: &[UserAction]) -> Option<(Micros, NextStep)> {
+        let automatic = self.peek_automatic(simulation);
+        let Some(action) = actions.get(self.next_action) else { return automatic };
+        let user = Some((action.at.max(simulation.now()), NextStep::User));
+        let Some((at, _)) = automatic else { return user };
+        let steps_now = if at == simulation.now() { simulation.kernel().steps_this_instant } else { 0 };
+        if action.at < at || action.at == at && action.after_steps <= steps_now { user } else { automatic }
     }
 
-    fn next_without_visitor(&self, simulation: &dyn Simulation) -> Option<(Micros, Next)> {
+    fn peek_automatic(&self, simulation: &dyn Simulation) -> Option<(Micros, NextStep)> {
         let now = simulation.now();
-        if let Some(entry) = self.prompter.called(simulation) {
-            return Some((now, Next::Script(entry)));
+        if let Some(entry) = self.script_runner.triggered_entry(simulation) {
+            return Some((now, NextStep::Script(entry)));
         }
         let event = simulation.next_event_at();
-        match (event, self.prompter.next_due()) {
-            (Some(at), due) if due.is_none_or(|due| at <= due) => Some((at, Next::Event)),
-            (_, Some(due)) => self.prompter.due(due).map(|entry| (due.max(now), Next::Script(entry))),
+        match (event, self.script_runner.next_due()) {
+            (Some(at), due) if due.is_none_or(|due| at <= due) => Some((at, NextStep::Event)),
+            (_, Some(due)) => self.script_runner.due_entry(due).map(|entry| (due.max(now), NextStep::Script(entry))),
             _ => None,
         }
     }
 
-    /// Does it, at its time.
-    pub fn take(
+    /// Advances the clock and executes a step returned by `peek`.
+    pub fn execute(
         &mut self,
         simulation: &mut dyn Simulation,
-        acts: &[Intervention],
-        (at, next): (Micros, Next),
-    ) -> Touched {
-        self.done += 1;
+        actions: &[UserAction],
+        (at, next): (Micros, NextStep),
+    ) -> Changes {
+        self.steps += 1;
         match next {
-            Next::Event => {
-                let touched = simulation.step();
-                self.prompter.saw(&touched, simulation.now());
-                touched
+            NextStep::Event => {
+                let changes = simulation.step();
+                self.script_runner.observe(&changes, simulation.now());
+                changes
             }
-            Next::Script(entry) => {
-                simulation.wait_until(at);
-                self.prompter.run(entry, simulation)
+            NextStep::Script(entry) => {
+                simulation.advance_to(at);
+                self.script_runner.run(entry, simulation)
             }
-            Next::Visitor => {
-                simulation.wait_until(at);
-                self.next_act += 1;
-                let touched = simulation.inject(By::Visitor, &acts[self.next_act - 1].fault);
-                self.prompter.saw(&touched, simulation.now());
-                touched
+            NextStep::User => {
+                simulation.advance_to(at);
+                self.next_action += 1;
+                let changes = simulation.inject(Initiator::User, &actions[self.next_action - 1].fault);
+                self.script_runner.observe(&changes, simulation.now());
+                changes
             }
         }
     }
 
-    /// The visitor did something that is being recorded.
-    pub fn acted(&mut self, touched: &Touched, now: Micros) {
-        self.done += 1;
-        self.next_act += 1;
-        self.prompter.saw(touched, now);
+    /// Accounts for an action that the caller injected directly.
+    pub fn record_action(&mut self, changes: &Changes, now: Micros) {
+        self.steps += 1;
+        self.next_action += 1;
+        self.script_runner.observe(changes, now);
     }
 
-    /// Up to when the world can run by itself: nobody acts before, and no cue is waited for.
-    pub fn undisturbed_until(&self, acts: &[Intervention], until: Micros) -> Option<Micros> {
-        let visitor = acts.get(self.next_act).map_or(until, |act| act.at.saturating_sub(1));
-        let script = self.prompter.next_due().map_or(until, |due| due.saturating_sub(1));
-        self.prompter.waits_for_no_cue().then_some(until.min(visitor).min(script))
+    /// How far the simulation can run before the next action, capped at `until`. `None` if the script is waiting for a
+    /// condition.
+    pub fn free_run_until(&self, actions: &[UserAction], until: Micros) -> Option<Micros> {
+        let user = actions.get(self.next_action).map_or(until, |action| action.at.saturating_sub(1));
+        let script = self.script_runner.next_due().map_or(until, |due| due.saturating_sub(1));
+        self.script_runner.is_time_driven().then_some(until.min(user).min(script))
     }
 }

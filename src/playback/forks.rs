@@ -1,109 +1,109 @@
-//! Futures that were left behind: kept for the session, named, and open for a return.
+//! Branching: acting in the past saves the old future as a branch that the user can name and switch back to.
 
 use super::player::{Moment, Player};
-use super::recording::Intervention;
+use super::recording::UserAction;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// As many as are kept; the oldest go first.
-const MOST: usize = 26;
+/// The oldest branch is evicted beyond this limit.
+const MAX_BRANCHES: usize = 26;
 
-/// Longer names are cut, in letters.
-const LONGEST_NAME: usize = 40;
+/// Longer names are truncated.
+const MAX_NAME_CHARS: usize = 40;
 
-/// A run that was left when the visitor acted in its past.
+/// An inactive version of the run, saved when the user acted in its past.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Fork {
-    /// Counted from 0 in a session; names it for [`Player::return_to`].
+pub struct Branch {
+    /// Identifies the branch within a session, starting at 0.
     pub number: u32,
-    /// Where it parts from the run that replaced it.
+    /// When the branch diverges from the one that replaced it.
     pub at: Micros,
-    pub interventions: Vec<Intervention>,
-    /// The furthest moment it was played to.
-    pub newest: Moment,
-    /// What the visitor calls it; empty if nothing.
-    pub called: String,
+    pub actions: Vec<UserAction>,
+    /// The furthest moment played on this branch.
+    pub furthest: Moment,
+    /// Name given by the user, or empty.
+    pub name: String,
 }
 
 #[derive(Default)]
-pub(super) struct Forks {
-    list: Vec<Fork>,
-    /// The number of the run on the stage, and what the visitor calls it.
+pub(super) struct Branches {
+    list: Vec<Branch>,
+    /// Number of the active branch.
     current: u32,
-    called: String,
-    /// How many numbers are taken besides the first run's.
-    numbers: u32,
+    name: String,
+    /// The highest branch number assigned so far.
+    last_number: u32,
 }
 
-impl Forks {
-    /// Keeps the run on the stage as it stands.
-    fn keep(&mut self, at: Micros, interventions: Vec<Intervention>, newest: Moment) {
-        if self.list.len() == MOST {
+impl Branches {
+    /// Adds the active branch to the list of inactive ones.
+    fn save(&mut self, at: Micros, actions: Vec<UserAction>, furthest: Moment) {
+        if self.list.len() == MAX_BRANCHES {
             self.list.remove(0);
         }
-        let called = std::mem::take(&mut self.called);
-        self.list.push(Fork { number: self.current, at, interventions, newest, called });
+        let name = std::mem::take(&mut self.name);
+        self.list.push(Branch { number: self.current, at, actions, furthest, name });
     }
 }
 
 impl Player {
-    /// Futures left behind, in the order in which they were left.
-    pub fn forks(&self) -> &[Fork] {
-        &self.forks.list
+    /// The inactive branches, in the order in which they were left.
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches.list
     }
 
-    /// What the visitor calls the run on the stage; empty if nothing.
-    pub fn run_called(&self) -> &str {
-        &self.forks.called
+    /// The user's name for the active branch, or empty.
+    pub fn branch_name(&self) -> &str {
+        &self.branches.name
     }
 
-    /// The number of the run on the stage.
-    pub fn run_number(&self) -> u32 {
-        self.forks.current
+    /// Number of the active branch.
+    pub fn branch_number(&self) -> u32 {
+        self.branches.current
     }
 
-    /// Calls a run something: the one on the stage, or one that was left. An empty name gives back its letter.
-    pub fn call_run(&mut self, number: u32, name: &str) {
-        let name: String = name.trim().chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME).collect();
-        if number == self.forks.current {
-            self.forks.called = name;
-        } else if let Some(fork) = self.forks.list.iter_mut().find(|fork| fork.number == number) {
-            fork.called = name;
+    /// Renames an active or inactive branch. An empty name restores its default letter.
+    pub fn rename_branch(&mut self, number: u32, name: &str) {
+        let name: String = name.trim().chars().filter(|ch| !ch.is_control()).take(MAX_NAME_CHARS).collect();
+        if number == self.branches.current {
+            self.branches.name = name;
+        } else if let Some(branch) = self.branches.list.iter_mut().find(|branch| branch.number == number) {
+            branch.name = name;
         }
     }
 
-    /// Takes up the runs that an earlier player of the same scenario had left, and the number of the one on the stage.
-    pub fn adopt_forks(&mut self, current: u32, forks: Vec<Fork>) {
-        self.forks.current = current;
-        self.forks.numbers = forks.iter().map(|fork| fork.number).fold(current, u32::max);
-        self.forks.list = forks;
-        self.forks.list.truncate(MOST);
+    /// Restores the inactive branches and the active branch number from an earlier player of the same scenario.
+    pub fn restore_branches(&mut self, current: u32, branches: Vec<Branch>) {
+        self.branches.current = current;
+        self.branches.last_number = branches.iter().map(|branch| branch.number).fold(current, u32::max);
+        self.branches.list = branches;
+        self.branches.list.truncate(MAX_BRANCHES);
     }
 
-    /// Leaves the future of this moment: what follows is another run. Answers with the number of the one left.
-    pub(super) fn fork_here(&mut self) -> u32 {
-        let left = self.forks.current;
-        let interventions = self.recording.interventions.clone();
-        self.forks.keep(self.now(), interventions, self.newest);
-        self.forks.numbers += 1;
-        self.forks.current = self.forks.numbers;
-        left
+    /// Saves the active branch, starts a new one at the current moment, and returns the saved branch's number.
+    pub(super) fn branch_here(&mut self) -> u32 {
+        let previous = self.branches.current;
+        let actions = self.recording.actions.clone();
+        self.branches.save(self.now(), actions, self.furthest);
+        self.branches.last_number += 1;
+        self.branches.current = self.branches.last_number;
+        previous
     }
 
-    /// Puts a run that was left back on the stage, at the present time if it reached that far; the run on the stage
-    /// is kept in its stead. False if there is no such run.
-    pub fn return_to(&mut self, number: u32) -> Option<Touched> {
-        let index = self.forks.list.iter().position(|fork| fork.number == number)?;
-        let fork = self.forks.list.remove(index);
-        let to = self.now().min(fork.newest.at);
-        let mine = std::mem::take(&mut self.recording.interventions);
-        self.forks.keep(fork.at, mine.clone(), self.newest);
-        self.forks.current = fork.number;
-        self.forks.called = fork.called;
-        self.undone.clear();
-        self.change_interventions(&mine, fork.interventions);
+    /// Saves the active branch and switches to branch `number`, keeping the current time if that branch got as far.
+    /// Returns `None` if there is no such branch.
+    pub fn switch_branch(&mut self, number: u32) -> Option<Changes> {
+        let index = self.branches.list.iter().position(|branch| branch.number == number)?;
+        let branch = self.branches.list.remove(index);
+        let to = self.now().min(branch.furthest.at);
+        let current_actions = std::mem::take(&mut self.recording.actions);
+        self.branches.save(branch.at, current_actions.clone(), self.furthest);
+        self.branches.current = branch.number;
+        self.branches.name = branch.name;
+        self.redo_stack.clear();
+        self.replace_actions(&current_actions, branch.actions);
         self.seek(to);
-        self.newest = fork.newest;
-        Some(Touched::everything())
+        self.furthest = branch.furthest;
+        Some(Changes::all())
     }
 }

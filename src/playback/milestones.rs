@@ -1,50 +1,50 @@
-//! The moments of a run that are worth going to.
+//! Index of the notable events in a run, such as elections, faults and violations.
 
-use super::spacetime::flight_of;
-use crate::sim::event::{Event, EventId, What};
-use crate::sim::leader_work::STORE_KIND;
+use super::spacetime::find_flight;
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::leader_work::FIRST_STORE_KIND;
 use crate::sim::message::Shape;
-use crate::sim::place::Place;
-use crate::sim::property::{Break, Verdict};
-use crate::sim::reign::{Reign, Role};
-use crate::sim::request::{Answer, ONLY_ELECTS};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Verdict, Violation};
+use crate::sim::reign::{Role, Term};
+use crate::sim::request::{ELECTION_ONLY_REASONS, Response};
 use crate::sim::simulation::Simulation;
-use crate::sim::store::Outcome;
+use crate::sim::store::WriteOutcome;
 use crate::sim::time::Micros;
 
-/// As many as are remembered; the oldest go first.
-const MOST: usize = 4_096;
+/// Limit per list. The oldest milestones are evicted first.
+const MAX_MILESTONES: usize = 4_096;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MilestoneKind {
-    /// The first candidate of a reign stood up.
+    /// The first candidate of a term started an election.
     Election,
-    /// A node took the lead.
+    /// A node became leader.
     Leader,
-    /// A live node stopped leading.
+    /// A live leader stepped down.
     SteppedDown,
-    /// The script or the visitor acted; the number of the act in the history.
-    Act(u32),
-    /// A process paused by chance.
+    /// A script or user action, with its index in the history.
+    Action(u32),
+    /// A process paused at random.
     Pause,
-    /// A client's request, or a leader's write to the store, was refused.
-    Refusal,
-    /// The store took a write that spoils newer work, or another's.
-    Damage,
-    /// A write is gone that a client was told is written.
+    /// A client request or a leader's write to the store was rejected.
+    Rejection,
+    /// The store accepted a stale write, or one that overwrote another leader's work.
+    Corruption,
+    /// An acknowledged write was lost.
     WriteLost,
-    /// The promise with this index was broken.
-    Broken(u8),
-    /// A node refused another what it asked for: a vote, a promise.
-    Declined,
-    /// Something was decided for the first time; its number.
+    /// The invariant with this index was violated.
+    Violation(u8),
+    /// A node rejected a peer's request, such as RequestVote or Prepare.
+    VoteDenied,
+    /// The entry with this index was committed for the first time.
     Commit(u64),
 }
 
 impl MilestoneKind {
-    /// Too many of them to stop at each, and to flag.
-    pub fn is_quiet(self) -> bool {
-        matches!(self, MilestoneKind::Declined | MilestoneKind::Commit(_))
+    /// Whether this kind is too frequent to mark on the timeline or to stop at by default.
+    pub fn is_minor(self) -> bool {
+        matches!(self, MilestoneKind::VoteDenied | MilestoneKind::Commit(_))
     }
 }
 
@@ -52,18 +52,18 @@ impl MilestoneKind {
 pub struct Milestone {
     pub at: Micros,
     pub kind: MilestoneKind,
-    pub place: Place,
-    pub reign: Option<Reign>,
-    /// The event it is read from.
+    pub process: ProcessId,
+    pub term: Option<Term>,
+    /// The event that produced the milestone.
     pub event: EventId,
 }
 
 #[derive(Default)]
 pub struct Milestones {
     list: Vec<Milestone>,
-    quiet: Vec<Milestone>,
-    /// Every event before this one has been read.
-    read: EventId,
+    minor: Vec<Milestone>,
+    /// The first event not yet indexed.
+    next_event: EventId,
 }
 
 impl Milestones {
@@ -71,117 +71,123 @@ impl Milestones {
         &self.list
     }
 
-    /// Refused votes and first decisions, which are no stops on the way.
-    pub fn quiet(&self) -> &[Milestone] {
-        &self.quiet
+    /// Denied votes and commits, which `list` omits.
+    pub fn minor(&self) -> &[Milestone] {
+        &self.minor
     }
 
-    /// Reads the events that are new. To be called after everything done.
-    pub fn read(&mut self, simulation: &dyn Simulation, promises_changed: bool) {
+    /// Indexes new events. Call this after every step.
+    pub fn update(&mut self, simulation: &dyn Simulation, invariants_changed: bool) {
         let history = simulation.history();
-        while self.read < history.end() {
-            if let Some(event) = history.event(self.read)
-                && let Some(kind) = kind_of(event, simulation).or_else(|| self.quiet_kind(event, simulation))
+        while self.next_event < history.end() {
+            if let Some(event) = history.event(self.next_event)
+                && let Some(kind) = major_kind(event, simulation).or_else(|| self.minor_kind(event, simulation))
             {
-                self.note(event, kind);
+                self.record(event, kind);
             }
-            self.read += 1;
+            self.next_event += 1;
         }
-        if promises_changed {
-            self.read_promises(simulation);
+        if invariants_changed {
+            self.record_violations(simulation);
         }
     }
 
-    /// What happened from this event on has not happened.
-    pub fn forget_from(&mut self, event: EventId) {
+    /// Discards the milestones from `event` on.
+    pub fn truncate(&mut self, event: EventId) {
         self.list.retain(|milestone| milestone.event < event);
-        self.quiet.retain(|milestone| milestone.event < event);
-        self.read = self.read.min(event);
+        self.minor.retain(|milestone| milestone.event < event);
+        self.next_event = self.next_event.min(event);
     }
 
-    fn note(&mut self, event: &Event, kind: MilestoneKind) {
-        let reign = match event.what {
-            What::Became(standing) => standing.reign,
+    fn record(&mut self, event: &Event, kind: MilestoneKind) {
+        let term = match event.kind {
+            EventKind::RoleChanged(role_state) => role_state.term,
             _ => None,
         };
-        let same_election = |earlier: &&Milestone| earlier.kind == MilestoneKind::Election;
+        let is_election = |earlier: &&Milestone| earlier.kind == MilestoneKind::Election;
         if kind == MilestoneKind::Election
-            && reign.is_some()
-            && self.list.iter().rev().find(same_election).is_some_and(|earlier| earlier.reign == reign)
+            && term.is_some()
+            && self.list.iter().rev().find(is_election).is_some_and(|earlier| earlier.term == term)
         {
             return;
         }
-        self.push(Milestone { at: event.at, kind, place: event.place, reign, event: event.id });
+        self.push(Milestone { at: event.at, kind, process: event.process, term, event: event.id });
     }
 
-    /// Refused votes, and what was decided first.
-    fn quiet_kind(&self, event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
-        match event.what {
-            What::Sent { message, .. } if message.from.is_node() && message.kind < STORE_KIND => {
-                let flight = flight_of(simulation.kernel(), event.id)?;
-                (flight.shape == Shape::Refuse).then_some(MilestoneKind::Declined)
+    /// Classifies an event as a denied vote or a first commit.
+    fn minor_kind(&self, event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
+        match event.kind {
+            EventKind::Sent { message, .. } if message.from.is_node() && message.kind < FIRST_STORE_KIND => {
+                let flight = find_flight(simulation.kernel(), event.id)?;
+                (flight.shape == Shape::Reject).then_some(MilestoneKind::VoteDenied)
             }
-            What::Told(note) if matches!(note.id, "committed" | "chosen") => {
+            EventKind::Note(note) if matches!(note.id, "committed" | "chosen") => {
                 let number = note.numbers[0];
-                let newest = self.quiet.iter().rev().find_map(|known| match known.kind {
+                let highest = self.minor.iter().rev().find_map(|milestone| match milestone.kind {
                     MilestoneKind::Commit(number) => Some(number),
                     _ => None,
                 });
-                newest.is_none_or(|newest| number > newest).then_some(MilestoneKind::Commit(number))
+                highest.is_none_or(|highest| number > highest).then_some(MilestoneKind::Commit(number))
             }
             _ => None,
         }
     }
 
-    fn read_promises(&mut self, simulation: &dyn Simulation) {
-        for (index, property) in simulation.properties().iter().enumerate() {
-            let kind = MilestoneKind::Broken(index as u8);
-            // What was not promised at the time is no broken promise.
-            if let Verdict::Broken(Break { at, event, places, .. }) = property.verdict
-                && !self.list.iter().any(|known| known.kind == kind && known.event == event)
+    fn record_violations(&mut self, simulation: &dyn Simulation) {
+        for (index, status) in simulation.invariants().iter().enumerate() {
+            let kind = MilestoneKind::Violation(index as u8);
+            // A violation does not count if the invariant's assumptions did not hold at the time.
+            if let Verdict::Violated(Violation { at, event, processes, .. }) = status.verdict
+                && !self.list.iter().any(|milestone| milestone.kind == kind && milestone.event == event)
             {
-                let place = places[0].unwrap_or(Place::Store);
-                self.push(Milestone { at, kind, place, reign: None, event });
+                let process = processes[0].unwrap_or(ProcessId::Store);
+                self.push(Milestone { at, kind, process, term: None, event });
             }
         }
     }
 
     fn push(&mut self, milestone: Milestone) {
-        let list = if milestone.kind.is_quiet() { &mut self.quiet } else { &mut self.list };
-        if list.len() >= MOST {
-            list.drain(..MOST / 8);
+        let list = if milestone.kind.is_minor() { &mut self.minor } else { &mut self.list };
+        if list.len() >= MAX_MILESTONES {
+            list.drain(..MAX_MILESTONES / 8);
         }
-        let behind = list.iter().rposition(|earlier| earlier.event <= milestone.event);
-        list.insert(behind.map_or(0, |index| index + 1), milestone);
+        let previous = list.iter().rposition(|earlier| earlier.event <= milestone.event);
+        list.insert(previous.map_or(0, |index| index + 1), milestone);
     }
 }
 
-fn kind_of(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
-    match event.what {
-        What::Became(standing) => match standing.role {
+fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
+    match event.kind {
+        EventKind::RoleChanged(role_state) => match role_state.role {
             Role::Candidate => Some(MilestoneKind::Election),
             Role::Leader => Some(MilestoneKind::Leader),
             Role::Follower => {
-                let ended = simulation.kernel().measures.ended(event.place, event.at);
+                let ended = simulation.kernel().metrics.tenure_ended_at(event.process, event.at);
                 ended.map(|_| MilestoneKind::SteppedDown)
             }
         },
-        What::Acted { act } => Some(MilestoneKind::Act(act)),
-        What::Paused { by_chance: true } => Some(MilestoneKind::Pause),
-        What::Answered { answer: Answer::Refused(why) | Answer::Unknown(why), .. } if !ONLY_ELECTS.contains(&why) => {
-            Some(MilestoneKind::Refusal)
+        EventKind::Action { index: action } => Some(MilestoneKind::Action(action)),
+        EventKind::Paused { random: true } => Some(MilestoneKind::Pause),
+        EventKind::ClientResponse { response: Response::Rejected(reason) | Response::Unknown(reason), .. }
+            if !ELECTION_ONLY_REASONS.contains(&reason) =>
+        {
+            Some(MilestoneKind::Rejection)
         }
-        What::WriteLost { .. } => Some(MilestoneKind::WriteLost),
-        What::Delivered { message } if crate::sim::leader_work::is_refusal(message.kind) => {
-            Some(MilestoneKind::Refusal)
+        EventKind::WriteLost { .. } => Some(MilestoneKind::WriteLost),
+        EventKind::Delivered { message } if crate::sim::leader_work::is_store_rejection(message.kind) => {
+            Some(MilestoneKind::Rejection)
         }
-        What::Delivered { .. } | What::Applies if did_damage(event, simulation) => Some(MilestoneKind::Damage),
+        EventKind::Delivered { .. } | EventKind::StoreApplied if caused_corruption(event, simulation) => {
+            Some(MilestoneKind::Corruption)
+        }
         _ => None,
     }
 }
 
-/// Whether the last line of the ledger tells of damage by this event.
-fn did_damage(event: &Event, simulation: &dyn Simulation) -> bool {
-    let last = simulation.kernel().store.rows.back();
-    last.is_some_and(|row| row.event == event.id && matches!(row.outcome, Outcome::Stale | Outcome::Overwrote))
+/// Whether the store's latest ledger row records corruption caused by `event`.
+fn caused_corruption(event: &Event, simulation: &dyn Simulation) -> bool {
+    let last = simulation.kernel().store.ledger.back();
+    last.is_some_and(|row| {
+        row.event == event.id && matches!(row.outcome, WriteOutcome::Stale | WriteOutcome::Overwrote)
+    })
 }

@@ -1,9 +1,7 @@
-//! Playing a recording: forwards, backwards, anew from any moment.
+//! Deterministic playback of a recording.
 //!
-//! [`director`] is the loop that lets the world, the script and the visitor act in the right order; the player, the
-//! command line and the lab all go through it. [`player`] adds time travel to it: [`checkpoints`], [`milestones`] and
-//! the way from one to the next of a kind ([`walk`]), undo ([`acting`]), futures that were left behind ([`forks`]) and
-//! entering a run at any moment ([`arrival`]). [`news`] is what quiet time is hurried to. [`spacetime`] is what the timeline is drawn from.
+//! `Scheduler` orders simulation events, script entries and user actions for the web app, the CLI and the lab. `Player`
+//! adds seeking, rewind, undo and branching by restoring checkpoints and replaying from them.
 
 pub mod acting;
 pub mod arrival;

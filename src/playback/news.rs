@@ -1,4 +1,4 @@
-//! What comes next that a visitor would notice, and how the quiet time before it passes quickly.
+//! Looks ahead for the next role change and fast-forwards through the idle time before it.
 
 use super::player::Player;
 use super::runner::run;
@@ -6,67 +6,67 @@ use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 
-/// Nobody is asked to wait longer than this, in wall time.
-const PATIENCE: Micros = 4_000 * MILLISECOND;
-/// So long after an act everything goes on at its own speed: what was under way is seen to arrive, or to be lost.
-pub const AFTERMATH: Micros = 1_000 * MILLISECOND;
-/// The longest time of a run in which news are looked for: some real systems notice a silence so late.
-const FAR: Micros = 120 * SECOND;
-/// So long the quiet time takes.
-const RUSH: Micros = 1_500 * MILLISECOND;
-/// So long before the news it is over.
+/// The longest wall-clock wait that is not fast-forwarded.
+const MAX_WAIT: Micros = 4_000 * MILLISECOND;
+/// Wall-clock time at normal speed after an action, so that the user sees messages in flight arrive or get lost.
+pub const NORMAL_SPEED_HOLD: Micros = 1_000 * MILLISECOND;
+/// Simulated time to look ahead at any speed. Some real systems take this long to detect a failure.
+const MIN_LOOKAHEAD: Micros = 120 * SECOND;
+/// Wall-clock duration of a fast-forward.
+const FAST_FORWARD_DURATION: Micros = 1_500 * MILLISECOND;
+/// Wall-clock time between the end of a fast-forward and the role change.
 const LEAD_IN: Micros = 1_200 * MILLISECOND;
 
-/// Simulated time per real time, as a numerator and a denominator.
+/// Ratio of simulated time to wall-clock time, as (numerator, denominator).
 pub type Speed = (u32, u32);
 
-/// What passes in so much wall time.
-pub fn passes(wall: Micros, (over, under): Speed) -> Micros {
-    wall * u64::from(over) / u64::from(under)
+pub fn to_sim_time(wall_time: Micros, (numerator, denominator): Speed) -> Micros {
+    wall_time * u64::from(numerator) / u64::from(denominator)
 }
 
-/// Until this moment time passes so many times faster.
+/// Multiplies the playback speed by `factor` up to simulated time `until`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Haste {
+pub struct FastForward {
     pub until: Micros,
-    pub times: u32,
+    pub factor: u32,
 }
 
-impl Haste {
-    /// How the time until the next news is to pass, if at this speed it is too long to be waited for.
-    pub fn until(now: Micros, news: Micros, speed: Speed) -> Option<Haste> {
-        if news <= now + passes(PATIENCE - AFTERMATH, speed) {
+impl FastForward {
+    /// Plans a fast-forward to just before `next_change`, or returns `None` if the wait at `speed` is short enough.
+    pub fn plan(now: Micros, next_change: Micros, speed: Speed) -> Option<FastForward> {
+        if next_change <= now + to_sim_time(MAX_WAIT - NORMAL_SPEED_HOLD, speed) {
             return None;
         }
-        let until = news - passes(LEAD_IN, speed);
-        let times = (until - now).div_ceil(passes(RUSH, speed).max(1));
-        Some(Haste { until, times: times.max(2) as u32 })
+        let until = next_change - to_sim_time(LEAD_IN, speed);
+        let factor = (until - now).div_ceil(to_sim_time(FAST_FORWARD_DURATION, speed).max(1));
+        Some(FastForward { until, factor: factor.max(2) as u32 })
     }
 }
 
-/// Something that a visitor would notice.
+/// An upcoming change in a node's role.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct News {
+pub struct RoleChange {
     pub at: Micros,
-    /// Another leads from then on: whoever waited for one waits no longer.
-    pub settles: bool,
+    /// Whether the change leaves the cluster with a different leader.
+    pub has_new_leader: bool,
 }
 
 impl Player {
-    /// The next time at which a node stands for election, takes the lead or loses it, if at this speed that comes soon enough.
-    pub fn next_news(&mut self, speed: Speed) -> Option<News> {
+    /// Simulates ahead to the next time that a node changes its role. The lookahead grows with `speed`.
+    pub fn next_role_change(&mut self, speed: Speed) -> Option<RoleChange> {
         let roles = |sim: &dyn Simulation| -> Vec<Role> {
             let kernel = sim.kernel();
-            kernel.census.nodes().map(|node| kernel.standings[kernel.census.slot(node)].role).collect()
+            kernel.topology.nodes().map(|node| kernel.role_states[kernel.topology.slot(node)].role).collect()
         };
         let before = roles(self.simulation.as_ref());
-        let mut ahead = self.simulation.checkpoint();
-        ahead.judge_promises(false);
-        let (until, mut director) = (self.now() + passes(60 * PATIENCE, speed).max(FAR), self.director.clone());
-        run(ahead.as_mut(), &mut director, &self.recording.interventions, until, |sim| roles(sim) == before);
-        let after = roles(ahead.as_ref());
-        let leads = |roles: &[Role]| roles.iter().map(|&role| role == Role::Leader).collect::<Vec<_>>();
-        let settles = leads(&after).contains(&true) && leads(&after) != leads(&before);
-        (after != before).then(|| News { at: ahead.now(), settles })
+        let mut lookahead = self.simulation.checkpoint();
+        lookahead.set_invariant_checks(false);
+        let (until, mut scheduler) =
+            (self.now() + to_sim_time(60 * MAX_WAIT, speed).max(MIN_LOOKAHEAD), self.scheduler.clone());
+        run(lookahead.as_mut(), &mut scheduler, &self.recording.actions, until, |sim| roles(sim) == before);
+        let after = roles(lookahead.as_ref());
+        let leader_flags = |roles: &[Role]| roles.iter().map(|&role| role == Role::Leader).collect::<Vec<_>>();
+        let has_new_leader = leader_flags(&after).contains(&true) && leader_flags(&after) != leader_flags(&before);
+        (after != before).then(|| RoleChange { at: lookahead.now(), has_new_leader })
     }
 }

@@ -1,78 +1,78 @@
-//! Plays a recording and lets a visitor interfere. It owns the world; the page only ever asks it.
+//! Interactive playback of a recording. The player owns the simulation, and the web app accesses it through the player.
 
 use super::checkpoints::{Checkpoint, Checkpoints};
-use super::director::Director;
-use super::forks::Forks;
+use super::director::Scheduler;
+use super::forks::Branches;
 use super::milestones::{Milestone, Milestones};
-use super::recording::{Intervention, Recording};
-use super::spacetime::Spacetime;
-use super::trail::{Mark, Trail};
-use crate::scenarios::scenario::OpenError;
+use super::recording::{Recording, UserAction};
+use super::spacetime::TimelineIndex;
+use super::trail::{DigestSample, DigestTrail};
+use crate::scenarios::scenario::ScenarioError;
 use crate::sim::event::EventId;
-use crate::sim::history::BOUND;
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{END_OF_TIME, Micros};
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// A moment of a run: the time, and how many things had been done.
+/// An exact position in a run: the time and the number of scheduler steps executed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Moment {
     pub at: Micros,
-    pub done: u64,
+    pub steps: u64,
 }
 
 pub struct Player {
     pub(super) simulation: Box<dyn Simulation>,
     pub(super) recording: Recording,
-    pub(super) director: Director,
+    pub(super) scheduler: Scheduler,
     pub(super) checkpoints: Checkpoints,
     pub(super) milestones: Milestones,
-    pub(super) spacetime: Spacetime,
-    /// Reads what happened into it; none while nobody draws it.
-    reader: Option<fn(&mut Spacetime, &dyn Simulation)>,
-    pub(super) trail: Trail,
-    /// The furthest moment of this history.
-    pub(super) newest: Moment,
-    /// Where the last step started from, if nothing was done since.
-    pub(super) stood_at: Option<Moment>,
-    pub(super) undone: Vec<Intervention>,
-    pub(super) forks: Forks,
+    pub(super) timeline: TimelineIndex,
+    /// Updates `timeline` after each step. `None` until the timeline is enabled.
+    timeline_updater: Option<fn(&mut TimelineIndex, &dyn Simulation)>,
+    pub(super) digest_trail: DigestTrail,
+    /// The furthest moment played on the active branch.
+    pub(super) furthest: Moment,
+    /// The moment before the last call to `step`, if nothing has run since. `step_back` returns to it.
+    pub(super) step_origin: Option<Moment>,
+    pub(super) redo_stack: Vec<UserAction>,
+    pub(super) branches: Branches,
 }
 
 impl Player {
-    /// Opens the scenario and stands at its start.
+    /// Creates a player at the start of the recording.
     ///
     /// # Errors
-    /// The scenario cannot be opened.
-    pub fn new(recording: Recording) -> Result<Player, OpenError> {
-        let mut player = Player::without_spacetime(recording)?;
-        player.read_spacetime();
+    /// Fails if the scenario is invalid.
+    pub fn new(recording: Recording) -> Result<Player, ScenarioError> {
+        let mut player = Player::without_timeline(recording)?;
+        player.enable_timeline();
         Ok(player)
     }
 
-    /// The same where nobody draws the run in space and time yet.
+    /// Creates a player that does not index the timeline until `enable_timeline` is called.
     ///
     /// # Errors
-    /// As for [`Player::new`].
-    pub fn without_spacetime(recording: Recording) -> Result<Player, OpenError> {
-        let mut simulation = recording.scenario.open_with_history(BOUND)?;
-        let director = Director::new(&recording);
-        let checkpoints = Checkpoints::new(Checkpoint::of(simulation.as_mut(), &director));
+    /// Fails if the scenario is invalid.
+    pub fn without_timeline(recording: Recording) -> Result<Player, ScenarioError> {
+        let mut simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+        let scheduler = Scheduler::new(&recording);
+        let checkpoints = Checkpoints::new(Checkpoint::capture(simulation.as_mut(), &scheduler));
         let mut player = Player {
             simulation,
             recording,
-            director,
+            scheduler,
             checkpoints,
             milestones: Milestones::default(),
-            spacetime: Spacetime::default(),
-            reader: None,
-            trail: Trail::default(),
-            newest: Moment::default(),
-            stood_at: None,
-            undone: Vec::new(),
-            forks: Forks::default(),
+            timeline: TimelineIndex::default(),
+            timeline_updater: None,
+            digest_trail: DigestTrail::default(),
+            furthest: Moment::default(),
+            step_origin: None,
+            redo_stack: Vec::new(),
+            branches: Branches::default(),
         };
-        player.milestones.read(player.simulation.as_ref(), true);
+        player.milestones.update(player.simulation.as_ref(), true);
         Ok(player)
     }
 
@@ -88,116 +88,113 @@ impl Player {
         self.simulation.now()
     }
 
-    /// The furthest time this history has been played to.
-    pub fn newest(&self) -> Micros {
-        self.newest.at
+    /// The furthest time played on the active branch.
+    pub fn furthest_time(&self) -> Micros {
+        self.furthest.at
     }
 
-    /// The furthest moment this history has been played to.
-    pub fn newest_moment(&self) -> Moment {
-        self.newest
+    /// The furthest moment played on the active branch.
+    pub fn furthest_moment(&self) -> Moment {
+        self.furthest
     }
 
-    /// Whether now is the newest moment: what is done next has never been played before.
+    /// Whether playback is at the furthest moment, so that the next step is not a replay.
     pub fn is_live(&self) -> bool {
-        self.moment() >= self.newest
+        self.moment() >= self.furthest
     }
 
-    /// In order of time, up to the newest moment.
+    /// Major milestones up to the furthest moment, in chronological order.
     pub fn milestones(&self) -> &[Milestone] {
         self.milestones.list()
     }
 
-    /// From now on the run is read for [`Player::spacetime`]. What has been played is played again: of messages that
-    /// have arrived the world no longer knows what they were.
-    pub fn read_spacetime(&mut self) {
-        if self.reader.replace(Spacetime::read).is_some() {
+    /// Starts indexing the timeline. Replays the run so far, because the simulation does not retain delivered messages.
+    pub fn enable_timeline(&mut self) {
+        if self.timeline_updater.replace(TimelineIndex::update).is_some() {
             return;
         }
-        let (here, stood_at) = (self.moment(), self.stood_at);
-        if here.done == 0 {
-            return self.spacetime.read(self.simulation.as_ref());
+        let (current, step_origin) = (self.moment(), self.step_origin);
+        if current.steps == 0 {
+            return self.timeline.update(self.simulation.as_ref());
         }
-        self.restore_before(|_, done| done == 0);
-        self.spacetime.read(self.simulation.as_ref());
-        self.play_to(here.at, |player| player.director.done == here.done);
-        self.simulation.wait_until(here.at);
-        self.stood_at = stood_at;
+        self.restore_checkpoint(|_, steps| steps == 0);
+        self.timeline.update(self.simulation.as_ref());
+        self.play_to(current.at, |player| player.scheduler.steps == current.steps);
+        self.simulation.advance_to(current.at);
+        self.step_origin = step_origin;
     }
 
-    /// Who led when, and every message, up to the newest moment.
-    pub fn spacetime(&self) -> &Spacetime {
-        &self.spacetime
+    /// Roles and messages up to the furthest moment.
+    pub fn timeline(&self) -> &TimelineIndex {
+        &self.timeline
     }
 
-    /// What happened from this event on has not happened.
-    pub(super) fn forget_from(&mut self, event: EventId) {
-        self.milestones.forget_from(event);
-        self.trail.forget_from(event);
-        self.spacetime.forget_from(event);
+    /// Discards the milestones, digest samples and timeline data from `event` on.
+    pub(super) fn truncate_indexes(&mut self, event: EventId) {
+        self.milestones.truncate(event);
+        self.digest_trail.truncate(event);
+        self.timeline.truncate(event);
     }
 
-    /// How the history read on the way, up to the newest moment.
-    pub fn trail(&self) -> &[Mark] {
-        self.trail.marks()
+    /// Samples of the history digest up to the furthest moment.
+    pub fn digest_trail(&self) -> &[DigestSample] {
+        self.digest_trail.samples()
     }
 
-    pub fn checkpoints_kept(&self) -> usize {
+    pub fn checkpoint_count(&self) -> usize {
         self.checkpoints.len()
     }
 
-    /// Everything due in the next `by` microseconds: events, script and recorded interventions, in the right order.
-    pub fn advance(&mut self, by: Micros) -> Touched {
-        let until = self.now().saturating_add(by).min(END_OF_TIME);
+    /// Plays forward by `duration` of simulated time.
+    pub fn advance(&mut self, duration: Micros) -> Changes {
+        let until = self.now().saturating_add(duration).min(END_OF_TIME);
         self.play_to(until, |_| false)
     }
 
-    /// The next event, entry of the script or recorded intervention.
-    pub fn step(&mut self) -> Touched {
-        let stood = self.moment();
-        let touched = self.take_next(END_OF_TIME).unwrap_or_default();
-        self.stood_at = (self.director.done > stood.done).then_some(stood);
-        touched
+    /// Executes the next event, script entry or recorded user action.
+    pub fn step(&mut self) -> Changes {
+        let origin = self.moment();
+        let changes = self.step_if_due(END_OF_TIME).unwrap_or_default();
+        self.step_origin = (self.scheduler.steps > origin.steps).then_some(origin);
+        changes
     }
 
-    /// The present moment.
     pub fn moment(&self) -> Moment {
-        Moment { at: self.now(), done: self.director.done }
+        Moment { at: self.now(), steps: self.scheduler.steps }
     }
 
-    /// Plays until a time, or until `enough` says so after something was done.
-    pub(super) fn play_to(&mut self, until: Micros, enough: impl Fn(&Player) -> bool) -> Touched {
-        let mut touched = Touched::default();
-        while let Some(one) = self.take_next(until) {
-            touched.add(one);
-            if enough(self) {
-                return touched;
+    /// Plays to time `until`, or until `should_stop` returns true after a step.
+    pub(super) fn play_to(&mut self, until: Micros, should_stop: impl Fn(&Player) -> bool) -> Changes {
+        let mut changes = Changes::default();
+        while let Some(step_changes) = self.step_if_due(until) {
+            changes.merge(step_changes);
+            if should_stop(self) {
+                return changes;
             }
         }
-        self.simulation.wait_until(until);
-        self.newest = self.newest.max(self.moment());
-        touched
+        self.simulation.advance_to(until);
+        self.furthest = self.furthest.max(self.moment());
+        changes
     }
 
-    /// Does what comes next, if it is due by then.
-    fn take_next(&mut self, until: Micros) -> Option<Touched> {
-        let acts = &self.recording.interventions;
-        let next = self.director.next(self.simulation.as_ref(), acts).filter(|&(at, _)| at <= until)?;
-        let touched = self.director.take(self.simulation.as_mut(), acts, next);
-        self.after_something(&touched);
-        Some(touched)
+    fn step_if_due(&mut self, until: Micros) -> Option<Changes> {
+        let actions = &self.recording.actions;
+        let next = self.scheduler.peek(self.simulation.as_ref(), actions).filter(|&(at, _)| at <= until)?;
+        let changes = self.scheduler.execute(self.simulation.as_mut(), actions, next);
+        self.after_step(&changes);
+        Some(changes)
     }
 
-    pub(super) fn after_something(&mut self, touched: &Touched) {
-        self.milestones.read(self.simulation.as_ref(), touched.promises);
-        if let Some(read) = self.reader {
-            read(&mut self.spacetime, self.simulation.as_ref());
+    pub(super) fn after_step(&mut self, changes: &Changes) {
+        self.milestones.update(self.simulation.as_ref(), changes.verdicts);
+        if let Some(update) = self.timeline_updater {
+            update(&mut self.timeline, self.simulation.as_ref());
         }
-        self.trail.pass(self.simulation.as_ref());
-        if self.checkpoints.is_wanted(self.director.done) {
-            self.checkpoints.keep(Checkpoint::of(self.simulation.as_mut(), &self.director));
+        self.digest_trail.update(self.simulation.as_ref());
+        if self.checkpoints.is_due(self.scheduler.steps) {
+            self.checkpoints.push(Checkpoint::capture(self.simulation.as_mut(), &self.scheduler));
         }
-        self.stood_at = None;
-        self.newest = self.newest.max(self.moment());
+        self.step_origin = None;
+        self.furthest = self.furthest.max(self.moment());
     }
 }

@@ -1,89 +1,92 @@
-//! A run, fully described: the scenario, and what the visitor did and when.
+//! A recording fully determines a run: it holds the scenario and the user's timestamped actions.
 
-use crate::scenarios::scenario::{OpenError, Scenario};
-use crate::sim::fault::{Fault, Scope};
-use crate::sim::settings::{Settings, Value, WITHOUT, taken_out};
+use crate::scenarios::scenario::{Scenario, ScenarioError};
+use crate::sim::fault::{Fault, SettingScope};
+use crate::sim::settings::{DISABLED_RULES_KEY, Settings, Value, disabled_rule_ids};
 use crate::sim::time::Micros;
 
-/// Something the visitor did.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Intervention {
+pub struct UserAction {
     pub at: Micros,
-    /// How many steps had been taken at that very instant; see `steps_now` of the kernel.
-    pub after: u32,
+    /// Number of steps already taken at time `at`. See `Kernel::steps_now`.
+    pub after_steps: u32,
     pub fault: Fault,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recording {
     pub scenario: Scenario,
-    /// In the order in which they were done.
-    pub interventions: Vec<Intervention>,
+    /// User actions in execution order.
+    pub actions: Vec<UserAction>,
 }
 
 impl Recording {
-    /// A run that nobody interferes with.
+    /// A recording without user actions.
     pub fn new(scenario: Scenario) -> Recording {
-        Recording { scenario, interventions: Vec::new() }
+        Recording { scenario, actions: Vec::new() }
     }
 
-    /// The cluster alone, as the visitor has tuned it by now: nothing befalls it.
-    pub fn cluster(&self) -> Scenario {
+    /// The scenario with the user's setting changes applied, and without its script, title and description.
+    pub fn tuned_scenario(&self) -> Scenario {
         let mut scenario =
-            Scenario { title: String::new(), about: String::new(), script: Vec::new(), ..self.scenario.clone() };
-        for act in &self.interventions {
-            match act.fault {
-                Fault::Tune(Scope::Protocol, WITHOUT, Value::Count(bits)) => scenario.take_out(bits),
-                Fault::Tune(Scope::Protocol, key, value) => {
-                    scenario.settings.retain(|&(known, _)| known != key);
+            Scenario { title: String::new(), description: String::new(), script: Vec::new(), ..self.scenario.clone() };
+        for action in &self.actions {
+            match action.fault {
+                Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(mask)) => {
+                    scenario.set_disabled_rules(mask)
+                }
+                Fault::ChangeSetting(SettingScope::Protocol, key, value) => {
+                    scenario.settings.retain(|&(existing, _)| existing != key);
                     scenario.settings.push((key, value));
                 }
-                Fault::Tune(Scope::Wires, key, value) => scenario.wires.set(key, value),
-                Fault::Tune(Scope::Pauses, key, value) => scenario.pauses.set(key, value),
-                Fault::Tune(Scope::Work, key, value) => scenario.work.set(key, value),
-                Fault::Tune(Scope::Store, key, value) => scenario.guard.set(key, value),
+                Fault::ChangeSetting(SettingScope::Network, key, value) => scenario.network.set(key, value),
+                Fault::ChangeSetting(SettingScope::Pauses, key, value) => scenario.pauses.set(key, value),
+                Fault::ChangeSetting(SettingScope::Workload, key, value) => scenario.workload.set(key, value),
+                Fault::ChangeSetting(SettingScope::Store, key, value) => scenario.store.set(key, value),
                 _ => {}
             }
         }
         scenario
     }
 
-    /// The same with every rule in, from the start. What it is called tells of the other run.
+    /// Enables all rules for the whole run. Clears the title and description, which describe the original run.
     #[must_use]
-    pub fn with_every_rule(mut self) -> Recording {
-        self.scenario.take_out(0);
-        (self.scenario.title, self.scenario.about) = (String::new(), String::new());
-        self.interventions.retain(|act| !matches!(act.fault, Fault::Tune(_, WITHOUT, _)));
+    pub fn with_all_rules(mut self) -> Recording {
+        self.scenario.set_disabled_rules(0);
+        (self.scenario.title, self.scenario.description) = (String::new(), String::new());
+        self.actions.retain(|action| !matches!(action.fault, Fault::ChangeSetting(_, DISABLED_RULES_KEY, _)));
         self
     }
 
-    /// The rules that are taken out in it at some time.
-    pub fn taken_out(&self) -> Vec<&'static str> {
-        taken_out(self.scenario.algorithm.switches(), self.taken_out_bits()).collect()
+    /// IDs of the rules that are disabled at any point in the run.
+    pub fn disabled_rules(&self) -> Vec<&'static str> {
+        disabled_rule_ids(self.scenario.algorithm.switches(), self.disabled_rule_mask()).collect()
     }
 
+    /// Checks that the loaded protocol supports the recording.
+    ///
     /// # Errors
-    /// It takes out rules that this engine does not know, or changes members that stay for ever; or a part of the engine has not
-    /// been fetched.
-    pub fn can_be_played(&self) -> Result<(), OpenError> {
+    /// Fails if the recording disables unknown rules, uses unsupported membership changes, or needs a chunk that is not
+    /// loaded.
+    pub fn validate(&self) -> Result<(), ScenarioError> {
         let algorithm = self.scenario.algorithm;
-        if !algorithm.members_change() && self.acts().any(Fault::changes_members) {
-            return Err(OpenError::new("script", "members_stay"));
+        if !algorithm.supports_membership_changes() && self.faults().any(Fault::changes_members) {
+            return Err(ScenarioError::new("script", "members_stay"));
         }
-        algorithm.can_take_out(self.taken_out_bits())
+        algorithm.check_disabled_rules(self.disabled_rule_mask())
     }
 
-    /// Everything that befalls the cluster.
-    fn acts(&self) -> impl Iterator<Item = &Fault> {
-        let script = self.scenario.script.iter().map(|entry| &entry.act);
-        script.chain(self.interventions.iter().map(|act| &act.fault))
+    /// The faults in the script, followed by those of the user.
+    fn faults(&self) -> impl Iterator<Item = &Fault> {
+        let script = self.scenario.script.iter().map(|entry| &entry.action);
+        script.chain(self.actions.iter().map(|action| &action.fault))
     }
 
-    fn taken_out_bits(&self) -> u64 {
-        let later = self.acts().filter_map(|act| match *act {
-            Fault::Tune(_, WITHOUT, Value::Count(bits)) => Some(bits),
+    fn disabled_rule_mask(&self) -> u64 {
+        let masks = self.faults().filter_map(|action| match *action {
+            Fault::ChangeSetting(_, DISABLED_RULES_KEY, Value::Count(mask)) => Some(mask),
             _ => None,
         });
-        later.fold(self.scenario.taken_out(), |all, bits| all | bits)
+        masks.fold(self.scenario.disabled_rule_mask(), |combined, mask| combined | mask)
     }
 }

@@ -1,67 +1,67 @@
-//! Running without a player: for the command line, the lab and tests.
+//! Runs a recording without a `Player`, for the CLI, the lab and tests.
 
-use super::director::Director;
+use super::director::Scheduler;
 use super::player::Moment;
-use super::recording::Intervention;
+use super::recording::UserAction;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// Everything due up to and including `until`, then it is that time. `goes_on` is asked after everything done
-/// and ends the run at that moment by answering false.
+/// Executes all steps due by `until` and advances the clock to it. Stops early if `should_continue` returns false after
+/// a step.
 pub fn run(
     simulation: &mut dyn Simulation,
-    director: &mut Director,
-    acts: &[Intervention],
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
     until: Micros,
-    goes_on: impl FnMut(&dyn Simulation) -> bool,
-) -> Touched {
-    run_to(simulation, director, acts, Moment { at: until, done: u64::MAX }, goes_on)
+    should_continue: impl FnMut(&dyn Simulation) -> bool,
+) -> Changes {
+    run_to(simulation, scheduler, actions, Moment { at: until, steps: u64::MAX }, should_continue)
 }
 
-/// The same to an exact moment.
+/// Like `run`, but stops at an exact moment.
 pub fn run_to(
     simulation: &mut dyn Simulation,
-    director: &mut Director,
-    acts: &[Intervention],
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
     until: Moment,
-    mut goes_on: impl FnMut(&dyn Simulation) -> bool,
-) -> Touched {
-    let mut touched = Touched::default();
+    mut should_continue: impl FnMut(&dyn Simulation) -> bool,
+) -> Changes {
+    let mut changes = Changes::default();
     loop {
-        let next = director.next(simulation, acts);
-        match next.filter(|&(at, _)| at <= until.at && director.done < until.done) {
-            Some(next) => touched.add(director.take(simulation, acts, next)),
+        let next = scheduler.peek(simulation, actions);
+        match next.filter(|&(at, _)| at <= until.at && scheduler.steps < until.steps) {
+            Some(next) => changes.merge(scheduler.execute(simulation, actions, next)),
             None => {
-                // With the next thing still due, waiting for it would skip it.
-                let wait = next.map_or(until.at, |(due, _)| due.min(until.at)).max(simulation.now());
-                simulation.wait_until(wait);
-                return touched;
+                // Do not advance the clock past a pending step.
+                let end = next.map_or(until.at, |(due, _)| due.min(until.at)).max(simulation.now());
+                simulation.advance_to(end);
+                return changes;
             }
         }
-        if !goes_on(simulation) {
-            return touched;
+        if !should_continue(simulation) {
+            return changes;
         }
     }
 }
 
-/// The same without being asked in between, faster: stretches in which nobody acts are left to the world alone.
-pub fn run_through(
+/// A faster `run` without a callback. It bypasses the scheduler between actions.
+pub fn run_fast(
     simulation: &mut dyn Simulation,
-    director: &mut Director,
-    acts: &[Intervention],
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
     until: Micros,
-) -> Touched {
-    let mut touched = Touched::default();
+) -> Changes {
+    let mut changes = Changes::default();
     loop {
-        if let Some(quiet) = director.undisturbed_until(acts, until).filter(|&quiet| quiet > simulation.now()) {
-            touched.add(simulation.run_until(quiet));
+        if let Some(horizon) = scheduler.free_run_until(actions, until).filter(|&horizon| horizon > simulation.now()) {
+            changes.merge(simulation.run_until(horizon));
         }
-        match director.next(simulation, acts).filter(|&(at, _)| at <= until) {
-            Some(next) => touched.add(director.take(simulation, acts, next)),
+        match scheduler.peek(simulation, actions).filter(|&(at, _)| at <= until) {
+            Some(next) => changes.merge(scheduler.execute(simulation, actions, next)),
             None => break,
         }
     }
-    simulation.wait_until(until);
-    touched
+    simulation.advance_to(until);
+    changes
 }

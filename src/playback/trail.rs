@@ -1,87 +1,87 @@
-//! Marks along a run: how its history read after so many events. Whoever plays the same recording elsewhere, or years
-//! later, can tell whether the same happened, and up to when.
+//! Samples of the history digest along a run. A replay on another machine or engine revision uses them to detect
+//! whether and when it diverges.
 
-use super::arrival::{is_crowded, most_done};
-use super::director::Director;
+use super::arrival::{is_overloaded, step_budget};
+use super::director::Scheduler;
 use super::recording::Recording;
 use super::runner;
 use crate::sim::event::EventId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{END_OF_TIME, Micros};
 
-/// Raised whenever a corrected rule changes what a recording plays. Links carry it. Where a preset's value is corrected,
-/// `scenarios/corrections.rs` keeps the old one for links made until then.
-pub const ENGINE: u32 = 10;
+/// Stored in share links. Increment it whenever a fix changes how a recording plays. If a preset changes, keep the old
+/// value in `scenarios/legacy_presets.rs`.
+pub const ENGINE_REVISION: u32 = 10;
 
-/// As many marks as are kept: when they are, every other one goes.
-pub const MOST: usize = 32;
+/// Every other sample is dropped when this limit is reached.
+pub const MAX_SAMPLES: usize = 32;
 
-/// How many events lie between two marks at first.
-const FIRST_GAP: EventId = 16;
+/// Number of events between samples at the start of a run.
+const INITIAL_INTERVAL: EventId = 16;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Mark {
-    /// How many events had happened.
+pub struct DigestSample {
+    /// Number of events that the digest covers.
     pub events: EventId,
     pub digest: u8,
 }
 
 #[derive(Clone, Debug)]
-pub struct Trail {
-    marks: Vec<Mark>,
-    gap: EventId,
+pub struct DigestTrail {
+    samples: Vec<DigestSample>,
+    interval: EventId,
 }
 
-impl Default for Trail {
-    fn default() -> Trail {
-        Trail { marks: Vec::new(), gap: FIRST_GAP }
+impl Default for DigestTrail {
+    fn default() -> DigestTrail {
+        DigestTrail { samples: Vec::new(), interval: INITIAL_INTERVAL }
     }
 }
 
-impl Trail {
-    /// In order of time.
-    pub fn marks(&self) -> &[Mark] {
-        &self.marks
+impl DigestTrail {
+    /// The samples in chronological order.
+    pub fn samples(&self) -> &[DigestSample] {
+        &self.samples
     }
 
-    /// To be called after everything done.
-    pub(super) fn pass(&mut self, simulation: &dyn Simulation) {
-        let events = simulation.events();
-        if events < self.marks.last().map_or(0, |mark| mark.events) + self.gap {
+    /// Takes a sample if one is due. Call this after every step.
+    pub(super) fn update(&mut self, simulation: &dyn Simulation) {
+        let events = simulation.event_count();
+        if events < self.samples.last().map_or(0, |sample| sample.events) + self.interval {
             return;
         }
-        self.marks.push(Mark { events, digest: simulation.history().digest() as u8 });
-        if self.marks.len() == MOST {
+        self.samples.push(DigestSample { events, digest: simulation.history().digest() as u8 });
+        if self.samples.len() == MAX_SAMPLES {
             let mut index = 0;
-            self.marks.retain(|_| {
+            self.samples.retain(|_| {
                 index += 1;
                 index % 2 == 0
             });
-            self.gap *= 2;
+            self.interval *= 2;
         }
     }
 
-    /// What happened from this event on has not happened.
-    pub(super) fn forget_from(&mut self, event: EventId) {
-        self.marks.retain(|mark| mark.events <= event);
+    /// Discards the samples that cover `event`.
+    pub(super) fn truncate(&mut self, event: EventId) {
+        self.samples.retain(|sample| sample.events <= event);
     }
 }
 
-/// The time up to which a recording, played here, reads as these marks say.
-pub fn same_until(recording: &Recording, marks: &[Mark]) -> Micros {
+/// Replays `recording` and returns the time up to which it matches `samples`.
+pub fn matches_until(recording: &Recording, samples: &[DigestSample]) -> Micros {
     let Ok(mut simulation) = recording.scenario.open_with_history(1) else { return 0 };
-    let mut director = Director::new(recording);
-    let patience = most_done(recording);
-    let (mut marks, mut same) = (marks.iter().peekable(), 0);
-    runner::run(simulation.as_mut(), &mut director, &recording.interventions, END_OF_TIME, |simulation| {
-        while let Some(mark) = marks.next_if(|mark| mark.events <= simulation.events()) {
-            if mark.events < simulation.events() || mark.digest != simulation.history().digest() as u8 {
+    let mut scheduler = Scheduler::new(recording);
+    let max_steps = step_budget(recording);
+    let (mut samples, mut matched_until) = (samples.iter().peekable(), 0);
+    runner::run(simulation.as_mut(), &mut scheduler, &recording.actions, END_OF_TIME, |simulation| {
+        while let Some(sample) = samples.next_if(|sample| sample.events <= simulation.event_count()) {
+            if sample.events < simulation.event_count() || sample.digest != simulation.history().digest() as u8 {
                 return false;
             }
-            same = simulation.now();
+            matched_until = simulation.now();
         }
         let kernel = simulation.kernel();
-        marks.peek().is_some() && kernel.steps < patience && !is_crowded(kernel)
+        samples.peek().is_some() && kernel.steps < max_steps && !is_overloaded(kernel)
     });
-    same
+    matched_until
 }

@@ -1,129 +1,133 @@
-//! Going to another moment of the same run, backwards or forwards.
+//! Seeks and rewinds by restoring a checkpoint and replaying from it.
 
 use super::checkpoints::{Checkpoint, Checkpoints};
-use super::director::{Director, Next};
+use super::director::{NextStep, Scheduler};
 use super::player::Player;
 use crate::sim::event::EventId;
-use crate::sim::history::BOUND;
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{END_OF_TIME, Micros};
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-/// After going back, at least this many events are in the log again, if so many had happened.
-const MEMORY: EventId = 4_096;
+/// Number of past events that the log must hold after a rewind, if the run has that many.
+const MIN_LOG_EVENTS: EventId = 4_096;
 
-/// A checkpoint so many events ahead is taken up rather than played to.
-const WORTH_A_JUMP: EventId = 16 * MEMORY;
+/// A forward seek restores a checkpoint instead of replaying if that skips more than this many events.
+const MIN_JUMP_EVENTS: EventId = 16 * MIN_LOG_EVENTS;
 
 impl Player {
-    /// To this time, after everything due then.
-    pub fn seek(&mut self, to: Micros) -> Touched {
+    /// Seeks to time `to`, after all steps due by then.
+    pub fn seek(&mut self, to: Micros) -> Changes {
         let to = to.min(END_OF_TIME);
-        let ahead = self.checkpoints.newest(0, |kept| kept.at() <= to).events();
-        if to < self.now() || ahead > self.simulation.events() + WORTH_A_JUMP {
-            self.restore(|checkpoint| checkpoint.now() <= to);
+        let checkpoint_events = self.checkpoints.latest_matching(0, |checkpoint| checkpoint.at() <= to).events();
+        if to < self.now() || checkpoint_events > self.simulation.event_count() + MIN_JUMP_EVENTS {
+            self.restore_matching(|checkpoint| checkpoint.now() <= to);
         }
         self.play_to(to, |_| false);
-        Touched::everything()
+        Changes::all()
     }
 
-    /// The same moment of the same run in the engine that is here now: another one may have arrived since it was opened.
-    pub fn change_engine(&mut self) {
-        let Ok(mut simulation) = self.recording.scenario.open_with_history(BOUND) else { return };
-        let (here, stood_at) = (self.moment(), self.stood_at);
-        self.director = Director::new(&self.recording);
-        self.checkpoints = Checkpoints::new(Checkpoint::of(simulation.as_mut(), &self.director));
+    /// Replays to the current moment with the protocol's current code, which a chunk may have replaced since the run
+    /// was opened.
+    pub fn reload_protocol(&mut self) {
+        let Ok(mut simulation) = self.recording.scenario.open_with_history(DEFAULT_CAPACITY) else { return };
+        let (current, step_origin) = (self.moment(), self.step_origin);
+        self.scheduler = Scheduler::new(&self.recording);
+        self.checkpoints = Checkpoints::new(Checkpoint::capture(simulation.as_mut(), &self.scheduler));
         self.simulation = simulation;
-        if here.done > 0 {
-            self.play_to(here.at, |player| player.director.done == here.done);
+        if current.steps > 0 {
+            self.play_to(current.at, |player| player.scheduler.steps == current.steps);
         }
-        self.simulation.wait_until(here.at);
-        self.stood_at = stood_at;
+        self.simulation.advance_to(current.at);
+        self.step_origin = step_origin;
     }
 
-    /// Takes back the last step: the exact state before it.
-    pub fn step_back(&mut self) -> Touched {
-        let here = self.moment();
-        let stood_at = self.stood_at;
-        let last = self.simulation.kernel().step_at;
-        // Time has passed since the last event: the moment right after that event comes first.
-        let done = if here.at > last { here.done } else { here.done.saturating_sub(1) };
-        if here.at == 0 && here.done == 0 {
-            return Touched::default();
+    /// Restores the exact state before the last step.
+    pub fn step_back(&mut self) -> Changes {
+        let current = self.moment();
+        let step_origin = self.step_origin;
+        let last_step_at = self.simulation.kernel().last_step_at;
+        // If the clock has advanced since the last event, first go back to just after that event.
+        let steps = if current.at > last_step_at { current.steps } else { current.steps.saturating_sub(1) };
+        if current.at == 0 && current.steps == 0 {
+            return Changes::default();
         }
-        self.go_to_done(done);
-        if let Some(stood) = stood_at.filter(|stood| stood.done == done) {
-            self.simulation.wait_until(stood.at);
+        self.seek_step(steps);
+        if let Some(origin) = step_origin.filter(|origin| origin.steps == steps) {
+            self.simulation.advance_to(origin.at);
         }
-        Touched::everything()
+        Changes::all()
     }
 
-    /// To the moment right after the event happened.
-    pub fn seek_event(&mut self, event: EventId) -> Touched {
-        if self.simulation.events() > event {
-            self.restore_before(|checkpoint, _| checkpoint.events() <= event);
+    /// Seeks to the moment immediately after `event`.
+    pub fn seek_event(&mut self, event: EventId) -> Changes {
+        if self.simulation.event_count() > event {
+            self.restore_checkpoint(|checkpoint, _| checkpoint.event_count() <= event);
         }
-        if self.simulation.events() <= event {
-            self.play_to(END_OF_TIME, |player| player.simulation.events() > event);
+        if self.simulation.event_count() <= event {
+            self.play_to(END_OF_TIME, |player| player.simulation.event_count() > event);
         }
-        Touched::everything()
+        Changes::all()
     }
 
-    /// To the moment at which exactly this many things have been done.
-    pub(super) fn go_to_done(&mut self, done: u64) {
-        self.restore_before(|_, checkpoint_done| checkpoint_done <= done);
-        if self.director.done < done {
-            self.play_to(END_OF_TIME, |player| player.director.done == done);
+    /// Seeks to the moment at which exactly `steps` steps have been executed.
+    pub(super) fn seek_step(&mut self, steps: u64) {
+        self.restore_checkpoint(|_, checkpoint_steps| checkpoint_steps <= steps);
+        if self.scheduler.steps < steps {
+            self.play_to(END_OF_TIME, |player| player.scheduler.steps == steps);
         }
     }
 
-    /// To the place in the order of things where an act with this time and count of steps belongs.
-    pub(super) fn go_to_place_of(&mut self, at: Micros, after: u32) {
-        if (self.now(), self.simulation.kernel().steps_now) > (at, after) {
-            self.restore(|checkpoint| (checkpoint.now(), checkpoint.kernel().steps_now) <= (at, after));
+    /// Seeks to the position of a user action with this time and step count.
+    pub(super) fn seek_action_position(&mut self, at: Micros, after_steps: u32) {
+        if (self.now(), self.simulation.kernel().steps_this_instant) > (at, after_steps) {
+            self.restore_matching(|checkpoint| {
+                (checkpoint.now(), checkpoint.kernel().steps_this_instant) <= (at, after_steps)
+            });
         }
         loop {
-            let acts = &self.recording.interventions;
-            let arrived = self.now() == at && self.simulation.kernel().steps_now >= after;
-            let next = self.director.next(self.simulation.as_ref(), acts);
-            match next.filter(|&(due, next)| due <= at && (!arrived || next == Next::Visitor)) {
-                Some(_) => self.take_one(at),
+            let actions = &self.recording.actions;
+            let arrived = self.now() == at && self.simulation.kernel().steps_this_instant >= after_steps;
+            let next = self.scheduler.peek(self.simulation.as_ref(), actions);
+            match next.filter(|&(due, next)| due <= at && (!arrived || next == NextStep::User)) {
+                Some(_) => self.step_once(at),
                 None => break,
             }
         }
-        self.simulation.wait_until(at);
+        self.simulation.advance_to(at);
     }
 
-    fn take_one(&mut self, until: Micros) {
+    fn step_once(&mut self, until: Micros) {
         self.play_to(until, |_| true);
     }
 
-    fn restore(&mut self, fits: impl Fn(&dyn Simulation) -> bool) {
-        self.restore_before(|simulation, _| fits(simulation));
+    fn restore_matching(&mut self, predicate: impl Fn(&dyn Simulation) -> bool) {
+        self.restore_checkpoint(|simulation, _| predicate(simulation));
     }
 
-    /// Takes up the newest checkpoint that fits, and its history.
-    pub(super) fn restore_before(&mut self, fits: impl Fn(&dyn Simulation, u64) -> bool) {
+    /// Restores the latest checkpoint whose simulation and step count match, and rewinds the history to it.
+    pub(super) fn restore_checkpoint(&mut self, predicate: impl Fn(&dyn Simulation, u64) -> bool) {
         let mut history = std::mem::take(self.simulation.history_mut());
-        let complete_since = history.first();
-        let mut memory = 0;
+        let first_retained = history.first();
+        let mut min_replay = 0;
         loop {
-            let fits = |kept: &Checkpoint| fits(kept.simulation.as_ref(), kept.director.done);
-            let kept = self.checkpoints.newest(memory, fits);
-            let is_remembered = kept.events() >= complete_since.saturating_add(MEMORY);
-            if memory == 0 && complete_since > 0 && !is_remembered {
-                memory = MEMORY;
+            let predicate =
+                |checkpoint: &Checkpoint| predicate(checkpoint.simulation.as_ref(), checkpoint.scheduler.steps);
+            let checkpoint = self.checkpoints.latest_matching(min_replay, predicate);
+            let has_enough_history = checkpoint.events() >= first_retained.saturating_add(MIN_LOG_EVENTS);
+            if min_replay == 0 && first_retained > 0 && !has_enough_history {
+                min_replay = MIN_LOG_EVENTS;
                 continue;
             }
-            // A jump ahead leaves a gap, which a history cannot have.
-            let end = if kept.events() > history.end() { 0 } else { kept.events() };
-            history.rewind(end, 0, kept.digest);
-            history.acts.clone_from(&kept.acts);
-            self.simulation = kept.simulation.checkpoint();
-            self.director = kept.director.clone();
+            // The history cannot have gaps, so a jump past its end clears it.
+            let end = if checkpoint.events() > history.end() { 0 } else { checkpoint.events() };
+            history.rewind(end, 0, checkpoint.digest);
+            history.actions.clone_from(&checkpoint.actions);
+            self.simulation = checkpoint.simulation.checkpoint();
+            self.scheduler = checkpoint.scheduler.clone();
             break;
         }
         *self.simulation.history_mut() = history;
-        self.stood_at = None;
+        self.step_origin = None;
     }
 }

@@ -1,99 +1,108 @@
-//! Walking a run by meaning: from election to election, from fault to fault.
+//! Jumps to the next or previous milestone, such as an election or a fault.
 
 use super::milestones::{Milestone, MilestoneKind};
 use super::player::Player;
 use crate::sim::event::EventId;
 use crate::sim::time::{END_OF_TIME, MINUTE, Micros};
 
-/// How far ahead it is searched where nobody has been yet. A lock may be kept from everybody for a minute on purpose.
-const PATIENCE: Micros = 2 * MINUTE;
+/// How far to search beyond the furthest moment played. A lock delay alone can last a minute.
+const MAX_LOOKAHEAD: Micros = 2 * MINUTE;
 
-/// What to look for.
+/// A category of milestones to jump between.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Stop {
-    /// Somebody stands for election.
+pub enum MilestoneFilter {
+    /// A node starts an election.
     Election,
-    /// Somebody takes the lead, or gives it up.
+    /// A node becomes leader or steps down.
     LeaderChange,
-    /// Something befalls the cluster: an act, or a pause by chance.
+    /// An action or a random pause.
     Fault,
-    /// A node, the store or a leader says no.
-    Refusal,
-    /// Something is decided.
+    /// A node or the store rejects a request.
+    Rejection,
+    /// An entry is committed.
     Commit,
-    /// An old leader spoils newer work at the store, or a write that was answered is gone.
-    Damage,
-    /// A promise is broken.
-    Broken,
+    /// A stale leader corrupts the store, or an acknowledged write is lost.
+    Corruption,
+    /// An invariant is violated.
+    Violation,
 }
 
-impl Stop {
-    pub const ALL: [Stop; 7] =
-        [Stop::Election, Stop::LeaderChange, Stop::Fault, Stop::Refusal, Stop::Commit, Stop::Damage, Stop::Broken];
+impl MilestoneFilter {
+    pub const ALL: [MilestoneFilter; 7] = [
+        MilestoneFilter::Election,
+        MilestoneFilter::LeaderChange,
+        MilestoneFilter::Fault,
+        MilestoneFilter::Rejection,
+        MilestoneFilter::Commit,
+        MilestoneFilter::Corruption,
+        MilestoneFilter::Violation,
+    ];
 
-    pub fn is_at(self, kind: MilestoneKind) -> bool {
+    pub fn matches(self, kind: MilestoneKind) -> bool {
         match kind {
-            MilestoneKind::Election => self == Stop::Election,
-            MilestoneKind::Leader | MilestoneKind::SteppedDown => self == Stop::LeaderChange,
-            MilestoneKind::Act(_) | MilestoneKind::Pause => self == Stop::Fault,
-            MilestoneKind::Refusal | MilestoneKind::Declined => self == Stop::Refusal,
-            MilestoneKind::Commit(_) => self == Stop::Commit,
-            MilestoneKind::Damage | MilestoneKind::WriteLost => self == Stop::Damage,
-            MilestoneKind::Broken(_) => self == Stop::Broken,
+            MilestoneKind::Election => self == MilestoneFilter::Election,
+            MilestoneKind::Leader | MilestoneKind::SteppedDown => self == MilestoneFilter::LeaderChange,
+            MilestoneKind::Action(_) | MilestoneKind::Pause => self == MilestoneFilter::Fault,
+            MilestoneKind::Rejection | MilestoneKind::VoteDenied => self == MilestoneFilter::Rejection,
+            MilestoneKind::Commit(_) => self == MilestoneFilter::Commit,
+            MilestoneKind::Corruption | MilestoneKind::WriteLost => self == MilestoneFilter::Corruption,
+            MilestoneKind::Violation(_) => self == MilestoneFilter::Violation,
         }
     }
 }
 
 impl Player {
-    /// To the next moment of this kind, played to if need be. Where none comes within two minutes of simulated time it
-    /// stays where it is, as if nobody had looked, and answers false.
-    pub fn next_stop(&mut self, stop: Stop) -> bool {
-        self.go_to_next(|kind| stop.is_at(kind))
+    /// Seeks to the next matching milestone, simulating ahead if needed. Returns false and keeps the current position
+    /// if there is none within `MAX_LOOKAHEAD`.
+    pub fn seek_next(&mut self, filter: MilestoneFilter) -> bool {
+        self.seek_next_where(|kind| filter.matches(kind))
     }
 
-    /// To the moment of this kind before now; false if there is none.
-    pub fn previous_stop(&mut self, stop: Stop) -> bool {
-        self.go_to_previous(|kind| stop.is_at(kind))
+    /// Seeks to the previous matching milestone. Returns false if there is none.
+    pub fn seek_previous(&mut self, filter: MilestoneFilter) -> bool {
+        self.seek_previous_where(|kind| filter.matches(kind))
     }
 
-    /// As [`Player::next_stop`], to anything of note.
+    /// Like `seek_next`, for any major milestone.
     pub fn next_milestone(&mut self) -> bool {
-        self.go_to_next(|kind| !kind.is_quiet())
+        self.seek_next_where(|kind| !kind.is_minor())
     }
 
-    /// As [`Player::previous_stop`], to anything of note.
+    /// Like `seek_previous`, for any major milestone.
     pub fn previous_milestone(&mut self) -> bool {
-        self.go_to_previous(|kind| !kind.is_quiet())
+        self.seek_previous_where(|kind| !kind.is_minor())
     }
 
-    fn go_to_next(&mut self, fits: impl Fn(MilestoneKind) -> bool) -> bool {
-        if let Some(event) = self.first_from(&fits, self.simulation.events()) {
+    fn seek_next_where(&mut self, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
+        if let Some(event) = self.first_milestone_from(&predicate, self.simulation.event_count()) {
             self.seek_event(event);
             return true;
         }
-        let (here, newest, stood_at) = (self.moment(), self.newest, self.stood_at);
-        self.go_on_to_the_newest();
-        let known = self.simulation.events();
-        let until = self.now().saturating_add(PATIENCE).min(END_OF_TIME);
-        self.play_to(until, |player| player.first_from(&fits, known).is_some());
-        if let Some(event) = self.first_from(&fits, known) {
+        let (current, furthest, step_origin) = (self.moment(), self.furthest, self.step_origin);
+        self.play_to_furthest();
+        let known_events = self.simulation.event_count();
+        let until = self.now().saturating_add(MAX_LOOKAHEAD).min(END_OF_TIME);
+        self.play_to(until, |player| player.first_milestone_from(&predicate, known_events).is_some());
+        if let Some(event) = self.first_milestone_from(&predicate, known_events) {
             self.seek_event(event);
             return true;
         }
-        self.go_back(here);
-        self.newest = newest;
-        self.stood_at = stood_at;
-        // Nobody has seen what was only searched.
-        self.forget_from(known);
+        self.rewind_to(current);
+        self.furthest = furthest;
+        self.step_origin = step_origin;
+        // Discard the lookahead, which the user never saw.
+        self.truncate_indexes(known_events);
         false
     }
 
-    fn go_to_previous(&mut self, fits: impl Fn(MilestoneKind) -> bool) -> bool {
+    fn seek_previous_where(&mut self, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
         let kernel = self.simulation.kernel();
-        let (now, events, last_step) = (self.now(), self.simulation.events(), kernel.step_event());
-        let is_earlier =
-            |known: &Milestone| fits(known.kind) && (known.event < last_step || known.event < events && known.at < now);
-        let found = self.stops().filter(|known| is_earlier(known)).map(|known| known.event).max();
+        let (now, events, last_step) = (self.now(), self.simulation.event_count(), kernel.step_event());
+        let is_earlier = |milestone: &Milestone| {
+            predicate(milestone.kind) && (milestone.event < last_step || milestone.event < events && milestone.at < now)
+        };
+        let found =
+            self.all_milestones().filter(|milestone| is_earlier(milestone)).map(|milestone| milestone.event).max();
         match found {
             Some(event) => {
                 self.seek_event(event);
@@ -103,30 +112,30 @@ impl Player {
         }
     }
 
-    /// The first known milestone that fits and has not happened yet at this count of events.
-    fn first_from(&self, fits: &impl Fn(MilestoneKind) -> bool, events: EventId) -> Option<EventId> {
-        let ahead = |list: &[Milestone]| {
-            let later = list.iter().rev().take_while(|known| known.event >= events);
-            later.filter(|known| fits(known.kind)).map(|known| known.event).min()
+    /// The event of the first indexed milestone that matches and is not before event number `events`.
+    fn first_milestone_from(&self, predicate: &impl Fn(MilestoneKind) -> bool, events: EventId) -> Option<EventId> {
+        let first_in = |list: &[Milestone]| {
+            let later = list.iter().rev().take_while(|milestone| milestone.event >= events);
+            later.filter(|milestone| predicate(milestone.kind)).map(|milestone| milestone.event).min()
         };
-        let (loud, quiet) = (ahead(self.milestones.list()), ahead(self.milestones.quiet()));
-        loud.into_iter().chain(quiet).min()
+        let (major, minor) = (first_in(self.milestones.list()), first_in(self.milestones.minor()));
+        major.into_iter().chain(minor).min()
     }
 
-    fn stops(&self) -> impl Iterator<Item = &Milestone> {
-        self.milestones.list().iter().chain(self.milestones.quiet())
+    fn all_milestones(&self) -> impl Iterator<Item = &Milestone> {
+        self.milestones.list().iter().chain(self.milestones.minor())
     }
 
-    fn go_on_to_the_newest(&mut self) {
-        let newest = self.newest;
-        if self.moment() >= newest {
+    fn play_to_furthest(&mut self) {
+        let furthest = self.furthest;
+        if self.moment() >= furthest {
             return;
         }
-        self.play_to(newest.at, |player| player.moment() >= newest);
+        self.play_to(furthest.at, |player| player.moment() >= furthest);
     }
 
-    fn go_back(&mut self, here: super::player::Moment) {
-        self.go_to_done(here.done);
-        self.simulation.wait_until(here.at);
+    fn rewind_to(&mut self, moment: super::player::Moment) {
+        self.seek_step(moment.steps);
+        self.simulation.advance_to(moment.at);
     }
 }

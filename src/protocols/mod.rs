@@ -1,11 +1,12 @@
-//! The algorithms, each readable beside its paper. None names another. A new one is a folder here, its catalog in `locales/`,
-//! and a line in [`families`].
+//! The leader election protocols, as pure state machines that don't depend on each other.
+//! To add one, create a directory here, a catalog in `locales/` and a line in `families!`.
 
 pub mod appointed;
 pub mod bully;
-/// The first family once more, with rules that can be taken out. The page fetches it when it is first wanted.
+/// The full build of Raft, with rule switches and every feature. The web app starts with the minimal build, `raft`, and
+/// loads this one on demand.
 #[cfg(feature = "ui")]
-#[allow(clippy::duplicate_mod, reason = "the engine that everybody loads is smaller and quicker without")]
+#[allow(clippy::duplicate_mod, reason = "a separate minimal build keeps the first load small and fast")]
 #[path = "raft/mod.rs"]
 pub mod first_with_switches;
 pub mod lease;
@@ -19,14 +20,15 @@ pub mod zookeeper;
 
 use crate::sim::message::Shape;
 
-/// The switches of the engine that every visitor of the page loads.
-const LOADED_FIRST: &str = "conclave::protocols::raft::switches";
+/// The module path of the minimal build's rule switches.
+const MINIMAL_BUILD_MODULE: &str = "conclave::protocols::raft::switches";
 
-/// Every family, in the order in which people choose among them. In each line: its id in documents and addresses, also the
-/// name of its catalog and of the part of the page that brings both; its number in links, which is never reused;
-/// and its engine. The first is the one that every visitor meets, and needs no fetching.
+/// Invokes the given macro with the list of all protocols, in menu order. Each line has:
+/// - the id used in scenario files and URLs, which also names the protocol's catalog and lazy chunk
+/// - the number used in links, which is never reused
+/// - the process type
 ///
-/// Whoever needs something of every family hands over a macro that takes this list.
+/// The first protocol is the default and is part of the web app's first load.
 macro_rules! families {
     ($take:ident) => {
         $take! {
@@ -43,17 +45,17 @@ macro_rules! families {
 }
 pub(crate) use families;
 
-/// The two messages that the legend shows for each algorithm. An algorithm matches the pair whose kinds it has.
-pub static CHARACTERISTIC_MESSAGES: [[(&str, Shape); 2]; 8] = [
-    [("vote_request", Shape::Ask), ("append", Shape::Entries)],
-    [("prepare", Shape::Ask), ("accept", Shape::Entries)],
-    [("looking_vote", Shape::Ask), ("proposal", Shape::Entries)],
-    [("election", Shape::Ask), ("coordinator", Shape::Order)],
-    [("election", Shape::Ask), ("elected", Shape::Order)],
-    [("create", Shape::Write), ("event", Shape::Order)],
-    [("get", Shape::Ask), ("put", Shape::Write)],
-    [("fetch", Shape::Ask), ("state", Shape::Order)],
+/// The two message kinds that the legend shows for each protocol. A protocol uses the pair whose kinds it has.
+pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
+    [("vote_request", Shape::Request), ("append", Shape::Entries)],
+    [("prepare", Shape::Request), ("accept", Shape::Entries)],
+    [("looking_vote", Shape::Request), ("proposal", Shape::Entries)],
+    [("election", Shape::Request), ("coordinator", Shape::Command)],
+    [("election", Shape::Request), ("elected", Shape::Command)],
+    [("create", Shape::Write), ("event", Shape::Command)],
+    [("get", Shape::Request), ("put", Shape::Write)],
+    [("fetch", Shape::Request), ("state", Shape::Command)],
 ];
 
-/// Ids as short as the others, for addresses written by hand.
+/// Abbreviations of protocol ids, for hand-written URLs.
 pub const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];

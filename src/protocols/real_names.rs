@@ -1,13 +1,13 @@
-//! What real systems call a family and its settings, for those who know them by these names. Whatever is a preset's own
-//! name needs no line here, nor does a setting that is only written otherwise: `tickTime` is `tick_time`.
+//! Maps the names of real systems and their settings to protocols, presets and settings. Preset names need no entry,
+//! and neither do spelling variants such as `tickTime` for `tick_time`.
 
 /// Standard names that scenario files accept in place of an algorithm id.
 pub const ALGORITHM_ALIASES: [(&str, &str); 1] = [("kafka", "appointed")];
 
-/// Systems by whose names addresses may call their families.
-pub const KNOWN_AS: [(&str, &str); 3] = [("kafka", "appointed"), ("kubernetes", "lease"), ("etcd", "raft")];
+/// System names that URLs accept in place of a protocol id.
+pub const URL_ALIASES: [(&str, &str); 3] = [("kafka", "appointed"), ("kubernetes", "lease"), ("etcd", "raft")];
 
-/// The name of a system in small letters without signs; the family, and the preset like it.
+/// System names (lowercase, without punctuation), each with its protocol and the closest preset.
 pub const SYSTEMS: &[(&str, &str, &str)] = &[
     ("kafka", "appointed", "kraft"),
     ("apachekafka", "appointed", "kraft"),
@@ -57,15 +57,15 @@ pub const SYSTEMS: &[(&str, &str, &str)] = &[
     ("zendiscovery", "bully", "elasticsearch"),
 ];
 
-/// Systems whose elections are like none here, in small letters without signs.
-pub const UNLIKE: &[&str] = &["redis", "redissentinel", "sentinel", "rediscluster", "valkey"];
+/// Systems whose elections match no protocol here (lowercase, without punctuation).
+pub const UNSUPPORTED_SYSTEMS: &[&str] = &["redis", "redissentinel", "sentinel", "rediscluster", "valkey"];
 
-/// What systems put in front of their settings, as in `ETCD_HEARTBEAT_INTERVAL`.
-pub const OWNERS: &[&str] =
+/// Prefixes that systems put on setting names, as in `ETCD_HEARTBEAT_INTERVAL`.
+pub const SETTING_PREFIXES: &[&str] =
     &["etcd", "raft", "kafka", "consul", "patroni", "zookeeper", "cockroachraft", "cockroach", "nomad", "vault"];
 
-/// A setting's name in small letters without signs, its unit and the system's name in front; the family and its setting.
-pub const SETTINGS: &[(&str, &str, &str)] = &[
+/// Real setting names (lowercase, without punctuation, unit or system prefix), each with its protocol and setting id.
+pub const SETTING_ALIASES: &[(&str, &str, &str)] = &[
     ("heartbeatinterval", "raft", "heartbeat"),
     ("election", "raft", "election_timeout"),
     ("timeout", "raft", "election_timeout"),
@@ -128,8 +128,8 @@ pub const SETTINGS: &[(&str, &str, &str)] = &[
     ("followerread", "raft", "follower_reads"),
 ];
 
-/// What the system behind a preset calls a setting, as it is written there.
-const AS_WRITTEN: &[(&[&str], &str, &str)] = &[
+/// Presets, a setting id, and that setting's exact name in the system that the presets model.
+const UPSTREAM_NAMES: &[(&[&str], &str, &str)] = &[
     (&["etcd", "etcd_server"], "heartbeat", "--heartbeat-interval"),
     (&["etcd", "etcd_server"], "election_timeout", "--election-timeout"),
     (&["tikv"], "tick", "raft-base-tick-interval"),
@@ -167,7 +167,7 @@ const AS_WRITTEN: &[(&[&str], &str, &str)] = &[
     (&["zookeeper"], "max_session_timeout", "maxSessionTimeout"),
 ];
 
-/// `replica.lag.time.max.ms` for the lag that Kafka allows.
-pub fn as_written(preset: &str, setting: &str) -> Option<&'static str> {
-    AS_WRITTEN.iter().find(|(presets, id, _)| presets.contains(&preset) && *id == setting).map(|(.., name)| *name)
+/// A setting's name in the system that `preset` models, such as `replica.lag.time.max.ms` for Kafka's `lag_time`.
+pub fn upstream_name(preset: &str, setting: &str) -> Option<&'static str> {
+    UPSTREAM_NAMES.iter().find(|(presets, id, _)| presets.contains(&preset) && *id == setting).map(|(.., name)| *name)
 }

@@ -1,34 +1,34 @@
-//! Rules that can be taken out of an engine, to see what they are for.
+//! Rule switches, which disable individual rules of a protocol to show why each is needed.
 
-use super::LOADED_FIRST;
+use super::MINIMAL_BUILD_MODULE;
 
-/// Whether rules can be taken out of the engine whose switches are in this module. Of the one that the page loads first they
-/// cannot: nothing is left in it of the question. Where one is, the page fetches another engine, `first_with_switches`.
-pub const fn rules_can_go(module: &str) -> bool {
-    let (module, first) = (module.as_bytes(), LOADED_FIRST.as_bytes());
-    let mut same = 0;
-    while same < first.len() && same < module.len() && module[same] == first[same] {
-        same += 1;
+/// Whether the protocol whose switches are in `module` is a full build. The only exception is the minimal build of Raft
+/// in the web app's first load, which compiles out rule switches and optional features.
+pub const fn is_full_build(module: &str) -> bool {
+    let (module, minimal) = (module.as_bytes(), MINIMAL_BUILD_MODULE.as_bytes());
+    let mut common_len = 0;
+    while common_len < minimal.len() && common_len < module.len() && module[common_len] == minimal[common_len] {
+        common_len += 1;
     }
-    cfg!(not(feature = "ui")) || same < first.len() || same < module.len()
+    cfg!(not(feature = "ui")) || common_len < minimal.len() || common_len < module.len()
 }
 
-/// The first of these, for an engine that leaves the others out.
-pub const fn first_of<T: Copy, const COUNT: usize>(all: &[T]) -> [T; COUNT] {
-    let mut first = [all[0]; COUNT];
+/// The first `COUNT` items of `all`, for a build that omits the rest.
+pub const fn prefix<T: Copy, const COUNT: usize>(all: &[T]) -> [T; COUNT] {
+    let mut items = [all[0]; COUNT];
     let mut index = 0;
     while index < COUNT {
-        first[index] = all[index];
+        items[index] = all[index];
         index += 1;
     }
-    first
+    items
 }
 
-/// For a family whose settings have a field `switches`: what is the case without a rule, under an id and with the rule
-/// that goes; behind that where it shows what the rule is for, if not anywhere. Links know the switches by their order, so a new
-/// one comes last.
+/// Defines `Switch` and `Switches` for a settings type that has a `switches` field. Each line gives a variant, its id,
+/// the rule that it disables and, optionally, the condition under which that has an effect. Links encode switches by
+/// position, so add new ones at the end.
 macro_rules! switches {
-    (shows) => { $crate::sim::settings::Shows::Anywhere };
+    (shows) => { $crate::sim::settings::Relevance::Always };
     (shows $shows:expr) => { $shows };
     ($settings:ident: $($(#[$doc:meta])* $name:ident = $id:literal, $rule:expr $(, $shows:expr)?;)*) => {
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -36,21 +36,21 @@ macro_rules! switches {
             $($(#[$doc])* $name,)*
         }
 
-        /// The rules taken out in a run.
+        /// The set of rules that are disabled in a run.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
         pub struct Switches(u32);
 
-        /// Whether this is a whole engine, and not the one that the page loads first.
-        #[allow(dead_code, reason = "most families are whole everywhere")]
-        pub(super) const RULES_CAN_GO: bool = $crate::protocols::switches::rules_can_go(module_path!());
+        /// Whether this is a full build. False only for the minimal build of Raft.
+        #[allow(dead_code, reason = "most protocols have only a full build")]
+        pub(super) const RULES_CAN_GO: bool = $crate::protocols::switches::is_full_build(module_path!());
 
         impl Switches {
-            pub(super) const ALL: &'static [$crate::sim::settings::Removable] =
+            pub(super) const ALL: &'static [$crate::sim::settings::DisableableRule] =
                 if RULES_CAN_GO {
-                    &[$($crate::sim::settings::Removable {
+                    &[$($crate::sim::settings::DisableableRule {
                         id: $id,
                         rule: $rule,
-                        shows: $crate::protocols::switches::switches!(shows $($shows)?),
+                        relevance: $crate::protocols::switches::switches!(shows $($shows)?),
                     }),*]
                 } else {
                     &[]
@@ -74,14 +74,14 @@ macro_rules! switches {
             }
         }
 
-        /// Whether the rule is taken out, and this is the case in its place.
+        /// Whether `switch` is on, which disables its rule.
         #[inline(always)]
         pub(super) const fn switched(settings: &$settings, switch: Switch) -> bool {
             settings.switches.has(switch)
         }
 
         impl $settings {
-            /// The same settings with one rule taken out.
+            /// Returns these settings with only the given rule disabled.
             #[must_use]
             pub fn without(mut self, switch: Switch) -> $settings {
                 self.switches = Switches::of(&[switch]);

@@ -1,106 +1,108 @@
-//! The families that a scenario can run. They are listed in `protocols`.
+//! Registry of the algorithms that a scenario can run, generated from the list in `protocols`.
 //!
-//! With the feature `split` the engine of each family but the first is a part of the program that arrives when it is first
-//! wanted: until [`bring`] was called for it, [`Algorithm::is_here`] is false, and it opens nothing.
+//! With the `split` feature, every protocol but the first is in a lazily loaded chunk. Until `register` is called for
+//! it, `Algorithm::is_loaded` is false and its scenarios fail to open.
 
-use super::scenario::{OpenError, Scenario};
+use super::scenario::{Scenario, ScenarioError};
 use crate::protocols::SHORT_IDS;
-use crate::sim::datum::Datum;
-use crate::sim::disk::OwnDisk;
-use crate::sim::leader_work::{STORE_KIND, STORE_KINDS};
-use crate::sim::message::{Kind, Message};
-use crate::sim::misfit::Misfit;
-use crate::sim::place::{Census, Place};
+use crate::sim::datum::DataValue;
+use crate::sim::disk::DiskConfig;
+use crate::sim::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::message::{Message, MessageKind};
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::{ProcessId, Topology};
 use crate::sim::protocol::Protocol;
-use crate::sim::settings::{Field, Removable, Settings, Value, WITHOUT};
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Field, Settings, Value};
 use crate::sim::simulation::Simulation;
-use crate::sim::world::{Opening, World};
+use crate::sim::world::{World, WorldConfig};
 use std::fmt;
 use std::sync::OnceLock;
 
-/// What the rest of the program knows of a family without its types.
-pub struct Family {
-    /// Stable id, used in documents and addresses: `"raft"`.
+/// Type-erased registry entry for a protocol.
+pub struct Registration {
+    /// Stable ID used in scenario files and URLs, such as `"raft"`.
     pub id: &'static str,
-    /// Stable number, used in links. Never reuse one.
+    /// Stable number used in share links. Never reuse one.
     pub key: u8,
-    /// For an engine that is part of the program from the start.
-    make: Option<fn() -> Engine>,
-    engine: OnceLock<Engine>,
-    /// In place of the other as soon as it is here.
-    with_switches: OnceLock<Engine>,
+    /// Builds the vtable. `None` if the protocol is loaded lazily.
+    init: Option<fn() -> ProtocolVtable>,
+    vtable: OnceLock<ProtocolVtable>,
+    /// Variant that supports disabling rules. Takes precedence over `vtable` once loaded.
+    vtable_with_switches: OnceLock<ProtocolVtable>,
 }
 
-/// The code of a family, behind types that know none of its own.
+/// A protocol's metadata and entry points, with its types erased.
 #[derive(Clone, Copy)]
-struct Engine {
+struct ProtocolVtable {
     fields: &'static [Field],
-    switches: &'static [Removable],
-    members_change: bool,
-    members_leave: bool,
-    kinds: &'static [Kind],
+    switches: &'static [DisableableRule],
+    supports_membership_changes: bool,
+    supports_removal: bool,
+    message_kinds: &'static [MessageKind],
     presets: fn() -> Vec<&'static str>,
-    value: fn(&str, u8) -> Option<Value>,
+    preset_value: fn(&str, u8) -> Option<Value>,
     servers: fn(&Scenario) -> u8,
     has_tokens: fn(&Scenario) -> bool,
-    doubt: fn(&Scenario) -> Option<&'static str>,
-    open: fn(&Scenario) -> Result<Box<dyn Simulation>, OpenError>,
+    config_warning: fn(&Scenario) -> Option<&'static str>,
+    open: fn(&Scenario) -> Result<Box<dyn Simulation>, ScenarioError>,
 }
 
-impl Engine {
-    fn of<P: Protocol>() -> Engine {
-        Engine {
+impl ProtocolVtable {
+    fn new<P: Protocol>() -> ProtocolVtable {
+        ProtocolVtable {
             fields: P::Settings::FIELDS,
             switches: P::Settings::SWITCHES,
-            members_change: P::MEMBERS_CHANGE,
-            members_leave: P::MEMBERS_LEAVE,
-            kinds: P::Message::KINDS,
+            supports_membership_changes: P::SUPPORTS_MEMBERSHIP_CHANGES,
+            supports_removal: P::SUPPORTS_MEMBER_REMOVAL,
+            message_kinds: P::Message::KINDS,
             presets: preset_names::<P::Settings>,
-            value: preset_value::<P::Settings>,
-            servers: |scenario| settings::<P>(scenario).map_or(0, |settings| P::servers(&settings)),
-            has_tokens: |scenario| settings::<P>(scenario).is_ok_and(|settings| P::has_tokens(&settings)),
-            doubt: |scenario| opening::<P>(scenario).ok().and_then(|opening| doubt(&opening)),
-            open: |scenario| Ok(Box::new(World::<P>::new(opening(scenario)?))),
+            preset_value: preset_value::<P::Settings>,
+            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| P::server_count(&settings)),
+            has_tokens: |scenario| {
+                resolve_settings::<P>(scenario).is_ok_and(|settings| P::has_fencing_tokens(&settings))
+            },
+            config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
+            open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?))),
         }
     }
 }
 
-impl Family {
-    pub const fn of<P: Protocol>(id: &'static str, key: u8) -> Family {
-        let here = key == FIRST || cfg!(not(feature = "split"));
-        let make: Option<fn() -> Engine> = if here { Some(Engine::of::<P>) } else { None };
-        Family { id, key, make, engine: OnceLock::new(), with_switches: OnceLock::new() }
+impl Registration {
+    pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
+        let is_linked = key == DEFAULT_KEY || cfg!(not(feature = "split"));
+        let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
+        Registration { id, key, init, vtable: OnceLock::new(), vtable_with_switches: OnceLock::new() }
     }
 
-    /// `None` while it has not arrived.
-    fn engine(&self) -> Option<&Engine> {
-        if let Some(engine) = self.with_switches.get() {
-            return Some(engine);
+    /// Returns `None` until the protocol is loaded.
+    fn vtable(&self) -> Option<&ProtocolVtable> {
+        if let Some(vtable) = self.vtable_with_switches.get() {
+            return Some(vtable);
         }
-        match self.make {
-            Some(make) => Some(self.engine.get_or_init(make)),
-            None => self.engine.get(),
+        match self.init {
+            Some(init) => Some(self.vtable.get_or_init(init)),
+            None => self.vtable.get(),
         }
     }
 }
 
-/// A family, as scenarios name it.
+/// Handle to a registered protocol.
 #[derive(Clone, Copy)]
-pub struct Algorithm(pub &'static Family);
+pub struct Algorithm(pub &'static Registration);
 
 impl Algorithm {
     pub fn all() -> impl Iterator<Item = Algorithm> + Clone {
-        FAMILIES.iter().map(Algorithm)
+        REGISTRY.iter().map(Algorithm)
     }
 
     pub fn by_id(id: &str) -> Option<Algorithm> {
-        let long = SHORT_IDS.iter().find(|(short, _)| *short == id).map_or(id, |(_, long)| long);
-        Algorithm::all().find(|algorithm| algorithm.0.id == long)
+        let canonical = SHORT_IDS.iter().find(|(alias, _)| *alias == id).map_or(id, |(_, canonical)| canonical);
+        Algorithm::all().find(|algorithm| algorithm.0.id == canonical)
     }
 
-    /// The one that every visitor meets first.
+    /// The default algorithm.
     pub fn first() -> Algorithm {
-        Algorithm(&FAMILIES[0])
+        Algorithm(&REGISTRY[0])
     }
 
     pub fn by_key(key: u8) -> Option<Algorithm> {
@@ -115,78 +117,77 @@ impl Algorithm {
         self.0.key
     }
 
-    /// Its settings; none while its engine has not arrived.
+    /// The algorithm's settings. Empty until it is loaded.
     pub fn fields(self) -> &'static [Field] {
-        self.0.engine().map_or(&[], |engine| engine.fields)
+        self.0.vtable().map_or(&[], |vtable| vtable.fields)
     }
 
-    /// Its rules that can be taken out; none where this program cannot take any out.
-    pub fn switches(self) -> &'static [Removable] {
-        self.0.engine().map_or(&[], |engine| engine.switches)
+    /// Rules that can be disabled. Empty if the loaded code does not support disabling rules.
+    pub fn switches(self) -> &'static [DisableableRule] {
+        self.0.vtable().map_or(&[], |vtable| vtable.switches)
     }
 
-    /// Whether nodes can join and leave a cluster of this family here.
-    pub fn members_change(self) -> bool {
-        self.0.engine().is_some_and(|engine| engine.members_change)
+    pub fn supports_membership_changes(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.supports_membership_changes)
     }
 
-    /// Whether they leave it altogether, and the rest can overrule a majority that is gone.
-    pub fn members_leave(self) -> bool {
-        self.0.engine().is_some_and(|engine| engine.members_leave)
+    /// Whether nodes can be removed entirely, and the survivors can force a new configuration after losing quorum.
+    pub fn supports_removal(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.supports_removal)
     }
 
-    /// Whether these rules can be taken out here.
+    /// Checks that every rule in `mask` can be disabled.
     ///
     /// # Errors
-    /// It is not known what they are.
-    pub fn can_take_out(self, bits: u64) -> Result<(), OpenError> {
-        if bits >> self.switches().len() == 0 { Ok(()) } else { Err(rules_stay(self.switches())) }
+    /// Fails if `mask` includes an unknown rule.
+    pub fn check_disabled_rules(self, mask: u64) -> Result<(), ScenarioError> {
+        if mask >> self.switches().len() == 0 { Ok(()) } else { Err(cannot_disable_error(self.switches())) }
     }
 
-    /// Its kinds of messages; none while its engine has not arrived.
-    pub fn kinds(self) -> &'static [Kind] {
-        self.0.engine().map_or(&[], |engine| engine.kinds)
+    /// The algorithm's message kinds. Empty until it is loaded.
+    pub fn message_kinds(self) -> &'static [MessageKind] {
+        self.0.vtable().map_or(&[], |vtable| vtable.message_kinds)
     }
 
-    /// The kind of message with this number, of the family or of the store.
-    pub fn kind(self, number: u8) -> Option<&'static Kind> {
-        match number.checked_sub(STORE_KIND) {
-            Some(of_store) => STORE_KINDS.get(usize::from(of_store)),
-            None => self.kinds().get(usize::from(number)),
+    /// Looks up a protocol or store message kind by number.
+    pub fn message_kind(self, number: u8) -> Option<&'static MessageKind> {
+        match number.checked_sub(FIRST_STORE_KIND) {
+            Some(store_index) => STORE_KINDS.get(usize::from(store_index)),
+            None => self.message_kinds().get(usize::from(number)),
         }
     }
 
-    /// Whether its engine has arrived.
-    pub fn is_here(self) -> bool {
-        self.0.engine().is_some()
+    pub fn is_loaded(self) -> bool {
+        self.0.vtable().is_some()
     }
 
-    /// The first is the default.
+    /// Preset names, starting with the default.
     pub fn presets(self) -> Vec<&'static str> {
-        self.0.engine().map_or_else(Vec::new, |engine| (engine.presets)())
+        self.0.vtable().map_or_else(Vec::new, |vtable| (vtable.presets)())
     }
 
-    /// What a preset says of a setting; `None` if there is no such preset.
+    /// The value of setting `key` in a preset, or `None` if the preset does not exist.
     pub fn preset_value(self, preset: &str, key: u8) -> Option<Value> {
-        self.0.engine().and_then(|engine| (engine.value)(preset, key))
+        self.0.vtable().and_then(|vtable| (vtable.preset_value)(preset, key))
     }
 
     pub(super) fn servers(self, scenario: &Scenario) -> u8 {
-        self.0.engine().map_or(0, |engine| (engine.servers)(scenario))
+        self.0.vtable().map_or(0, |vtable| (vtable.servers)(scenario))
     }
 
     pub(super) fn has_tokens(self, scenario: &Scenario) -> bool {
-        self.0.engine().is_some_and(|engine| (engine.has_tokens)(scenario))
+        self.0.vtable().is_some_and(|vtable| (vtable.has_tokens)(scenario))
     }
 
-    pub(super) fn doubt(self, scenario: &Scenario) -> Option<&'static str> {
-        self.0.engine().and_then(|engine| (engine.doubt)(scenario))
+    pub(super) fn config_warning(self, scenario: &Scenario) -> Option<&'static str> {
+        self.0.vtable().and_then(|vtable| (vtable.config_warning)(scenario))
     }
 
-    pub(super) fn open(self, scenario: &Scenario) -> Result<Box<dyn Simulation>, OpenError> {
-        let engine = self.0.engine();
-        let engine = engine.ok_or_else(|| OpenError::new("algorithm", Misfit::of("not_here", &[&self.id()])))?;
-        (engine.open)(scenario)
+    pub(super) fn open(self, scenario: &Scenario) -> Result<Box<dyn Simulation>, ScenarioError> {
+        let vtable = self.0.vtable();
+        let vtable =
+            vtable.ok_or_else(|| ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.id()])))?;
+        (vtable.open)(scenario)
     }
 }
 
@@ -204,131 +205,134 @@ impl fmt::Debug for Algorithm {
     }
 }
 
-fn rules_stay(switches: &[Removable]) -> OpenError {
-    OpenError::new("without", if switches.is_empty() { "rules_stay" } else { "unknown_rules" })
+fn cannot_disable_error(switches: &[DisableableRule]) -> ScenarioError {
+    ScenarioError::new("without", if switches.is_empty() { "rules_stay" } else { "unknown_rules" })
 }
 
 fn preset_names<S: Settings>() -> Vec<&'static str> {
     S::PRESETS.iter().map(|&(name, _)| name).collect()
 }
 
-fn preset<S: Settings>(name: &str) -> Option<S> {
-    S::PRESETS.iter().find(|&&(known, _)| known == name).map(|(_, make)| make())
+fn find_preset<S: Settings>(name: &str) -> Option<S> {
+    S::PRESETS.iter().find(|&&(candidate, _)| candidate == name).map(|(_, build)| build())
 }
 
 fn preset_value<S: Settings>(name: &str, key: u8) -> Option<Value> {
-    preset::<S>(name).map(|settings| settings.value(key))
+    find_preset::<S>(name).map(|settings| settings.value(key))
 }
 
-fn settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, OpenError> {
-    let mut settings = preset::<P::Settings>(scenario.preset)
-        .ok_or_else(|| OpenError::new("settings.preset", Misfit::of("no_preset", &[&scenario.preset])))?;
-    change(&mut settings, &scenario.settings, "settings", P::Settings::set)?;
+fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, ScenarioError> {
+    let mut settings = find_preset::<P::Settings>(scenario.preset)
+        .ok_or_else(|| ScenarioError::new("settings.preset", ValidationError::new("no_preset", &[&scenario.preset])))?;
+    apply_overrides(&mut settings, &scenario.settings, "settings", P::Settings::set)?;
     Ok(settings)
 }
 
-/// Sets each of these, checked against the family's description.
-fn change<S: Settings>(
+/// Validates each override against the protocol's field definitions and applies it.
+fn apply_overrides<S: Settings>(
     settings: &mut S,
-    changes: &[(u8, Value)],
+    overrides: &[(u8, Value)],
     path: &str,
     set: fn(&mut S, u8, Value),
-) -> Result<(), OpenError> {
-    for &(key, value) in changes {
-        if key == WITHOUT {
-            if !S::can_go(value) {
-                return Err(rules_stay(S::SWITCHES));
+) -> Result<(), ScenarioError> {
+    for &(key, value) in overrides {
+        if key == DISABLED_RULES_KEY {
+            if !S::is_valid_rule_mask(value) {
+                return Err(cannot_disable_error(S::SWITCHES));
             }
             set(settings, key, value);
             continue;
         }
         let field = S::FIELDS.iter().find(|field| field.key == key);
-        let field = field.ok_or_else(|| OpenError::new(path, Misfit::of("no_setting", &[&key])))?;
-        if !field.kind.admits(value) {
-            return Err(OpenError::new(format!("{path}.{}", field.id), "out_of_range"));
+        let field = field.ok_or_else(|| ScenarioError::new(path, ValidationError::new("no_setting", &[&key])))?;
+        if !field.kind.accepts(value) {
+            return Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range"));
         }
         set(settings, key, value);
     }
     Ok(())
 }
 
-fn doubt<P: Protocol>(opening: &Opening<P>) -> Option<&'static str> {
-    let own = |node| opening.own_settings.iter().find(|&&(place, _)| place == node).map(|(_, settings)| settings);
-    let settings = |node| own(Place::Node(node)).unwrap_or(&opening.settings).clone();
-    let all: Vec<P::Settings> = (1..=opening.nodes).map(settings).collect();
-    let there_and_back = 2 * opening.wires.latency.0;
-    let in_vain = |settings| P::waits_for_votes(settings).is_some_and(|patience| patience <= there_and_back);
-    let are_alike = opening.nodes > 1 && opening.links.is_empty();
-    P::doubt(&all).or_else(|| (are_alike && all.iter().all(in_vain)).then_some("slow_wires"))
+fn config_warning<P: Protocol>(config: &WorldConfig<P>) -> Option<&'static str> {
+    let override_for =
+        |node| config.setting_overrides.iter().find(|&&(process, _)| process == node).map(|(_, settings)| settings);
+    let settings_for = |node| override_for(ProcessId::Node(node)).unwrap_or(&config.settings).clone();
+    let node_settings: Vec<P::Settings> = (1..=config.nodes).map(settings_for).collect();
+    let round_trip = 2 * config.network.latency.0;
+    let always_times_out = |settings| P::vote_timeout(settings).is_some_and(|timeout| timeout <= round_trip);
+    let has_uniform_links = config.nodes > 1 && config.links.is_empty();
+    P::settings_warning(&node_settings)
+        .or_else(|| (has_uniform_links && node_settings.iter().all(always_times_out)).then_some("slow_wires"))
 }
 
-fn missing(place: Place) -> Misfit {
-    match place {
-        Place::Node(number) => Misfit::of("no_node", &[&number]),
-        Place::Server(number) => Misfit::of("no_server", &[&number]),
-        Place::Store => "no_store".into(),
+fn missing_process_error(process: ProcessId) -> ValidationError {
+    match process {
+        ProcessId::Node(number) => ValidationError::new("no_node", &[&number]),
+        ProcessId::Server(number) => ValidationError::new("no_server", &[&number]),
+        ProcessId::Store => "no_store".into(),
     }
 }
 
-fn opening<P: Protocol>(scenario: &Scenario) -> Result<Opening<P>, OpenError> {
-    let settings = settings::<P>(scenario)?;
-    let census = Census { nodes: scenario.nodes, servers: P::servers(&settings) };
-    let mut opening = Opening::<P>::new(scenario.nodes, scenario.seed, settings.clone());
-    opening.wires = scenario.wires;
-    opening.pauses = scenario.pauses;
-    opening.work = scenario.work;
-    opening.guard = scenario.guard;
-    opening.links.clone_from(&scenario.links);
+fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, ScenarioError> {
+    let settings = resolve_settings::<P>(scenario)?;
+    let topology = Topology { nodes: scenario.nodes, servers: P::server_count(&settings) };
+    let mut config = WorldConfig::<P>::new(scenario.nodes, scenario.seed, settings.clone());
+    config.network = scenario.network;
+    config.pauses = scenario.pauses;
+    config.workload = scenario.workload;
+    config.store = scenario.store;
+    config.links.clone_from(&scenario.links);
     for initial in &scenario.initial {
-        let place = initial.place;
-        let path = format!("initial.{}", super::who::place_name(place));
-        if !census.contains(place) || place == Place::Store {
-            return Err(OpenError::new(path, missing(place)));
+        let process = initial.process;
+        let path = format!("initial.{}", super::who::process_key(process));
+        if !topology.contains(process) || process == ProcessId::Store {
+            return Err(ScenarioError::new(path, missing_process_error(process)));
         }
         if initial.down {
-            opening.down.push(place);
+            config.down.push(process);
         }
-        if initial.own_disk != OwnDisk::default() {
-            opening.own_disks.push((place, initial.own_disk));
+        if initial.disk_override != DiskConfig::default() {
+            config.disk_configs.push((process, initial.disk_override));
         }
         if !initial.settings.is_empty() {
-            let mut own = settings.clone();
-            change(&mut own, &initial.settings, &path, P::Settings::set_own)?;
-            opening.own_settings.push((place, own));
+            let mut process_settings = settings.clone();
+            apply_overrides(&mut process_settings, &initial.settings, &path, P::Settings::set_for_node)?;
+            config.setting_overrides.push((process, process_settings));
         }
         let mut disk = P::Disk::default();
-        let mut seed = |(field, value): &(String, Datum)| {
-            P::seed_disk(&mut disk, census, place, field, value)
-                .map_err(|misfit| OpenError::new(format!("{path}.{field}"), misfit))
+        let mut seed_field = |(field, value): &(String, DataValue)| {
+            P::init_disk_field(&mut disk, topology, process, field, value)
+                .map_err(|error| ScenarioError::new(format!("{path}.{field}"), error))
         };
-        // A field may build on one that is written after it, so those that fail are tried again after all others.
-        let failed: Vec<_> = initial.disk.iter().filter(|field| seed(field).is_err()).collect();
-        failed.into_iter().try_for_each(seed)?;
-        opening.disks.push((place, disk));
+        // A field may depend on a later one, so failed fields are retried at the end.
+        let failed: Vec<_> = initial.disk.iter().filter(|field| seed_field(field).is_err()).collect();
+        failed.into_iter().try_for_each(seed_field)?;
+        config.disks.push((process, disk));
     }
-    P::settle_disks(&mut opening.disks);
-    Ok(opening)
+    P::reconcile_disks(&mut config.disks);
+    Ok(config)
 }
 
-/// Makes the engine of a family known. Whatever calls this contains it.
-pub fn bring<P: Protocol>(id: &str) {
-    if let Some(Algorithm(family)) = Algorithm::by_id(id) {
-        family.engine.get_or_init(Engine::of::<P>);
+/// Registers a lazily loaded protocol. Its code is linked into the calling chunk.
+pub fn register<P: Protocol>(id: &str) {
+    if let Some(Algorithm(registration)) = Algorithm::by_id(id) {
+        registration.vtable.get_or_init(ProtocolVtable::new::<P>);
     }
 }
 
-/// Makes an engine of the first family known out of which rules can be taken. Whatever calls this contains it.
-pub fn bring_with_switches<P: Protocol>() {
-    FAMILIES[0].with_switches.get_or_init(Engine::of::<P>);
+/// Registers the variant of the default protocol whose rules can be disabled. Its code is linked into the calling
+/// chunk.
+pub fn register_with_switches<P: Protocol>() {
+    REGISTRY[0].vtable_with_switches.get_or_init(ProtocolVtable::new::<P>);
 }
 
 macro_rules! listed {
     ($($id:ident $key:literal $module:ident::$process:ident;)*) => {
-        /// Every family, in the order in which people choose among them.
-        pub static FAMILIES: [Family; [$($key),*].len()] =
-            [$(Family::of::<crate::protocols::$module::$process>(stringify!($id), $key)),*];
+        /// All protocols, in menu order.
+        pub static REGISTRY: [Registration; [$($key),*].len()] =
+            [$(Registration::new::<crate::protocols::$module::$process>(stringify!($id), $key)),*];
 
-        const FIRST: u8 = [$($key),*][0];
+        const DEFAULT_KEY: u8 = [$($key),*][0];
     };
 }
 crate::protocols::families!(listed);

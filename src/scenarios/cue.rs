@@ -1,137 +1,136 @@
-//! What a script may wait for. Cues are judged after every event, from the world itself.
+//! Conditions that a script entry can wait for. They are evaluated after every event.
 
-use crate::sim::duty::Stage;
-use crate::sim::fault::Who;
-use crate::sim::inspection::Seat;
+use crate::sim::duty::WorkerStage;
+use crate::sim::fault::Target;
+use crate::sim::inspection::VoterStatus;
 use crate::sim::kernel::Kernel;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::property::Verdict;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::reign::{Role, Term};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cue {
-    /// A live, unpaused node leads that was elected since the nearest earlier entry that is not an `after` entry
-    /// ran (since the start, if there is none).
+pub enum Condition {
+    /// A running leader was elected since the closest earlier `at` or `when` entry ran, or since the start if there is
+    /// none.
     Elected,
-    /// Some live, unpaused node leads.
+    /// A running (neither crashed nor paused) node is leader.
     Leader,
-    /// No live, unpaused node leads.
+    /// No running node is leader.
     Leaderless,
-    /// Two or more live nodes, paused ones included, lead.
+    /// At least two nodes act as leader, counting paused ones.
     TwoLeaders,
-    /// A live, unpaused leader is followed by a quorum.
-    Followed,
-    /// Two or more candidates stand in the newest reign, and none of them can win it any more.
+    /// A quorum follows a running leader.
+    QuorumFollows,
+    /// The latest term has at least two candidates, and none of them can still win it.
     SplitVote,
-    /// No node changed its standing for this long, counted from when the script began to wait at the earliest.
+    /// No node has changed its role state for this long. Time before the entry started waiting does not count.
     Quiet(Micros),
-    /// The leader has begun a piece of work and not sent its write yet, and the store has accepted so many.
-    AtWork(u32),
-    /// Some promise of the family is broken, also one that was not made any more at that time.
-    Broken,
+    /// The leader has started a job but not yet sent its write, and the store has accepted at least this many writes.
+    Working(u32),
+    /// An invariant has been violated, even if its assumptions no longer held at the time.
+    Violation,
 }
 
-/// Cues that are a word or two, with the spelling that documents are written with.
-pub const NAMED: &[(&str, Cue)] = &[
-    ("elected", Cue::Elected),
-    ("leader", Cue::Leader),
-    ("leaderless", Cue::Leaderless),
-    ("two leaders", Cue::TwoLeaders),
-    ("followed", Cue::Followed),
-    ("split vote", Cue::SplitVote),
-    ("broken promise", Cue::Broken),
+/// The conditions without parameters, as spelled in scenario files.
+pub const NAMED_CONDITIONS: &[(&str, Condition)] = &[
+    ("elected", Condition::Elected),
+    ("leader", Condition::Leader),
+    ("leaderless", Condition::Leaderless),
+    ("two leaders", Condition::TwoLeaders),
+    ("followed", Condition::QuorumFollows),
+    ("split vote", Condition::SplitVote),
+    ("broken promise", Condition::Violation),
 ];
 
-impl Cue {
-    /// Whether it is true now. `tenures` is how many tenures had begun when the entry that counts ran.
-    /// [`Cue::Quiet`] is a matter of time and never true here.
-    pub fn is_true(self, simulation: &dyn Simulation, tenures: usize) -> bool {
+impl Condition {
+    /// Whether the condition holds now. `Elected` ignores the first `prior_tenures` tenures. `Quiet` depends on elapsed
+    /// time, which the caller must track, and is always false here.
+    pub fn holds(self, simulation: &dyn Simulation, prior_tenures: usize) -> bool {
         let kernel = simulation.kernel();
         match self {
-            Cue::Elected => kernel
-                .measures
-                .tenures
-                .iter()
-                .skip(tenures)
-                .any(|tenure| tenure.until.is_none() && leads(kernel, kernel.census.slot(tenure.place))),
-            Cue::Leader => nodes(kernel).any(|slot| leads(kernel, slot)),
-            Cue::Leaderless => !nodes(kernel).any(|slot| leads(kernel, slot)),
-            Cue::TwoLeaders => kernel.measures.several_lead(),
-            Cue::Followed => kernel.measures.majority_is_led(),
-            Cue::SplitVote => is_split(simulation),
-            Cue::Broken => simulation.properties().iter().any(|property| is_broken(&property.verdict)),
-            Cue::AtWork(writes) => is_at_work(kernel) && kernel.store.damage.accepted >= u64::from(writes),
-            Cue::Quiet(_) => false,
+            Condition::Elected => {
+                kernel.metrics.tenures.iter().skip(prior_tenures).any(|tenure| {
+                    tenure.until.is_none() && is_active_leader(kernel, kernel.topology.slot(tenure.process))
+                })
+            }
+            Condition::Leader => node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
+            Condition::Leaderless => !node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
+            Condition::TwoLeaders => kernel.metrics.has_multiple_leaders(),
+            Condition::QuorumFollows => kernel.metrics.has_quorum_leader(),
+            Condition::SplitVote => is_split_vote(simulation),
+            Condition::Violation => simulation.invariants().iter().any(|status| is_violated(&status.verdict)),
+            Condition::Working(writes) => is_leader_working(kernel) && kernel.store.stats.accepted >= u64::from(writes),
+            Condition::Quiet(_) => false,
         }
     }
 }
 
-fn is_at_work(kernel: &Kernel) -> bool {
-    let leader = kernel.resolve(Who::Leader).map(|leader| kernel.census.slot(leader));
+fn is_leader_working(kernel: &Kernel) -> bool {
+    let leader = kernel.resolve(Target::Leader).map(|leader| kernel.topology.slot(leader));
     leader.is_some_and(|slot| {
-        leads(kernel, slot) && matches!(kernel.workers[slot].stage, Stage::Acting { finishes: false, .. })
+        is_active_leader(kernel, slot)
+            && matches!(kernel.workers[slot].stage, WorkerStage::Processing { finishes: false, .. })
     })
 }
 
-fn is_broken(verdict: &Verdict) -> bool {
+fn is_violated(verdict: &Verdict) -> bool {
     match verdict {
-        Verdict::Broken(_) => true,
-        Verdict::Withdrawn { then, .. } | Verdict::Suspended { then, .. } => then.is_some(),
+        Verdict::Violated(_) => true,
+        Verdict::Voided { violation: then, .. } | Verdict::Suspended { violation: then, .. } => then.is_some(),
         _ => false,
     }
 }
 
-fn nodes(kernel: &Kernel) -> std::ops::Range<usize> {
-    0..usize::from(kernel.census.nodes)
+fn node_slots(kernel: &Kernel) -> std::ops::Range<usize> {
+    0..usize::from(kernel.topology.nodes)
 }
 
 fn is_live(kernel: &Kernel, slot: usize) -> bool {
     kernel.statuses[slot] != Status::Down
 }
 
-/// Leads, and is neither down nor paused.
-fn leads(kernel: &Kernel, slot: usize) -> bool {
-    kernel.statuses[slot] == Status::Up && kernel.standings[slot].role == Role::Leader
+/// Whether the node is leader and neither crashed nor paused.
+fn is_active_leader(kernel: &Kernel, slot: usize) -> bool {
+    kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Leader
 }
 
-/// Two or more live candidates share the newest reign, nobody leads it, and no seat is left that could give one of
-/// them a quorum. Candidates of a family that counts no seats cannot be told apart from winners by counting: there,
-/// standing against each other is enough.
-fn is_split(simulation: &dyn Simulation) -> bool {
+/// Whether the latest term has at least two live candidates, no leader, and too few votes left for a quorum. In
+/// protocols that do not count votes, two competing candidates are enough.
+fn is_split_vote(simulation: &dyn Simulation) -> bool {
     let kernel = simulation.kernel();
     let live = |&slot: &usize| is_live(kernel, slot);
-    let newest = nodes(kernel).filter(live).map(|slot| kernel.standings[slot].reign).max().flatten();
-    let stands = |role: Role| {
-        nodes(kernel)
+    let latest_term = node_slots(kernel).filter(live).map(|slot| kernel.role_states[slot].term).max().flatten();
+    let with_role = |role: Role| {
+        node_slots(kernel)
             .filter(live)
-            .filter(move |&slot| kernel.standings[slot].role == role && kernel.standings[slot].reign == newest)
+            .filter(move |&slot| kernel.role_states[slot].role == role && kernel.role_states[slot].term == latest_term)
     };
-    stands(Role::Leader).next().is_none()
-        && stands(Role::Candidate).nth(1).is_some()
-        && !stands(Role::Candidate).any(|slot| can_win(simulation, slot, newest))
+    with_role(Role::Leader).next().is_none()
+        && with_role(Role::Candidate).nth(1).is_some()
+        && !with_role(Role::Candidate).any(|slot| can_win(simulation, slot, latest_term))
 }
 
-/// Whether enough seats are taken or open for this candidate: a seat is open while its holder is live, has not
-/// refused and has not voted in this reign.
-fn can_win(simulation: &dyn Simulation, slot: usize, reign: Option<Reign>) -> bool {
+/// Whether the candidate can still reach a quorum. A vote is available if the voter is live, has not rejected the
+/// candidate and has not voted in `term`.
+fn can_win(simulation: &dyn Simulation, slot: usize, term: Option<Term>) -> bool {
     let kernel = simulation.kernel();
-    let candidate = kernel.census.place(slot);
-    let Some(bench) = simulation.inspect(candidate).bench else { return false };
-    if !bench.binding {
+    let candidate = kernel.topology.process_at(slot);
+    let Some(tally) = simulation.inspect(candidate).quorum else { return false };
+    if !tally.binding {
         return true;
     }
-    let vote = |voter: Place| {
-        let slip = simulation.inspect(voter).slip?;
-        (slip.binding && Some(slip.reign) == reign).then_some(slip.to)
+    let vote_of = |voter: ProcessId| {
+        let vote = simulation.inspect(voter).vote?;
+        (vote.binding && Some(vote.term) == term).then_some(vote.candidate)
     };
-    let could_be_taken = bench.seats.iter().filter(|&&(voter, seat)| match (seat, vote(voter)) {
-        (Seat::Taken, _) => true,
+    let possible_votes = tally.voters.iter().filter(|&&(voter, seat)| match (seat, vote_of(voter)) {
+        (VoterStatus::Counted, _) => true,
         (_, Some(to)) => to == candidate,
-        (Seat::Refused, None) => false,
-        (Seat::Empty, None) => is_live(kernel, kernel.census.slot(voter)),
+        (VoterStatus::Rejected, None) => false,
+        (VoterStatus::Pending, None) => is_live(kernel, kernel.topology.slot(voter)),
     });
-    could_be_taken.count() >= usize::from(bench.needed)
+    possible_votes.count() >= usize::from(tally.needed)
 }

@@ -1,8 +1,6 @@
-//! Stories: a cluster, its settings, and what befalls it when.
+//! Scenarios: a cluster, its settings and a script of faults and client requests.
 //!
-//! A [`scenario::Scenario`] is plain data. [`algorithm`] lists the families and opens a scenario as a running world;
-//! [`script`] says what happens when, [`cue`] what it may wait for, [`who`] how places are named, and
-//! [`prompter`] follows a script during a run. [`catalogue`] holds the stories, [`corrections`] what presets said earlier.
+//! A `Scenario` is plain data. The algorithm registry opens it as a simulation, and `ScriptRunner` executes its script.
 
 pub mod algorithm;
 pub mod catalogue;

@@ -1,54 +1,54 @@
-//! Two scenarios that meet the same faults, each once its leader is at work: what the two sides of a comparison run.
+//! Scenarios for comparing two algorithms side by side under the same faults.
 
 use super::algorithm::Algorithm;
-use super::cue::Cue;
+use super::cue::Condition;
 use super::scenario::Scenario;
 use super::script::Entry;
-use crate::sim::duty::Work;
-use crate::sim::fault::{Fault, Waking, Who};
-use crate::sim::store::{Fencing, Job};
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::{Fault, ResumeOrder, Target};
+use crate::sim::store::{FencingMode, Job};
 use crate::sim::time::{MILLISECOND, Micros};
 
-/// The faults that both sides meet. Each is aimed at a role, or at links, and resolves on each side.
+/// Faults injected into both sides of a comparison. They target roles or links, which each side resolves separately.
 #[derive(Clone, Copy, Debug)]
-pub struct Ordeal {
-    /// Stable id, used in addresses.
+pub struct FaultSchedule {
+    /// Stable ID used in URLs.
     pub id: &'static str,
-    write: fn() -> Vec<Entry>,
+    script: fn() -> Vec<Entry>,
 }
 
-pub static ORDEALS: [Ordeal; 5] = [
-    Ordeal { id: "minority", write: minority },
-    Ordeal { id: "pause", write: pause },
-    Ordeal { id: "crash", write: crash },
-    Ordeal { id: "alone", write: alone },
-    UNDISTURBED,
+pub static FAULT_SCHEDULES: [FaultSchedule; 5] = [
+    FaultSchedule { id: "minority", script: minority_partition },
+    FaultSchedule { id: "pause", script: pause_leader },
+    FaultSchedule { id: "crash", script: crash_leader },
+    FaultSchedule { id: "alone", script: isolate_leader },
+    NO_FAULTS,
 ];
 
-/// Nothing befalls either side by itself.
-pub const UNDISTURBED: Ordeal = Ordeal { id: "none", write: Vec::new };
+pub const NO_FAULTS: FaultSchedule = FaultSchedule { id: "none", script: Vec::new };
 
-impl PartialEq for Ordeal {
-    fn eq(&self, other: &Ordeal) -> bool {
+impl PartialEq for FaultSchedule {
+    fn eq(&self, other: &FaultSchedule) -> bool {
         self.id == other.id
     }
 }
 
-impl Eq for Ordeal {}
+impl Eq for FaultSchedule {}
 
-impl Ordeal {
-    pub fn by_id(id: &str) -> Option<Ordeal> {
-        ORDEALS.iter().copied().find(|ordeal| ordeal.id == id)
+impl FaultSchedule {
+    pub fn by_id(id: &str) -> Option<FaultSchedule> {
+        FAULT_SCHEDULES.iter().copied().find(|schedule| schedule.id == id)
     }
 }
 
-/// The family every leader of which is at work on a store, while this befalls it.
-pub fn put_to(algorithm: Algorithm, fencing: Fencing, ordeal: Ordeal) -> Scenario {
-    let mut scenario = Scenario::opening_view(algorithm);
-    scenario.wires.latency = (ms(30), ms(40));
-    scenario.guard.fencing = fencing;
-    scenario.work = Work { job: Job::Database, pace: ms(240), takes: ms(100), ..Work::default() };
-    scenario.script = (ordeal.write)();
+/// Builds one side of a comparison, in which leaders write to the store while `schedule` runs.
+pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule: FaultSchedule) -> Scenario {
+    let mut scenario = Scenario::default_view(algorithm);
+    scenario.network.latency = (ms(30), ms(40));
+    scenario.store.fencing = fencing;
+    scenario.workload =
+        WorkloadConfig { job: Job::Database, interval: ms(240), duration: ms(100), ..WorkloadConfig::default() };
+    scenario.script = (schedule.script)();
     scenario
 }
 
@@ -56,27 +56,27 @@ const fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-/// The leader is in the middle of a piece of work, after a few others. At a fixed time some families would have no leader
-/// yet whom the fault could strike.
-const AT_WORK: Cue = Cue::AtWork(4);
-/// In this time every family has replaced its leader.
-const LASTS: Micros = ms(6_500);
+/// Faults start in the middle of a job, after a few writes. At a fixed time, some algorithms would not have a leader
+/// yet.
+const FAULT_TRIGGER: Condition = Condition::Working(4);
+/// Long enough for every algorithm to replace its leader.
+const FAULT_DURATION: Micros = ms(6_500);
 
-fn minority() -> Vec<Entry> {
-    let cut = Fault::Partition(vec![Vec::new(), vec![Who::Leader, Who::Follower]]);
-    vec![Entry::when(AT_WORK, cut), Entry::after(LASTS, Fault::Heal)]
+fn minority_partition() -> Vec<Entry> {
+    let partition = Fault::Partition(vec![Vec::new(), vec![Target::Leader, Target::Follower]]);
+    vec![Entry::when(FAULT_TRIGGER, partition), Entry::after(FAULT_DURATION, Fault::Heal)]
 }
 
-fn alone() -> Vec<Entry> {
-    let cut = Fault::Partition(vec![Vec::new(), vec![Who::Leader]]);
-    vec![Entry::when(AT_WORK, cut), Entry::after(LASTS, Fault::Heal)]
+fn isolate_leader() -> Vec<Entry> {
+    let partition = Fault::Partition(vec![Vec::new(), vec![Target::Leader]]);
+    vec![Entry::when(FAULT_TRIGGER, partition), Entry::after(FAULT_DURATION, Fault::Heal)]
 }
 
-fn pause() -> Vec<Entry> {
-    let wake = Fault::Resume(Who::OldLeader, Waking::TimersFirst);
-    vec![Entry::when(AT_WORK, Fault::Pause(Who::Leader)), Entry::after(LASTS, wake)]
+fn pause_leader() -> Vec<Entry> {
+    let resume = Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst);
+    vec![Entry::when(FAULT_TRIGGER, Fault::Pause(Target::Leader)), Entry::after(FAULT_DURATION, resume)]
 }
 
-fn crash() -> Vec<Entry> {
-    vec![Entry::when(AT_WORK, Fault::Crash(Who::Leader))]
+fn crash_leader() -> Vec<Entry> {
+    vec![Entry::when(FAULT_TRIGGER, Fault::Crash(Target::Leader))]
 }

@@ -1,25 +1,24 @@
-//! Follows a script during a run: knows which entry is due, and which one waits for a cue.
+//! Executes a script during a run, tracking which entries are due and which are waiting for a condition.
 
-use super::cue::Cue;
+use super::cue::Condition;
 use super::script::{Entry, Trigger};
-use crate::sim::fault::By;
-use crate::sim::rng::{Purpose, place_stream};
+use crate::sim::fault::Initiator;
+use crate::sim::rng::{StreamKind, process_stream};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 use std::sync::Arc;
 
-/// How far one entry has come.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stage {
-    /// The entry before it has not run.
-    Waits,
+enum EntryState {
+    /// The previous entry has not run yet.
+    Blocked,
     Due(Micros),
-    /// Waits for its cue since this moment.
+    /// Waiting for its condition.
     Armed {
         since: Micros,
     },
-    /// Ran when this many tenures had begun.
+    /// Has run. `tenures` is the number of tenures that had started by then.
     Ran {
         tenures: usize,
     },
@@ -28,134 +27,137 @@ enum Stage {
 const NEVER: Micros = Micros::MAX;
 
 #[derive(Clone, Debug)]
-pub struct Prompter {
+pub struct ScriptRunner {
     script: Arc<[Entry]>,
     seed: u64,
-    stages: Vec<Stage>,
-    /// The earliest time at which an entry is due; [`NEVER`] if none is.
+    states: Vec<EntryState>,
+    /// The earliest time at which an entry is due, or `NEVER`.
     next_due: Micros,
-    /// How many entries wait for a cue.
+    /// Number of entries waiting for a condition.
     armed: usize,
-    /// When a standing or status last changed; a token that comes with the office is no change.
+    /// When a role state or process status last changed. Receiving a fencing token does not count.
     last_change: Micros,
 }
 
-impl Prompter {
-    pub fn new(script: &[Entry], seed: u64) -> Prompter {
-        let mut prompter = Prompter {
+impl ScriptRunner {
+    pub fn new(script: &[Entry], seed: u64) -> ScriptRunner {
+        let mut runner = ScriptRunner {
             script: script.into(),
             seed,
-            stages: vec![Stage::Waits; script.len()],
+            states: vec![EntryState::Blocked; script.len()],
             next_due: NEVER,
             armed: 0,
             last_change: 0,
         };
-        prompter.restart(seed);
-        prompter
+        runner.restart(seed);
+        runner
     }
 
-    /// The same script from its start, with another seed.
+    /// Restarts the script with a new seed.
     pub fn restart(&mut self, seed: u64) {
         (self.seed, self.armed, self.last_change) = (seed, 0, 0);
-        for index in 0..self.stages.len() {
-            self.stages[index] = match self.script[index].trigger {
-                Trigger::At(low, high) => Stage::Due(self.draw(index, low, high)),
-                _ => Stage::Waits,
+        for index in 0..self.states.len() {
+            self.states[index] = match self.script[index].trigger {
+                Trigger::At(low, high) => EntryState::Due(self.sample_time(index, low, high)),
+                _ => EntryState::Blocked,
             };
         }
-        self.prepare(0, 0);
-        self.note_due();
+        self.schedule(0, 0);
+        self.update_next_due();
     }
 
-    /// The entry to run at this very instant because its cue is true.
-    pub fn called(&self, simulation: &dyn Simulation) -> Option<usize> {
+    /// The first waiting entry whose condition holds. It must run immediately.
+    pub fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
         if self.armed == 0 {
             return None;
         }
-        (0..self.stages.len()).find(|&index| match (self.stages[index], self.script[index].trigger) {
-            (Stage::Armed { .. }, Trigger::When(cue)) => cue.is_true(simulation, self.tenures_at_anchor(index)),
+        (0..self.states.len()).find(|&index| match (self.states[index], self.script[index].trigger) {
+            (EntryState::Armed { .. }, Trigger::When(condition)) => {
+                condition.holds(simulation, self.tenures_at_anchor(index))
+            }
             _ => false,
         })
     }
 
-    /// When the next entry is due, as far as that is known now.
+    /// The earliest known time at which an entry is due.
     pub fn next_due(&self) -> Option<Micros> {
         (self.next_due != NEVER).then_some(self.next_due)
     }
 
-    /// The first entry that is due by now.
-    pub fn due(&self, now: Micros) -> Option<usize> {
-        (0..self.stages.len()).find(|&index| self.due_at(index) <= now)
+    /// The first entry due at or before `now`.
+    pub fn due_entry(&self, now: Micros) -> Option<usize> {
+        (0..self.states.len()).find(|&index| self.due_at(index) <= now)
     }
 
-    /// Whether nothing can happen here before [`Prompter::next_due`], whatever the world does.
-    pub fn waits_for_no_cue(&self) -> bool {
+    /// Whether no entry is waiting for a condition, so that none can run before `next_due`.
+    pub fn is_time_driven(&self) -> bool {
         self.armed == 0
     }
 
-    /// Runs an entry, now.
-    pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Touched {
+    /// Runs an entry and schedules the one after it.
+    pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
         let script = Arc::clone(&self.script);
-        let tenures = simulation.kernel().measures.tenures.len();
-        let touched = simulation.inject(By::Script, &script[index].act);
-        if let Stage::Armed { .. } = self.stages[index] {
+        let tenures = simulation.kernel().metrics.tenures.len();
+        let changes = simulation.inject(Initiator::Script, &script[index].action);
+        if let EntryState::Armed { .. } = self.states[index] {
             self.armed -= 1;
         }
-        self.stages[index] = Stage::Ran { tenures };
-        self.saw(&touched, simulation.now());
-        self.prepare(index + 1, simulation.now());
-        self.note_due();
-        touched
+        self.states[index] = EntryState::Ran { tenures };
+        self.observe(&changes, simulation.now());
+        self.schedule(index + 1, simulation.now());
+        self.update_next_due();
+        changes
     }
 
-    /// To be told after every step and act, so that it knows how long all is quiet.
-    pub fn saw(&mut self, touched: &Touched, now: Micros) {
-        if touched.changes {
+    /// Tracks the last change for `Condition::Quiet`. Call this after every step and action.
+    pub fn observe(&mut self, changes: &Changes, now: Micros) {
+        if changes.leadership {
             self.last_change = now;
             if self.armed > 0 {
-                self.note_due();
+                self.update_next_due();
             }
         }
     }
 
-    /// The entry before this one has run, now: it waits for its time or its cue.
-    fn prepare(&mut self, index: usize, now: Micros) {
+    /// Schedules or arms an entry whose predecessor has just run.
+    fn schedule(&mut self, index: usize, now: Micros) {
         let Some(entry) = self.script.get(index) else { return };
         match entry.trigger {
             Trigger::At(..) => {}
             Trigger::After(low, high) => {
-                self.stages[index] = Stage::Due(now.saturating_add(self.draw(index, low, high)));
+                self.states[index] = EntryState::Due(now.saturating_add(self.sample_time(index, low, high)));
             }
             Trigger::When(_) => {
-                self.stages[index] = Stage::Armed { since: now };
+                self.states[index] = EntryState::Armed { since: now };
                 self.armed += 1;
             }
         }
     }
 
-    /// Each entry draws from its own stream, so that another one more does not shift it.
-    fn draw(&self, index: usize, low: Micros, high: Micros) -> Micros {
-        place_stream(self.seed, Purpose::Script, index as u16).between(low, high)
+    /// Each entry has its own random stream, so adding an entry does not change the times of earlier ones.
+    fn sample_time(&self, index: usize, low: Micros, high: Micros) -> Micros {
+        process_stream(self.seed, StreamKind::Script, index as u16).between(low, high)
     }
 
     fn due_at(&self, index: usize) -> Micros {
-        match (self.stages[index], self.script[index].trigger) {
-            (Stage::Due(at), _) => at,
-            (Stage::Armed { since }, Trigger::When(Cue::Quiet(span))) => {
-                since.max(self.last_change).saturating_add(span)
+        match (self.states[index], self.script[index].trigger) {
+            (EntryState::Due(at), _) => at,
+            (EntryState::Armed { since }, Trigger::When(Condition::Quiet(duration))) => {
+                since.max(self.last_change).saturating_add(duration)
             }
             _ => NEVER,
         }
     }
 
-    fn note_due(&mut self) {
-        self.next_due = (0..self.stages.len()).map(|index| self.due_at(index)).min().unwrap_or(NEVER);
+    fn update_next_due(&mut self) {
+        self.next_due = (0..self.states.len()).map(|index| self.due_at(index)).min().unwrap_or(NEVER);
     }
 
+    /// Tenure count when the closest earlier `at` or `when` entry ran, or 0.
     fn tenures_at_anchor(&self, index: usize) -> usize {
         let anchor = (0..index).rev().find(|&earlier| !matches!(self.script[earlier].trigger, Trigger::After(..)));
-        match anchor.map(|anchor| self.stages[anchor]) {
-            Some(Stage::Ran { tenures }) => tenures,
+        match anchor.map(|anchor| self.states[anchor]) {
+            Some(EntryState::Ran { tenures }) => tenures,
             _ => 0,
         }
     }

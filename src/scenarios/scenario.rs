@@ -1,210 +1,220 @@
-//! A scenario: everything that determines a run but what a visitor does during it.
+//! A scenario holds everything that determines a run, except the user's actions.
 
 use super::algorithm::Algorithm;
 use super::script::Entry;
-use crate::sim::datum::Datum;
-use crate::sim::disk::OwnDisk;
-use crate::sim::duty::Work;
-use crate::sim::fault::LinkWires;
-use crate::sim::misfit::Misfit;
-use crate::sim::network::Wires;
-use crate::sim::pauses::Pauses;
-use crate::sim::place::{Census, Place};
-use crate::sim::settings::{Settings, Value, WITHOUT};
+use crate::sim::datum::DataValue;
+use crate::sim::disk::DiskConfig;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::LinkConfig;
+use crate::sim::misfit::ValidationError;
+use crate::sim::network::NetworkConfig;
+use crate::sim::pauses::PauseConfig;
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::settings::{DISABLED_RULES_KEY, Settings, Value};
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Fencing, Guard};
+use crate::sim::store::{FencingMode, StoreConfig};
 use crate::sim::time::MILLISECOND;
 
-/// As many nodes as a scenario may have.
-pub const MOST_NODES: u8 = 25;
+pub const MAX_NODES: u8 = 25;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scenario {
     pub title: String,
-    /// One line: what to look at.
-    pub about: String,
+    /// One line that tells the user what to look for.
+    pub description: String,
     pub algorithm: Algorithm,
-    /// One of the algorithm's presets.
+    /// Name of one of the algorithm's presets.
     pub preset: &'static str,
-    /// Settings that differ from the preset, by key.
+    /// Overrides of the preset, by setting key.
     pub settings: Vec<(u8, Value)>,
     pub nodes: u8,
     pub seed: u64,
-    pub wires: Wires,
-    pub pauses: Pauses,
-    /// What leaders do, and how the store guards itself.
-    pub work: Work,
-    pub guard: Guard,
-    /// Directed links with wires of their own: from, to, how.
-    pub links: Vec<(Place, Place, LinkWires)>,
-    pub initial: Vec<Initial>,
+    pub network: NetworkConfig,
+    pub pauses: PauseConfig,
+    /// The job that leaders run against the store.
+    pub workload: WorkloadConfig,
+    pub store: StoreConfig,
+    /// Network overrides for directed links, as (from, to, settings).
+    pub links: Vec<(ProcessId, ProcessId, LinkConfig)>,
+    pub initial: Vec<InitialState>,
     pub script: Vec<Entry>,
 }
 
-/// How one place starts, where that differs from the others.
+/// Overrides for the initial state of one process.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Initial {
-    pub place: Place,
-    /// Not started.
+pub struct InitialState {
+    pub process: ProcessId,
+    /// Whether the process starts out crashed.
     pub down: bool,
-    /// Where the speed of its disk differs.
-    pub own_disk: OwnDisk,
-    /// What is on its disk, by the family's own field names.
-    pub disk: Vec<(String, Datum)>,
-    /// Settings of its own, by key.
+    /// Overrides the speed of the process's disk.
+    pub disk_override: DiskConfig,
+    /// Initial disk contents, by protocol-specific field name.
+    pub disk: Vec<(String, DataValue)>,
+    /// Per-process overrides, by setting key.
     pub settings: Vec<(u8, Value)>,
 }
 
-impl Initial {
-    pub fn new(place: Place) -> Initial {
-        Initial { place, down: false, own_disk: OwnDisk::default(), disk: Vec::new(), settings: Vec::new() }
+impl InitialState {
+    pub fn new(process: ProcessId) -> InitialState {
+        InitialState {
+            process,
+            down: false,
+            disk_override: DiskConfig::default(),
+            disk: Vec::new(),
+            settings: Vec::new(),
+        }
     }
 }
 
-/// Why a scenario cannot be opened.
+/// The reason that a scenario cannot be opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct OpenError {
-    /// Where in a document it would stand: `initial.1.vote`.
+pub struct ScenarioError {
+    /// Path of the invalid field in a scenario file, such as `initial.1.vote`.
     pub path: String,
-    pub misfit: Misfit,
+    pub cause: ValidationError,
 }
 
-impl OpenError {
-    pub fn new(path: impl Into<String>, misfit: impl Into<Misfit>) -> OpenError {
-        OpenError { path: path.into(), misfit: misfit.into() }
+impl ScenarioError {
+    pub fn new(path: impl Into<String>, cause: impl Into<ValidationError>) -> ScenarioError {
+        ScenarioError { path: path.into(), cause: cause.into() }
     }
 }
 
 impl Scenario {
-    /// It begins with something on a disk, or clients write to the cluster itself: what each node keeps is worth seeing.
-    pub fn is_about_logs(&self) -> bool {
-        let writes = |entry: &Entry| entry.act.writes();
+    /// Whether node logs are worth showing: a disk starts with data, or clients write to the cluster.
+    pub fn involves_logs(&self) -> bool {
+        let writes = |entry: &Entry| entry.action.is_write();
         self.script.iter().any(writes) || self.initial.iter().any(|initial| !initial.disk.is_empty())
     }
 
-    /// Five nodes, the algorithm's first preset, a cold start, no script.
+    /// Five nodes with the algorithm's default preset, a cold start and no script.
     pub fn new(algorithm: Algorithm) -> Scenario {
         Scenario {
             title: String::new(),
-            about: String::new(),
+            description: String::new(),
             algorithm,
             preset: algorithm.presets().first().copied().unwrap_or(""),
             settings: Vec::new(),
             nodes: 5,
             seed: 1,
-            wires: Wires::default(),
-            pauses: Pauses::default(),
-            work: Work::default(),
-            guard: Guard::default(),
+            network: NetworkConfig::default(),
+            pauses: PauseConfig::default(),
+            workload: WorkloadConfig::default(),
+            store: StoreConfig::default(),
             links: Vec::new(),
             initial: Vec::new(),
             script: Vec::new(),
         }
     }
 
-    /// What a visitor meets first: five nodes a wide area apart, none started before.
-    pub fn opening_view(algorithm: Algorithm) -> Scenario {
+    /// The scenario that the web app opens with: a cold start of five nodes, on a WAN if the algorithm has a `wide`
+    /// preset.
+    pub fn default_view(algorithm: Algorithm) -> Scenario {
         let mut scenario = Scenario::new(algorithm);
         if let Some(wide) = algorithm.presets().into_iter().find(|&preset| preset == "wide") {
             scenario.preset = wide;
-            // What the preset's timeouts are made for.
-            scenario.wires.latency = (30 * MILLISECOND, 40 * MILLISECOND);
+            // The preset's timeouts assume this latency.
+            scenario.network.latency = (30 * MILLISECOND, 40 * MILLISECOND);
         }
         scenario
     }
 
-    /// The places this scenario has.
-    pub fn census(&self) -> Census {
-        Census { nodes: self.nodes, servers: self.algorithm.servers(self) }
+    pub fn topology(&self) -> Topology {
+        Topology { nodes: self.nodes, servers: self.algorithm.servers(self) }
     }
 
-    /// A setting as every node starts with it, unless it has its own.
+    /// The initial value of a setting, ignoring per-node overrides.
     pub fn setting(&self, key: u8) -> Option<Value> {
         let changed = self.settings.iter().rev().find(|&&(changed, _)| changed == key).map(|&(_, value)| value);
         changed.or_else(|| self.algorithm.preset_value(self.preset, key))
     }
 
-    /// The rules taken out from the start, a bit each.
-    pub fn taken_out(&self) -> u64 {
-        let of_all = self.settings.iter().rev().find(|&&(key, _)| key == WITHOUT);
-        if let Some(&(_, Value::Count(bits))) = of_all { bits } else { 0 }
+    /// Bit mask of the rules that are disabled from the start.
+    pub fn disabled_rule_mask(&self) -> u64 {
+        let setting = self.settings.iter().rev().find(|&&(key, _)| key == DISABLED_RULES_KEY);
+        if let Some(&(_, Value::Count(mask))) = setting { mask } else { 0 }
     }
 
-    /// Takes these rules out, and puts all others back.
-    pub fn take_out(&mut self, bits: u64) {
-        self.settings.retain(|&(key, _)| key != WITHOUT);
-        if bits != 0 {
-            self.settings.push((WITHOUT, Value::Count(bits)));
+    /// Disables the rules in `mask` and enables all others.
+    pub fn set_disabled_rules(&mut self, mask: u64) {
+        self.settings.retain(|&(key, _)| key != DISABLED_RULES_KEY);
+        if mask != 0 {
+            self.settings.push((DISABLED_RULES_KEY, Value::Count(mask)));
         }
     }
 
-    /// Whether its leaders have fencing tokens of their own.
+    /// Whether the algorithm gives its leaders fencing tokens.
     pub fn has_tokens(&self) -> bool {
         self.algorithm.has_tokens(self)
     }
 
-    /// Why it can be opened but will hardly do what it is for: an id for `words`.
-    pub fn doubt(&self) -> Option<&'static str> {
-        self.algorithm.doubt(self)
+    /// Text ID of a warning if the settings are valid but unlikely to work.
+    pub fn config_warning(&self) -> Option<&'static str> {
+        self.algorithm.config_warning(self)
     }
 
-    /// The same with sound fencing: F-1, F-2 and F-4, and a token that only grows. Where the family has none, the store
-    /// grants them.
-    pub fn with_sound_fencing(mut self) -> Scenario {
-        self.guard = Guard { fencing: Fencing::On, grants_tokens: self.guard.grants_tokens || !self.has_tokens() };
-        (self.work.raise_fence, self.work.clock_token) = (true, false);
+    /// Enables fencing as specified by F-1, F-2 and F-4, with monotonic tokens. The store issues the tokens if the
+    /// algorithm has none.
+    pub fn with_correct_fencing(mut self) -> Scenario {
+        self.store =
+            StoreConfig { fencing: FencingMode::On, grants_tokens: self.store.grants_tokens || !self.has_tokens() };
+        (self.workload.raise_fence, self.workload.clock_token) = (true, false);
         self
     }
 
-    /// The world at its start, not keeping history.
+    /// Creates the simulation, without event history.
     ///
     /// # Errors
-    /// Something in it is out of range or names what does not exist.
-    pub fn open(&self) -> Result<Box<dyn Simulation>, OpenError> {
+    /// Fails if a value is out of range or refers to something that does not exist.
+    pub fn open(&self) -> Result<Box<dyn Simulation>, ScenarioError> {
         self.check_ranges()?;
         self.algorithm.open(self)
     }
 
-    /// The world at its start, keeping history from the first boot on.
+    /// Creates the simulation and records its history from the first boot.
     ///
     /// # Errors
-    /// As [`Scenario::open`].
-    pub fn open_with_history(&self, bound: usize) -> Result<Box<dyn Simulation>, OpenError> {
+    /// See `Scenario::open`.
+    pub fn open_with_history(&self, history_limit: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
         let mut simulation = self.open()?;
-        simulation.keep_history(bound);
+        simulation.enable_history(history_limit);
         simulation.restart(self.seed);
         Ok(simulation)
     }
 
-    fn check_ranges(&self) -> Result<(), OpenError> {
-        if self.nodes == 0 || self.nodes > MOST_NODES {
-            return Err(OpenError::new("nodes", Misfit::of("nodes", &[&MOST_NODES])));
+    fn check_ranges(&self) -> Result<(), ScenarioError> {
+        if self.nodes == 0 || self.nodes > MAX_NODES {
+            return Err(ScenarioError::new("nodes", ValidationError::new("nodes", &[&MAX_NODES])));
         }
-        check(&self.wires, "wires")?;
-        check(&self.pauses, "pauses")?;
-        check(&self.work, "work")?;
-        check(&self.guard, "store")?;
-        let census = self.census();
-        for (index, &(from, to, wires)) in self.links.iter().enumerate() {
+        check_fields(&self.network, "wires")?;
+        check_fields(&self.pauses, "pauses")?;
+        check_fields(&self.workload, "work")?;
+        check_fields(&self.store, "store")?;
+        let topology = self.topology();
+        for (index, &(from, to, link)) in self.links.iter().enumerate() {
             let path = format!("links[{index}]");
-            if !census.contains(from) || !census.contains(to) || from == to {
-                return Err(OpenError::new(path, "two_places"));
+            if !topology.contains(from) || !topology.contains(to) || from == to {
+                return Err(ScenarioError::new(path, "two_places"));
             }
-            check(&wires_of(wires), &path)?;
+            check_fields(&link_config(link), &path)?;
         }
         Ok(())
     }
 }
 
-/// A link's own wires on top of the defaults, to check them like the others.
-fn wires_of(link: LinkWires) -> Wires {
-    let wires = Wires::default();
-    Wires { latency: link.latency.unwrap_or(wires.latency), loss: link.loss.unwrap_or(wires.loss), ..wires }
+/// Applies a link's overrides to the default network config, so that they can be validated the same way.
+fn link_config(link: LinkConfig) -> NetworkConfig {
+    let defaults = NetworkConfig::default();
+    NetworkConfig {
+        latency: link.latency.unwrap_or(defaults.latency),
+        loss: link.loss.unwrap_or(defaults.loss),
+        ..defaults
+    }
 }
 
-fn check<S: Settings>(settings: &S, path: &str) -> Result<(), OpenError> {
-    match S::FIELDS.iter().find(|field| !field.kind.admits(settings.value(field.key))) {
-        Some(field) => Err(OpenError::new(format!("{path}.{}", field.id), "out_of_range")),
+fn check_fields<S: Settings>(settings: &S, path: &str) -> Result<(), ScenarioError> {
+    match S::FIELDS.iter().find(|field| !field.kind.accepts(settings.value(field.key))) {
+        Some(field) => Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range")),
         None => Ok(()),
     }
 }

@@ -1,37 +1,37 @@
-//! What happens when, written down before the run.
+//! Scripts: actions that are scheduled before the run starts.
 
-use super::cue::Cue;
+use super::cue::Condition;
 use crate::sim::fault::Fault;
 use crate::sim::time::Micros;
 
-/// When an entry runs. A pair of times is drawn from uniformly, bounds included, from the entry's own random stream.
+/// When a script entry runs. Times are drawn uniformly from an inclusive range, using the entry's own random stream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Trigger {
-    /// At this time of the run, whatever other entries do.
+    /// At an absolute time, independently of other entries.
     At(Micros, Micros),
-    /// This long after the entry before it ran; the first entry counts from the start.
+    /// This long after the previous entry, or after the start for the first entry.
     After(Micros, Micros),
-    /// At the first moment, once the entry before it has run, at which the cue is true.
-    When(Cue),
+    /// As soon as the previous entry has run and the condition holds.
+    When(Condition),
 }
 
-/// One line of a script.
+/// One action in a script, with its trigger.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Entry {
     pub trigger: Trigger,
-    pub act: Fault,
+    pub action: Fault,
 }
 
 impl Entry {
-    pub fn at(at: Micros, act: Fault) -> Entry {
-        Entry { trigger: Trigger::At(at, at), act }
+    pub fn at(at: Micros, action: Fault) -> Entry {
+        Entry { trigger: Trigger::At(at, at), action }
     }
 
-    pub fn after(span: Micros, act: Fault) -> Entry {
-        Entry { trigger: Trigger::After(span, span), act }
+    pub fn after(delay: Micros, action: Fault) -> Entry {
+        Entry { trigger: Trigger::After(delay, delay), action }
     }
 
-    pub fn when(cue: Cue, act: Fault) -> Entry {
-        Entry { trigger: Trigger::When(cue), act }
+    pub fn when(condition: Condition, action: Fault) -> Entry {
+        Entry { trigger: Trigger::When(condition), action }
     }
 }

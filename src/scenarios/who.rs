@@ -1,53 +1,53 @@
-//! How documents and people name places: by number, or by role at the moment when an act runs.
+//! Parses and formats the target of an action: a process ID, or a role that is resolved when the action runs.
 
-use crate::sim::fault::Who;
-use crate::sim::place::Place;
+use crate::sim::fault::Target;
+use crate::sim::place::ProcessId;
 
-/// Roles that can be named, as documents spell them.
-pub const ROLES: &[(&str, Who)] = &[
-    ("leader", Who::Leader),
-    ("old leader", Who::OldLeader),
-    ("candidate", Who::Candidate),
-    ("follower", Who::Follower),
-    ("followed", Who::Followed),
+/// Role targets, as spelled in scenario files.
+pub const ROLES: &[(&str, Target)] = &[
+    ("leader", Target::Leader),
+    ("old leader", Target::OldLeader),
+    ("candidate", Target::Candidate),
+    ("follower", Target::Follower),
+    ("followed", Target::MostFollowed),
 ];
 
-/// Reads `"leader"`, `"N3"`, `"3"`, `"S1"`, `"store"`. Spaces, `_` and `-` are the same, as are capitals.
-pub fn parse_who(text: &str) -> Option<Who> {
-    let name = plain(text);
-    if let Some(&(_, who)) = ROLES.iter().find(|&&(role, _)| role == name) {
-        return Some(who);
+/// Parses a role such as `"leader"` or a process ID. Ignores case and treats `_` and `-` as spaces.
+pub fn parse_target(text: &str) -> Option<Target> {
+    let name = normalize_name(text);
+    if let Some(&(_, target)) = ROLES.iter().find(|&&(role, _)| role == name) {
+        return Some(target);
     }
-    parse_place(&name).map(Who::At)
+    parse_process(&name).map(Target::Process)
 }
 
-/// Reads `"N3"`, `"3"`, `"S1"`, `"store"`.
-pub fn parse_place(text: &str) -> Option<Place> {
-    let name = plain(text);
+/// Parses `"N3"`, `"3"`, `"S1"` or `"store"`.
+pub fn parse_process(text: &str) -> Option<ProcessId> {
+    let name = normalize_name(text);
     let number = |digits: &str| {
         let all_digits = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
         digits.parse::<u8>().ok().filter(|&number| all_digits && number > 0)
     };
     if name == "store" {
-        Some(Place::Store)
+        Some(ProcessId::Store)
     } else if let Some(digits) = name.strip_prefix('s') {
-        number(digits).map(Place::Server)
+        number(digits).map(ProcessId::Server)
     } else {
-        number(name.strip_prefix('n').unwrap_or(&name)).map(Place::Node)
+        number(name.strip_prefix('n').unwrap_or(&name)).map(ProcessId::Node)
     }
 }
 
-/// One spelling for all: small letters, single spaces.
-pub fn plain(text: &str) -> String {
+/// Lowercases `text` and collapses whitespace, `_` and `-` into single spaces.
+pub fn normalize_name(text: &str) -> String {
     let spaced: String = text.chars().map(|c| if matches!(c, '_' | '-') { ' ' } else { c }).collect();
     spaced.split_whitespace().collect::<Vec<_>>().join(" ").to_ascii_lowercase()
 }
 
-/// As a key of a document: `3`, `S1`, `store`.
-pub fn place_name(place: Place) -> String {
-    match place {
-        Place::Node(n) => n.to_string(),
-        Place::Server(n) => format!("S{n}"),
-        Place::Store => "store".into(),
+/// Formats a process ID as a key in a scenario file: `3`, `S1` or `store`.
+pub fn process_key(process: ProcessId) -> String {
+    match process {
+        ProcessId::Node(n) => n.to_string(),
+        ProcessId::Server(n) => format!("S{n}"),
+        ProcessId::Store => "store".into(),
     }
 }

@@ -1,72 +1,72 @@
-//! What the page around a frame is told of a run, be it simulated or observed in the logs of a real cluster. Both answer the
-//! same questions; what no log holds is unknown. Stepping, acting and settings are the simulated run's alone.
+//! The status that an embedded player reports to its host page, for a simulated run or for the logs of a real cluster.
 
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Outcome, Row};
+use crate::sim::store::{LedgerEntry, WriteOutcome};
 use crate::sim::time::Micros;
 
-pub trait Account {
-    /// The moment that is told of, since the run began.
+/// A read-only view of a run at the current playback position.
+pub trait RunStatus {
+    /// Time since the start of the run.
     fn now(&self) -> Micros;
 
-    /// Everybody that believes it leads, the paused ones too. None: nobody knows.
+    /// Every node that considers itself leader, including paused nodes. `None` if the logs don't say.
     fn leaders(&self) -> Option<Vec<Leader>>;
 
-    /// At most one may lead. Else each leads a part of its own.
-    fn only_one_may_lead(&self) -> bool {
+    /// False if several leaders are normal because each leads its own partition.
+    fn expects_single_leader(&self) -> bool {
         true
     }
 
-    /// What the store refused last. None: nothing, or nobody knows.
-    fn refusal(&self) -> Option<Refusal>;
+    /// The last write that the store rejected. `None` if there is none or the logs don't say.
+    fn last_rejected_write(&self) -> Option<RejectedWrite>;
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Leader {
     pub name: String,
-    /// The number of its reign, where it has one and that is known.
-    pub reign: Option<String>,
+    /// `None` if the protocol has no terms or the term is unknown.
+    pub term: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Refusal {
-    /// How many there were until now, this one among them.
+pub struct RejectedWrite {
+    /// The number of rejected writes so far, including this one.
     pub count: u64,
     pub writer: String,
     pub token: Option<String>,
-    /// The highest token that the store had seen.
-    pub seen: Option<String>,
+    /// The highest fencing token that the store had seen.
+    pub highest_token: Option<String>,
     pub at: Micros,
 }
 
-/// Of a simulated run everything is known.
-impl Account for dyn Simulation + '_ {
+impl RunStatus for dyn Simulation + '_ {
     fn now(&self) -> Micros {
         Simulation::now(self)
     }
 
     fn leaders(&self) -> Option<Vec<Leader>> {
         let kernel = self.kernel();
-        let leads = |slot: usize| kernel.statuses[slot] != Status::Down && kernel.standings[slot].role == Role::Leader;
-        let nodes = kernel.census.nodes().map(|node| (node, kernel.census.slot(node)));
-        let leader = |(node, slot): (Place, usize)| Leader {
+        let is_leader =
+            |slot: usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
+        let nodes = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
+        let to_leader = |(node, slot): (ProcessId, usize)| Leader {
             name: node.to_string(),
-            reign: kernel.standings[slot].reign.map(|reign| reign.to_string()),
+            term: kernel.role_states[slot].term.map(|term| term.to_string()),
         };
-        Some(nodes.filter(|&(_, slot)| leads(slot)).map(leader).collect())
+        Some(nodes.filter(|&(_, slot)| is_leader(slot)).map(to_leader).collect())
     }
 
-    fn refusal(&self) -> Option<Refusal> {
+    fn last_rejected_write(&self) -> Option<RejectedWrite> {
         let store = &self.kernel().store;
-        let refused = |row: &&Row| row.outcome == Outcome::Refused;
-        store.rows.iter().rev().find(refused).map(|row| Refusal {
-            count: store.damage.refused,
+        let is_rejected = |row: &&LedgerEntry| row.outcome == WriteOutcome::Rejected;
+        store.ledger.iter().rev().find(is_rejected).map(|row| RejectedWrite {
+            count: store.stats.rejected,
             writer: row.writer.to_string(),
             token: row.token.map(|token| token.to_string()),
-            seen: store.highest.map(|token| token.to_string()),
+            highest_token: store.highest_token.map(|token| token.to_string()),
             at: row.at,
         })
     }

@@ -1,5 +1,5 @@
-//! The one grammar of addresses: which page, which run, from which moment, in which looks. The page, its frames and the
-//! command line read and write them here. `docs/links.md` and `docs/embedding.md` list the parameters.
+//! The web app's routes and URL parameters: the page, the run, the playback position and the display options.
+//! The web app, the embedded player and the CLI all use this module. See `docs/links.md` and `docs/embedding.md`.
 
 mod comparison;
 mod lab;
@@ -9,47 +9,47 @@ mod run;
 mod view;
 
 pub use comparison::Comparison;
-pub use lab::{FIRST, LabAddress, MOST_TRIALS, OWN, Trial};
-pub use learn::Place;
-pub use problem::Problem;
-pub use run::{Run, fragment, is_plain};
-pub use view::{Controls, PARTS, View};
+pub use lab::{CUSTOM_EXPERIMENT_ID, DEFAULT_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
+pub use learn::LearnPage;
+pub use problem::RouteError;
+pub use run::{RunSpec, fits_short_url, short_url};
+pub use view::{Controls, EMBED_PANELS, ViewOptions};
 
-use super::link::{Link, Shared, payload_of};
+use super::link::{ShareLink, SharedRun, link_payload};
 use super::url::Url;
-use crate::protocols::real_names::KNOWN_AS;
+use crate::protocols::real_names::URL_ALIASES;
 use crate::scenarios::algorithm::Algorithm;
 use std::fmt;
 
-/// What an address asks for.
+/// A parsed URL of the web app.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Address {
+pub struct AppRoute {
     pub page: Page,
-    pub view: View,
-    /// What it asks wrongly; there the usual is taken.
-    pub problems: Vec<Problem>,
+    pub view: ViewOptions,
+    /// The invalid parts of the URL. Each was replaced by its default.
+    pub errors: Vec<RouteError>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[allow(clippy::large_enum_variant, reason = "there is one at a time")]
+#[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
 pub enum Page {
-    Play(Run),
-    Embed(Run),
-    /// With both runs and what was done in them, or two new ones.
-    Compare(Comparison, Option<Link>),
-    /// `step` is that of a lesson, counted from 1.
+    Play(RunSpec),
+    Embed(RunSpec),
+    /// The link holds both runs and their user actions. Without a link, both runs start fresh.
+    Compare(Comparison, Option<ShareLink>),
+    /// `step` is the lesson step, starting at 1.
     Learn {
-        place: Place,
+        page: LearnPage,
         step: usize,
     },
-    Lab(LabAddress),
-    /// The logs of a real cluster. No address holds them: they stay where they are.
+    Lab(LabRoute),
+    /// The log analyzer. Logs stay on the user's device, so the URL has no parameters for them.
     Logs,
 }
 
-/// The name of a page, as the path begins with it.
+/// The page that the first path segment selects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum PageName {
+pub enum PageKind {
     #[default]
     Play,
     Embed,
@@ -59,115 +59,115 @@ pub enum PageName {
     Logs,
 }
 
-impl PageName {
-    const ALL: [(&str, PageName); 6] = [
-        ("play", PageName::Play),
-        ("embed", PageName::Embed),
-        ("compare", PageName::Compare),
-        ("learn", PageName::Learn),
-        ("lab", PageName::Lab),
-        ("logs", PageName::Logs),
+impl PageKind {
+    const ALL: [(&str, PageKind); 6] = [
+        ("play", PageKind::Play),
+        ("embed", PageKind::Embed),
+        ("compare", PageKind::Compare),
+        ("learn", PageKind::Learn),
+        ("lab", PageKind::Lab),
+        ("logs", PageKind::Logs),
     ];
 
-    /// Play, if no page or none that exists is named.
-    pub fn of(url: &Url) -> PageName {
-        PageName::named(url).unwrap_or_default()
+    /// Falls back to `Play` if the path is empty or names an unknown page.
+    pub fn from_url(url: &Url) -> PageKind {
+        PageKind::parse(url).unwrap_or_default()
     }
 
-    /// Whether the address names a page at all.
-    pub fn is_named(url: &Url) -> bool {
-        !url.path.is_empty() && PageName::named(url).is_some()
+    /// Whether the path starts with the name of a known page.
+    pub fn is_explicit(url: &Url) -> bool {
+        !url.path.is_empty() && PageKind::parse(url).is_some()
     }
 
-    fn named(url: &Url) -> Option<PageName> {
+    fn parse(url: &Url) -> Option<PageKind> {
         let name = url.path.first().map_or("play", String::as_str);
-        PageName::ALL.iter().find(|(known, _)| *known == name).map(|(_, page)| *page)
+        PageKind::ALL.iter().find(|(known, _)| *known == name).map(|(_, page)| *page)
     }
 }
 
-impl Address {
-    /// Reads any text that means to be an address: whole, without its host, a fragment, or a run alone.
-    pub fn read(text: &str) -> Address {
-        let mut url = Url::read(text);
-        let mut problems = Vec::new();
-        let name = PageName::named(&url).unwrap_or_else(|| {
-            problems.push(Problem::NoSuchPage(problem::short(&url.path[0])));
-            // What follows is not known either.
+impl AppRoute {
+    /// Parses a full URL, a URL without a host, a fragment or a bare share link payload.
+    pub fn parse(text: &str) -> AppRoute {
+        let mut url = Url::parse(text);
+        let mut errors = Vec::new();
+        let kind = PageKind::parse(&url).unwrap_or_else(|| {
+            errors.push(RouteError::UnknownPage(problem::truncate_value(&url.path[0])));
+            // The rest of the path means nothing without a known page.
             url.path.clear();
-            PageName::Play
+            PageKind::Play
         });
-        let page = match name {
-            PageName::Learn => {
-                let (place, step) = Place::read(&url);
-                Page::Learn { place, step }
+        let page = match kind {
+            PageKind::Learn => {
+                let (page, step) = LearnPage::parse(&url);
+                Page::Learn { page, step }
             }
-            PageName::Lab => Page::Lab(LabAddress::read(&url, &mut problems)),
-            PageName::Logs => Page::Logs,
-            _ => page_with_run(name, &url, &mut problems),
+            PageKind::Lab => Page::Lab(LabRoute::parse(&url, &mut errors)),
+            PageKind::Logs => Page::Logs,
+            _ => parse_run_page(kind, &url, &mut errors),
         };
-        let view = View::read(&url, name, &mut problems);
-        Address { page, view, problems }
+        let view = ViewOptions::parse(&url, kind, &mut errors);
+        AppRoute { page, view, errors }
     }
 
-    /// A page on which this runs, with nothing said of how it is shown.
-    pub fn of(page: Page) -> Address {
-        Address { page, view: View::default(), problems: Vec::new() }
+    /// A route to `page` with the default view options.
+    pub fn new(page: Page) -> AppRoute {
+        AppRoute { page, view: ViewOptions::default(), errors: Vec::new() }
     }
 }
 
-/// The family of this id, or that of a system.
-fn family(name: &str) -> Option<Algorithm> {
-    let id = KNOWN_AS.iter().find(|(known, _)| *known == name).map_or(name, |(_, id)| id);
+/// Looks up an algorithm by its id or by the name of a system that uses it, such as `etcd`.
+fn find_algorithm(name: &str) -> Option<Algorithm> {
+    let id = URL_ALIASES.iter().find(|(known, _)| *known == name).map_or(name, |(_, id)| id);
     Algorithm::by_id(id)
 }
 
-fn page_with_run(name: PageName, url: &Url, problems: &mut Vec<Problem>) -> Page {
-    let link = payload_of(url).and_then(|payload| match Link::read(&payload) {
+fn parse_run_page(kind: PageKind, url: &Url, errors: &mut Vec<RouteError>) -> Page {
+    let link = link_payload(url).and_then(|payload| match ShareLink::parse(&payload) {
         Ok(link) => Some(link),
         Err(error) => {
-            problems.push(Problem::Link(error));
+            errors.push(RouteError::Link(error));
             None
         }
     });
-    let is_pair = link.as_ref().map(|link| matches!(link.shared, Shared::Pair(..)));
-    match (name, is_pair) {
-        (PageName::Compare, Some(false)) => {
-            problems.push(Problem::NotAPair);
-            Page::Compare(Comparison::read(url, problems), None)
+    let is_pair = link.as_ref().map(|link| matches!(link.shared, SharedRun::Pair(..)));
+    match (kind, is_pair) {
+        (PageKind::Compare, Some(false)) => {
+            errors.push(RouteError::NotAPair);
+            Page::Compare(Comparison::parse(url, errors), None)
         }
-        // Two runs side by side are the business of one page.
-        (PageName::Compare, None) => Page::Compare(Comparison::read(url, problems), None),
-        (PageName::Compare | PageName::Play, Some(true)) => {
-            let comparison = link.as_ref().and_then(Comparison::of_link);
-            Page::Compare(comparison.unwrap_or_else(|| Comparison::read(url, problems)), link)
+        // Only the Compare page can show two runs.
+        (PageKind::Compare, None) => Page::Compare(Comparison::parse(url, errors), None),
+        (PageKind::Compare | PageKind::Play, Some(true)) => {
+            let comparison = link.as_ref().and_then(Comparison::from_link);
+            Page::Compare(comparison.unwrap_or_else(|| Comparison::parse(url, errors)), link)
         }
-        (PageName::Embed, _) => {
+        (PageKind::Embed, _) => {
             if is_pair == Some(true) {
-                problems.push(Problem::FirstOfTwo);
+                errors.push(RouteError::PairInEmbed);
             }
-            Page::Embed(Run::read(url, link, problems))
+            Page::Embed(RunSpec::parse(url, link, errors))
         }
-        _ => Page::Play(Run::read(url, link, problems)),
+        _ => Page::Play(RunSpec::parse(url, link, errors)),
     }
 }
 
-impl fmt::Display for Address {
-    /// The fragment, with its `#`.
+impl fmt::Display for AppRoute {
+    /// Writes the URL fragment, including the `#`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (path, mut query) = match &self.page {
-            Page::Play(run) => (format!("play/{}", run.algorithm().id()), run.parameters()),
-            Page::Embed(run) => (format!("embed/{}", run.algorithm().id()), run.parameters()),
-            Page::Compare(comparison, None) => (comparison.path(), comparison.parameters()),
-            Page::Compare(comparison, Some(link)) => (comparison.path(), format!("s={}", link.write())),
-            Page::Learn { place, step } => (place.path(*step), place.parameters()),
-            Page::Lab(lab) => (format!("lab/{}", lab.experiment), lab.parameters()),
+            Page::Play(run) => (format!("play/{}", run.algorithm().id()), run.to_query()),
+            Page::Embed(run) => (format!("embed/{}", run.algorithm().id()), run.to_query()),
+            Page::Compare(comparison, None) => (comparison.path(), comparison.to_query()),
+            Page::Compare(comparison, Some(link)) => (comparison.path(), format!("s={}", link.encode())),
+            Page::Learn { page, step } => (page.path(*step), page.to_query()),
+            Page::Lab(lab) => (format!("lab/{}", lab.experiment), lab.to_query()),
             Page::Logs => ("logs".into(), String::new()),
         };
         for (key, value) in self.view.parameters() {
             query += if query.is_empty() { "" } else { "&" };
-            query += &format!("{key}={}", super::url::encoded(&value));
+            query += &format!("{key}={}", super::url::percent_encode(&value));
         }
-        let mark = if query.is_empty() { "" } else { "?" };
-        write!(f, "#/{path}{mark}{query}")
+        let separator = if query.is_empty() { "" } else { "?" };
+        write!(f, "#/{path}{separator}{query}")
     }
 }

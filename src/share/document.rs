@@ -1,5 +1,6 @@
-//! Runs as JSON documents, read and written by people: the same in the page and on the command line.
-//! Every field is described in `docs/documents.md`.
+//! Scenario and experiment files: parsing, validation and writing, for both the web app and the CLI.
+//! Parsers report as many errors as they can in one pass, each with its line and field path.
+//! `docs/documents.md` describes every field.
 
 mod acts;
 pub mod aliases;
@@ -33,18 +34,18 @@ pub mod without;
 mod write_acts;
 mod write_scenario;
 
-pub use checking::{Document, check, check_run};
+pub use checking::{Document, validate, validate_scenario};
 pub use contents::{ExerciseDocument, ExperimentDocument, SceneDocument, ScenesDocument, VariantDocument};
-pub use exercise::{read_exercise, read_exercise_json};
-pub use experiment::{Changes, read_experiment, read_experiment_json};
-pub use fields::Whole;
-pub use opening::{read_document, read_document_json};
-pub use problem::Problem;
-pub use scenes::{Words, read_scenes, read_scenes_json};
-pub use script::{cue_text, parse_cue};
-pub use spans::{Span, chance_text, parse_chance, parse_span, span_text};
-pub use tuning::scopes;
-pub use typed::read_ours;
-pub use values::written as written_value;
-pub use write_acts::written_act;
-pub use write_scenario::{run_as_json, write_document, write_plainly};
+pub use exercise::{exercise_from_json, parse_exercise};
+pub use experiment::{Overrides, experiment_from_json, parse_experiment};
+pub use fields::BoundedInt;
+pub use opening::{parse_scenario, scenario_from_json};
+pub use problem::DocumentError;
+pub use scenes::{BoundedText, parse_scenes, scenes_from_json};
+pub use script::{condition_to_string, parse_condition};
+pub use spans::{DurationValue, duration_to_string, parse_duration, parse_probability, probability_to_string};
+pub use tuning::setting_scopes;
+pub use typed::deserialize_content;
+pub use values::setting_to_json as written_value;
+pub use write_acts::action_to_json;
+pub use write_scenario::{format_scenario_json, format_scenario_yaml, scenario_to_json};

@@ -1,121 +1,122 @@
-//! The history as JSON lines: one object per event, with the same field names for every family.
-//! `docs/documents.md` lists them.
+//! Events as JSON Lines: one object per event, with the same field names for every protocol. See `docs/documents.md`.
 
-use super::document::written_act;
+use super::document::action_to_json;
 use super::json::reader::Json;
-use super::printed::{Of, Peer, Said, Stands, found_word};
+use super::printed::{AsString, ProcessField, ProcessJson, RoleStateJson, read_result};
 use crate::playback::recording::Recording;
 use crate::scenarios::algorithm::Algorithm;
-use crate::sim::clients::Outcome;
-use crate::sim::event::{Event, EventId, Loss, MessageRef, What};
-use crate::sim::fault::By;
+use crate::sim::clients::RequestOutcome;
+use crate::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
+use crate::sim::fault::Initiator;
 use crate::sim::message::ABSENT;
-use crate::sim::request::{Answer, RequestId, Word};
+use crate::sim::request::{RequestId, Response, ShortText};
 use crate::sim::rule::Rule;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
-/// What stands before the events of a run in which rules are taken out.
+/// The line that precedes the events of a run with disabled rules.
 #[derive(Serialize)]
-pub struct Head {
+pub struct DisabledRulesLine {
     kind: &'static str,
     algorithm: &'static str,
     without: Vec<&'static str>,
 }
 
-impl Head {
-    /// None for any other run.
-    pub fn of(recording: &Recording) -> Option<Head> {
-        let without = recording.taken_out();
+impl DisabledRulesLine {
+    /// `None` if the run has no disabled rules.
+    pub fn from_recording(recording: &Recording) -> Option<DisabledRulesLine> {
+        let without = recording.disabled_rules();
         let algorithm = recording.scenario.algorithm.id();
-        (!without.is_empty()).then_some(Head { kind: "modified", algorithm, without })
+        (!without.is_empty()).then_some(DisabledRulesLine { kind: "modified", algorithm, without })
     }
 }
 
-/// One event.
+/// The JSON form of one event.
 #[derive(Serialize)]
 pub struct EventLine {
     at_us: Micros,
     kind: &'static str,
     event: EventId,
     #[serde(flatten)]
-    place: Of,
+    process: ProcessField,
     #[serde(flatten)]
-    told: Told,
+    details: EventDetails,
     cause: Option<EventId>,
-    rule: Option<Said<Rule>>,
+    rule: Option<AsString<Rule>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<&'static str>,
 }
 
 impl EventLine {
-    pub fn of(event: &Event, simulation: &dyn Simulation, algorithm: Algorithm) -> EventLine {
+    pub fn new(event: &Event, simulation: &dyn Simulation, algorithm: Algorithm) -> EventLine {
         EventLine {
             at_us: event.at,
-            kind: kind(&event.what),
+            kind: event_kind_id(&event.kind),
             event: event.id,
-            place: event.place.into(),
-            told: told(event.what, simulation, algorithm),
+            process: event.process.into(),
+            details: event_details(event.kind, simulation, algorithm),
             cause: event.cause,
-            rule: event.rule.map(Said),
+            rule: event.rule.map(AsString),
             reason: event.reason.map(|reason| reason.0),
         }
     }
 }
 
-fn kind(what: &What) -> &'static str {
-    match what {
-        What::Booted { .. } => "booted",
-        What::Crashed => "crashed",
-        What::Wiped => "wiped",
-        What::Paused { .. } => "paused",
-        What::Resumed { .. } => "resumed",
-        What::Sent { .. } => "sent",
-        What::Delivered { .. } => "delivered",
-        What::Waits { .. } => "waits",
-        What::Lost { .. } => "lost",
-        What::TimerFired { .. } => "timer",
-        What::Saved { .. } => "saved",
-        What::LinkChanged { .. } => "link",
-        What::Became(_) => "became",
-        What::Told(_) => "told",
-        What::Applies => "applies",
-        What::Works { .. } => "works",
-        What::Asked { .. } => "asked",
-        What::Answered { .. } => "answered",
-        What::WriteLost { .. } => "write_lost",
-        What::WriteFound { .. } => "write_found",
-        What::Acted { .. } => "acted",
-        What::NotActed => "not_acted",
+fn event_kind_id(kind: &EventKind) -> &'static str {
+    match kind {
+        EventKind::Started { .. } => "booted",
+        EventKind::Crashed => "crashed",
+        EventKind::Wiped => "wiped",
+        EventKind::Paused { .. } => "paused",
+        EventKind::Resumed { .. } => "resumed",
+        EventKind::Sent { .. } => "sent",
+        EventKind::Delivered { .. } => "delivered",
+        EventKind::Queued { .. } => "waits",
+        EventKind::Lost { .. } => "lost",
+        EventKind::TimerFired { .. } => "timer",
+        EventKind::Persisted { .. } => "saved",
+        EventKind::LinkChanged { .. } => "link",
+        EventKind::RoleChanged(_) => "became",
+        EventKind::Note(_) => "told",
+        EventKind::StoreApplied => "applies",
+        EventKind::WorkloadStep { .. } => "works",
+        EventKind::ClientRequest { .. } => "asked",
+        EventKind::ClientResponse { .. } => "answered",
+        EventKind::WriteLost { .. } => "write_lost",
+        EventKind::WriteRecovered { .. } => "write_found",
+        EventKind::Action { .. } => "acted",
+        EventKind::ActionFailed => "not_acted",
     }
 }
 
-/// The fields that only some events have.
+/// The fields that depend on the kind of event.
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Told {
+enum EventDetails {
     Booted {
-        life: u32,
+        #[serde(rename = "life")]
+        incarnation: u32,
     },
     Paused {
-        by_chance: bool,
+        #[serde(rename = "by_chance")]
+        is_random: bool,
     },
     Resumed {
         order: &'static str,
     },
     Sent {
-        message: Message,
+        message: MessageJson,
         arrives_us: Option<Micros>,
         #[serde(skip_serializing_if = "Option::is_none")]
         lost: Option<&'static str>,
     },
     Arrived {
-        message: Message,
+        message: MessageJson,
     },
     Lost {
-        message: Message,
+        message: MessageJson,
         lost: &'static str,
     },
     Timer {
@@ -125,13 +126,14 @@ enum Told {
         ticket: u32,
     },
     Link {
-        peer: Peer,
+        peer: ProcessJson,
         up: bool,
     },
-    Became(Stands),
-    Tale {
-        tale: &'static str,
-        numbers: [Number; 3],
+    Became(RoleStateJson),
+    ProtocolEvent {
+        #[serde(rename = "tale")]
+        id: &'static str,
+        numbers: [NumberOrText; 3],
     },
     Works {
         number: u64,
@@ -139,132 +141,152 @@ enum Told {
     Asked {
         request: RequestId,
         read: bool,
-        value: Said<Word>,
+        value: AsString<ShortText>,
     },
     Answered {
         request: RequestId,
         #[serde(flatten)]
-        answer: Reply,
+        response: ResponseJson,
         #[serde(skip_serializing_if = "Option::is_none")]
-        found: Option<Option<Said<Word>>>,
+        found: Option<Option<AsString<ShortText>>>,
     },
     Write {
         request: RequestId,
-        value: Said<Word>,
+        value: AsString<ShortText>,
     },
     Acted {
         by: &'static str,
-        act: Json,
-        target: Option<Peer>,
+        #[serde(rename = "act")]
+        action: Json,
+        target: Option<ProcessJson>,
     },
-    Nothing {},
+    Empty {},
 }
 
-fn told(what: What, simulation: &dyn Simulation, algorithm: Algorithm) -> Told {
-    let message = |of: MessageRef| Message { of, algorithm };
-    let word = |value| Said(Word::from_number(value));
-    match what {
-        What::Booted { life } => Told::Booted { life },
-        What::Paused { by_chance } => Told::Paused { by_chance },
-        What::Resumed { timers_first } => {
-            Told::Resumed { order: if timers_first { "timers first" } else { "inbox first" } }
+fn event_details(kind: EventKind, simulation: &dyn Simulation, algorithm: Algorithm) -> EventDetails {
+    let message = |inner: MessageRef| MessageJson { inner, algorithm };
+    let to_text = |value| AsString(ShortText::from_u64(value));
+    match kind {
+        EventKind::Started { incarnation } => EventDetails::Booted { incarnation },
+        EventKind::Paused { random: is_random } => EventDetails::Paused { is_random },
+        EventKind::Resumed { timers_first } => {
+            EventDetails::Resumed { order: if timers_first { "timers first" } else { "inbox first" } }
         }
-        What::Sent { message: it, arrives, lost } => {
-            Told::Sent { message: message(it), arrives_us: arrives, lost: lost.map(loss) }
+        EventKind::Sent { message: inner, arrives_at: arrives, loss: lost } => {
+            EventDetails::Sent { message: message(inner), arrives_us: arrives, lost: lost.map(loss_id) }
         }
-        What::Delivered { message: it } | What::Waits { message: it } => Told::Arrived { message: message(it) },
-        What::Lost { message: it, why } => Told::Lost { message: message(it), lost: loss(why) },
-        What::TimerFired { timer } => {
-            Told::Timer { timer: simulation.timer_names().get(usize::from(timer)).copied().unwrap_or("") }
+        EventKind::Delivered { message: inner } | EventKind::Queued { message: inner } => {
+            EventDetails::Arrived { message: message(inner) }
         }
-        What::Saved { ticket } => Told::Saved { ticket },
-        What::LinkChanged { peer, up } => Told::Link { peer: Peer(peer), up },
-        What::Became(standing) => Told::Became(standing.into()),
-        What::Told(note) => Told::Tale { tale: note.id, numbers: note.numbers.map(Number) },
-        What::Works { number, .. } => Told::Works { number },
-        What::Asked { id, read, value } => Told::Asked { request: id, read, value: word(value) },
-        What::Answered { id, answer } => {
-            let found = match simulation.kernel().clients.request(id).map(|it| it.outcome) {
-                Some(Outcome::Read { found }) => found.map(found_word),
+        EventKind::Lost { message: inner, reason } => {
+            EventDetails::Lost { message: message(inner), lost: loss_id(reason) }
+        }
+        EventKind::TimerFired { timer } => {
+            EventDetails::Timer { timer: simulation.timer_names().get(usize::from(timer)).copied().unwrap_or("") }
+        }
+        EventKind::Persisted { write_id: ticket } => EventDetails::Saved { ticket },
+        EventKind::LinkChanged { peer, up } => EventDetails::Link { peer: ProcessJson(peer), up },
+        EventKind::RoleChanged(role_state) => EventDetails::Became(role_state.into()),
+        EventKind::Note(note) => EventDetails::ProtocolEvent { id: note.id, numbers: note.numbers.map(NumberOrText) },
+        EventKind::WorkloadStep { number, .. } => EventDetails::Works { number },
+        EventKind::ClientRequest { id, is_read: read, value } => {
+            EventDetails::Asked { request: id, read, value: to_text(value) }
+        }
+        EventKind::ClientResponse { id, response } => {
+            let found = match simulation.kernel().clients.request(id).map(|inner| inner.outcome) {
+                Some(RequestOutcome::Read { found }) => found.map(read_result),
                 _ => None,
             };
-            Told::Answered { request: id, answer: answer.into(), found }
+            EventDetails::Answered { request: id, response: response.into(), found }
         }
-        What::WriteLost { id, value, .. } | What::WriteFound { id, value } => {
-            Told::Write { request: id, value: word(value) }
+        EventKind::WriteLost { id, value, .. } | EventKind::WriteRecovered { id, value } => {
+            EventDetails::Write { request: id, value: to_text(value) }
         }
-        What::Acted { act } => match simulation.history().acts.get(act as usize) {
-            Some(act) => Told::Acted {
-                by: if act.by == By::Script { "script" } else { "visitor" },
-                act: written_act(&act.fault, algorithm).into(),
-                target: act.target.map(Peer),
+        EventKind::Action { index: action } => match simulation.history().actions.get(action as usize) {
+            Some(action) => EventDetails::Acted {
+                by: if action.initiator == Initiator::Script { "script" } else { "visitor" },
+                action: action_to_json(&action.fault, algorithm).into(),
+                target: action.target.map(ProcessJson),
             },
-            None => Told::Nothing {},
+            None => EventDetails::Empty {},
         },
-        What::Crashed | What::Wiped | What::Applies | What::NotActed => Told::Nothing {},
+        EventKind::Crashed | EventKind::Wiped | EventKind::StoreApplied | EventKind::ActionFailed => {
+            EventDetails::Empty {}
+        }
     }
 }
 
-struct Message {
-    of: MessageRef,
+struct MessageJson {
+    inner: MessageRef,
     algorithm: Algorithm,
 }
 
-impl Serialize for Message {
+impl Serialize for MessageJson {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let kind = self.algorithm.kind(self.of.kind);
+        let kind = self.algorithm.message_kind(self.inner.kind);
         let mut map = serializer.serialize_map(None)?;
         map.serialize_entry("kind", kind.map_or("", |kind| kind.id))?;
-        map.serialize_entry("from", &Peer(self.of.from))?;
-        map.serialize_entry("to", &Peer(self.of.to))?;
-        map.serialize_entry("nth", &self.of.nth)?;
-        for (name, &fact) in kind.map_or(&[] as &[_], |kind| kind.fields).iter().zip(&self.of.facts) {
-            let is_empty = *name == "value" && fact == 0;
-            map.serialize_entry(name, &Number(if is_empty { ABSENT } else { fact }))?;
+        map.serialize_entry("from", &ProcessJson(self.inner.from))?;
+        map.serialize_entry("to", &ProcessJson(self.inner.to))?;
+        map.serialize_entry("nth", &self.inner.nth)?;
+        for (name, &value) in kind.map_or(&[] as &[_], |kind| kind.fields).iter().zip(&self.inner.values) {
+            let is_empty = *name == "value" && value == 0;
+            map.serialize_entry(name, &NumberOrText(if is_empty { ABSENT } else { value }))?;
         }
         map.end()
     }
 }
 
-/// What a client writes travels as a number that no counter reaches, and that readers of JSON would round.
-struct Number(u64);
+/// A number, or a client's value packed into the range above all counters. Packed values are written as text, because
+/// JSON parsers would round them.
+struct NumberOrText(u64);
 
-impl Serialize for Number {
+impl Serialize for NumberOrText {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
             ABSENT => serializer.serialize_none(),
-            word if word >> 56 > 0 => serializer.collect_str(&Word::from_number(word)),
+            packed if packed >> 56 > 0 => serializer.collect_str(&ShortText::from_u64(packed)),
             number => serializer.serialize_u64(number),
         }
     }
 }
 
-fn loss(why: Loss) -> &'static str {
-    match why {
-        Loss::Cut => "cut",
-        Loss::Chance => "chance",
-        Loss::Dropped => "dropped",
-        Loss::ReceiverDown => "receiver_down",
-        Loss::ConnectionBroke => "connection_broke",
+fn loss_id(reason: LossReason) -> &'static str {
+    match reason {
+        LossReason::LinkCut => "cut",
+        LossReason::Random => "chance",
+        LossReason::Dropped => "dropped",
+        LossReason::ReceiverDown => "receiver_down",
+        LossReason::ConnectionReset => "connection_broke",
     }
 }
 
 #[derive(Serialize)]
 #[serde(tag = "answer", rename_all = "snake_case")]
-enum Reply {
-    Written { index: u64 },
-    Read { as_of: u64 },
-    Refused { why: &'static str },
-    Unknown { why: &'static str },
+enum ResponseJson {
+    Written {
+        index: u64,
+    },
+    Read {
+        as_of: u64,
+    },
+    Refused {
+        #[serde(rename = "why")]
+        reason: &'static str,
+    },
+    Unknown {
+        #[serde(rename = "why")]
+        reason: &'static str,
+    },
 }
 
-impl From<Answer> for Reply {
-    fn from(answer: Answer) -> Reply {
-        match answer {
-            Answer::Written { index } => Reply::Written { index },
-            Answer::Read { as_of } => Reply::Read { as_of },
-            Answer::Refused(why) => Reply::Refused { why: why.0 },
-            Answer::Unknown(why) => Reply::Unknown { why: why.0 },
+impl From<Response> for ResponseJson {
+    fn from(response: Response) -> ResponseJson {
+        match response {
+            Response::Written { index } => ResponseJson::Written { index },
+            Response::Read { as_of } => ResponseJson::Read { as_of },
+            Response::Rejected(reason) => ResponseJson::Refused { reason: reason.0 },
+            Response::Unknown(reason) => ResponseJson::Unknown { reason: reason.0 },
         }
     }
 }

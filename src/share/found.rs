@@ -1,59 +1,61 @@
-//! A run that a search found, as people get it: with a title, and told step by step.
+//! A step-by-step report of a counterexample that the search found.
 
-use super::retelling::play;
+use super::retelling::replay_to;
 use crate::playback::player::Moment;
 use crate::playback::recording::Recording;
-use crate::scenarios::scenario::{OpenError, Scenario};
-use crate::sim::history::BOUND;
+use crate::scenarios::scenario::{Scenario, ScenarioError};
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::property::Verdict;
 use crate::sim::time::Micros;
-use crate::words::event_line::{Line, Topic, event_line};
+use crate::words::event_line::{EventLine, Topic, describe_event};
 use crate::words::headline::{Headline, headline};
 use crate::words::lookup::Words;
 use crate::words::messages::search as say;
 
-pub struct Found {
+pub struct CounterexampleReport {
     pub recording: Recording,
-    /// What was done, who led, and what clients were told.
-    pub steps: Vec<Line>,
-    /// How it ends.
-    pub end: Headline,
+    /// Actions, leadership changes and responses to clients.
+    pub steps: Vec<EventLine>,
+    /// A description of the final state.
+    pub outcome: Headline,
 }
 
-impl Found {
-    /// `wanted` was searched for, and happens at that moment.
+impl CounterexampleReport {
+    /// Replays `scenario` up to `at`, when `goal` is reached. An untitled scenario gets a title and description.
     ///
     /// # Errors
-    /// The scenario cannot be opened.
-    pub fn tell(scenario: Scenario, at: Micros, wanted: &str) -> Result<Found, OpenError> {
+    /// Fails if the scenario is invalid.
+    pub fn new(scenario: Scenario, at: Micros, goal: &str) -> Result<CounterexampleReport, ScenarioError> {
         let mut recording = Recording::new(scenario);
-        let words = Words::of(recording.scenario.algorithm.id());
-        let last = play(&recording, Moment { at, done: u64::MAX }, BOUND)?;
-        let lines = last.history().events().map(|event| event_line(&words, last.as_ref(), event));
-        let told = |topic: Topic| matches!(topic, Topic::Acts | Topic::Leadership | Topic::Clients);
-        let told: Vec<Line> = lines.filter(|line| !line.routine && told(line.topic)).collect();
-        let steps = told.chunk_by(are_alike).map(summed_up).collect();
-        let end = headline(&words, last.as_ref());
+        let words = Words::for_algorithm(recording.scenario.algorithm.id());
+        let simulation = replay_to(&recording, Moment { at, steps: u64::MAX }, DEFAULT_CAPACITY)?;
+        let lines = simulation.history().events().map(|event| describe_event(&words, simulation.as_ref(), event));
+        let is_relevant = |topic: Topic| matches!(topic, Topic::Actions | Topic::Leadership | Topic::Clients);
+        let relevant: Vec<EventLine> = lines.filter(|line| !line.routine && is_relevant(line.topic)).collect();
+        let steps = relevant.chunk_by(are_similar).map(merge_similar).collect();
+        let outcome = headline(&words, simulation.as_ref());
         if recording.scenario.title.is_empty() {
-            let violated = last.properties().iter().find(|property| matches!(property.verdict, Verdict::Broken(_)));
-            let violated = violated.map(|property| property.promise.id);
-            recording.scenario.title = say::title(&words, wanted, violated, &recording.taken_out());
-            recording.scenario.about = format!("{}. {}", end.title, end.why);
+            let violated = simulation.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
+            let violated = violated.map(|status| status.invariant.id);
+            recording.scenario.title = say::counterexample_title(&words, goal, violated, &recording.disabled_rules());
+            recording.scenario.description = format!("{}. {}", outcome.title, outcome.details);
         }
-        Ok(Found { recording, steps, end })
+        Ok(CounterexampleReport { recording, steps, outcome })
     }
 }
 
-/// Many clients may hear the same at the same moment.
-fn are_alike(one: &Line, next: &Line) -> bool {
-    let words = |line: &Line| line.text.replace(|letter: char| letter.is_ascii_digit(), "");
-    one.topic == Topic::Clients && (one.at, one.topic) == (next.at, next.topic) && words(one) == words(next)
+/// Whether two client events happen at the same time and differ only in their numbers.
+fn are_similar(previous: &EventLine, next: &EventLine) -> bool {
+    let without_digits = |line: &EventLine| line.text.replace(|c: char| c.is_ascii_digit(), "");
+    previous.topic == Topic::Clients
+        && (previous.at, previous.topic) == (next.at, next.topic)
+        && without_digits(previous) == without_digits(next)
 }
 
-fn summed_up(alike: &[Line]) -> Line {
-    let first = alike[0].clone();
-    match alike.len() {
+fn merge_similar(similar: &[EventLine]) -> EventLine {
+    let first = similar[0].clone();
+    match similar.len() {
         1 => first,
-        all => Line { text: t!("search-similar-events", event = first.text, count = all - 1), ..first },
+        count => EventLine { text: t!("search-similar-events", event = first.text, count = count - 1), ..first },
     }
 }

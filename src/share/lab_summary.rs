@@ -1,15 +1,16 @@
-//! What the lab found, as JSON: one object per case and metric.
+//! Lab statistics as JSON, with one object per case and metric.
 
-use super::json::line::{Digits, Fields};
+use super::json::line::{OrderedMap, RawNumber};
 use crate::lab::experiment::Experiment;
 use crate::lab::metric::{Metric, Unit};
 use crate::lab::samples::Samples;
 use crate::lab::summary::{QUANTILES, Summary};
 use serde::Serialize;
 
-/// `{"kind":"lab","series":"","point":"150–300","metric":"new_leader", ...}`; times are whole microseconds.
+/// One line of output: `{"kind":"lab","series":"","point":"150–300","metric":"new_leader", ...}`. Times are in
+/// microseconds.
 #[derive(Serialize)]
-pub struct LabLine<'a> {
+pub struct LabSummaryLine<'a> {
     kind: &'static str,
     series: &'a str,
     point: &'a str,
@@ -21,68 +22,73 @@ pub struct LabLine<'a> {
     censored: u64,
     never_began: u64,
     #[serde(flatten)]
-    numbers: Fields<String, Reading>,
+    statistics: OrderedMap<String, Statistic>,
 }
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Reading {
-    One(Option<u64>),
-    Mean(Option<Digits>),
-    Between(Option<[Option<u64>; 2]>),
-    MeanBetween([Digits; 2]),
+enum Statistic {
+    Single(Option<u64>),
+    Mean(Option<RawNumber>),
+    Interval(Option<[Option<u64>; 2]>),
+    MeanInterval([RawNumber; 2]),
 }
 
-impl<'a> LabLine<'a> {
-    pub fn of(experiment: &'a Experiment, samples: &Samples, case: usize, metric: usize) -> Option<LabLine<'a>> {
-        let known = experiment.cases.get(case)?;
-        let what = experiment.metrics[metric];
-        let summary = Summary::of(what, samples.readings(case, metric));
-        Some(LabLine {
+impl<'a> LabSummaryLine<'a> {
+    pub fn new(
+        experiment: &'a Experiment,
+        samples: &Samples,
+        case: usize,
+        metric: usize,
+    ) -> Option<LabSummaryLine<'a>> {
+        let case_info = experiment.cases.get(case)?;
+        let measured = experiment.metrics[metric];
+        let summary = Summary::new(measured, samples.values(case, metric));
+        Some(LabSummaryLine {
             kind: "lab",
-            series: &experiment.series[known.series].name,
-            point: &experiment.points[known.point].name,
-            without: experiment.taken_out(case),
-            metric: what.id(),
+            series: &experiment.series[case_info.series].name,
+            point: &experiment.points[case_info.point].name,
+            without: experiment.disabled_rules(case),
+            metric: measured.id(),
             seeds: [samples.first_seed, (samples.first_seed + samples.trials()).saturating_sub(1)],
             runs: summary.runs,
             censored: summary.censored,
-            never_began: summary.never_began,
-            numbers: Fields(numbers(what, &summary)),
+            never_began: summary.not_started,
+            statistics: OrderedMap(statistics(measured, &summary)),
         })
     }
 }
 
-fn numbers(metric: Metric, summary: &Summary) -> Vec<(String, Reading)> {
+fn statistics(metric: Metric, summary: &Summary) -> Vec<(String, Statistic)> {
     let unit = if metric.unit() == Unit::Time { "_us" } else { "" };
-    let named = |name: &str, reading| (format!("{name}{unit}"), reading);
-    // A mean of censored runs would be too small: it is not given.
-    let mean = summary.mean.filter(|_| summary.censored == 0).map(thousandths);
-    let mut numbers = vec![named("mean", Reading::Mean(mean))];
-    if let Some((low, high)) = summary.share_interval {
-        let ends = [low, high].map(|end| thousandths((end + 500) / 1_000));
-        numbers.push(("mean_95".into(), Reading::MeanBetween(ends)));
-        return numbers;
+    let named = |name: &str, statistic| (format!("{name}{unit}"), statistic);
+    // Omit the mean if any run was censored, because it would be biased low.
+    let mean = summary.mean.filter(|_| summary.censored == 0).map(format_thousandths);
+    let mut fields = vec![named("mean", Statistic::Mean(mean))];
+    if let Some((low, high)) = summary.proportion_interval {
+        let bounds = [low, high].map(|end| format_thousandths((end + 500) / 1_000));
+        fields.push(("mean_95".into(), Statistic::MeanInterval(bounds)));
+        return fields;
     }
-    numbers.push(named("min", Reading::One(summary.least)));
-    for (index, thousandths) in QUANTILES.into_iter().enumerate() {
-        let name = match thousandths {
+    fields.push(named("min", Statistic::Single(summary.min)));
+    for (index, per_mille) in QUANTILES.into_iter().enumerate() {
+        let name = match per_mille {
             500 => "median".to_owned(),
             whole if whole.is_multiple_of(10) => format!("p{}", whole / 10),
             fraction => format!("p{}.{}", fraction / 10, fraction % 10),
         };
-        numbers.push(named(&name, Reading::One(summary.quantiles[index])));
+        fields.push(named(&name, Statistic::Single(summary.quantiles[index])));
     }
-    numbers.push(named("max", Reading::One(summary.most.filter(|_| summary.censored == 0))));
-    let between = summary.median_interval.map(|interval| [Some(interval.low), interval.high]);
-    numbers.push(named("median_95", Reading::Between(between)));
-    numbers
+    fields.push(named("max", Statistic::Single(summary.max.filter(|_| summary.censored == 0))));
+    let median_bounds = summary.median_interval.map(|interval| [Some(interval.low), interval.high]);
+    fields.push(named("median_95", Statistic::Interval(median_bounds)));
+    fields
 }
 
-/// A number given in thousandths, as a decimal: `7.25`.
-fn thousandths(number: u64) -> Digits {
+/// Formats a number of thousandths as a decimal: 7,250 becomes `7.25`.
+fn format_thousandths(number: u64) -> RawNumber {
     let (whole, fraction) = (number / 1_000, format!("{:03}", number % 1_000));
-    Digits(match fraction.trim_end_matches('0') {
+    RawNumber(match fraction.trim_end_matches('0') {
         "" => whole.to_string(),
         fraction => format!("{whole}.{fraction}"),
     })

@@ -1,8 +1,8 @@
-//! Runs as links: everything that makes a run, the moment looked at, and how the history read, in a few hundred
-//! characters. `docs/links.md` describes every byte.
+//! Share links: a complete run, the playback position and a digest of the history, in a few hundred characters.
+//! `docs/links.md` specifies the binary format.
 //!
-//! A link of any past version stays readable, and plays the same run: what a link leaves out is what its preset said when
-//! it was made (`scenarios/corrections.rs`). The texts in tests/golden keep keys and numbers from changing under it.
+//! Links from every past version must keep replaying the same run. Omitted settings take the values that their preset
+//! had when the link was created. The files in `tests/golden` guard against changes to keys and tags.
 
 mod acts;
 mod bytes;
@@ -11,283 +11,290 @@ mod pair;
 mod run;
 mod values;
 
-pub use envelope::{LONGEST, VERSION};
+pub use envelope::{MAX_LINK_CHARS, VERSION};
 
 use super::url::Url;
 use crate::playback::player::{Moment, Player};
-use crate::playback::recording::{Intervention, Recording};
-use crate::playback::trail::{ENGINE, MOST, Mark, same_until};
+use crate::playback::recording::{Recording, UserAction};
+use crate::playback::trail::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, matches_until};
 use crate::scenarios::scenario::Scenario;
 use crate::sim::event::EventId;
-use crate::sim::fault::MessageName;
-use crate::sim::place::Place;
+use crate::sim::fault::MessageId;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{END_OF_TIME, Micros};
 use crate::words::messages::links as say;
-use crate::words::messages::misfits::cannot_open;
-use bytes::{Eye, Pen};
+use crate::words::messages::misfits::describe_scenario_error;
+use bytes::{Decoder, Encoder};
 use std::fmt;
-use values::{read_place, write_place};
+use values::{read_process, write_process};
 
-/// Three times encoded, a link that can be read is no longer.
-const LONGEST_ADDRESS: usize = 4 * LONGEST;
+/// Leaves room for a link of the maximum length that was percent-encoded three times.
+const MAX_URL_BYTES: usize = 4 * MAX_LINK_CHARS;
 
-/// Some chat tools cut longer ones.
-pub const LONG: usize = 2_000;
+/// Some chat apps truncate links that are longer than this.
+pub const LONG_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[allow(clippy::large_enum_variant, reason = "there is one at a time")]
-pub enum Shared {
-    One(Recording),
-    /// Two scenarios and what befalls both; a role that an act names is resolved on each side.
-    Pair(Box<[Scenario; 2]>, Vec<Intervention>),
+#[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
+pub enum SharedRun {
+    Single(Recording),
+    /// Two scenarios and the user actions applied to both. Roles are resolved separately on each side.
+    Pair(Box<[Scenario; 2]>, Vec<UserAction>),
 }
 
-/// What was chosen on the page.
+/// The item that the user had selected when sharing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Chosen {
-    Place(Place),
-    Link(Place, Place),
-    Message(MessageName),
+pub enum SharedSelection {
+    Process(ProcessId),
+    Link(ProcessId, ProcessId),
+    Message(MessageId),
 }
 
-/// How the history of one run read at the moment that is shared.
+/// A fingerprint of a run's history at the shared moment, used to detect a replay that diverges.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Witness {
+pub struct ReplayCheck {
     pub events: EventId,
     pub digest: u32,
-    /// The same on the way there.
-    pub marks: Vec<Mark>,
+    /// Digests at earlier points, used to find where a replay diverges.
+    pub marks: Vec<DigestSample>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Link {
-    pub shared: Shared,
-    /// The moment looked at, and the furthest one played to.
+pub struct ShareLink {
+    pub shared: SharedRun,
+    /// The playback position. `furthest` is the latest position that the user had reached.
     pub moment: Moment,
-    pub newest: Moment,
-    pub chosen: Option<Chosen>,
-    /// The revision of the engine that played it.
-    pub engine: u32,
-    /// One for each run; none if nobody has played it yet.
-    pub witnesses: Vec<Witness>,
+    pub furthest: Moment,
+    pub selection: Option<SharedSelection>,
+    /// The revision of the engine that created the link.
+    pub engine_revision: u32,
+    /// One per run, or empty if the run was never played.
+    pub replay_checks: Vec<ReplayCheck>,
 }
 
-/// Why a link cannot be opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LinkError {
-    /// Cut, or changed on the way.
-    Damaged,
-    /// Of this version, which is not known here.
-    Newer(u32),
+    /// The link was truncated or altered.
+    Corrupted,
+    /// The link has a newer format version than this build supports.
+    UnsupportedVersion(u32),
     TooLong,
-    /// Whole, but there is no such run, and why.
-    Impossible(String),
+    /// The checksum matches, but the link doesn't describe a valid run.
+    InvalidRun(String),
 }
 
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&match self {
-            LinkError::Damaged => t!("url-checksum-mismatch").into(),
-            LinkError::Newer(version) => t!("url-newer-format", format = *version, supported = VERSION),
+            LinkError::Corrupted => t!("url-checksum-mismatch").into(),
+            LinkError::UnsupportedVersion(version) => t!("url-newer-format", format = *version, supported = VERSION),
             LinkError::TooLong => t!("url-too-long").into(),
-            LinkError::Impossible(why) => t!("url-invalid-run", reason = why),
+            LinkError::InvalidRun(reason) => t!("url-invalid-run", reason),
         })
     }
 }
 
 impl std::error::Error for LinkError {}
 
-impl Witness {
-    /// Of a simulation that stands at the moment to be shared. `marks` may reach further.
-    pub fn of(simulation: &dyn Simulation, marks: &[Mark]) -> Witness {
-        let events = simulation.events();
+impl ReplayCheck {
+    /// Fingerprints a simulation in its current state. Later `marks` are ignored.
+    pub fn new(simulation: &dyn Simulation, marks: &[DigestSample]) -> ReplayCheck {
+        let events = simulation.event_count();
         let marks = marks.iter().filter(|mark| mark.events <= events).copied().collect();
-        Witness { events, digest: simulation.history().digest() as u32, marks }
+        ReplayCheck { events, digest: simulation.history().digest() as u32, marks }
     }
 
-    fn agrees(&self, simulation: &dyn Simulation) -> bool {
-        self.events == simulation.events() && self.digest == simulation.history().digest() as u32
+    fn matches(&self, simulation: &dyn Simulation) -> bool {
+        self.events == simulation.event_count() && self.digest == simulation.history().digest() as u32
     }
 }
 
-impl Link {
-    /// What the player shows now.
-    pub fn of(player: &Player, chosen: Option<Chosen>) -> Link {
-        Link {
-            shared: Shared::One(player.recording().clone()),
+impl ShareLink {
+    /// A link to the player's run at its current position.
+    pub fn from_player(player: &Player, selection: Option<SharedSelection>) -> ShareLink {
+        ShareLink {
+            shared: SharedRun::Single(player.recording().clone()),
             moment: player.moment(),
-            newest: player.newest_moment(),
-            chosen,
-            engine: ENGINE,
-            witnesses: vec![Witness::of(player.sim(), player.trail())],
+            furthest: player.furthest_moment(),
+            selection,
+            engine_revision: ENGINE_REVISION,
+            replay_checks: vec![ReplayCheck::new(player.sim(), player.digest_trail())],
         }
     }
 
-    /// A recording that is to be opened at this time.
-    pub fn of_recording(recording: Recording, at: Micros) -> Link {
-        let moment = Moment { at, done: u64::MAX };
-        let shared = Shared::One(recording);
-        Link { shared, moment, newest: moment, chosen: None, engine: ENGINE, witnesses: Vec::new() }
+    /// A link that opens `recording` at time `at`.
+    pub fn from_recording(recording: Recording, at: Micros) -> ShareLink {
+        let moment = Moment { at, steps: u64::MAX };
+        let shared = SharedRun::Single(recording);
+        ShareLink {
+            shared,
+            moment,
+            furthest: moment,
+            selection: None,
+            engine_revision: ENGINE_REVISION,
+            replay_checks: Vec::new(),
+        }
     }
 
-    /// What to say of the run with this index (0 but for pairs), played to this link's moment, if it is not the one
-    /// that was sent.
-    pub fn difference(&self, index: usize, recording: &Recording, played: &dyn Simulation) -> Option<String> {
-        let witness = self.witnesses.get(index).filter(|witness| !witness.agrees(played))?;
-        Some(say::replay_diverges(self.engine, ENGINE, same_until(recording, &witness.marks)))
+    /// A warning if `replayed`, which is at the link's moment, differs from the shared run. `index` selects the side of
+    /// a pair.
+    pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
+        let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;
+        Some(say::replay_diverges(self.engine_revision, ENGINE_REVISION, matches_until(recording, &check.marks)))
     }
 
-    /// `1.<base64url>.<check>`.
-    pub fn write(&self) -> String {
-        let mut pen = Pen::default();
-        pen.number(u64::from(self.engine));
+    /// Encodes the link as `1.<base64url>.<checksum>`.
+    pub fn encode(&self) -> String {
+        let mut encoder = Encoder::default();
+        encoder.write_varint(u64::from(self.engine_revision));
         match &self.shared {
-            Shared::One(recording) => {
-                pen.byte(0);
-                run::write_scenario(&recording.scenario, &mut pen);
-                run::write_interventions(&recording.interventions, &mut pen);
+            SharedRun::Single(recording) => {
+                encoder.write_u8(0);
+                run::write_scenario(&recording.scenario, &mut encoder);
+                run::write_user_actions(&recording.actions, &mut encoder);
             }
-            Shared::Pair(scenarios, interventions) => {
-                pen.byte(1);
-                scenarios.iter().for_each(|scenario| run::write_scenario(scenario, &mut pen));
-                run::write_interventions(interventions, &mut pen);
+            SharedRun::Pair(scenarios, user_actions) => {
+                encoder.write_u8(1);
+                scenarios.iter().for_each(|scenario| run::write_scenario(scenario, &mut encoder));
+                run::write_user_actions(user_actions, &mut encoder);
             }
         }
-        write_moment(self.moment, Moment::default(), &mut pen);
-        write_moment(self.newest, self.moment, &mut pen);
-        write_chosen(self.chosen, &mut pen);
-        pen.count(self.witnesses.len());
-        self.witnesses.iter().for_each(|witness| write_witness(witness, &mut pen));
-        envelope::seal(&pen.out)
+        write_moment(self.moment, Moment::default(), &mut encoder);
+        write_moment(self.furthest, self.moment, &mut encoder);
+        write_selection(self.selection, &mut encoder);
+        encoder.write_len(self.replay_checks.len());
+        self.replay_checks.iter().for_each(|check| write_replay_check(check, &mut encoder));
+        envelope::encode_envelope(&encoder.bytes)
     }
 
-    /// Reads a payload, a fragment such as `#s=...`, or a whole address. What it answers can be opened.
+    /// Decodes and validates a bare payload, a fragment such as `#s=...` or a full URL.
     ///
     /// # Errors
-    /// It is no link, was damaged, is from a newer version, or describes a run that cannot be.
-    pub fn read(text: &str) -> Result<Link, LinkError> {
-        if text.len() > LONGEST_ADDRESS {
+    /// Fails if the link is too long, corrupted or from a newer version, or if its run is invalid.
+    pub fn parse(text: &str) -> Result<ShareLink, LinkError> {
+        if text.len() > MAX_URL_BYTES {
             return Err(LinkError::TooLong);
         }
-        let payload = payload_of(&Url::read(text));
-        let bytes = envelope::open(payload.as_deref().unwrap_or(text.trim()))?;
-        let mut eye = Eye::new(&bytes);
-        let link = read_link(&mut eye).filter(|_| eye.is_good() && eye.is_at_end());
-        let link = link.ok_or_else(|| LinkError::Impossible(t!("url-undecodable").into()))?;
+        let payload = link_payload(&Url::parse(text));
+        let bytes = envelope::decode_envelope(payload.as_deref().unwrap_or(text.trim()))?;
+        let mut decoder = Decoder::new(&bytes);
+        let link = read_link(&mut decoder).filter(|_| decoder.is_valid() && decoder.is_at_end());
+        let link = link.ok_or_else(|| LinkError::InvalidRun(t!("url-undecodable").into()))?;
         for scenario in link.scenarios() {
-            scenario.open().map_err(|error| LinkError::Impossible(cannot_open(&error)))?;
+            scenario.open().map_err(|error| LinkError::InvalidRun(describe_scenario_error(&error)))?;
         }
         for recording in link.recordings() {
-            recording.can_be_played().map_err(|error| LinkError::Impossible(cannot_open(&error)))?;
+            recording.validate().map_err(|error| LinkError::InvalidRun(describe_scenario_error(&error)))?;
         }
         Ok(link)
     }
 
-    /// Its runs: one, or the two of a pair.
+    /// The link's recordings: one, or two for a pair.
     pub fn recordings(&self) -> Vec<Recording> {
         match &self.shared {
-            Shared::One(recording) => vec![recording.clone()],
-            Shared::Pair(sides, acts) => {
-                let side = |side: &Scenario| Recording { scenario: side.clone(), interventions: acts.clone() };
+            SharedRun::Single(recording) => vec![recording.clone()],
+            SharedRun::Pair(sides, actions) => {
+                let side = |side: &Scenario| Recording { scenario: side.clone(), actions: actions.clone() };
                 sides.iter().map(side).collect()
             }
         }
     }
 
-    /// The scenarios of its runs: one or two.
+    /// The link's scenarios: one, or two for a pair.
     pub fn scenarios(&self) -> &[Scenario] {
         match &self.shared {
-            Shared::One(recording) => std::slice::from_ref(&recording.scenario),
-            Shared::Pair(scenarios, _) => scenarios.as_slice(),
+            SharedRun::Single(recording) => std::slice::from_ref(&recording.scenario),
+            SharedRun::Pair(scenarios, _) => scenarios.as_slice(),
         }
     }
 }
 
-/// The sealed run that an address carries: what follows `s=`.
-pub fn payload_of(url: &Url) -> Option<String> {
+/// The value of the `s` parameter, without any surrounding punctuation.
+pub fn link_payload(url: &Url) -> Option<String> {
     let parameter = url.parameters.iter().find(|parameter| parameter.key == "s")?;
-    Some(envelope::alone(&parameter.plain()))
+    Some(envelope::trim_envelope(&parameter.trimmed_value()))
 }
 
-fn read_link(eye: &mut Eye<'_>) -> Option<Link> {
-    let engine = eye.number_to(u64::from(u32::MAX)) as u32;
-    let shared = if eye.flag() {
-        let scenarios = [run::read_scenario(eye)?, run::read_scenario(eye)?].map(|side| side.as_made_with(engine));
-        Shared::Pair(Box::new(scenarios), run::read_interventions(eye))
+fn read_link(decoder: &mut Decoder<'_>) -> Option<ShareLink> {
+    let engine_revision = decoder.read_varint_up_to(u64::from(u32::MAX)) as u32;
+    let shared = if decoder.read_bool() {
+        let scenarios = [run::read_scenario(decoder)?, run::read_scenario(decoder)?]
+            .map(|side| side.with_presets_of_revision(engine_revision));
+        SharedRun::Pair(Box::new(scenarios), run::read_user_actions(decoder))
     } else {
-        let scenario = run::read_scenario(eye)?.as_made_with(engine);
-        Shared::One(Recording { scenario, interventions: run::read_interventions(eye) })
+        let scenario = run::read_scenario(decoder)?.with_presets_of_revision(engine_revision);
+        SharedRun::Single(Recording { scenario, actions: run::read_user_actions(decoder) })
     };
-    let moment = read_moment(Moment::default(), eye);
-    let newest = read_moment(moment, eye);
-    let chosen = read_chosen(eye);
-    let count = eye.count(2);
-    let witnesses = (0..count).map(|_| read_witness(eye)).collect();
-    Some(Link { shared, moment, newest, chosen, engine, witnesses })
+    let moment = read_moment(Moment::default(), decoder);
+    let furthest = read_moment(moment, decoder);
+    let selection = read_selection(decoder);
+    let count = decoder.read_len(2);
+    let replay_checks = (0..count).map(|_| read_replay_check(decoder)).collect();
+    Some(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks })
 }
 
-/// The time and the count of things done since another moment; all that are due by then are written as 0.
-fn write_moment(moment: Moment, since: Moment, pen: &mut Pen) {
-    pen.number(moment.at.saturating_sub(since.at));
-    let done = moment.done.saturating_sub(since.done);
-    pen.number(if moment.done == u64::MAX { 0 } else { done.saturating_add(1) });
+/// Writes a moment as a delta from `base`. A step count of 0 means everything that is due by that time.
+fn write_moment(moment: Moment, base: Moment, encoder: &mut Encoder) {
+    encoder.write_varint(moment.at.saturating_sub(base.at));
+    let done = moment.steps.saturating_sub(base.steps);
+    encoder.write_varint(if moment.steps == u64::MAX { 0 } else { done.saturating_add(1) });
 }
 
-fn read_moment(since: Moment, eye: &mut Eye<'_>) -> Moment {
-    let at = since.at + eye.number_to(END_OF_TIME);
-    let done = eye.number().checked_sub(1).map_or(u64::MAX, |done| since.done.saturating_add(done));
-    Moment { at: at.min(END_OF_TIME), done }
+fn read_moment(base: Moment, decoder: &mut Decoder<'_>) -> Moment {
+    let at = base.at + decoder.read_varint_up_to(END_OF_TIME);
+    let done = decoder.read_varint().checked_sub(1).map_or(u64::MAX, |done| base.steps.saturating_add(done));
+    Moment { at: at.min(END_OF_TIME), steps: done }
 }
 
-fn write_chosen(chosen: Option<Chosen>, pen: &mut Pen) {
-    match chosen {
-        None => pen.byte(0),
-        Some(Chosen::Place(place)) => {
-            pen.byte(1);
-            write_place(place, pen);
+fn write_selection(selection: Option<SharedSelection>, encoder: &mut Encoder) {
+    match selection {
+        None => encoder.write_u8(0),
+        Some(SharedSelection::Process(process)) => {
+            encoder.write_u8(1);
+            write_process(process, encoder);
         }
-        Some(Chosen::Link(one, other)) => {
-            pen.byte(2);
-            write_place(one, pen);
-            write_place(other, pen);
+        Some(SharedSelection::Link(one, other)) => {
+            encoder.write_u8(2);
+            write_process(one, encoder);
+            write_process(other, encoder);
         }
-        Some(Chosen::Message(name)) => {
-            pen.byte(3);
-            acts::write_name(name, pen);
+        Some(SharedSelection::Message(name)) => {
+            encoder.write_u8(3);
+            acts::write_message_name(name, encoder);
         }
     }
 }
 
-fn read_chosen(eye: &mut Eye<'_>) -> Option<Chosen> {
-    match eye.number_to(3) {
+fn read_selection(decoder: &mut Decoder<'_>) -> Option<SharedSelection> {
+    match decoder.read_varint_up_to(3) {
         0 => None,
-        1 => Some(Chosen::Place(read_place(eye))),
-        2 => Some(Chosen::Link(read_place(eye), read_place(eye))),
-        _ => Some(Chosen::Message(acts::read_name(eye))),
+        1 => Some(SharedSelection::Process(read_process(decoder))),
+        2 => Some(SharedSelection::Link(read_process(decoder), read_process(decoder))),
+        _ => Some(SharedSelection::Message(acts::read_message_name(decoder))),
     }
 }
 
-fn write_witness(witness: &Witness, pen: &mut Pen) {
-    pen.number(witness.events);
-    pen.out.extend_from_slice(&witness.digest.to_le_bytes());
-    pen.count(witness.marks.len());
-    let mut before = 0;
-    for mark in &witness.marks {
-        pen.number(mark.events.saturating_sub(before));
-        pen.byte(mark.digest);
-        before = mark.events;
+fn write_replay_check(check: &ReplayCheck, encoder: &mut Encoder) {
+    encoder.write_varint(check.events);
+    encoder.bytes.extend_from_slice(&check.digest.to_le_bytes());
+    encoder.write_len(check.marks.len());
+    let mut previous = 0;
+    for mark in &check.marks {
+        encoder.write_varint(mark.events.saturating_sub(previous));
+        encoder.write_u8(mark.digest);
+        previous = mark.events;
     }
 }
 
-fn read_witness(eye: &mut Eye<'_>) -> Witness {
-    let events = eye.number();
-    let digest = u32::from_le_bytes([eye.byte(), eye.byte(), eye.byte(), eye.byte()]);
-    let count = eye.count(MOST);
-    let mut before = 0u64;
-    let mut read = |eye: &mut Eye<'_>| {
-        before = before.saturating_add(eye.number());
-        Mark { events: before, digest: eye.byte() }
+fn read_replay_check(decoder: &mut Decoder<'_>) -> ReplayCheck {
+    let events = decoder.read_varint();
+    let digest = u32::from_le_bytes([decoder.read_u8(), decoder.read_u8(), decoder.read_u8(), decoder.read_u8()]);
+    let count = decoder.read_len(MAX_SAMPLES);
+    let mut previous = 0u64;
+    let mut read_mark = |decoder: &mut Decoder<'_>| {
+        previous = previous.saturating_add(decoder.read_varint());
+        DigestSample { events: previous, digest: decoder.read_u8() }
     };
-    Witness { events, digest, marks: (0..count).map(|_| read(eye)).collect() }
+    ReplayCheck { events, digest, marks: (0..count).map(|_| read_mark(decoder)).collect() }
 }

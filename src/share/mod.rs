@@ -1,5 +1,4 @@
-//! Runs as text: links, documents, event lines, summaries, experiments, exercises, scenes; and as pictures that live where no
-//! script runs.
+//! Conclave's input and output formats: scenario and experiment files, share links, URLs and machine-readable reports.
 
 pub mod account;
 pub mod address;

@@ -1,36 +1,37 @@
-//! One's own experiment: what was chosen, and the document it makes.
+//! The Lab's custom experiment: the user's choices in the form, and the experiment file generated from them.
 
-use super::url::encoded;
+use super::url::percent_encode;
 use crate::lab::metric::Metric;
 use crate::scenarios::algorithm::Algorithm;
 use crate::share::document::aliases::{original_path, standard};
 use crate::share::document::{
-    Changes, ExperimentDocument, VariantDocument, Whole, parse_chance, parse_span, span_text, written_value,
+    BoundedInt, ExperimentDocument, Overrides, VariantDocument, duration_to_string, parse_duration, parse_probability,
+    written_value,
 };
-use crate::share::json::line::line;
+use crate::share::json::line::to_json_line;
 use crate::share::json::reader::{Json, Member};
-use crate::sim::duty::Work;
-use crate::sim::network::Wires;
-use crate::sim::pauses::Pauses;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::network::NetworkConfig;
+use crate::sim::pauses::PauseConfig;
 use crate::sim::settings::{Field, FieldKind, Settings, Value};
 use crate::sim::time::MILLISECOND;
-use crate::words::lookup::{Words, plain, sentence_case};
+use crate::words::lookup::{Words, fallback_name, sentence_case};
 use crate::words::messages::lab_page as say;
 
-/// A family and one of its presets, by id.
-pub type Approach = (String, String);
+/// An algorithm id and a preset id.
+pub type AlgorithmPreset = (String, String);
 
-/// Clients write four times a second, from a second before the fault to the end.
+/// Four writes per second, from one second before the fault until about the end of the run.
 const CLIENT_WRITES: u64 = 60;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Own {
-    pub a: Approach,
-    /// Compared with this one.
-    pub b: Option<Approach>,
+pub struct CustomExperiment {
+    pub a: AlgorithmPreset,
+    /// An optional second series to compare with `a`.
+    pub b: Option<AlgorithmPreset>,
     pub nodes: u8,
     pub fault: String,
-    /// `nothing`, `nodes`, `fault`, or the way to a setting.
+    /// The parameter to vary: `nothing`, `nodes`, `fault` or the path of a setting.
     pub vary: String,
     pub from: String,
     pub to: String,
@@ -38,9 +39,9 @@ pub struct Own {
     pub metric: Metric,
 }
 
-impl Default for Own {
-    fn default() -> Own {
-        Own {
+impl Default for CustomExperiment {
+    fn default() -> CustomExperiment {
+        CustomExperiment {
             a: (Algorithm::first().id().into(), "paper".into()),
             b: None,
             nodes: 5,
@@ -54,14 +55,14 @@ impl Default for Own {
     }
 }
 
-impl Own {
-    /// Takes what an address says; what it says wrongly stays as it is.
-    pub fn take(&mut self, key: &str, value: &str) {
+impl CustomExperiment {
+    /// Applies one URL parameter. Most invalid values leave the field unchanged.
+    pub fn apply_parameter(&mut self, key: &str, value: &str) {
         match key {
-            "a" => self.a = approach(value).unwrap_or_else(|| self.a.clone()),
-            "b" => self.b = approach(value),
+            "a" => self.a = parse_algorithm_preset(value).unwrap_or_else(|| self.a.clone()),
+            "b" => self.b = parse_algorithm_preset(value),
             "n" => self.nodes = value.parse().unwrap_or(self.nodes).clamp(1, 25),
-            "fault" if say::faults().iter().any(|&(known, _)| known == value) => self.fault = value.into(),
+            "fault" if say::fault_options().iter().any(|&(known, _)| known == value) => self.fault = value.into(),
             "vary" => self.vary = original_path(value),
             "from" => self.from = value.into(),
             "to" => self.to = value.into(),
@@ -71,106 +72,117 @@ impl Own {
         }
     }
 
-    pub fn pairs(&self) -> Vec<String> {
-        let mut pairs = vec![format!("a={}.{}", self.a.0, self.a.1)];
-        if let Some((family, preset)) = &self.b {
-            pairs.push(format!("b={family}.{preset}"));
+    pub fn parameters(&self) -> Vec<String> {
+        let mut parameters = vec![format!("a={}.{}", self.a.0, self.a.1)];
+        if let Some((algorithm, preset)) = &self.b {
+            parameters.push(format!("b={algorithm}.{preset}"));
         }
-        pairs.push(format!("n={}&fault={}&vary={}", self.nodes, self.fault, encoded(&self.vary)));
-        pairs.push(format!("from={}&to={}&steps={}", encoded(&self.from), encoded(&self.to), self.steps));
-        pairs.push(format!("metric={}", self.metric.id()));
-        pairs
+        parameters.push(format!("n={}&fault={}&vary={}", self.nodes, self.fault, percent_encode(&self.vary)));
+        parameters.push(format!(
+            "from={}&to={}&steps={}",
+            percent_encode(&self.from),
+            percent_encode(&self.to),
+            self.steps
+        ));
+        parameters.push(format!("metric={}", self.metric.id()));
+        parameters
     }
 
-    /// What can be varied: the way, a name, and what values it takes.
-    pub fn ways(&self) -> Vec<(String, String, FieldKind)> {
-        let mut ways = vec![
+    /// The parameters that can be varied, each with its path, label and type.
+    pub fn variable_parameters(&self) -> Vec<(String, String, FieldKind)> {
+        let mut parameters = vec![
             ("nodes".into(), t!("lab-custom-nodes").into(), FieldKind::Count { low: 1, high: 25 }),
             (
                 "fault".into(),
                 t!("lab-custom-fault-time").into(),
-                FieldKind::Span { low: 0, high: 60_000 * MILLISECOND },
+                FieldKind::Duration { low: 0, high: 60_000 * MILLISECOND },
             ),
         ];
-        let words = Words::of(&self.a.0);
+        let words = Words::for_algorithm(&self.a.0);
         let mut add = |prefix: &str, fields: &'static [Field]| {
             for field in fields {
                 let name = match prefix {
                     "settings" => sentence_case(&words.name("setting", field.id)),
-                    _ => sentence_case(&format!("{}: {}", plain(standard(prefix)), plain(standard(field.id)))),
+                    _ => sentence_case(&format!(
+                        "{}: {}",
+                        fallback_name(standard(prefix)),
+                        fallback_name(standard(field.id))
+                    )),
                 };
-                ways.push((way_of(prefix, field.id), name, field.kind));
+                parameters.push((setting_path(prefix, field.id), name, field.kind));
             }
         };
-        let own = Algorithm::by_id(&self.a.0).map_or(&[][..], |family| family.fields());
-        add("settings", own);
-        add("wires", Wires::FIELDS);
-        add("pauses", Pauses::FIELDS);
-        add("work", Work::FIELDS);
-        if let Some(other) = self.b.as_ref().and_then(|(family, _)| Algorithm::by_id(family)) {
-            // Both must have it.
-            let has = |way: &str| match way.strip_prefix("settings.") {
+        let protocol_fields = Algorithm::by_id(&self.a.0).map_or(&[][..], |algorithm| algorithm.fields());
+        add("settings", protocol_fields);
+        add("wires", NetworkConfig::FIELDS);
+        add("pauses", PauseConfig::FIELDS);
+        add("work", WorkloadConfig::FIELDS);
+        if let Some(other) = self.b.as_ref().and_then(|(algorithm, _)| Algorithm::by_id(algorithm)) {
+            // Keep only the settings that both algorithms have.
+            let has = |path: &str| match path.strip_prefix("settings.") {
                 Some(id) => other.fields().iter().any(|field| field.id == id),
                 None => true,
             };
-            ways.retain(|(way, ..)| has(way));
+            parameters.retain(|(path, ..)| has(path));
         }
-        ways
+        parameters
     }
 
-    pub fn kind(&self) -> Option<FieldKind> {
-        self.ways().into_iter().find(|(way, ..)| *way == self.vary).map(|(.., kind)| kind)
+    pub fn varied_kind(&self) -> Option<FieldKind> {
+        self.variable_parameters().into_iter().find(|(path, ..)| *path == self.vary).map(|(.., kind)| kind)
     }
 
-    /// From and to that make sense for what varies.
-    pub fn suggest(&mut self) {
-        let around = |text: &str| text.to_owned();
-        let (from, to) = match self.kind() {
-            Some(FieldKind::Count { .. }) if self.vary == "nodes" => (around("3"), around("9")),
+    /// Sets `from` and `to` to a sensible range for the varied parameter.
+    pub fn reset_range(&mut self) {
+        let owned = |text: &str| text.to_owned();
+        let (from, to) = match self.varied_kind() {
+            Some(FieldKind::Count { .. }) if self.vary == "nodes" => (owned("3"), owned("9")),
             Some(FieldKind::Count { low, .. }) => (low.to_string(), (low + 6).to_string()),
-            Some(FieldKind::Chance) => (around("0%"), around("10%")),
-            Some(FieldKind::Span { .. }) if self.vary == "fault" => (around("5s"), around("8s")),
-            Some(FieldKind::Span { low, .. } | FieldKind::Range { low, .. }) => match self.present() {
-                Some(Value::Span(usual) | Value::Range(usual, _)) if usual > 0 => {
-                    (span_text((usual / 2).max(low)), span_text(usual * 2))
+            Some(FieldKind::Probability) => (owned("0%"), owned("10%")),
+            Some(FieldKind::Duration { .. }) if self.vary == "fault" => (owned("5s"), owned("8s")),
+            Some(FieldKind::Duration { low, .. } | FieldKind::Range { low, .. }) => match self.base_value() {
+                Some(Value::Duration(base) | Value::Range(base, _)) if base > 0 => {
+                    (duration_to_string((base / 2).max(low)), duration_to_string(base * 2))
                 }
-                _ => (around("10ms"), around("100ms")),
+                _ => (owned("10ms"), owned("100ms")),
             },
             _ => (String::new(), String::new()),
         };
         (self.from, self.to) = (from, to);
     }
 
-    /// What the setting is when it is not varied.
-    fn present(&self) -> Option<Value> {
+    /// The value that the varied setting has in the preset or by default.
+    fn base_value(&self) -> Option<Value> {
         let (prefix, id) = self.vary.split_once('.')?;
         match prefix {
             "settings" => {
-                let family = Algorithm::by_id(&self.a.0)?;
-                let field = family.fields().iter().find(|field| field.id == id)?;
-                family.preset_value(&self.a.1, field.key)
+                let algorithm = Algorithm::by_id(&self.a.0)?;
+                let field = algorithm.fields().iter().find(|field| field.id == id)?;
+                algorithm.preset_value(&self.a.1, field.key)
             }
-            "wires" => field_value(&Wires::default(), &id.replace("tail.", "tail_")),
-            "pauses" => field_value(&Pauses::default(), id),
-            "work" => field_value(&Work::default(), id),
+            "wires" => field_value(&NetworkConfig::default(), &id.replace("tail.", "tail_")),
+            "pauses" => field_value(&PauseConfig::default(), id),
+            "work" => field_value(&WorkloadConfig::default(), id),
             _ => None,
         }
     }
 
-    /// The document.
+    /// Generates the experiment file as JSON.
     ///
     /// # Errors
-    /// A sentence about what was chosen.
-    pub fn document(&self) -> Result<String, String> {
-        let is_of_work =
-            matches!(self.metric, Metric::FirstWrite | Metric::Accepted | Metric::Refused | Metric::Corrupted);
+    /// Returns a message for the user if `from` or `to` is invalid.
+    pub fn to_document(&self) -> Result<String, String> {
+        let needs_workload = matches!(
+            self.metric,
+            Metric::FirstWrite | Metric::AcceptedWrites | Metric::RejectedWrites | Metric::CorruptedWrites
+        );
         let mut base = vec![Member::new("algorithm", self.a.0.as_str()), Member::new("nodes", u64::from(self.nodes))];
-        base.extend(is_of_work.then(|| Member::new("work", vec![Member::new("job", "database")])));
+        base.extend(needs_workload.then(|| Member::new("work", vec![Member::new("job", "database")])));
         base.push(Member::new("script", self.script()));
         let (vary, is_curve) = self.points()?;
-        let end = if self.fault == "none" { "end" } else { self.until() };
+        let end = if self.fault == "none" { "end" } else { self.stop_condition() };
         let settle = if end == "elected" && self.metric == Metric::Messages { "100ms" } else { "0ms" };
-        Ok(line(&ExperimentDocument {
+        Ok(to_json_line(&ExperimentDocument {
             title: t!("lab-custom").into(),
             about: t!("lab-custom-about").into(),
             base: base.into(),
@@ -181,32 +193,33 @@ impl Own {
             settle: settle.into(),
             limit: if end == "end" { "20s" } else { "60s" }.into(),
             metrics: Json::list([self.metric.id()]),
-            trials: Some(Whole(500)),
-            show: self.show(is_curve).into(),
+            trials: Some(BoundedInt(500)),
+            show: self.plot_options(is_curve).into(),
             ..ExperimentDocument::default()
         }))
     }
 
-    fn show(&self, is_curve: bool) -> Vec<Member> {
-        let share = !is_curve && self.metric.can_be_censored();
+    fn plot_options(&self, is_curve: bool) -> Vec<Member> {
+        let is_distribution = !is_curve && self.metric.can_be_censored();
         let plot = match is_curve {
             true => "curve",
-            false if share => "share",
+            false if is_distribution => "share",
             false => "table",
         };
-        let way = self.ways().into_iter().find(|(way, ..)| *way == self.vary).map(|(_, name, _)| name);
+        let x_label =
+            self.variable_parameters().into_iter().find(|(x_label, ..)| *x_label == self.vary).map(|(_, name, _)| name);
         vec![
             Member::new("plot", plot),
-            Member::new("ours", approach_name(&self.a.0, &self.a.1)),
-            Member::new("x", if share { "time".to_owned() } else { way.unwrap_or_default() }),
+            Member::new("ours", series_name(&self.a.0, &self.a.1)),
+            Member::new("x", if is_distribution { "time".to_owned() } else { x_label.unwrap_or_default() }),
             Member::new("y", crate::words::messages::lab::metric_name(self.metric)),
         ]
     }
 
-    fn until(&self) -> &'static str {
+    fn stop_condition(&self) -> &'static str {
         match self.metric {
-            Metric::Detected | Metric::NewLeader | Metric::Reigns | Metric::Split | Metric::Messages => "elected",
-            Metric::Followed => "followed",
+            Metric::Detected | Metric::NewLeader | Metric::Terms | Metric::SplitVote | Metric::Messages => "elected",
+            Metric::QuorumFollows => "followed",
             Metric::FirstWrite => "written",
             _ => "end",
         }
@@ -219,92 +232,102 @@ impl Own {
             "none" => &[("at", "heal", None)],
             _ => &[("at", "crash", Some("leader"))],
         };
-        let faults = entries.iter().map(|&(when, act, who)| {
-            let span = Json::list(["5s", if when == "at" { "6s" } else { "5s" }]);
-            vec![Member::new(when, span), Member::new(act, who.map_or_else(|| true.into(), Json::from))]
+        let faults = entries.iter().map(|&(when, action, target)| {
+            let duration = Json::list(["5s", if when == "at" { "6s" } else { "5s" }]);
+            vec![Member::new(when, duration), Member::new(action, target.map_or_else(|| true.into(), Json::from))]
         });
-        let writes = if self.metric.is_of_clients() { CLIENT_WRITES } else { 0 };
+        let writes = if self.metric.is_client_metric() { CLIENT_WRITES } else { 0 };
         let write = |nth| vec![Member::new("at", format!("{}ms", 4_000 + 250 * nth)), Member::new("request", "x")];
         Json::list(faults.chain((0..writes).map(write)))
     }
 
-    /// What varies, and whether the points stand on an axis.
+    /// The `vary` section, and whether its values are numeric and can be plotted as a curve.
     fn points(&self) -> Result<(Json, bool), String> {
-        let Some(kind) = self.kind() else { return Ok((Json::default(), false)) };
-        let way = if self.vary == "fault" { "script[0].at" } else { &self.vary };
+        let Some(kind) = self.varied_kind() else { return Ok((Json::default(), false)) };
+        let path = if self.vary == "fault" { "script[0].at" } else { &self.vary };
         let values = self.values(kind)?.into_iter().map(|value| written_value(value, kind));
-        let vary = vec![Member::new(way, Json::list(values))];
-        Ok((vary.into(), !matches!(kind, FieldKind::Switch | FieldKind::Choice(_))))
+        let vary = vec![Member::new(path, Json::list(values))];
+        Ok((vary.into(), !matches!(kind, FieldKind::Bool | FieldKind::Choice(_))))
     }
 
     fn values(&self, kind: FieldKind) -> Result<Vec<Value>, String> {
-        let spans = || Ok::<_, String>((at_end("from", parse_span(&self.from))?, at_end("to", parse_span(&self.to))?));
-        let whole = |text: &str| text.trim().parse::<u64>().map_err(|_| t!("lab-error-not-integer", text));
+        let durations = || {
+            Ok::<_, String>((
+                label_error("from", parse_duration(&self.from))?,
+                label_error("to", parse_duration(&self.to))?,
+            ))
+        };
+        let integer = |text: &str| text.trim().parse::<u64>().map_err(|_| t!("lab-error-not-integer", text));
         Ok(match kind {
-            FieldKind::Switch => vec![Value::Switch(false), Value::Switch(true)],
+            FieldKind::Bool => vec![Value::Bool(false), Value::Bool(true)],
             FieldKind::Choice(choices) => (0..choices.len() as u8).map(Value::Choice).collect(),
             FieldKind::Count { .. } => {
-                self.between((whole(&self.from)?, whole(&self.to)?), 1).map(Value::Count).collect()
+                self.spaced_values((integer(&self.from)?, integer(&self.to)?), 1).map(Value::Count).collect()
             }
-            FieldKind::Span { .. } => self.between(spans()?, MILLISECOND).map(Value::Span).collect(),
+            FieldKind::Duration { .. } => self.spaced_values(durations()?, MILLISECOND).map(Value::Duration).collect(),
             FieldKind::Range { .. } => {
-                // The upper end grows along.
-                let (low, high) = match self.present() {
+                // Scale the upper bound in proportion to the lower one.
+                let (low, high) = match self.base_value() {
                     Some(Value::Range(low, high)) if low > 0 => (low, high),
                     _ => (1, 1),
                 };
-                self.between(spans()?, MILLISECOND).map(|from| Value::Range(from, from * high / low)).collect()
+                self.spaced_values(durations()?, MILLISECOND)
+                    .map(|from| Value::Range(from, from * high / low))
+                    .collect()
             }
-            FieldKind::Chance => {
-                let ends = (at_end("from", parse_chance(&self.from))?, at_end("to", parse_chance(&self.to))?);
-                let ends = (u64::from(ends.0), u64::from(ends.1));
-                self.between(ends, 100).map(|parts| Value::Chance(parts as u32)).collect()
+            FieldKind::Probability => {
+                let bounds = (
+                    label_error("from", parse_probability(&self.from))?,
+                    label_error("to", parse_probability(&self.to))?,
+                );
+                let bounds = (u64::from(bounds.0), u64::from(bounds.1));
+                self.spaced_values(bounds, 100).map(|ppm| Value::Probability(ppm as u32)).collect()
             }
         })
     }
 
-    /// So many steps from one end to the other, each a multiple of `grain` where the ends are further apart.
-    fn between(&self, (from, to): (u64, u64), grain: u64) -> impl Iterator<Item = u64> {
+    /// Up to `steps` evenly spaced values. Those between the bounds are rounded down to a multiple of `granularity`.
+    fn spaced_values(&self, (from, to): (u64, u64), granularity: u64) -> impl Iterator<Item = u64> {
         let steps = self.steps.max(1);
-        let mut all: Vec<u64> = (0..steps)
+        let mut values: Vec<u64> = (0..steps)
             .map(|step| {
-                let part = u128::from(to.max(from) - from) * u128::from(step) / u128::from((steps - 1).max(1));
-                let exact = from + part as u64;
-                if step == 0 || step == steps - 1 { exact } else { (exact / grain * grain).max(from) }
+                let offset = u128::from(to.max(from) - from) * u128::from(step) / u128::from((steps - 1).max(1));
+                let exact = from + offset as u64;
+                if step == 0 || step == steps - 1 { exact } else { (exact / granularity * granularity).max(from) }
             })
             .collect();
-        all.dedup();
-        all.into_iter()
+        values.dedup();
+        values.into_iter()
     }
 }
 
-fn at_end<T>(end: &str, read: Result<T, String>) -> Result<T, String> {
-    read.map_err(|message| format!("{}: {message}", sentence_case(end)))
+fn label_error<T>(label: &str, result: Result<T, String>) -> Result<T, String> {
+    result.map_err(|message| format!("{}: {message}", sentence_case(label)))
 }
 
-fn approach(text: &str) -> Option<Approach> {
-    let (family, preset) = text.split_once('.')?;
-    let known = Algorithm::by_id(family)?;
-    known.presets().contains(&preset).then(|| (family.into(), preset.into()))
+fn parse_algorithm_preset(text: &str) -> Option<AlgorithmPreset> {
+    let (algorithm, preset) = text.split_once('.')?;
+    let known = Algorithm::by_id(algorithm)?;
+    known.presets().contains(&preset).then(|| (algorithm.into(), preset.into()))
 }
 
-/// `Raft, paper`.
-pub fn approach_name(family: &str, preset: &str) -> String {
-    let words = Words::of(family);
-    format!("{}, {}", words.family_name(family), words.name("preset", preset))
+/// A series label such as `Raft, paper`.
+pub fn series_name(algorithm_id: &str, preset: &str) -> String {
+    let words = Words::for_algorithm(algorithm_id);
+    format!("{}, {}", words.algorithm_name(algorithm_id), words.name("preset", preset))
 }
 
-fn series((family, preset): &Approach) -> VariantDocument {
-    let set = vec![Member::new("algorithm", family.as_str()), Member::new("settings.preset", preset.as_str())];
-    VariantDocument { name: approach_name(family, preset), formerly: None, x: None, set: Changes(set) }
+fn series((algorithm, preset): &AlgorithmPreset) -> VariantDocument {
+    let set = vec![Member::new("algorithm", algorithm.as_str()), Member::new("settings.preset", preset.as_str())];
+    VariantDocument { name: series_name(algorithm, preset), formerly: None, x: None, set: Overrides(set) }
 }
 
 fn field_value<S: Settings>(settings: &S, id: &str) -> Option<Value> {
     S::FIELDS.iter().find(|field| field.id == id).map(|field| settings.value(field.key))
 }
 
-/// Documents write the rare slow messages as a part of the wires.
-fn way_of(prefix: &str, id: &str) -> String {
+/// The field path of a setting. Scenario files nest the tail latency settings under `wires.tail`.
+fn setting_path(prefix: &str, id: &str) -> String {
     match id.strip_prefix("tail_") {
         Some(rest) if prefix == "wires" => format!("wires.tail.{rest}"),
         _ => format!("{prefix}.{id}"),

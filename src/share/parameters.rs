@@ -1,68 +1,68 @@
-//! Values of the short parameters of an address: `t=2.5s`, `speed=1/20`. `docs/links.md` lists them.
+//! Parses and formats the playback parameters of a URL, such as `t=2.5s` and `speed=1/20`. See `docs/links.md`.
 
-use super::document::parse_span;
-use crate::playback::arrival::Arrival;
+use super::document::parse_duration;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::Moment;
 use crate::sim::time::{END_OF_TIME, MILLISECOND, Micros};
 
-/// `2.5s`, `800ms`, `1058` (milliseconds).
-pub fn time(text: &str) -> Option<Micros> {
+/// Parses `2.5s`, `800ms` or a bare number of milliseconds.
+pub fn parse_time(text: &str) -> Option<Micros> {
     match text.parse::<u64>() {
         Ok(milliseconds) => milliseconds.checked_mul(MILLISECOND).filter(|&at| at <= END_OF_TIME),
-        Err(_) => parse_span(text).ok(),
+        Err(_) => parse_duration(text).ok(),
     }
 }
 
-/// A time, `e73` (right after event 73) or `end`.
-pub fn moment(text: &str) -> Option<Arrival> {
+/// Parses a time, `e73` (just after event 73) or `end`.
+pub fn parse_position(text: &str) -> Option<SeekTarget> {
     match text.strip_prefix('e') {
-        Some("nd") => Some(Arrival::End),
-        Some(event) => event.parse().ok().map(Arrival::Event),
-        None => time(text).map(Arrival::At),
+        Some("nd") => Some(SeekTarget::End),
+        Some(event) => event.parse().ok().map(SeekTarget::Event),
+        None => parse_time(text).map(SeekTarget::At),
     }
 }
 
-/// As [`time`] reads it, in milliseconds, with a unit only where there are fractions: `858`, `858.123ms`.
-pub fn write_time(at: Micros) -> String {
+/// Formats a time in milliseconds, with a unit only if there is a fraction: `858`, `858.123ms`.
+pub fn format_url_time(at: Micros) -> String {
     match at % MILLISECOND {
         0 => (at / MILLISECOND).to_string(),
         rest => format!("{}.{rest:03}ms", at / MILLISECOND),
     }
 }
 
-/// As [`moment`] reads it; of an exact moment, its time.
-pub fn write_moment(at: Arrival) -> String {
+/// Formats a position for `parse_position`. An exact `Moment` is reduced to its time.
+pub fn format_position(at: SeekTarget) -> String {
     match at {
-        Arrival::At(at) | Arrival::Moment(Moment { at, .. }) => write_time(at),
-        Arrival::Event(event) => format!("e{event}"),
-        Arrival::End => "end".into(),
+        SeekTarget::At(at) | SeekTarget::Moment(Moment { at, .. }) => format_url_time(at),
+        SeekTarget::Event(event) => format!("e{event}"),
+        SeekTarget::End => "end".into(),
     }
 }
 
-/// `0.05`, `1/20` or `1:20`, `2`: as a numerator and a denominator, neither of them 0.
-pub fn speed(text: &str) -> Option<(u64, u64)> {
-    let whole = |text: &str| text.parse::<u32>().ok().map(u64::from);
-    let (over, under) = match (text.split_once(['/', ':']), text.split_once('.')) {
-        (Some((over, under)), _) => (whole(over)?, whole(under)?),
+/// Parses `0.05`, `1/20`, `1:20` or `2` into a nonzero numerator and denominator.
+pub fn parse_speed(text: &str) -> Option<(u64, u64)> {
+    let integer = |text: &str| text.parse::<u32>().ok().map(u64::from);
+    let (numerator, denominator) = match (text.split_once(['/', ':']), text.split_once('.')) {
+        (Some((numerator, denominator)), _) => (integer(numerator)?, integer(denominator)?),
         (None, Some((before, after))) if after.len() <= 6 => {
-            let under = 10u64.pow(after.len() as u32);
-            (whole(before)? * under + whole(after)?, under)
+            let denominator = 10u64.pow(after.len() as u32);
+            (integer(before)? * denominator + integer(after)?, denominator)
         }
         (None, Some(_)) => return None,
-        (None, None) => (whole(text)?, 1),
+        (None, None) => (integer(text)?, 1),
     };
-    (over > 0 && under > 0).then_some((over, under))
+    (numerator > 0 && denominator > 0).then_some((numerator, denominator))
 }
 
-/// The index of the speed that comes nearest, in proportion, out of numerators and denominators.
-pub fn nearest_speed((over, under): (u64, u64), known: &[(u32, u32)]) -> usize {
-    // The greater of a/b and b/a, in thousandths: how many times one is the other.
-    let apart = |&(a, b): &(u32, u32)| {
-        let (left, right) = (u128::from(over) * u128::from(b), u128::from(under) * u128::from(a));
+/// The index of the speed in `known` that is closest by ratio.
+pub fn nearest_speed((numerator, denominator): (u64, u64), known: &[(u32, u32)]) -> usize {
+    // The ratio of the faster speed to the slower one, in thousandths.
+    let distance = |&(a, b): &(u32, u32)| {
+        let (left, right) = (u128::from(numerator) * u128::from(b), u128::from(denominator) * u128::from(a));
         left.max(right) * 1_000 / left.min(right).max(1)
     };
     let all = known.iter().enumerate();
-    all.min_by_key(|(_, speed)| apart(speed)).map_or(0, |(index, _)| index)
+    all.min_by_key(|(_, speed)| distance(speed)).map_or(0, |(index, _)| index)
 }
 
 #[cfg(test)]
@@ -70,27 +70,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moments_are_read_as_people_write_them() {
-        assert_eq!(moment("2.5s"), Some(Arrival::At(2_500_000)));
-        assert_eq!(moment("1058"), Some(Arrival::At(1_058_000)));
-        assert_eq!(moment("858.123ms"), Some(Arrival::At(858_123)));
-        assert_eq!(moment("e73"), Some(Arrival::Event(73)));
-        assert_eq!(moment("end"), Some(Arrival::End));
+    fn parses_times_events_and_end() {
+        assert_eq!(parse_position("2.5s"), Some(SeekTarget::At(2_500_000)));
+        assert_eq!(parse_position("1058"), Some(SeekTarget::At(1_058_000)));
+        assert_eq!(parse_position("858.123ms"), Some(SeekTarget::At(858_123)));
+        assert_eq!(parse_position("e73"), Some(SeekTarget::Event(73)));
+        assert_eq!(parse_position("end"), Some(SeekTarget::End));
         for bad in ["", "soon", "e", "e-1", "-5", "2.5", "99999999999999999999", "18446744073709551615"] {
-            assert_eq!(moment(bad), None, "{bad}");
+            assert_eq!(parse_position(bad), None, "{bad}");
         }
     }
 
     #[test]
-    fn speeds_go_to_the_nearest_there_is() {
+    fn speeds_snap_to_the_nearest_supported_value() {
         let known = [(1, 1000), (1, 50), (1, 20), (1, 1), (10, 1)];
         for (text, index) in
             [("0.05", 2), ("1/20", 2), ("0.06", 2), ("1", 3), ("1.0", 3), ("1/999999", 0), ("4000000000", 4)]
         {
-            assert_eq!(nearest_speed(speed(text).expect(text), &known), index, "{text}");
+            assert_eq!(nearest_speed(parse_speed(text).expect(text), &known), index, "{text}");
         }
         for bad in ["", "fast", "0", "1/0", "0/5", "-1", "1e3", "0.00000001", "1/"] {
-            assert_eq!(speed(bad), None, "{bad}");
+            assert_eq!(parse_speed(bad), None, "{bad}");
         }
     }
 }

@@ -1,75 +1,75 @@
-//! Places, reigns, roles and words as they stand in everything that is printed as JSON.
+//! The JSON representations of processes, terms and roles that all reports share.
 
-use crate::scenarios::who::place_name;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role, Standing};
-use crate::sim::request::Word;
+use crate::scenarios::who::process_key;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, RoleState, Term};
+use crate::sim::request::ShortText;
 use serde::{Serialize, Serializer};
 use std::fmt;
 
-/// What a client read; none where nothing was written.
-pub fn found_word(word: u64) -> Option<Said<Word>> {
-    (word != 0).then(|| Said(Word::from_number(word)))
+/// The value that a client read, or `None` if nothing had been written.
+pub fn read_result(packed: u64) -> Option<AsString<ShortText>> {
+    (packed != 0).then(|| AsString(ShortText::from_u64(packed)))
 }
 
-/// Whatever is written as it is shown.
-pub struct Said<T>(pub T);
+/// Serializes a value as its `Display` string.
+pub struct AsString<T>(pub T);
 
-impl<T: fmt::Display> Serialize for Said<T> {
+impl<T: fmt::Display> Serialize for AsString<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(&self.0)
     }
 }
 
-/// `"node": 3`, `"server": 1` or `"store": true`.
+/// A process as a flattened field: `"node": 3`, `"server": 1` or `"store": true`.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Of {
+pub enum ProcessField {
     Node(u8),
     Server(u8),
     Store(bool),
 }
 
-impl From<Place> for Of {
-    fn from(place: Place) -> Of {
-        match place {
-            Place::Node(n) => Of::Node(n),
-            Place::Server(n) => Of::Server(n),
-            Place::Store => Of::Store(true),
+impl From<ProcessId> for ProcessField {
+    fn from(process: ProcessId) -> ProcessField {
+        match process {
+            ProcessId::Node(n) => ProcessField::Node(n),
+            ProcessId::Server(n) => ProcessField::Server(n),
+            ProcessId::Store => ProcessField::Store(true),
         }
     }
 }
 
-/// A place as a value: `3`, `"S1"`, `"store"`.
-pub struct Peer(pub Place);
+/// A process as a JSON value: `3`, `"S1"` or `"store"`.
+pub struct ProcessJson(pub ProcessId);
 
-impl Serialize for Peer {
+impl Serialize for ProcessJson {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
-            Place::Node(n) => serializer.serialize_u8(n),
-            other => serializer.serialize_str(&place_name(other)),
+            ProcessId::Node(n) => serializer.serialize_u8(n),
+            other => serializer.serialize_str(&process_key(other)),
         }
     }
 }
 
-/// A number, or `[counter, id]`.
+/// A term as a number, or as `[counter, id]` if it includes a node id.
 #[derive(Serialize)]
 #[serde(untagged)]
-pub enum Named {
-    Counted(u64),
+pub enum TermJson {
+    Number(u64),
     Pair(u64, u8),
 }
 
-impl From<Reign> for Named {
-    fn from(reign: Reign) -> Named {
-        match reign {
-            Reign { number, by: 0 } => Named::Counted(number),
-            Reign { number, by } => Named::Pair(number, by),
+impl From<Term> for TermJson {
+    fn from(term: Term) -> TermJson {
+        match term {
+            Term { number, node: 0 } => TermJson::Number(number),
+            Term { number, node: by } => TermJson::Pair(number, by),
         }
     }
 }
 
-fn role(role: Role) -> &'static str {
+fn role_id(role: Role) -> &'static str {
     match role {
         Role::Follower => "follower",
         Role::Candidate => "candidate",
@@ -77,22 +77,23 @@ fn role(role: Role) -> &'static str {
     }
 }
 
-/// Role, the family's own word for it, reign, whom it follows.
+/// A process's role, the protocol's own name for that role, its term and the leader that it follows.
 #[derive(Serialize)]
-pub struct Stands {
+pub struct RoleStateJson {
     role: &'static str,
     title: &'static str,
-    reign: Option<Named>,
-    follows: Option<Peer>,
+    #[serde(rename = "reign")]
+    term: Option<TermJson>,
+    follows: Option<ProcessJson>,
 }
 
-impl From<Standing> for Stands {
-    fn from(standing: Standing) -> Stands {
-        Stands {
-            role: role(standing.role),
-            title: standing.title,
-            reign: standing.reign.map(Named::from),
-            follows: standing.follows.map(Peer),
+impl From<RoleState> for RoleStateJson {
+    fn from(role_state: RoleState) -> RoleStateJson {
+        RoleStateJson {
+            role: role_id(role_state.role),
+            title: role_state.label_id,
+            term: role_state.term.map(TermJson::from),
+            follows: role_state.leader.map(ProcessJson),
         }
     }
 }

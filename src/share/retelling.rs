@@ -1,99 +1,103 @@
-//! The history of a run, from its first event to a moment: as JSON lines, or as a log that ShiViz draws.
+//! Replays a recording to export its full event history, as JSON Lines or as a ShiViz log.
 
-use super::event_lines::{EventLine, Head};
-use super::json::line::add_line;
-use super::shiviz::Clocks;
-use crate::playback::director::Director;
+use super::event_lines::{DisabledRulesLine, EventLine};
+use super::json::line::append_json_line;
+use super::shiviz::ShivizWriter;
+use crate::playback::director::Scheduler;
 use crate::playback::player::Moment;
 use crate::playback::recording::Recording;
-use crate::playback::runner::{run_through, run_to};
-use crate::scenarios::scenario::OpenError;
+use crate::playback::runner::{run_fast, run_to};
+use crate::scenarios::scenario::ScenarioError;
 use crate::sim::event::Event;
-use crate::sim::history::BOUND;
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 
-/// As many events as a file of the page holds: some two hundred megabytes.
-pub const MOST_EVENTS: u64 = 1_000_000;
+/// Limits an export to about 200 MB.
+pub const MAX_EXPORTED_EVENTS: u64 = 1_000_000;
 
-/// A file of events, and whether all of them are in it.
-pub struct Retelling {
+/// An exported event log, which may have been truncated.
+pub struct EventLog {
     pub text: String,
-    pub whole: bool,
+    pub is_complete: bool,
 }
 
-/// Plays a recording to a moment and hands over every event in turn, until `each` answers false.
+/// Replays a recording up to `until` and calls `on_event` for each event, until it returns false.
 ///
 /// # Errors
-/// The recording's scenario cannot be opened.
-pub fn retell(
+/// Fails if the scenario is invalid.
+pub fn replay_events(
     recording: &Recording,
     until: Moment,
-    each: &mut dyn FnMut(&Event, &dyn Simulation) -> bool,
-) -> Result<Box<dyn Simulation>, OpenError> {
-    let mut simulation = recording.scenario.open_with_history(BOUND)?;
-    let mut director = Director::new(recording);
-    let mut told = 0;
-    let mut tell = |simulation: &dyn Simulation| {
-        while let Some(event) = simulation.history().event(told) {
-            told += 1;
-            if !each(event, simulation) {
+    on_event: &mut dyn FnMut(&Event, &dyn Simulation) -> bool,
+) -> Result<Box<dyn Simulation>, ScenarioError> {
+    let mut simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+    let mut scheduler = Scheduler::new(recording);
+    let mut next_id = 0;
+    let mut emit_new_events = |simulation: &dyn Simulation| {
+        while let Some(event) = simulation.history().event(next_id) {
+            next_id += 1;
+            if !on_event(event, simulation) {
                 return false;
             }
         }
         true
     };
-    if tell(simulation.as_ref()) {
-        run_to(simulation.as_mut(), &mut director, &recording.interventions, until, tell);
+    if emit_new_events(simulation.as_ref()) {
+        run_to(simulation.as_mut(), &mut scheduler, &recording.actions, until, emit_new_events);
     }
     Ok(simulation)
 }
 
-/// Plays a recording to a moment without telling of it, which is faster. `kept` is how many events of its history are
-/// kept; with none the history has no digest.
+/// Replays a recording up to `until`, faster than `replay_events`. The history keeps `history_len` events, and has no
+/// digest if that is 0.
 ///
 /// # Errors
-/// As [`retell`].
-pub fn play(recording: &Recording, until: Moment, kept: usize) -> Result<Box<dyn Simulation>, OpenError> {
-    let mut simulation = recording.scenario.open_with_history(kept)?;
-    let mut director = Director::new(recording);
-    let acts = &recording.interventions;
-    match until.done {
-        u64::MAX => run_through(simulation.as_mut(), &mut director, acts, until.at),
-        _ => run_to(simulation.as_mut(), &mut director, acts, until, |_| true),
+/// Fails if the scenario is invalid.
+pub fn replay_to(
+    recording: &Recording,
+    until: Moment,
+    history_len: usize,
+) -> Result<Box<dyn Simulation>, ScenarioError> {
+    let mut simulation = recording.scenario.open_with_history(history_len)?;
+    let mut scheduler = Scheduler::new(recording);
+    let user_actions = &recording.actions;
+    match until.steps {
+        u64::MAX => run_fast(simulation.as_mut(), &mut scheduler, user_actions, until.at),
+        _ => run_to(simulation.as_mut(), &mut scheduler, user_actions, until, |_| true),
     };
     Ok(simulation)
 }
 
-/// One object a line, as `conclave-cli run --events` prints them.
+/// Exports one JSON object per event, in the format of `conclave-cli run --events`.
 ///
 /// # Errors
-/// As [`retell`].
-pub fn json_lines(recording: &Recording, until: Moment) -> Result<Retelling, OpenError> {
-    let (mut text, mut whole) = (Vec::new(), true);
-    if let Some(head) = Head::of(recording) {
-        add_line(&head, &mut text);
+/// Fails if the scenario is invalid.
+pub fn export_json_lines(recording: &Recording, until: Moment) -> Result<EventLog, ScenarioError> {
+    let (mut text, mut is_complete) = (Vec::new(), true);
+    if let Some(header) = DisabledRulesLine::from_recording(recording) {
+        append_json_line(&header, &mut text);
     }
-    retell(recording, until, &mut |event, simulation| {
-        whole = event.id < MOST_EVENTS;
-        if whole {
-            add_line(&EventLine::of(event, simulation, recording.scenario.algorithm), &mut text);
+    replay_events(recording, until, &mut |event, simulation| {
+        is_complete = event.id < MAX_EXPORTED_EVENTS;
+        if is_complete {
+            append_json_line(&EventLine::new(event, simulation, recording.scenario.algorithm), &mut text);
         }
-        whole
+        is_complete
     })?;
-    Ok(Retelling { text: String::from_utf8(text).unwrap_or_default(), whole })
+    Ok(EventLog { text: String::from_utf8(text).unwrap_or_default(), is_complete })
 }
 
-/// A log for ShiViz; see [`Clocks`].
+/// Exports the events with vector clocks, in the format that ShiViz reads.
 ///
 /// # Errors
-/// As [`retell`].
-pub fn shiviz(recording: &Recording, until: Moment) -> Result<Retelling, OpenError> {
-    let mut clocks = Clocks::new(recording);
-    let mut text = Clocks::head();
-    let mut whole = true;
-    retell(recording, until, &mut |event, simulation| {
-        whole = clocks.write(event, simulation, &mut text);
-        whole
+/// Fails if the scenario is invalid.
+pub fn export_shiviz(recording: &Recording, until: Moment) -> Result<EventLog, ScenarioError> {
+    let mut writer = ShivizWriter::new(recording);
+    let mut text = ShivizWriter::header();
+    let mut is_complete = true;
+    replay_events(recording, until, &mut |event, simulation| {
+        is_complete = writer.write_event(event, simulation, &mut text);
+        is_complete
     })?;
-    Ok(Retelling { text, whole })
+    Ok(EventLog { text, is_complete })
 }

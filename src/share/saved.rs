@@ -1,9 +1,9 @@
-//! Files as people save them: the text in them, whatever its encoding, or what they are instead.
+//! Decodes UTF-8 and UTF-16 files, and identifies unsupported file types for error messages.
 
-use super::document::Problem;
+use super::document::DocumentError;
 
-/// How files begin that hold no text.
-fn signatures() -> [(&'static [u8], &'static str); 23] {
+/// The magic numbers of common binary formats.
+fn binary_signatures() -> [(&'static [u8], &'static str); 23] {
     [
         (b"\x89PNG", t!("files-format-image")),
         (b"\xff\xd8\xff", t!("files-format-image")),
@@ -31,28 +31,29 @@ fn signatures() -> [(&'static [u8], &'static str); 23] {
     ]
 }
 
-/// What a file is that holds no text, by how it begins.
-pub fn no_text(bytes: &[u8]) -> Option<&'static str> {
-    // Short marks are those of a picture or a program only where letters cannot follow.
-    let begins = |(mark, _): &(&[u8], &str)| bytes.starts_with(mark) && (mark.len() > 2 || is_binary(bytes));
-    signatures().into_iter().find(begins).map(|(_, what)| what)
+/// Describes a binary file's format, if its magic number is known.
+pub fn detect_binary_format(bytes: &[u8]) -> Option<&'static str> {
+    // Text can start with a two-byte signature such as `BM`, so those also require binary content.
+    let has_prefix =
+        |(signature, _): &(&[u8], &str)| bytes.starts_with(signature) && (signature.len() > 2 || is_binary(bytes));
+    binary_signatures().into_iter().find(has_prefix).map(|(_, description)| description)
 }
 
 fn is_binary(bytes: &[u8]) -> bool {
     bytes.iter().take(1_000).any(|&byte| byte < 9)
 }
 
-/// The text of a file: UTF-8, or UTF-16 as Windows saves it.
+/// Decodes a file as UTF-8 or UTF-16, with or without a byte order mark.
 ///
 /// # Errors
-/// What the file is instead, or where it is broken.
-pub fn text(bytes: Vec<u8>) -> Result<String, Problem> {
-    let wrong = |line: u32, message: String| Problem { line, path: String::new(), message };
-    if let Some(what) = no_text(&bytes) {
-        return Err(wrong(1, t!("files-not-a-scenario", format = what)));
+/// Fails if the file is binary or its encoding is invalid.
+pub fn decode_text(bytes: Vec<u8>) -> Result<String, DocumentError> {
+    let error_at = |line: u32, message: String| DocumentError { line, path: String::new(), message };
+    if let Some(description) = detect_binary_format(&bytes) {
+        return Err(error_at(1, t!("files-not-a-scenario", format = description)));
     }
     let big_endian = match bytes.as_slice() {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(wrong(1, t!("files-not-utf8").into())),
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(error_at(1, t!("files-not-utf8").into())),
         [0xff, 0xfe, ..] => Some(false),
         [0xfe, 0xff, ..] => Some(true),
         &[first, 0, second, 0, ..] if first > 0 && second > 0 => Some(false),
@@ -66,18 +67,18 @@ pub fn text(bytes: Vec<u8>) -> Result<String, Problem> {
             _ => 0xd800,
         });
         let text: Result<String, _> = char::decode_utf16(units).collect();
-        return text.map_err(|_| wrong(1, t!("files-invalid-utf16").into()));
+        return text.map_err(|_| error_at(1, t!("files-invalid-utf16").into()));
     }
     if is_binary(&bytes) {
-        return Err(wrong(1, t!("files-not-a-scenario", format = t!("files-format-binary"))));
+        return Err(error_at(1, t!("files-not-a-scenario", format = t!("files-format-binary"))));
     }
     String::from_utf8(bytes).map_err(|error| {
-        let good = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        wrong(1 + good.iter().filter(|&&byte| byte == b'\n').count() as u32, t!("files-not-utf8").into())
+        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+        error_at(1 + valid.iter().filter(|&&byte| byte == b'\n').count() as u32, t!("files-not-utf8").into())
     })
 }
 
-/// How lines begin that are written for other programs.
+/// The prefixes that identify other text formats.
 fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
     [
         (t!("files-format-html"), &["<!doctype html", "<html"]),
@@ -108,20 +109,20 @@ fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
     ]
 }
 
-/// What a text is that is no document at all, by its first lines.
-pub fn something_else(text: &str) -> Option<&'static str> {
+/// Guesses from the first lines whether a text is in another format, such as HTML, INI or a log.
+pub fn detect_text_format(text: &str) -> Option<&'static str> {
     let lines = || text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
-    let mut told = lines().filter(|line| !line.starts_with('#') || line.starts_with("#!"));
-    let (first, second) = (told.next()?, told.next().unwrap_or(""));
-    let begins = |beginning: &&str| first.get(..beginning.len()).is_some_and(|it| it.eq_ignore_ascii_case(beginning));
-    if let Some((what, _)) = text_prefixes().into_iter().find(|(_, beginnings)| beginnings.iter().any(begins)) {
-        return Some(what);
+    let mut content = lines().filter(|line| !line.starts_with('#') || line.starts_with("#!"));
+    let (first, second) = (content.next()?, content.next().unwrap_or(""));
+    let has_prefix = |prefix: &&str| first.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+    if let Some((description, _)) = text_prefixes().into_iter().find(|(_, prefixes)| prefixes.iter().any(has_prefix)) {
+        return Some(description);
     }
     let is_object = first.starts_with('{') && first.ends_with('}');
-    let is_logged = ["\"level\":", "\"msg\":", "\"message\":"].iter().any(|field| first.contains(field));
+    let has_log_fields = ["\"level\":", "\"msg\":", "\"message\":"].iter().any(|field| first.contains(field));
     Some(match first {
         _ if is_object && second.starts_with('{') => t!("files-format-json-lines"),
-        _ if is_object && is_logged || lines().take(3).any(is_of_a_log) => t!("files-format-log"),
+        _ if is_object && has_log_fields || lines().take(3).any(is_log_line) => t!("files-format-log"),
         _ if first.starts_with('[') && first.ends_with(']') && is_assignment(second) => t!("files-format-ini"),
         _ if is_assignment(first) => t!("files-format-ini"),
         _ if lines().any(|line| line.starts_with("```")) => t!("files-format-markdown"),
@@ -129,27 +130,27 @@ pub fn something_else(text: &str) -> Option<&'static str> {
     })
 }
 
-/// It begins with a time or an address, names how grave it is, or has a time of day near its beginning.
-fn is_of_a_log(line: &str) -> bool {
+/// Whether a line starts with a timestamp, an IP address or a log level, or has a time of day near its start.
+fn is_log_line(line: &str) -> bool {
     const LEVELS: [&str; 8] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "ERROR", "FATAL", "level"];
     let start = line.trim_start_matches(['[', '(', '<', '"']);
     let shape: String = start.chars().take(60).map(|c| if c.is_ascii_digit() { '0' } else { c }).collect();
-    let begins = |shapes: &[&str]| shapes.iter().any(|known| shape.starts_with(known));
-    if begins(&["0000-00-00", "0000/00/00", "00:00:00", "I0000 ", "W0000 ", "E0000 ", "0000000000"]) {
+    let has_prefix = |shapes: &[&str]| shapes.iter().any(|known| shape.starts_with(known));
+    if has_prefix(&["0000-00-00", "0000/00/00", "00:00:00", "I0000 ", "W0000 ", "E0000 ", "0000000000"]) {
         return true;
     }
-    // `title: at 10:00:00` is a field.
+    // `title: at 10:00:00` is a YAML field.
     let is_field =
         line.split(' ').next().is_some_and(|word| word.ends_with(':') && word.starts_with(char::is_alphabetic));
     if line.starts_with(['#', '/', '"', '{', '-']) || is_field && !line.starts_with("INFO:") {
         return false;
     }
     let first_word = line.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
-    let address = line.split(' ').next().unwrap_or("").split('.').filter(|part| part.parse::<u8>().is_ok());
-    shape.contains("00:00:00") || address.count() == 4 || first_word.is_some_and(|word| LEVELS.contains(&word))
+    let ip_octets = line.split(' ').next().unwrap_or("").split('.').filter(|part| part.parse::<u8>().is_ok());
+    shape.contains("00:00:00") || ip_octets.count() == 4 || first_word.is_some_and(|word| LEVELS.contains(&word))
 }
 
-/// `heartbeat = 100`
+/// Whether a line looks like `heartbeat = 100`.
 fn is_assignment(line: &str) -> bool {
     let name = line.split('=').next().unwrap_or("").trim();
     line.contains('=') && !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c))
@@ -160,11 +161,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_encoding_of_a_text_gives_the_text() {
+    fn decodes_utf8_and_utf16_with_or_without_bom() {
         let text = "title: é\r\nnodes: 3";
-        let wide: Vec<u16> = text.encode_utf16().collect();
-        let little: Vec<u8> = wide.iter().flat_map(|unit| unit.to_le_bytes()).collect();
-        let big: Vec<u8> = wide.iter().flat_map(|unit| unit.to_be_bytes()).collect();
+        let units: Vec<u16> = text.encode_utf16().collect();
+        let little: Vec<u8> = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
+        let big: Vec<u8> = units.iter().flat_map(|unit| unit.to_be_bytes()).collect();
         for bytes in [
             text.as_bytes().to_vec(),
             little.clone(),
@@ -172,22 +173,22 @@ mod tests {
             [b"\xff\xfe".to_vec(), little].concat(),
             [b"\xfe\xff".to_vec(), big].concat(),
         ] {
-            assert_eq!(super::text(bytes).expect("a text").trim_start_matches('\u{feff}'), text);
+            assert_eq!(decode_text(bytes).expect("valid text").trim_start_matches('\u{feff}'), text);
         }
-        assert_eq!(super::text(b"a: 1\nb: \xe9".to_vec()).expect_err("Latin-1").line, 2);
+        assert_eq!(decode_text(b"a: 1\nb: \xe9".to_vec()).expect_err("Latin-1").line, 2);
     }
 
     #[test]
-    fn what_is_no_document_is_called_by_its_name() {
-        for (bytes, what) in [
+    fn identifies_other_file_formats() {
+        for (bytes, description) in [
             (b"\x89PNG\r\n\x1a\n\0\0".as_slice(), t!("files-format-image")),
             (b"\x1f\x8b\x08\0\0\0", t!("files-format-compressed")),
             (b"MZ\x90\0\x03\0", t!("files-format-executable")),
             (b"\x05\x06\x07", t!("files-format-binary")),
         ] {
-            assert!(text(bytes.to_vec()).expect_err(what).message.contains(what));
+            assert!(decode_text(bytes.to_vec()).expect_err(description).message.contains(description));
         }
-        for (text, what) in [
+        for (text, description) in [
             ("\n<!DOCTYPE html><p>", Some(t!("files-format-html"))),
             ("2024-05-01T10:00:00Z INFO raft: became leader", Some(t!("files-format-log"))),
             ("Jan 02 15:04:05 host etcd[1]: x", Some(t!("files-format-log"))),
@@ -209,7 +210,7 @@ mod tests {
             ("# WARNING: slow\ntitle: an ERROR", None),
             ("title: ERROR on a level", None),
         ] {
-            assert_eq!(something_else(text), what, "{text}");
+            assert_eq!(detect_text_format(text), description, "{text}");
         }
     }
 }

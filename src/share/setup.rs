@@ -1,19 +1,19 @@
-//! What a run is made of before anybody interferes, as the set-up bar and the address name it.
+//! The configuration of a run before any user action, as chosen in the setup bar or in a URL.
 
-use crate::playback::director::Director;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner::run;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::catalogue::Story;
+use crate::scenarios::catalogue::BuiltinScenario;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::{Entry, Trigger};
 use crate::sim::simulation::Simulation;
 use crate::sim::store::Job;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 use crate::words::messages::run as say;
-use crate::words::stories::told;
+use crate::words::stories::localized_scenario;
 
-/// The speeds to choose from: simulated time per real time, as a numerator and a denominator.
+/// The playback speeds: ratios of simulated time to real time, as fractions.
 pub const SPEEDS: [(u32, u32); 14] = [
     (1, 1000),
     (1, 500),
@@ -30,33 +30,33 @@ pub const SPEEDS: [(u32, u32); 14] = [
     (5, 1),
     (10, 1),
 ];
-/// The first leader stands within this much of wall time.
-const PATIENCE: Micros = 3_200 * MILLISECOND;
+/// At the default speed, the first leader should be elected within this much real time.
+const TARGET_ELECTION_WALL_TIME: Micros = 3_200 * MILLISECOND;
 
-/// Among so many seeds the opening run is chosen: the one whose first leader stands soonest.
-const SEEDS_TRIED: u64 = 24;
-/// So long a run is waited for, if nobody leads.
-const GIVE_UP: Micros = 10 * SECOND;
-/// So much of the first leader is shown.
-const SOME_HISTORY: Micros = 400 * MILLISECOND;
-/// Nor are more steps taken to find out: a strange recording may be very busy.
-const MOST_STEPS: u64 = 50_000;
+/// The default run uses the seed from 1 to this number that elects a leader soonest.
+const CANDIDATE_SEEDS: u64 = 24;
+/// How long to simulate while waiting for the first leader.
+const ELECTION_WAIT_LIMIT: Micros = 10 * SECOND;
+/// How long after the first election a preview is taken.
+const PREVIEW_DELAY: Micros = 400 * MILLISECOND;
+/// Limits the wait for the first leader in scenarios that generate very many events.
+const MAX_STEPS: u64 = 50_000;
 
-/// The sizes that can be chosen.
-pub const SIZES: [u8; 6] = [3, 4, 5, 6, 7, 9];
+/// The cluster sizes that the setup bar offers.
+pub const CLUSTER_SIZES: [u8; 6] = [3, 4, 5, 6, 7, 9];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setup {
     pub scenario: Scenario,
-    /// The story it was chosen from, if any.
-    pub story: Option<&'static str>,
+    /// The id of the built-in scenario that this setup came from.
+    pub builtin: Option<&'static str>,
 }
 
 impl Setup {
-    /// What a visitor meets first.
-    pub fn opening(algorithm: Algorithm) -> Setup {
-        let preset = Scenario::opening_view(algorithm).preset;
-        Setup { scenario: Scenario::new(algorithm), story: None }.with_preset(preset).with_kindest_seed()
+    /// The setup that a new user sees for an algorithm.
+    pub fn default_for(algorithm: Algorithm) -> Setup {
+        let preset = Scenario::default_view(algorithm).preset;
+        Setup { scenario: Scenario::new(algorithm), builtin: None }.with_preset(preset).with_fastest_seed()
     }
 
     pub fn algorithm(&self) -> Algorithm {
@@ -69,7 +69,7 @@ impl Setup {
 
     pub fn with_nodes(mut self, nodes: u8) -> Setup {
         self.scenario.nodes = nodes;
-        self.plain()
+        self.without_script()
     }
 
     pub fn with_seed(mut self, seed: u64) -> Setup {
@@ -77,101 +77,103 @@ impl Setup {
         self
     }
 
-    fn with_kindest_seed(self) -> Setup {
-        let soonest = (1..=SEEDS_TRIED).min_by_key(|&seed| self.clone().with_seed(seed).first_leader());
-        self.with_seed(soonest.unwrap_or(1))
+    fn with_fastest_seed(self) -> Setup {
+        let fastest = (1..=CANDIDATE_SEEDS).min_by_key(|&seed| self.clone().with_seed(seed).first_election_time());
+        self.with_seed(fastest.unwrap_or(1))
     }
 
-    /// When the first leader stands; ten seconds if nobody does by then.
-    pub fn first_leader(&self) -> Micros {
-        let Ok(mut sim) = self.scenario.open() else { return GIVE_UP };
-        sim.judge_promises(false);
-        let goes_on =
-            |sim: &dyn Simulation| sim.kernel().measures.tenures.is_empty() && sim.kernel().steps < MOST_STEPS;
-        run(sim.as_mut(), &mut Director::new(&self.recording()), &[], GIVE_UP, goes_on);
-        if sim.kernel().measures.tenures.is_empty() { GIVE_UP } else { sim.now() }
+    /// The time of the first election, or `ELECTION_WAIT_LIMIT` if no leader is elected by then.
+    pub fn first_election_time(&self) -> Micros {
+        let Ok(mut sim) = self.scenario.open() else { return ELECTION_WAIT_LIMIT };
+        sim.set_invariant_checks(false);
+        let keep_running =
+            |sim: &dyn Simulation| sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS;
+        run(sim.as_mut(), &mut Scheduler::new(&self.recording()), &[], ELECTION_WAIT_LIMIT, keep_running);
+        if sim.kernel().metrics.tenures.is_empty() { ELECTION_WAIT_LIMIT } else { sim.now() }
     }
 
-    /// Which of the [`SPEEDS`] a run begins with: the slowest at which the first leader stands in time.
+    /// The index in `SPEEDS` of the slowest speed that shows the first election within `TARGET_ELECTION_WALL_TIME`.
     pub fn default_speed(&self) -> usize {
-        let at = self.first_leader();
-        let fits = |&(over, under): &(u32, u32)| at * u64::from(under) / u64::from(over) <= PATIENCE;
-        let slowest = SPEEDS.iter().position(fits).unwrap_or(10);
+        let at = self.first_election_time();
+        let is_fast_enough = |&(numerator, denominator): &(u32, u32)| {
+            at * u64::from(denominator) / u64::from(numerator) <= TARGET_ELECTION_WALL_TIME
+        };
+        let slowest = SPEEDS.iter().position(is_fast_enough).unwrap_or(10);
         slowest.clamp(4, 10)
     }
 
-    /// What to show of a run that stands still: a little after the first leader, unless its story begins before that. What
-    /// a script does within the first second only sets the scene.
-    pub fn telling_moment(&self) -> Micros {
-        let first = match self.scenario.script.first() {
-            Some(Entry { trigger: Trigger::At(at, _), .. }) if *at >= SECOND => at - SOME_HISTORY / 10,
-            _ => GIVE_UP,
+    /// The time to show in a paused preview: shortly after the first election, or just before the script starts if that
+    /// is earlier. A script that starts in the first second counts as setup.
+    pub fn preview_time(&self) -> Micros {
+        let first_fault = match self.scenario.script.first() {
+            Some(Entry { trigger: Trigger::At(at, _), .. }) if *at >= SECOND => at - PREVIEW_DELAY / 10,
+            _ => ELECTION_WAIT_LIMIT,
         };
-        (self.first_leader() + SOME_HISTORY).min(first)
+        (self.first_election_time() + PREVIEW_DELAY).min(first_fault)
     }
 
-    /// Takes up a named bundle of settings, and links to match it.
+    /// Switches to a preset, with a network latency that suits it.
     pub fn with_preset(mut self, preset: &'static str) -> Setup {
         self.scenario.preset = preset;
         self.scenario.settings.clear();
-        self.scenario.wires.latency = match preset {
+        self.scenario.network.latency = match preset {
             "wide" => (30 * MILLISECOND, 40 * MILLISECOND),
             _ => (10 * MILLISECOND, 20 * MILLISECOND),
         };
-        self.plain()
+        self.without_script()
     }
 
-    /// Another family with the same cluster on the same network.
+    /// Switches to another algorithm, keeping the cluster size, seed, network and workload.
     pub fn with_algorithm(self, algorithm: Algorithm) -> Setup {
-        let (wires, work, guard) = (self.scenario.wires, self.scenario.work, self.scenario.guard);
-        let next = Setup::opening(algorithm);
-        let wanted = self.scenario.preset;
-        let next = match algorithm.presets().contains(&wanted) {
-            true => next.with_preset(wanted),
+        let (network, work, guard) = (self.scenario.network, self.scenario.workload, self.scenario.store);
+        let next = Setup::default_for(algorithm);
+        let preset = self.scenario.preset;
+        let next = match algorithm.presets().contains(&preset) {
+            true => next.with_preset(preset),
             false => next,
         };
         let mut next = next.with_nodes(self.scenario.nodes).with_seed(self.scenario.seed);
-        next.scenario.wires = wires;
-        (next.scenario.work, next.scenario.guard) = (work, guard);
+        next.scenario.network = network;
+        (next.scenario.workload, next.scenario.store) = (work, guard);
         next
     }
 
-    /// Leaders do this with their office.
+    /// Sets the workload that leaders run.
     pub fn with_job(mut self, job: Job) -> Setup {
-        let is_new = self.scenario.work.job == Job::None;
-        self.scenario.work.job = job;
+        let is_new = self.scenario.workload.job == Job::None;
+        self.scenario.workload.job = job;
         if is_new {
-            (self.scenario.work.pace, self.scenario.work.takes) = (200 * MILLISECOND, 60 * MILLISECOND);
+            (self.scenario.workload.interval, self.scenario.workload.duration) = (200 * MILLISECOND, 60 * MILLISECOND);
         }
-        self.plain()
+        self.without_script()
     }
 
-    /// One of the catalogue's stories.
-    pub fn of_story(story: &'static Story) -> Setup {
-        Setup { scenario: told(story), story: Some(story.id) }
+    pub fn from_builtin(builtin: &'static BuiltinScenario) -> Setup {
+        Setup { scenario: localized_scenario(builtin), builtin: Some(builtin.id) }
     }
 
-    /// Whatever a recording starts from; a story if it is one.
-    pub fn of_scenario(scenario: Scenario) -> Setup {
-        let story = Story::all().find(|story| !scenario.script.is_empty() && told(story) == scenario);
-        Setup { scenario, story: story.map(|story| story.id) }
+    /// Wraps a scenario, and detects whether it is a built-in one.
+    pub fn from_scenario(scenario: Scenario) -> Setup {
+        let builtin = BuiltinScenario::all()
+            .find(|builtin| !scenario.script.is_empty() && localized_scenario(builtin) == scenario);
+        Setup { scenario, builtin: builtin.map(|builtin| builtin.id) }
     }
 
-    /// No story any more: nothing is scripted or told.
-    fn plain(mut self) -> Setup {
-        self.story = None;
+    /// Detaches the setup from its built-in scenario by clearing the texts, script and initial state.
+    fn without_script(mut self) -> Setup {
+        self.builtin = None;
         self.scenario.title.clear();
-        self.scenario.about.clear();
+        self.scenario.description.clear();
         self.scenario.script.clear();
         self.scenario.initial.clear();
         self
     }
 
-    /// `4 nodes: a majority is 3, so it survives only 1 failure.`
-    pub fn size_remark(&self) -> String {
+    /// A sentence that gives the quorum size and the number of failures that the cluster tolerates.
+    pub fn fault_tolerance_note(&self) -> String {
         let nodes = usize::from(self.scenario.nodes);
         let majority = nodes / 2 + 1;
-        let survives = nodes - majority;
-        say::cluster_size(nodes, majority, survives)
+        let tolerated = nodes - majority;
+        say::cluster_size(nodes, majority, tolerated)
     }
 }

@@ -1,70 +1,76 @@
-//! A history as ShiViz reads it (<https://bestchai.bitbucket.io/shiviz/>): every event with the vector clock of its
-//! place. Clocks come from the causes on the events: what follows from something elsewhere knows all that was known there.
+//! Writes logs for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), in which every event has a vector clock. Each
+//! event merges the clock of the event that caused it.
 
 use crate::playback::recording::Recording;
 use crate::sim::event::Event;
-use crate::sim::place::{Census, Place};
+use crate::sim::place::{ProcessId, Topology};
 use crate::sim::simulation::Simulation;
-use crate::words::act_line::disabled_rules;
-use crate::words::event_line::event_line;
+use crate::words::act_line::describe_disabled_rules;
+use crate::words::event_line::describe_event;
 use crate::words::lookup::Words;
 use std::fmt::Write;
 
-/// As many events are written: more than ShiViz can draw.
-const MOST_EVENTS: u64 = 100_000;
+/// This is already more than ShiViz can draw.
+const MAX_EVENTS: u64 = 100_000;
 
-/// ShiViz takes the first line as the expression to read the rest by, and the second as what parts executions: none.
-const HEAD: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<at>\\S+ ms) (?<event>.*)\n\n";
+/// ShiViz reads the first line as the parsing regex and the second, empty here, as the delimiter between executions.
+const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<at>\\S+ ms) (?<event>.*)\n\n";
 
-/// The clocks of all places after every event so far.
-pub struct Clocks {
+/// Tracks vector clocks and writes events in ShiViz format.
+pub struct ShivizWriter {
     words: Words,
-    census: Census,
-    /// The rules taken out in the run.
-    without: Vec<&'static str>,
-    /// One row for each event: the clock of its place right after it.
-    rows: Vec<u32>,
-    /// The present clock of each place.
-    now: Vec<Vec<u32>>,
+    topology: Topology,
+    disabled_rule_ids: Vec<&'static str>,
+    /// The vector clock after each event, flattened into one row per event.
+    event_clocks: Vec<u32>,
+    /// The current vector clock of each process.
+    process_clocks: Vec<Vec<u32>>,
 }
 
-impl Clocks {
-    pub fn new(recording: &Recording) -> Clocks {
-        let census = recording.scenario.census();
-        let slots = census.slots();
-        let words = Words::of(recording.scenario.algorithm.id());
-        Clocks { words, census, without: recording.taken_out(), rows: Vec::new(), now: vec![vec![0; slots]; slots] }
+impl ShivizWriter {
+    pub fn new(recording: &Recording) -> ShivizWriter {
+        let topology = recording.scenario.topology();
+        let slot_count = topology.slot_count();
+        let words = Words::for_algorithm(recording.scenario.algorithm.id());
+        ShivizWriter {
+            words,
+            topology,
+            disabled_rule_ids: recording.disabled_rules(),
+            event_clocks: Vec::new(),
+            process_clocks: vec![vec![0; slot_count]; slot_count],
+        }
     }
 
-    /// What comes before the first event.
-    pub fn head() -> String {
-        HEAD.into()
+    pub fn header() -> String {
+        HEADER.into()
     }
 
-    /// Writes the next event, on two lines. To be called with every event in turn; false once there are too many.
-    pub fn write(&mut self, event: &Event, simulation: &dyn Simulation, out: &mut String) -> bool {
-        if event.id >= MOST_EVENTS {
+    /// Writes an event as two lines. Must be called for every event in order. Returns false at `MAX_EVENTS`.
+    pub fn write_event(&mut self, event: &Event, simulation: &dyn Simulation, out: &mut String) -> bool {
+        if event.id >= MAX_EVENTS {
             return false;
         }
-        let slots = self.census.slots();
-        let slot = self.census.slot(event.place);
-        let clock = &mut self.now[slot];
+        let slot_count = self.topology.slot_count();
+        let slot = self.topology.slot(event.process);
+        let clock = &mut self.process_clocks[slot];
         let cause = event.cause.and_then(|cause| usize::try_from(cause).ok());
-        if let Some(known) = cause.and_then(|cause| self.rows.get(cause * slots..(cause + 1) * slots)) {
-            clock.iter_mut().zip(known).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
+        if let Some(cause_clock) =
+            cause.and_then(|cause| self.event_clocks.get(cause * slot_count..(cause + 1) * slot_count))
+        {
+            clock.iter_mut().zip(cause_clock).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
         }
         clock[slot] += 1;
-        let _ = write!(out, "{} {{", event.place);
+        let _ = write!(out, "{} {{", event.process);
         let mut comma = "";
         for (other, &count) in clock.iter().enumerate().filter(|&(_, &count)| count > 0) {
-            let place: Place = self.census.place(other);
-            let _ = write!(out, "{comma}\"{place}\":{count}");
+            let process: ProcessId = self.topology.process_at(other);
+            let _ = write!(out, "{comma}\"{process}\":{count}");
             comma = ",";
         }
-        self.rows.extend_from_slice(clock);
-        let mut text = event_line(&self.words, simulation, event).text;
-        if event.id == 0 && !self.without.is_empty() {
-            text += &format!(" ({})", disabled_rules(&self.words, &self.without));
+        self.event_clocks.extend_from_slice(clock);
+        let mut text = describe_event(&self.words, simulation, event).text;
+        if event.id == 0 && !self.disabled_rule_ids.is_empty() {
+            text += &format!(" ({})", describe_disabled_rules(&self.words, &self.disabled_rule_ids));
         }
         let _ = writeln!(out, "}}\n{}.{:03} ms {text}", event.at / 1_000, event.at % 1_000);
         true

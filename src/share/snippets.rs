@@ -1,18 +1,18 @@
-//! What an author copies into a page: an address, a frame, a custom element, Markdown, and the forms of doc generators.
+//! Generates the snippets that embed a run in a page: an iframe, a custom element, Markdown, and variants for
+//! documentation generators.
 
-use super::export::frame::Origin;
-use super::export::sheet::SHEETS;
-use super::export::snapshot::snapshot;
+use super::export::frame::ExportContext;
+use super::export::sheet::BUNDLED_STYLESHEETS;
+use super::export::snapshot::export_snapshot;
 use super::setup::Setup;
-use super::source::Source;
+use super::source::RunSource;
 use super::theme::Theme;
-use super::url::encoded;
+use super::url::percent_encode;
 use crate::sim::time::MILLISECOND;
 use std::fmt::Write;
 
-/// In which language the page is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Form {
+pub enum SnippetFormat {
     #[default]
     Iframe,
     Element,
@@ -22,150 +22,155 @@ pub enum Form {
     MkDocs,
 }
 
-impl Form {
-    pub const ALL: [Form; 6] =
-        [Form::Iframe, Form::Element, Form::Markdown, Form::MdBook, Form::Docusaurus, Form::MkDocs];
+impl SnippetFormat {
+    pub const ALL: [SnippetFormat; 6] = [
+        SnippetFormat::Iframe,
+        SnippetFormat::Element,
+        SnippetFormat::Markdown,
+        SnippetFormat::MdBook,
+        SnippetFormat::Docusaurus,
+        SnippetFormat::MkDocs,
+    ];
 
     pub fn id(self) -> &'static str {
         match self {
-            Form::Iframe => "iframe",
-            Form::Element => "element",
-            Form::Markdown => "markdown",
-            Form::MdBook => "mdbook",
-            Form::Docusaurus => "docusaurus",
-            Form::MkDocs => "mkdocs",
+            SnippetFormat::Iframe => "iframe",
+            SnippetFormat::Element => "element",
+            SnippetFormat::Markdown => "markdown",
+            SnippetFormat::MdBook => "mdbook",
+            SnippetFormat::Docusaurus => "docusaurus",
+            SnippetFormat::MkDocs => "mkdocs",
         }
     }
 }
 
-/// A run in a frame, as an author wants it.
+/// The run to embed and the options that the author chose.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Frame {
-    /// Where Conclave lives, up to the last slash.
-    pub base: String,
-    /// The family's id.
-    pub family: String,
-    /// The parameters that name the run: `scene=raft-split-vote`, `n=5&seed=7`, `s=1...`.
-    pub run: String,
-    /// Other parameters of the address, in order.
+pub struct EmbedConfig {
+    /// The URL of the web app, up to and including the last slash.
+    pub base_url: String,
+    pub algorithm_id: String,
+    /// The URL parameters that specify the run: `scene=raft-split-vote`, `n=5&seed=7` or `s=1...`.
+    pub run_query: String,
+    /// The remaining URL parameters, in order.
     pub options: Vec<(&'static str, String)>,
     pub width: u32,
     pub height: u32,
     pub title: String,
-    /// The name of the file with its picture.
-    pub picture: String,
+    /// The file name of the preview image.
+    pub image_file: String,
 }
 
-impl Frame {
-    /// The page itself.
-    pub fn page(&self) -> String {
-        let moment = self.options.iter().find(|(key, _)| *key == "t");
-        let moment = moment.map_or_else(String::new, |(_, at)| format!("&t={}", encoded(at)));
-        format!("{}#/play/{}?{}{moment}", self.base, self.family, self.run)
+impl EmbedConfig {
+    /// The URL of the run on the Play page.
+    pub fn play_url(&self) -> String {
+        let start = self.options.iter().find(|(key, _)| *key == "t");
+        let start = start.map_or_else(String::new, |(_, at)| format!("&t={}", percent_encode(at)));
+        format!("{}#/play/{}?{}{start}", self.base_url, self.algorithm_id, self.run_query)
     }
 
-    /// The page as it is shown in a frame.
-    pub fn address(&self) -> String {
-        let mut address = format!("{}#/embed/{}?{}", self.base, self.family, self.run);
+    /// The URL of the run in the embedded player.
+    pub fn embed_url(&self) -> String {
+        let mut url = format!("{}#/embed/{}?{}", self.base_url, self.algorithm_id, self.run_query);
         for (key, value) in &self.options {
-            let _ = write!(address, "&{key}={}", encoded(value));
+            let _ = write!(url, "&{key}={}", percent_encode(value));
         }
-        address
+        url
     }
 
-    pub fn snippet(&self, form: Form) -> String {
-        match form {
-            Form::Iframe => self.iframe("style=\"border:0;max-width:100%\"", ""),
-            Form::Docusaurus => self.iframe("style={{border: 0, maxWidth: '100%'}}", " /"),
-            Form::Element => {
-                format!("<script src=\"{}embed.js\" defer></script>\n{}", attribute(&self.base), self.element())
+    pub fn snippet(&self, format: SnippetFormat) -> String {
+        match format {
+            SnippetFormat::Iframe => self.iframe("style=\"border:0;max-width:100%\"", ""),
+            SnippetFormat::Docusaurus => self.iframe("style={{border: 0, maxWidth: '100%'}}", " /"),
+            SnippetFormat::Element => {
+                format!("<script src=\"{}embed.js\" defer></script>\n{}", escape_html(&self.base_url), self.element())
             }
-            Form::MdBook => format!(
+            SnippetFormat::MdBook => format!(
                 "<!-- book.toml: [output.html] additional-js = [\"conclave.js\"], from examples/embed/mdbook -->\n{}",
                 self.element()
             ),
-            Form::MkDocs => {
+            SnippetFormat::MkDocs => {
                 format!(
                     "<!-- mkdocs.yml: extra_javascript: [{}embed.js] -->\n{}",
-                    attribute(&self.base),
+                    escape_html(&self.base_url),
                     self.element()
                 )
             }
-            Form::Markdown => {
-                format!("[![{}]({})]({})", bracketed(&self.title), self.picture, self.page())
+            SnippetFormat::Markdown => {
+                format!("[![{}]({})]({})", escape_markdown(&self.title), self.image_file, self.play_url())
             }
         }
     }
 
     fn iframe(&self, style: &str, end: &str) -> String {
-        let Frame { width, height, .. } = self;
+        let EmbedConfig { width, height, .. } = self;
         let close = if end.is_empty() { "></iframe>" } else { " />" };
         format!(
             "<iframe src=\"{}\" title=\"{}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" allow=\"fullscreen\" {style}{close}",
-            attribute(&self.address()),
-            attribute(&self.title)
+            escape_html(&self.embed_url()),
+            escape_html(&self.title)
         )
     }
 
     fn element(&self) -> String {
         let mut attributes =
-            match self.run.strip_prefix("scene=").map(|scene| scene.split_once('&').unwrap_or((scene, ""))) {
+            match self.run_query.strip_prefix("scene=").map(|scene| scene.split_once('&').unwrap_or((scene, ""))) {
                 Some((scene, "")) => {
-                    format!(" scenario=\"{}\" algorithm=\"{}\"", attribute(scene), attribute(&self.family))
+                    format!(" scenario=\"{}\" algorithm=\"{}\"", escape_html(scene), escape_html(&self.algorithm_id))
                 }
-                _ => format!(" link=\"{}\"", attribute(&self.page())),
+                _ => format!(" link=\"{}\"", escape_html(&self.play_url())),
             };
         for (key, value) in &self.options {
             let _ = match (*key, value.as_str()) {
-                // Of a link the moment is a part.
+                // The link already includes the start position.
                 ("t", _) if attributes.starts_with(" link") => Ok(()),
-                ("t", at) => write!(attributes, " start=\"{}\"", attribute(at)),
+                ("t", at) => write!(attributes, " start=\"{}\"", escape_html(at)),
                 ("autoplay" | "loop" | "lock", _) => write!(attributes, " {key}"),
-                (key, value) => write!(attributes, " {key}=\"{}\"", attribute(value)),
+                (key, value) => write!(attributes, " {key}=\"{}\"", escape_html(value)),
             };
         }
-        // The usual height is the one that fits.
+        // The default height means that the element sizes itself.
         let height = if self.height == 400 { "auto".to_owned() } else { self.height.to_string() };
         format!(
             "<leader-election{attributes} height=\"{height}\">\n  <a href=\"{}\">{}</a>\n</leader-election>",
-            attribute(&self.page()),
-            attribute(&self.title)
+            escape_html(&self.play_url()),
+            escape_html(&self.title)
         )
     }
 }
 
-/// A run for a page made by a program: the element, and inside of it, for readers without script, a picture that leads to
-/// the page of Conclave at `site`, and the document itself. It has no empty line, which would end HTML in Markdown.
+/// The custom element for a site generator, with fallback content for readers without JavaScript: an image that links
+/// to `site`, and the scenario file. The output has no blank lines, which would end an HTML block in Markdown.
 ///
 /// # Errors
-/// The moment that is to be shown is too far away.
-pub fn illustrated(source: &Source, site: &str, document: &str) -> Result<String, String> {
+/// Fails if the preview time takes too long to reach.
+pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> Result<String, String> {
     let recording = &source.recordings[0];
     let scenario = &recording.scenario;
-    // As the page opens it: before what befalls it, so that Play shows that.
-    let moment = Setup::of_scenario(scenario.clone()).telling_moment();
-    let player = source.shown(recording, Some(moment))?;
-    let origin = Origin::of(recording, "", SHEETS, Theme::Auto);
+    // Start before the first fault, as the web app does, so that pressing Play shows it.
+    let start = Setup::from_scenario(scenario.clone()).preview_time();
+    let player = source.player_at(recording, Some(start))?;
+    let origin = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto);
     let title = match scenario.title.as_str() {
         "" => origin.signature(),
         title => title.to_owned(),
     };
     Ok(format!(
         "<leader-election link=\"{}\" start=\"{}\" height=\"auto\">\n<a href=\"{}\"><img alt=\"{}\" src=\"data:image/svg+xml,{}\"></a>\n<pre><code>{}</code></pre>\n</leader-election>",
-        attribute(&source.address),
+        escape_html(&source.url),
         player.now() / MILLISECOND,
-        attribute(&source.address_at(site)),
-        attribute(&title),
-        encoded(&snapshot(player.sim(), &origin)),
-        attribute(document.trim_end()).replace('\n', "&#10;"),
+        escape_html(&source.absolute_url(site)),
+        escape_html(&title),
+        percent_encode(&export_snapshot(player.sim(), &origin)),
+        escape_html(document.trim_end()).replace('\n', "&#10;"),
     ))
 }
 
-/// Inside an attribute or a text of HTML; in JSX too, braces would begin an expression.
-fn attribute(text: &str) -> String {
+/// Escapes text for an HTML attribute or element. Braces are escaped too, because they start an expression in JSX.
+fn escape_html(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for c in text.chars() {
+        match c {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
@@ -178,14 +183,14 @@ fn attribute(text: &str) -> String {
     out
 }
 
-/// Inside the brackets of a Markdown link.
-fn bracketed(text: &str) -> String {
+/// Escapes the text of a Markdown link.
+fn escape_markdown(text: &str) -> String {
     let mut out = String::new();
-    for letter in text.chars() {
-        if matches!(letter, '[' | ']' | '\\' | '<' | '`' | '*' | '_' | '!') {
+    for c in text.chars() {
+        if matches!(c, '[' | ']' | '\\' | '<' | '`' | '*' | '_' | '!') {
             out.push('\\');
         }
-        out.push(if letter.is_control() { ' ' } else { letter });
+        out.push(if c.is_control() { ' ' } else { c });
     }
     out
 }
@@ -194,59 +199,60 @@ fn bracketed(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn frame() -> Frame {
-        Frame {
-            base: "https://conclave.example/".into(),
-            family: "raft".into(),
-            run: "scene=raft-split-vote".into(),
+    fn config() -> EmbedConfig {
+        EmbedConfig {
+            base_url: "https://conclave.example/".into(),
+            algorithm_id: "raft".into(),
+            run_query: "scene=raft-split-vote".into(),
             options: vec![("t", "1058".into()), ("theme", "dark".into()), ("lock", "1".into())],
             width: 640,
             height: 400,
             title: "A \"split\" <vote> & {more}".into(),
-            picture: "conclave-raft-seed-1.svg".into(),
+            image_file: "conclave-raft-seed-1.svg".into(),
         }
     }
 
     #[test]
-    fn addresses_say_what_was_chosen() {
+    fn urls_include_the_chosen_options() {
         assert_eq!(
-            frame().address(),
+            config().embed_url(),
             "https://conclave.example/#/embed/raft?scene=raft-split-vote&t=1058&theme=dark&lock=1"
         );
-        assert_eq!(frame().page(), "https://conclave.example/#/play/raft?scene=raft-split-vote&t=1058");
-        let named = Frame { options: vec![("caption", "a&b #1".into())], ..frame() };
-        assert!(named.address().ends_with("&caption=a%26b%20%231"));
+        assert_eq!(config().play_url(), "https://conclave.example/#/play/raft?scene=raft-split-vote&t=1058");
+        let captioned = EmbedConfig { options: vec![("caption", "a&b #1".into())], ..config() };
+        assert!(captioned.embed_url().ends_with("&caption=a%26b%20%231"));
     }
 
     #[test]
-    fn nothing_breaks_out_of_a_snippet() {
-        for form in Form::ALL {
-            let text = frame().snippet(form);
-            // Markdown takes a backslash for what is to be read as it stands.
+    fn titles_are_escaped_in_every_format() {
+        for format in SnippetFormat::ALL {
+            let text = config().snippet(format);
+            // Markdown escapes with a backslash.
             assert!(!text.replace("\\<", "").contains("<vote>"), "{text}");
-            if form != Form::Markdown {
+            if format != SnippetFormat::Markdown {
                 assert!(!text.contains("{more}") && text.contains("&quot;split&quot;"), "{text}");
             }
         }
         assert_eq!(
-            frame().snippet(Form::Iframe),
+            config().snippet(SnippetFormat::Iframe),
             "<iframe src=\"https://conclave.example/#/embed/raft?scene=raft-split-vote&amp;t=1058&amp;theme=dark&amp;lock=1\" title=\"A &quot;split&quot; &lt;vote&gt; &amp; &#123;more&#125;\" width=\"640\" height=\"400\" loading=\"lazy\" allow=\"fullscreen\" style=\"border:0;max-width:100%\"></iframe>"
         );
     }
 
     #[test]
-    fn the_element_names_the_story_or_carries_the_run() {
-        let text = frame().snippet(Form::Element);
+    fn element_uses_a_builtin_id_or_a_link() {
+        let text = config().snippet(SnippetFormat::Element);
         assert!(text.starts_with("<script src=\"https://conclave.example/embed.js\" defer></script>\n"));
         assert!(text.contains(
             " scenario=\"raft-split-vote\" algorithm=\"raft\" start=\"1058\" theme=\"dark\" lock height=\"auto\""
         ));
-        let own = Frame { run: "s=1.abc.de".into(), ..frame() };
+        let shared = EmbedConfig { run_query: "s=1.abc.de".into(), ..config() };
         assert!(
-            own.snippet(Form::Element)
+            shared
+                .snippet(SnippetFormat::Element)
                 .contains(" link=\"https://conclave.example/#/play/raft?s=1.abc.de&amp;t=1058\" theme")
         );
-        assert!(frame().snippet(Form::Docusaurus).contains("style={{border: 0, maxWidth: '100%'}} />"));
-        assert!(frame().snippet(Form::Markdown).starts_with("[![A \"split\" \\<vote>"));
+        assert!(config().snippet(SnippetFormat::Docusaurus).contains("style={{border: 0, maxWidth: '100%'}} />"));
+        assert!(config().snippet(SnippetFormat::Markdown).starts_with("[![A \"split\" \\<vote>"));
     }
 }

@@ -1,136 +1,139 @@
-//! What a text that is handed over is to run: a document, a link, an address, or a story by its name.
+//! Loads a run from any supported input: a scenario file, a share link, a URL or the id of a built-in scenario.
 
-use super::address::{Address, Page, Run, View};
-use super::document::{Problem, check_run};
+use super::address::{AppRoute, Page, RunSpec, ViewOptions};
+use super::document::{DocumentError, validate_scenario};
 use super::export::frame::safe_link;
-use super::export::span::telling_moment;
-use super::link::Link;
+use super::export::span::default_time;
+use super::link::ShareLink;
 use super::url::Url;
-use crate::playback::arrival::Arrival;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::{Moment, Player};
 use crate::playback::recording::Recording;
-use crate::scenarios::catalogue::Story;
+use crate::scenarios::catalogue::BuiltinScenario;
 use crate::sim::time::{Micros, SECOND};
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 
-/// Documents do not say how long they are to run.
-const USUAL_LENGTH: Micros = 10 * SECOND;
+/// Scenario files don't specify how long to run.
+const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
 
 #[derive(Clone, Debug)]
-pub struct Source {
-    /// One, or the two of a comparison.
+pub struct RunSource {
+    /// One recording, or two for a comparison.
     pub recordings: Vec<Recording>,
-    /// What its address says besides.
-    pub view: View,
-    /// What was shared, with everything done in it.
-    pub link: Option<Link>,
-    /// Where the page shows it.
-    pub address: String,
-    /// What is doubtful about a document: it runs, but will hardly do what it is for.
-    pub doubts: Vec<Problem>,
+    /// The view options in the URL.
+    pub view: ViewOptions,
+    /// The share link, if the input contained one.
+    pub link: Option<ShareLink>,
+    /// A URL or fragment that opens the run in the web app.
+    pub url: String,
+    /// Warnings about a scenario file that is valid but probably a mistake.
+    pub warnings: Vec<DocumentError>,
 }
 
-impl Source {
-    /// Whether this text is one by itself, rather than the name of a file with one.
-    pub fn is_like(text: &str) -> bool {
-        Url::is_like(text) || Story::by_id(text).is_some()
+impl RunSource {
+    /// Whether `text` is a URL, a link or a built-in scenario id, as opposed to a file name.
+    pub fn is_reference(text: &str) -> bool {
+        Url::looks_like_url(text) || BuiltinScenario::by_id(text).is_some()
     }
 
     /// # Errors
-    /// What is wrong with it, a sentence each; never empty.
-    pub fn read(text: &str) -> Result<Source, Vec<String>> {
-        if let Some(story) = Story::by_id(text.trim()) {
-            let scenario = story.scenario();
-            let address = format!("#/play/{}?scene={}", scenario.algorithm.id(), story.id);
-            return Ok(Source { address, ..Source::of(vec![Recording::new(scenario)]) });
+    /// Returns at least one message for the user.
+    pub fn parse(text: &str) -> Result<RunSource, Vec<String>> {
+        if let Some(builtin) = BuiltinScenario::by_id(text.trim()) {
+            let scenario = builtin.scenario();
+            let url = format!("#/play/{}?scene={}", scenario.algorithm.id(), builtin.id);
+            return Ok(RunSource { url, ..RunSource::new(vec![Recording::new(scenario)]) });
         }
-        if Url::is_like(text) {
-            return read_address(text);
+        if Url::looks_like_url(text) {
+            return parse_url(text);
         }
-        match check_run(text) {
-            Ok((recording, doubts)) => Ok(Source { doubts, ..Source::of_document(recording) }),
-            Err(problems) => Err(problems.iter().map(ToString::to_string).collect()),
+        match validate_scenario(text) {
+            Ok((recording, warnings)) => Ok(RunSource { warnings, ..RunSource::from_recording(recording) }),
+            Err(errors) => Err(errors.iter().map(ToString::to_string).collect()),
         }
     }
 
-    pub fn of_document(recording: Recording) -> Source {
-        Source { address: address_of(&recording), ..Source::of(vec![recording]) }
+    pub fn from_recording(recording: Recording) -> RunSource {
+        RunSource { url: share_url(&recording), ..RunSource::new(vec![recording]) }
     }
 
-    /// Its address where Conclave lives at `base`.
-    pub fn address_at(&self, base: &str) -> String {
-        Source::based(&self.address, base)
+    /// The run's URL in a web app that is hosted at `base`.
+    pub fn absolute_url(&self, base: &str) -> String {
+        RunSource::resolve_url(&self.url, base)
     }
 
-    /// An address that says only which run it is needs the page before it, which a browser shows with a `#` of its own.
-    pub fn based(address: &str, base: &str) -> String {
+    /// Appends a bare fragment to `base`, replacing any fragment that `base` has. A full URL is returned unchanged.
+    pub fn resolve_url(url: &str, base: &str) -> String {
         let page = base.trim().split('#').next().unwrap_or_default();
-        if address.starts_with('#') { format!("{page}{address}") } else { address.to_owned() }
+        if url.starts_with('#') { format!("{page}{url}") } else { url.to_owned() }
     }
 
-    fn of(recordings: Vec<Recording>) -> Source {
-        Source { recordings, view: View::default(), link: None, address: String::new(), doubts: Vec::new() }
+    fn new(recordings: Vec<Recording>) -> RunSource {
+        RunSource { recordings, view: ViewOptions::default(), link: None, url: String::new(), warnings: Vec::new() }
     }
 
-    /// How far a run of it is played, if nobody says so.
-    pub fn end(&self, recording: &Recording) -> Moment {
-        let at = |at| Moment { at, done: u64::MAX };
-        match (self.view.stop, &self.link, self.view.at) {
+    /// The moment at which to stop a run if the caller doesn't specify one.
+    pub fn end_moment(&self, recording: &Recording) -> Moment {
+        let at = |at| Moment { at, steps: u64::MAX };
+        match (self.view.stop, &self.link, self.view.start) {
             (Some(stop), ..) => at(stop),
-            // One that was written from a document was never at any moment.
-            (None, Some(link), _) if link.moment.at > 0 || !link.witnesses.is_empty() => link.moment,
-            // From its very start there is nothing to tell.
-            (None, None, Some(arrival)) if arrival != Arrival::START => {
-                self.arrived(recording, arrival).map_or(at(USUAL_LENGTH), |player| player.moment())
+            // A link that was generated from a scenario file has no meaningful position.
+            (None, Some(link), _) if link.moment.at > 0 || !link.replay_checks.is_empty() => link.moment,
+            // Stopping at the very start would produce no output.
+            (None, None, Some(position)) if position != SeekTarget::START => {
+                self.seek(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
             }
-            _ => at(USUAL_LENGTH),
+            _ => at(DEFAULT_RUN_DURATION),
         }
     }
 
-    /// The run at the moment that is to be shown, if nobody names one: the address's, the link's, or a telling one.
+    /// A player positioned at `requested`, or else at the URL's start, the link's moment or a default preview time.
     ///
     /// # Errors
-    /// The way to it is too long to be played at once.
-    pub fn shown(&self, recording: &Recording, wanted: Option<Micros>) -> Result<Player, String> {
-        let of_link = self.link.as_ref().map(|link| Arrival::Moment(link.moment));
-        let arrival = match wanted.map(Arrival::At).or(self.view.at).or(of_link) {
-            Some(arrival) => arrival,
-            None => Arrival::At(telling_moment(recording)?),
+    /// Fails if the position takes too long to reach.
+    pub fn player_at(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, String> {
+        let link_position = self.link.as_ref().map(|link| SeekTarget::Moment(link.moment));
+        let position = match requested.map(SeekTarget::At).or(self.view.start).or(link_position) {
+            Some(position) => position,
+            None => SeekTarget::At(default_time(recording)?),
         };
-        self.arrived(recording, arrival)
+        self.seek(recording, position)
     }
 
-    /// As the page does it, so that what is told is what the page shows.
-    fn arrived(&self, recording: &Recording, arrival: Arrival) -> Result<Player, String> {
-        let mut player = Player::new(recording.clone()).map_err(|error| cannot_open(&error))?;
-        if player.arrive(arrival) { Ok(player) } else { Err(t!("url-seek-too-far").to_owned()) }
+    /// Seeks the way the web app does, so that both show the same state.
+    fn seek(&self, recording: &Recording, position: SeekTarget) -> Result<Player, String> {
+        let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
+        if player.seek_bounded(position) { Ok(player) } else { Err(t!("url-seek-too-far").to_owned()) }
     }
 }
 
-fn read_address(text: &str) -> Result<Source, Vec<String>> {
-    let Address { page, view, problems } = Address::read(text);
-    let problems: Vec<String> =
-        problems.iter().filter(|problem| problem.is_of_the_run()).map(ToString::to_string).collect();
-    if !problems.is_empty() {
-        return Err(problems);
+fn parse_url(text: &str) -> Result<RunSource, Vec<String>> {
+    let AppRoute { page, view, errors } = AppRoute::parse(text);
+    let errors: Vec<String> = errors.iter().filter(|error| error.affects_run()).map(ToString::to_string).collect();
+    if !errors.is_empty() {
+        return Err(errors);
     }
     let (recordings, link) = match page {
-        Page::Play(Run::New(setup)) | Page::Embed(Run::New(setup)) => (vec![setup.recording()], None),
-        Page::Play(Run::Shared(link)) | Page::Embed(Run::Shared(link)) | Page::Compare(_, Some(link)) => {
+        Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => (vec![setup.recording()], None),
+        Page::Play(RunSpec::Shared(link)) | Page::Embed(RunSpec::Shared(link)) | Page::Compare(_, Some(link)) => {
             (link.recordings(), Some(link))
         }
         Page::Compare(comparison, None) => ([0, 1].map(|side| comparison.setup(side).recording()).into(), None),
-        Page::Play(Run::Trial(..)) | Page::Embed(Run::Trial(..)) | Page::Learn { .. } | Page::Lab(_) | Page::Logs => {
+        Page::Play(RunSpec::Trial(..))
+        | Page::Embed(RunSpec::Trial(..))
+        | Page::Learn { .. }
+        | Page::Lab(_)
+        | Page::Logs => {
             return Err(vec![t!("url-web-app-only").to_owned()]);
         }
     };
-    let is_address = text.contains('#') && safe_link(text).is_some();
-    let address = if is_address { text.trim().to_owned() } else { address_of(&recordings[0]) };
-    Ok(Source { recordings, view, link, address, doubts: Vec::new() })
+    let is_usable_url = text.contains('#') && safe_link(text).is_some();
+    let url = if is_usable_url { text.trim().to_owned() } else { share_url(&recordings[0]) };
+    Ok(RunSource { recordings, view, link, url, warnings: Vec::new() })
 }
 
-/// `#/play/raft?s=1...`: the run itself as an address.
-fn address_of(recording: &Recording) -> String {
-    let payload = Link::of_recording(recording.clone(), 0).write();
+/// A URL fragment that encodes the whole recording: `#/play/raft?s=1...`.
+fn share_url(recording: &Recording) -> String {
+    let payload = ShareLink::from_recording(recording.clone(), 0).encode();
     format!("#/play/{}?s={payload}", recording.scenario.algorithm.id())
 }

@@ -1,352 +1,382 @@
-//! A run in one JSON object: who led when, for how long nobody did, what was sent, what broke, where all stand.
+//! Summarizes a run as one JSON object: leaders, availability, message counts, violations and the final state of each
+//! process.
 
-use super::json::line::Fields;
-use super::printed::{Named, Of, Peer, Said, Stands, found_word};
+use super::json::line::OrderedMap;
+use super::printed::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
 use crate::scenarios::algorithm::Algorithm;
-use crate::sim::clients::{Clients, Outcome};
+use crate::sim::clients::{ClientHistory, RequestOutcome};
 use crate::sim::event::EventId;
-use crate::sim::flights::Tally;
-use crate::sim::inspection::Shown;
+use crate::sim::inspection::DisplayValue;
 use crate::sim::kernel::Kernel;
-use crate::sim::leader_work::{STORE_KIND, STORE_KINDS};
-use crate::sim::linearizability::{Judgement, StaleRead, judge};
+use crate::sim::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::property::{Break, Verdict};
-use crate::sim::request::{RequestId, Word};
-use crate::sim::settings::taken_out;
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Verdict, Violation};
+use crate::sim::request::{RequestId, ShortText};
+use crate::sim::settings::disabled_rule_ids;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Damage, Job};
+use crate::sim::store::{Job, WriteStats};
 use crate::sim::time::Micros;
-use crate::words::reads::stale_read;
+use crate::words::reads::describe_stale_read;
 use serde::{Serialize, Serializer};
 
-/// Counts by their names.
-type Counts = Fields<&'static str, u64>;
+type Counts = OrderedMap<&'static str, u64>;
 
 #[derive(Serialize)]
-pub struct Summary {
+pub struct RunSummary {
     kind: &'static str,
     algorithm: &'static str,
     seed: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     without: Option<Vec<&'static str>>,
     at_us: Micros,
-    leaders: Vec<Leader>,
+    leaders: Vec<LeaderTenure>,
     leaderless_us: Micros,
     majority_leaderless_us: Micros,
     multi_leader_us: Micros,
-    /// How the writes of clients ended.
+    /// Client writes, counted by outcome.
     requests: Counts,
-    /// How long they waited while nothing was committed.
+    /// How long client writes were pending while nothing was committed.
     uncommitted_us: Micros,
     lost_writes: u64,
     reads: Counts,
     linearizable: Option<bool>,
-    stale_reads: Vec<Stale>,
-    tokens: Vec<Issued>,
-    /// What became of the writes of leaders; all zeros if they do no work.
+    stale_reads: Vec<StaleReadJson>,
+    tokens: Vec<IssuedToken>,
+    /// The leaders' writes to the store, counted by outcome. All zero if there is no workload.
     store: Counts,
-    messages: Fields<&'static str, Sent>,
-    broken: Vec<Broken>,
-    withdrawn: Vec<Withdrawn>,
-    suspended: Vec<Suspended>,
-    nodes: Vec<Process>,
+    messages: OrderedMap<&'static str, MessageCounts>,
+    #[serde(rename = "broken")]
+    violations: Vec<ViolatedInvariant>,
+    withdrawn: Vec<WithdrawnInvariant>,
+    suspended: Vec<SuspendedInvariant>,
+    nodes: Vec<ProcessSummary>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    servers: Vec<Process>,
+    servers: Vec<ProcessSummary>,
     events: EventId,
     #[serde(skip_serializing_if = "Option::is_none")]
     wall_ms: Option<u64>,
 }
 
-impl Summary {
-    /// Of a run that has reached its end (`wait_until` has been called). `wall_ms` is how long running it took, if somebody
-    /// looked at a clock.
-    pub fn of(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> Summary {
+impl RunSummary {
+    /// Summarizes a finished run, on which `wait_until` has been called. `wall_ms` is the real time that it took, if
+    /// measured.
+    pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
         let kernel = simulation.kernel();
-        let (measures, clients) = (&kernel.measures, &kernel.clients);
-        let tally = clients.tally();
-        let Judgement { stale, gave_up } = judge(clients);
-        let properties = || simulation.properties().iter().map(|property| (property.promise.id, property.verdict));
-        Summary {
+        let (measures, clients) = (&kernel.metrics, &kernel.clients);
+        let tally = clients.write_counts();
+        let LinearizabilityReport { stale_reads: stale, incomplete: gave_up } = check_linearizability(clients);
+        let verdicts = || simulation.invariants().iter().map(|status| (status.invariant.id, status.verdict));
+        RunSummary {
             kind: "summary",
             algorithm: algorithm.id(),
             seed: kernel.seed,
-            without: (kernel.taken_out != 0).then(|| taken_out(simulation.switches(), kernel.taken_out).collect()),
+            without: (kernel.disabled_rules != 0)
+                .then(|| disabled_rule_ids(simulation.switches(), kernel.disabled_rules).collect()),
             at_us: kernel.now,
-            leaders: (0..measures.tenures.len()).map(|index| Leader::of(kernel, index)).collect(),
+            leaders: (0..measures.tenures.len()).map(|index| LeaderTenure::new(kernel, index)).collect(),
             leaderless_us: measures.leaderless,
             majority_leaderless_us: measures.majority_leaderless,
             multi_leader_us: measures.multi_leader,
-            requests: Fields(vec![
+            requests: OrderedMap(vec![
                 ("written", tally.written),
-                ("refused", tally.refused),
+                ("refused", tally.rejected),
                 ("unknown", tally.unknown),
                 ("unanswered", tally.unanswered),
             ]),
-            uncommitted_us: clients.uncommitted(kernel.now),
+            uncommitted_us: clients.stall_time(kernel.now),
             lost_writes: tally.lost,
-            reads: reads(clients),
+            reads: read_counts(clients),
             linearizable: if gave_up && stale.is_empty() { None } else { Some(stale.is_empty()) },
-            stale_reads: stale.iter().filter_map(|read| Stale::of(clients, read)).collect(),
-            tokens: tokens(kernel),
-            store: store(kernel.store.damage),
-            messages: messages(kernel, algorithm),
-            broken: properties().filter_map(|(promise, verdict)| Broken::of(promise, verdict)).collect(),
-            withdrawn: properties().filter_map(|(promise, verdict)| Withdrawn::of(promise, verdict)).collect(),
-            suspended: properties().filter_map(|(promise, verdict)| Suspended::of(promise, verdict)).collect(),
-            nodes: kernel.census.nodes().map(|place| Process::of(simulation, place)).collect(),
-            servers: (1..=kernel.census.servers).map(|n| Process::of(simulation, Place::Server(n))).collect(),
-            events: simulation.events(),
+            stale_reads: stale.iter().filter_map(|read| StaleReadJson::new(clients, read)).collect(),
+            tokens: issued_tokens(kernel),
+            store: store_counts(kernel.store.stats),
+            messages: message_counts(kernel, algorithm),
+            violations: verdicts()
+                .filter_map(|(invariant, verdict)| ViolatedInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            withdrawn: verdicts()
+                .filter_map(|(invariant, verdict)| WithdrawnInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            suspended: verdicts()
+                .filter_map(|(invariant, verdict)| SuspendedInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            nodes: kernel.topology.nodes().map(|process| ProcessSummary::new(simulation, process)).collect(),
+            servers: (1..=kernel.topology.servers)
+                .map(|n| ProcessSummary::new(simulation, ProcessId::Server(n)))
+                .collect(),
+            events: simulation.event_count(),
             wall_ms,
         }
     }
 }
 
 #[derive(Serialize)]
-struct Leader {
+struct LeaderTenure {
     #[serde(flatten)]
-    place: Of,
-    reign: Option<Named>,
+    process: ProcessField,
+    #[serde(rename = "reign")]
+    term: Option<TermJson>,
     from_us: Micros,
     until_us: Option<Micros>,
     zombie_us: Micros,
 }
 
-impl Leader {
-    fn of(kernel: &Kernel, index: usize) -> Leader {
-        let tenure = &kernel.measures.tenures[index];
-        Leader {
-            place: tenure.place.into(),
-            reign: tenure.reign.map(Named::from),
+impl LeaderTenure {
+    fn new(kernel: &Kernel, index: usize) -> LeaderTenure {
+        let tenure = &kernel.metrics.tenures[index];
+        LeaderTenure {
+            process: tenure.process.into(),
+            term: tenure.term.map(TermJson::from),
             from_us: tenure.from,
             until_us: tenure.until,
-            zombie_us: kernel.measures.zombie_of(index, kernel.now),
+            zombie_us: kernel.metrics.tenure_overlap(index, kernel.now),
         }
     }
 }
 
-fn reads(clients: &Clients) -> Counts {
-    let ended = |fits: fn(Outcome) -> bool| {
-        clients.all().filter(|(_, asked)| asked.is_read && fits(asked.outcome)).count() as u64
+fn read_counts(clients: &ClientHistory) -> Counts {
+    let count_reads = |predicate: fn(RequestOutcome) -> bool| {
+        clients.all().filter(|(_, request)| request.is_read && predicate(request.outcome)).count() as u64
     };
-    Fields(vec![
-        ("answered", ended(|outcome| matches!(outcome, Outcome::Read { .. }))),
-        ("refused", ended(|outcome| matches!(outcome, Outcome::Refused | Outcome::Unknown))),
-        ("unanswered", ended(|outcome| matches!(outcome, Outcome::Waits | Outcome::Unanswered))),
+    OrderedMap(vec![
+        ("answered", count_reads(|outcome| matches!(outcome, RequestOutcome::Read { .. }))),
+        ("refused", count_reads(|outcome| matches!(outcome, RequestOutcome::Rejected | RequestOutcome::Unknown))),
+        ("unanswered", count_reads(|outcome| matches!(outcome, RequestOutcome::Pending | RequestOutcome::Unanswered))),
     ])
 }
 
-/// A read whose answer fits no order of what clients did.
+/// A read whose result isn't linearizable.
 #[derive(Serialize)]
-struct Stale {
+struct StaleReadJson {
     request: RequestId,
     #[serde(flatten)]
-    place: Of,
+    process: ProcessField,
     asked_us: Micros,
     answered_us: Micros,
     #[serde(skip_serializing_if = "Option::is_none")]
-    found: Option<Option<Said<Word>>>,
+    found: Option<Option<AsString<ShortText>>>,
     against: Option<RequestId>,
-    why: String,
+    #[serde(rename = "why")]
+    reason: String,
 }
 
-impl Stale {
-    fn of(clients: &Clients, read: &StaleRead) -> Option<Stale> {
-        let asked = clients.request(read.read)?;
-        let found = if let Outcome::Read { found } = asked.outcome { found } else { None };
-        Some(Stale {
+impl StaleReadJson {
+    fn new(clients: &ClientHistory, read: &StaleRead) -> Option<StaleReadJson> {
+        let request = clients.request(read.read)?;
+        let found = if let RequestOutcome::Read { found } = request.outcome { found } else { None };
+        Some(StaleReadJson {
             request: read.read,
-            place: asked.place.into(),
-            asked_us: asked.asked.0,
-            answered_us: asked.answered.map_or(0, |(at, _)| at),
-            found: found.map(found_word),
-            against: read.against,
-            why: stale_read(clients, read),
+            process: request.process.into(),
+            asked_us: request.invoked.0,
+            answered_us: request.completed.map_or(0, |(at, _)| at),
+            found: found.map(read_result),
+            against: read.witness,
+            reason: describe_stale_read(clients, read),
         })
     }
 }
 
-/// A token that a leader was given, and when the store first saw it.
+/// A fencing token that was issued to a leader, and when the store first saw it.
 #[derive(Serialize)]
-struct Issued {
+struct IssuedToken {
     #[serde(flatten)]
-    place: Of,
-    token: Named,
+    process: ProcessField,
+    token: TermJson,
     from_us: Micros,
     store_us: Option<Micros>,
 }
 
-fn tokens(kernel: &Kernel) -> Vec<Issued> {
-    let seen = |wanted| kernel.store.tokens.iter().find(|(_, token)| *token == wanted).map(|&(at, _)| at);
-    let issued = kernel.measures.tokens.iter().map(|issue| Issued {
-        place: issue.place.into(),
+fn issued_tokens(kernel: &Kernel) -> Vec<IssuedToken> {
+    let first_seen =
+        |issued_token| kernel.store.tokens.iter().find(|(_, token)| *token == issued_token).map(|&(at, _)| at);
+    let issued = kernel.metrics.tokens.iter().map(|issue| IssuedToken {
+        process: issue.process.into(),
         token: issue.token.into(),
         from_us: issue.at,
-        store_us: seen(issue.token),
+        store_us: first_seen(issue.token),
     });
     issued.collect()
 }
 
-fn store(damage: Damage) -> Counts {
-    Fields(vec![
+fn store_counts(damage: WriteStats) -> Counts {
+    OrderedMap(vec![
         ("accepted", damage.accepted),
-        ("refused", damage.refused),
+        ("refused", damage.rejected),
         ("corrupted", damage.corrupted),
         ("lost_updates", damage.lost_updates),
-        ("double_runs", damage.double_runs),
+        ("double_runs", damage.duplicate_runs),
         ("missed_runs", damage.missed_runs),
-        ("half_runs", damage.half_runs),
+        ("half_runs", damage.unfinished_runs),
         ("diverged", damage.diverged),
     ])
 }
 
 #[derive(Serialize)]
-struct Sent {
+struct MessageCounts {
     sent: u64,
     delivered: u64,
     lost: u64,
 }
 
-/// Every kind of the family, those never sent too; the store's if leaders work.
-fn messages(kernel: &Kernel, algorithm: Algorithm) -> Fields<&'static str, Sent> {
-    let works = kernel.work.job != Job::None;
-    let family = (0..algorithm.kinds().len()).map(|index| index as u8);
-    let store = (0..STORE_KINDS.len()).map(|index| STORE_KIND + index as u8).filter(|_| works);
-    let of_kind = |number| {
-        let Tally { sent, delivered, lost } = kernel.tally_of(number);
-        Some((algorithm.kind(number)?.id, Sent { sent, delivered, lost }))
+/// Counts for every message type of the protocol, even unused ones. Store messages are included if there is a workload.
+fn message_counts(kernel: &Kernel, algorithm: Algorithm) -> OrderedMap<&'static str, MessageCounts> {
+    let has_workload = kernel.workload.job != Job::None;
+    let protocol = (0..algorithm.message_kinds().len()).map(|index| index as u8);
+    let store = (0..STORE_KINDS.len()).map(|index| FIRST_STORE_KIND + index as u8).filter(|_| has_workload);
+    let counts_of = |number| {
+        let counts = kernel.message_counts(number);
+        Some((
+            algorithm.message_kind(number)?.id,
+            MessageCounts { sent: counts.sent, delivered: counts.delivered, lost: counts.lost },
+        ))
     };
-    Fields(family.chain(store).filter_map(of_kind).collect())
+    OrderedMap(protocol.chain(store).filter_map(counts_of).collect())
 }
 
 #[derive(Serialize)]
-struct Broke {
+struct ViolationDetails {
     at_us: Micros,
     event: EventId,
-    places: Vec<Peer>,
+    #[serde(rename = "places")]
+    processes: Vec<ProcessJson>,
     numbers: [u64; 3],
 }
 
-impl From<Break> for Broke {
-    fn from(found: Break) -> Broke {
-        let places = found.places.into_iter().flatten().map(Peer).collect();
-        Broke { at_us: found.at, event: found.event, places, numbers: found.numbers }
+impl From<Violation> for ViolationDetails {
+    fn from(violation: Violation) -> ViolationDetails {
+        let processes = violation.processes.into_iter().flatten().map(ProcessJson).collect();
+        ViolationDetails { at_us: violation.at, event: violation.event, processes, numbers: violation.numbers }
     }
 }
 
-/// A promise that was broken.
 #[derive(Serialize)]
-struct Broken {
-    promise: &'static str,
+struct ViolatedInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
     #[serde(flatten)]
-    found: Broke,
+    violation: ViolationDetails,
 }
 
-impl Broken {
-    fn of(promise: &'static str, verdict: Verdict) -> Option<Broken> {
-        if let Verdict::Broken(found) = verdict { Some(Broken { promise, found: found.into() }) } else { None }
+impl ViolatedInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<ViolatedInvariant> {
+        if let Verdict::Violated(violation) = verdict {
+            Some(ViolatedInvariant { invariant, violation: violation.into() })
+        } else {
+            None
+        }
     }
 }
 
-/// One that is no longer made, since a disk was lost; with the break that followed, if one did.
+/// An invariant that is no longer guaranteed because a disk was lost. `then` is the violation that followed, if any.
 #[derive(Serialize)]
-struct Withdrawn {
-    promise: &'static str,
+struct WithdrawnInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
     at_us: Micros,
     #[serde(flatten)]
-    place: Of,
-    then: Option<Broke>,
+    process: ProcessField,
+    then: Option<ViolationDetails>,
 }
 
-impl Withdrawn {
-    fn of(promise: &'static str, verdict: Verdict) -> Option<Withdrawn> {
-        let Verdict::Withdrawn { at, place, then } = verdict else { return None };
-        Some(Withdrawn { promise, at_us: at, place: place.into(), then: then.map(Broke::from) })
+impl WithdrawnInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<WithdrawnInvariant> {
+        let Verdict::Voided { at, process, violation: then } = verdict else { return None };
+        Some(WithdrawnInvariant {
+            invariant,
+            at_us: at,
+            process: process.into(),
+            then: then.map(ViolationDetails::from),
+        })
     }
 }
 
-/// One that is not made at present, since what the algorithm assumes does not hold.
+/// An invariant that isn't guaranteed while one of the algorithm's assumptions doesn't hold.
 #[derive(Serialize)]
-struct Suspended {
-    promise: &'static str,
+struct SuspendedInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
     at_us: Micros,
-    why: &'static str,
-    then: Option<Broke>,
+    #[serde(rename = "why")]
+    reason: &'static str,
+    then: Option<ViolationDetails>,
 }
 
-impl Suspended {
-    fn of(promise: &'static str, verdict: Verdict) -> Option<Suspended> {
-        let Verdict::Suspended { at, why, then } = verdict else { return None };
-        Some(Suspended { promise, at_us: at, why, then: then.map(Broke::from) })
+impl SuspendedInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<SuspendedInvariant> {
+        let Verdict::Suspended { at, reason, violation: then } = verdict else { return None };
+        Some(SuspendedInvariant { invariant, at_us: at, reason, then: then.map(ViolationDetails::from) })
     }
 }
 
-/// Where a process stands, and every fact it shows.
+/// The final status, role and protocol state of a process.
 #[derive(Serialize)]
-struct Process {
+struct ProcessSummary {
     #[serde(flatten)]
-    place: Of,
+    process: ProcessField,
     status: &'static str,
     #[serde(flatten)]
-    standing: Life,
+    role_state: RoleIfUp,
     #[serde(flatten)]
-    facts: Fields<&'static str, Fact>,
+    state: OrderedMap<&'static str, StateValue>,
 }
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Life {
+enum RoleIfUp {
     Down { role: () },
-    Up(Stands),
+    Up(RoleStateJson),
 }
 
-impl Process {
-    fn of(simulation: &dyn Simulation, place: Place) -> Process {
+impl ProcessSummary {
+    fn new(simulation: &dyn Simulation, process: ProcessId) -> ProcessSummary {
         let kernel = simulation.kernel();
-        let slot = kernel.census.slot(place);
+        let slot = kernel.topology.slot(process);
         let status = kernel.statuses[slot];
-        // A client may show its server: only the name that the place itself took is gone.
-        let own = if place.is_node() { "node" } else { "server" };
-        let mut taken = vec![own, "status", "role", "title", "reign", "follows"];
-        let mut facts = Vec::new();
-        for row in simulation.inspect(place).rows {
-            if !taken.contains(&row.id) {
-                taken.push(row.id);
-                facts.push((row.id, Fact(row.value)));
+        // Reserve only the key that identifies this process, because a node's state may have a `server` field.
+        let process_key = if process.is_node() { "node" } else { "server" };
+        let mut used_keys = vec![process_key, "status", "role", "title", "reign", "follows"];
+        let mut state = Vec::new();
+        for row in simulation.inspect(process).rows {
+            if !used_keys.contains(&row.id) {
+                used_keys.push(row.id);
+                state.push((row.id, StateValue(row.value)));
             }
         }
-        Process {
-            place: place.into(),
+        ProcessSummary {
+            process: process.into(),
             status: match status {
                 Status::Up => "up",
                 Status::Paused => "paused",
                 Status::Down => "down",
             },
-            standing: if status == Status::Down {
-                Life::Down { role: () }
+            role_state: if status == Status::Down {
+                RoleIfUp::Down { role: () }
             } else {
-                Life::Up(kernel.standings[slot].into())
+                RoleIfUp::Up(kernel.role_states[slot].into())
             },
-            facts: Fields(facts),
+            state: OrderedMap(state),
         }
     }
 }
 
-struct Fact(Shown);
+struct StateValue(DisplayValue);
 
-impl Serialize for Fact {
+impl Serialize for StateValue {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.0 {
-            Shown::Number(number) => number.serialize(serializer),
-            Shown::Numbers(numbers) => numbers.serialize(serializer),
-            Shown::Place(place) => Peer(*place).serialize(serializer),
-            Shown::Places(places) => serializer.collect_seq(places.iter().map(|&place| Peer(place))),
-            Shown::Reign(reign) => Named::from(*reign).serialize(serializer),
-            Shown::Flag(flag) => flag.serialize(serializer),
-            Shown::Id(text) => text.serialize(serializer),
-            Shown::Text(text) => text.serialize(serializer),
-            Shown::Nothing => serializer.serialize_none(),
+            DisplayValue::Number(number) => number.serialize(serializer),
+            DisplayValue::Numbers(numbers) => numbers.serialize(serializer),
+            DisplayValue::Process(process) => ProcessJson(*process).serialize(serializer),
+            DisplayValue::Processes(processes) => {
+                serializer.collect_seq(processes.iter().map(|&process| ProcessJson(process)))
+            }
+            DisplayValue::Term(term) => TermJson::from(*term).serialize(serializer),
+            DisplayValue::Bool(flag) => flag.serialize(serializer),
+            DisplayValue::CatalogId(text) => text.serialize(serializer),
+            DisplayValue::Text(text) => text.serialize(serializer),
+            DisplayValue::Empty => serializer.serialize_none(),
         }
     }
 }

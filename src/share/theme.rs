@@ -1,8 +1,8 @@
-//! In which colours the page and its pictures are shown.
+//! The color theme of the web app and of exported images.
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Theme {
-    /// As whoever looks at it prefers.
+    /// Follows the viewer's `prefers-color-scheme` setting.
     #[default]
     Auto,
     Light,

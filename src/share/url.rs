@@ -1,12 +1,12 @@
-//! An address taken apart, as people's links arrive: encoded once or twice, wrapped over lines, with a sign of the
-//! sentence around behind it, or in a `.url` file. What its parts mean, [`super::address`] knows.
+//! Splits a URL into its path and parameters. It tolerates what happens to shared links: repeated percent-encoding,
+//! line wrapping, trailing punctuation and `.url` files.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The path in the fragment, and the parameters before the fragment and in it.
+/// The path in the fragment, and the parameters from both the query string and the fragment.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Url {
-    /// `play`, `raft`
+    /// The path segments, such as `play` and `raft`.
     pub path: Vec<String>,
     pub parameters: Vec<Parameter>,
 }
@@ -14,136 +14,137 @@ pub struct Url {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parameter {
     pub key: String,
-    written: String,
+    raw: String,
 }
 
-/// What a value may hold as it stands: as little as possible is encoded, so that people can read the address.
-const VALUE: &AsciiSet =
+/// The characters to percent-encode in a value. Common punctuation is left alone to keep URLs readable.
+const ENCODE_SET: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'/').remove(b',').remove(b':');
 
-/// What an address without its beginning begins with: `n=3&seed=4`. Other words before a `=` are settings of something else.
-const OWN: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "fencing"];
+/// The keys that mark a bare query such as `n=3&seed=4` as a URL. Other keys suggest a config file.
+const RUN_PARAMETERS: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg", "timing", "job", "fencing"];
 
-/// Whoever encodes an address more often means no good.
-const MOST_ENCODINGS: usize = 3;
+/// Legitimate links are never percent-encoded more often than this.
+const MAX_DECODE_PASSES: usize = 3;
 
 impl Parameter {
-    /// A name or a number: nothing that cannot be seen, and nothing behind it that belongs to the sentence around.
-    pub fn plain(&self) -> String {
-        bare(&decoded(&self.written))
+    /// The decoded value without invisible characters or trailing punctuation. Use this for ids and numbers.
+    pub fn trimmed_value(&self) -> String {
+        trim_value(&percent_decode(&self.raw))
     }
 
-    /// To the letter.
-    pub fn exact(&self) -> String {
-        decoded(&self.written)
+    /// The decoded value, otherwise unchanged.
+    pub fn value(&self) -> String {
+        percent_decode(&self.raw)
     }
 
-    /// A text, where forms write a plus for a space.
-    pub fn text(&self) -> String {
-        decoded(&self.written.replace('+', " "))
+    /// The decoded value with `+` read as a space, as in an HTML form.
+    pub fn form_value(&self) -> String {
+        percent_decode(&self.raw.replace('+', " "))
     }
 }
 
 impl Url {
-    /// With or without a host, before or in the fragment. A whole run may stand alone: `s=1...` or `1...`.
-    pub fn read(text: &str) -> Url {
-        let mut text = unwrapped(text);
-        for _ in 0..MOST_ENCODINGS {
-            if hides_its_signs(&text) {
-                text = decoded(&text);
+    /// Parses a URL with or without a host. A share link payload may also stand alone: `s=1...` or `1...`.
+    pub fn parse(text: &str) -> Url {
+        let mut text = unwrap_url(text);
+        for _ in 0..MAX_DECODE_PASSES {
+            if has_encoded_delimiters(&text) {
+                text = percent_decode(&text);
             }
         }
         let (before, fragment) = match text.split_once('#') {
             Some(parts) => parts,
-            None if is_run(&text) => return Url { path: Vec::new(), parameters: vec![Parameter::new("s", &text)] },
+            None if is_bare_payload(&text) => {
+                return Url { path: Vec::new(), parameters: vec![Parameter::new("s", &text)] };
+            }
             None if text.contains("://") || text.starts_with('?') => (text.as_str(), ""),
             None => ("", text.as_str()),
         };
         let search = before.split_once('?').map_or("", |(_, search)| search);
         let (path, query) = match fragment.find(['?', '&', '=']) {
-            // The short form names no page: `#s=...`.
+            // The short form `#s=...` has no path.
             Some(at) if fragment[at..].starts_with('=') => ("", fragment),
             Some(at) => (&fragment[..at], &fragment[at + 1..]),
             None => (fragment, ""),
         };
-        let path = path.trim_matches('/').split('/').map(|part| bare(&decoded(part))).collect::<Vec<_>>();
+        let path =
+            path.trim_matches('/').split('/').map(|segment| trim_value(&percent_decode(segment))).collect::<Vec<_>>();
         let pairs = search.split('&').chain(query.split('&')).filter_map(|pair| pair.split_once('='));
-        // From the source of a page, where `&` is written as `&amp;`.
+        // A URL that was copied from HTML source has `&amp;` for `&`.
         let parameters = pairs.map(|(key, value)| Parameter::new(key.trim_start_matches("amp;"), value));
         Url { path: if path == [""] { Vec::new() } else { path }, parameters: parameters.collect() }
     }
 
-    /// Whether a text means to be an address, and not a document.
-    pub fn is_like(text: &str) -> bool {
-        let text = unwrapped(text);
+    /// Whether `text` looks like a URL, as opposed to a document.
+    pub fn looks_like_url(text: &str) -> bool {
+        let text = unwrap_url(text);
         let is_one_word = !text.is_empty() && !text.contains(['{', '[']) && !text.contains(char::is_whitespace);
-        let names_own = || {
+        let has_run_parameter = || {
             let key = text.split('=').next().and_then(|before| before.rsplit(['?', '&', '#', '"', '\'']).next());
-            text.contains('=') && key.is_some_and(|key| OWN.contains(&key))
+            text.contains('=') && key.is_some_and(|key| RUN_PARAMETERS.contains(&key))
         };
-        let has_signs = text.contains("#/") || text.contains("://") || names_own() || hides_its_signs(&text);
-        is_one_word && (has_signs || text.starts_with('#') && !text.starts_with("#!") || is_run(&text))
+        let has_url_syntax =
+            text.contains("#/") || text.contains("://") || has_run_parameter() || has_encoded_delimiters(&text);
+        is_one_word && (has_url_syntax || text.starts_with('#') && !text.starts_with("#!") || is_bare_payload(&text))
     }
 
-    /// The one address of a run in what is written around it: a letter, the source of a page, a shortcut of macOS. What stands in
-    /// a comment of a document is none.
-    pub fn within(text: &str) -> Option<String> {
+    /// Finds the only URL of the web app in an email, HTML source or macOS shortcut. Comment lines are ignored.
+    pub fn find_in_text(text: &str) -> Option<String> {
         let lines = text.lines().filter(|line| !line.trim_start().starts_with(['#', '/']));
-        let words =
-            lines.flat_map(|line| line.split(|letter: char| letter.is_whitespace() || "<>\"'()[]{}|".contains(letter)));
-        let names_a_run = |word: &&str| {
-            word.contains("://") && ["#/", "#s=", "%23/", "%23%2F"].iter().any(|sign| word.contains(sign))
+        let words = lines.flat_map(|line| line.split(|c: char| c.is_whitespace() || "<>\"'()[]{}|".contains(c)));
+        let is_app_url = |word: &&str| {
+            word.contains("://") && ["#/", "#s=", "%23/", "%23%2F"].iter().any(|marker| word.contains(marker))
         };
-        let mut found = words.filter(names_a_run).map(|word| bare(&word.replace("&amp;", "&")));
+        let mut found = words.filter(is_app_url).map(|word| trim_value(&word.replace("&amp;", "&")));
         let first = found.next()?;
         found.all(|other| other == first).then_some(first)
     }
 
-    /// The last parameter of this name.
+    /// The last parameter with this key.
     pub fn parameter(&self, key: &str) -> Option<&Parameter> {
         self.parameters.iter().rev().find(|parameter| parameter.key == key)
     }
 }
 
 impl Parameter {
-    fn new(key: &str, written: &str) -> Parameter {
-        Parameter { key: decoded(key), written: written.to_owned() }
+    fn new(key: &str, raw: &str) -> Parameter {
+        Parameter { key: percent_decode(key), raw: raw.to_owned() }
     }
 }
 
-/// As a value of a parameter.
-pub fn encoded(text: &str) -> String {
-    utf8_percent_encode(text, VALUE).to_string()
+/// Encodes text for use as a parameter value.
+pub fn percent_encode(text: &str) -> String {
+    utf8_percent_encode(text, ENCODE_SET).to_string()
 }
 
-/// What is no text when it is decoded stays as it is.
-fn decoded(text: &str) -> String {
+/// Returns the text unchanged if it doesn't decode to valid UTF-8.
+fn percent_decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8().map_or_else(|_| text.to_owned(), |text| text.into_owned())
 }
 
-/// One line, out of a file or a message that wraps it.
-fn unwrapped(text: &str) -> String {
-    let text = if text.contains("=3D") { without_transfer(text) } else { text.to_owned() };
-    let of_shortcut = text.lines().find_map(|line| line.trim().strip_prefix("URL="));
-    let is_quoting = |letter: char| letter == '>' || is_unseen(letter);
-    let line = |line: &str| line.trim_start_matches(is_quoting).trim_end_matches(is_unseen).to_owned();
-    let whole: String =
-        of_shortcut.map_or_else(|| text.lines().map(line).collect(), |address| address.trim().to_owned());
-    let whole: String = whole.chars().filter(|&letter| !has_no_width(letter)).collect();
-    // A guard of mail writes the address between signs of its own, and a star for the `#`.
-    match whole.split_once("/v3/__").and_then(|(_, guarded)| guarded.split_once("__;")) {
-        Some((address, _)) => address.replacen('*', "#", 1),
-        None => whole,
+/// Extracts a single-line URL from a `.url` file or from a message that wrapped or quoted it.
+fn unwrap_url(text: &str) -> String {
+    let text = if text.contains("=3D") { decode_quoted_printable(text) } else { text.to_owned() };
+    let shortcut_url = text.lines().find_map(|line| line.trim().strip_prefix("URL="));
+    let is_quoting = |c: char| c == '>' || is_invisible(c);
+    let line = |line: &str| line.trim_start_matches(is_quoting).trim_end_matches(is_invisible).to_owned();
+    let joined: String = shortcut_url.map_or_else(|| text.lines().map(line).collect(), |url| url.trim().to_owned());
+    let joined: String = joined.chars().filter(|&c| !is_zero_width(c)).collect();
+    // Proofpoint URL Defense wraps the URL in its own markers and replaces `#` with `*`.
+    match joined.split_once("/v3/__").and_then(|(_, guarded)| guarded.split_once("__;")) {
+        Some((url, _)) => url.replacen('*', "#", 1),
+        None => joined,
     }
 }
 
-/// Mail on its way writes `=` as `=3D`, and ends a line that goes on with `=`.
-fn without_transfer(text: &str) -> String {
+/// Undoes the parts of the quoted-printable email encoding that affect URLs: `=3D` and soft line breaks.
+fn decode_quoted_printable(text: &str) -> String {
     text.replace("=\r\n", "").replace("=\n", "").replace("=3D", "=")
 }
 
-/// Whether the signs that hold an address together are encoded themselves.
-fn hides_its_signs(text: &str) -> bool {
+/// Whether the URL's own delimiters, such as `#`, `/` and `=`, are percent-encoded.
+fn has_encoded_delimiters(text: &str) -> bool {
     let has = |text: &str, codes: &[&str]| codes.iter().any(|code| text.to_ascii_uppercase().contains(code));
     match text.split_once('#') {
         Some((_, fragment)) => {
@@ -156,27 +157,27 @@ fn hides_its_signs(text: &str) -> bool {
     }
 }
 
-/// `1.<payload>.<check>` by itself.
-fn is_run(text: &str) -> bool {
-    let text = text.trim_start_matches(|letter: char| !letter.is_ascii_alphanumeric());
+/// Whether `text` looks like `1.<payload>.<checksum>`.
+fn is_bare_payload(text: &str) -> bool {
+    let text = text.trim_start_matches(|c: char| !c.is_ascii_alphanumeric());
     text.starts_with(|first: char| first.is_ascii_digit()) && text.split('.').count() > 2 && !text.contains(['/', '='])
 }
 
-fn bare(text: &str) -> String {
-    let seen: String = text.chars().filter(|&letter| !is_unseen(letter)).collect();
-    seen.trim_end_matches(is_of_the_sentence).to_owned()
+fn trim_value(text: &str) -> String {
+    let visible: String = text.chars().filter(|&c| !is_invisible(c)).collect();
+    visible.trim_end_matches(is_trailing_punctuation).to_owned()
 }
 
-/// What is neither in a name nor in a number, but may follow an address in a text.
-fn is_of_the_sentence(letter: char) -> bool {
-    ".,;:!?)]}>\"'`*”’»…".contains(letter)
+/// Whether `c` can follow a URL in a sentence but can't end an id or a number.
+fn is_trailing_punctuation(c: char) -> bool {
+    ".,;:!?)]}>\"'`*”’»…".contains(c)
 }
 
-/// Spaces, line breaks, and letters without width.
-pub fn is_unseen(letter: char) -> bool {
-    letter.is_whitespace() || letter.is_control() || has_no_width(letter)
+/// Whether `c` is whitespace, a control character or a zero-width character.
+pub fn is_invisible(c: char) -> bool {
+    c.is_whitespace() || c.is_control() || is_zero_width(c)
 }
 
-fn has_no_width(letter: char) -> bool {
-    matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
+fn is_zero_width(c: char) -> bool {
+    matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
 }

@@ -1,291 +1,333 @@
-//! Acts that describe themselves: documents, links, sentences and buttons share one description.
+//! Describes each action's ID and fields once, for scenario files, links, text and buttons.
 //!
-//! A new act is a variant of [`Fault`], a line in [`Fault::describe`] and one in [`ACTS`]; what it does, in
-//! `sim::world::acts`; and its words, `act.` and its id.
+//! To add an action, add a `Fault` variant, an arm in `Fault::describe` and an entry in `ACTIONS`. Then implement it in
+//! `world::actions` and add its text to the catalog.
 
-use super::disk::OwnDisk;
-use super::fault::{Fault, LinkWires, Scope, Waking, Which, Who};
-use super::members::Step;
+use super::disk::DiskConfig;
+use super::fault::{Fault, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
+use super::members::MembershipChange;
 use super::node_set::NodeSet;
-use super::request::Word;
+use super::request::ShortText;
 use super::settings::Value;
 use super::time::{MILLISECOND, Micros};
 
-/// An act by name, and what it says beside.
+/// An action's identifiers and mutable references to its fields.
 #[derive(PartialEq, Eq, Debug)]
-pub struct Description<'a> {
-    /// Stable number, used in links. Never reuse one.
+pub struct ActionDescription<'a> {
+    /// Stable number, used in links. Never reuse a number.
     pub number: u8,
-    /// Stable id, used in documents and by `words`.
+    /// Stable ID, used in scenario files and catalog keys.
     pub id: &'static str,
-    /// In the order in which links keep them. They can be read, or filled in.
-    pub fields: Vec<Field<'a>>,
+    /// The fields, in the order in which links encode them.
+    pub fields: Vec<ActionField<'a>>,
 }
 
 #[derive(PartialEq, Eq, Debug)]
-pub struct Field<'a> {
-    pub home: Home,
-    pub slot: Slot<'a>,
+pub struct ActionField<'a> {
+    pub location: FieldLocation,
+    pub value: FieldRef<'a>,
 }
 
-/// Where a document keeps a field.
+/// Where a field appears in a scenario file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Home {
-    /// `"crash": 1`
-    Own,
-    /// `"cut": { "from": 1, "to": 3 }`: in an object, with fields of its own.
-    Inside,
-    /// `"drift": 1, "rate": "+20%"`: beside it, by any of these names. The first is the one that is written.
-    Beside(&'static [&'static str]),
-    /// `"slow_disk": 1, "time": "9ms"`: likewise, and the slot has several names of its own.
-    Spread,
-    /// Likewise, and written only where it is not what it is in [`ACTS`].
+pub enum FieldLocation {
+    /// The value of the action's key: `"crash": 1`.
+    Primary,
+    /// In a nested object: `"cut": { "from": 1, "to": 3 }`.
+    Nested,
+    /// Next to the action's key: `"drift": 1, "rate": "+20%"`. All names are accepted, and the first is written.
+    Sibling(&'static [&'static str]),
+    /// Several keys next to the action's key: `"slow_disk": 1, "time": "9ms"`.
+    Flattened,
+    /// Next to the action's key, and omitted if it equals the default in `ACTIONS`.
     Optional(&'static str),
 }
 
-/// So many clients write at once at most.
-pub const MOST_TIMES: u16 = 1_000;
+/// Limit on the number of writes in one `Fault::ConcurrentWrites`.
+pub const MAX_CONCURRENT_WRITES: u16 = 1_000;
 
-/// What a field holds.
+/// A typed, mutable reference to an action's field.
 #[derive(PartialEq, Eq, Debug)]
-pub enum Slot<'a> {
-    Who(&'a mut Who),
-    /// One place, or the best.
-    Successor(&'a mut Option<Who>),
-    /// The two ends of a link, and whether both ways are meant.
-    Ends(&'a mut Who, &'a mut Who, &'a mut bool),
-    Wires(&'a mut LinkWires),
-    Groups(&'a mut Vec<Vec<Who>>),
-    /// And whether the act can stand: for every such message until the next heal.
-    Messages(&'a mut Which, bool),
-    /// By how much something comes late.
-    Late(&'a mut Micros),
-    /// Parts per million.
-    Rate(&'a mut i32),
-    Disk(&'a mut OwnDisk),
-    Word(&'a mut Word),
-    /// From 1 to [`MOST_TIMES`].
-    Times(&'a mut u16),
-    Waking(&'a mut Waking),
+pub enum FieldRef<'a> {
+    Target(&'a mut Target),
+    /// The next leader, or `None` to let the protocol choose.
+    Successor(&'a mut Option<Target>),
+    /// The two ends of a link, and whether both directions are affected.
+    Endpoints(&'a mut Target, &'a mut Target, &'a mut bool),
+    LinkConfig(&'a mut LinkConfig),
+    Groups(&'a mut Vec<Vec<Target>>),
+    /// A message selector, and whether the action may stay in effect until the next heal.
+    Messages(&'a mut MessageSelector, bool),
+    Delay(&'a mut Micros),
+    /// Clock drift in parts per million.
+    DriftRate(&'a mut i32),
+    Disk(&'a mut DiskConfig),
+    Text(&'a mut ShortText),
+    /// From 1 to `MAX_CONCURRENT_WRITES`.
+    Count(&'a mut u16),
+    ResumeOrder(&'a mut ResumeOrder),
     Nodes(&'a mut NodeSet),
-    /// Whether it is the second that is meant.
-    Instead(&'a mut Step, Step),
-    Setting(&'a mut Scope, &'a mut u8, &'a mut Value),
+    /// A flag that is true if the first membership change equals the second.
+    Alternative(&'a mut MembershipChange, MembershipChange),
+    Setting(&'a mut SettingScope, &'a mut u8, &'a mut Value),
 }
 
 impl Fault {
-    pub fn describe(&mut self) -> Description<'_> {
-        let act = |number, id, fields| Description { number, id, fields };
+    pub fn describe(&mut self) -> ActionDescription<'_> {
+        let description = |number, id, fields| ActionDescription { number, id, fields };
         match self {
-            Fault::Crash(who) => act(0, "crash", vec![own(Slot::Who(who))]),
-            Fault::Restart(who) => act(1, "restart", vec![own(Slot::Who(who))]),
-            Fault::Wipe(who) => act(2, "wipe", vec![own(Slot::Who(who))]),
-            Fault::Pause(who) => act(3, "pause", vec![own(Slot::Who(who))]),
-            Fault::Resume(who, order) => {
-                act(4, "resume", vec![own(Slot::Who(who)), optional("order", Slot::Waking(order))])
+            Fault::Crash(target) => description(0, "crash", vec![primary(FieldRef::Target(target))]),
+            Fault::Restart(target) => description(1, "restart", vec![primary(FieldRef::Target(target))]),
+            Fault::Wipe(target) => description(2, "wipe", vec![primary(FieldRef::Target(target))]),
+            Fault::Pause(target) => description(3, "pause", vec![primary(FieldRef::Target(target))]),
+            Fault::Resume(target, order) => description(
+                4,
+                "resume",
+                vec![primary(FieldRef::Target(target)), optional("order", FieldRef::ResumeOrder(order))],
+            ),
+            Fault::CutLink { from, to, both } => {
+                description(5, "cut", vec![nested(FieldRef::Endpoints(from, to, both))])
             }
-            Fault::Cut { from, to, both } => act(5, "cut", vec![inside(Slot::Ends(from, to, both))]),
-            Fault::Mend { from, to, both } => act(6, "mend", vec![inside(Slot::Ends(from, to, both))]),
-            Fault::Isolate(who) => act(7, "isolate", vec![own(Slot::Who(who))]),
-            Fault::Rejoin(who) => act(8, "rejoin", vec![own(Slot::Who(who))]),
-            Fault::Partition(groups) => act(9, "partition", vec![own(Slot::Groups(groups))]),
-            Fault::Heal => act(10, "heal", vec![]),
-            Fault::Rewire { from, to, both, wires } => {
-                act(11, "link", vec![inside(Slot::Ends(from, to, both)), inside(Slot::Wires(wires))])
+            Fault::HealLink { from, to, both } => {
+                description(6, "mend", vec![nested(FieldRef::Endpoints(from, to, both))])
             }
-            Fault::Drop(which) => act(12, "drop", vec![inside(Slot::Messages(which, true))]),
-            Fault::Duplicate(which) => act(13, "duplicate", vec![inside(Slot::Messages(which, false))]),
-            Fault::Delay(which, by) => {
-                act(14, "delay", vec![inside(Slot::Messages(which, true)), inside(Slot::Late(by))])
+            Fault::Isolate(target) => description(7, "isolate", vec![primary(FieldRef::Target(target))]),
+            Fault::Rejoin(target) => description(8, "rejoin", vec![primary(FieldRef::Target(target))]),
+            Fault::Partition(groups) => description(9, "partition", vec![primary(FieldRef::Groups(groups))]),
+            Fault::Heal => description(10, "heal", vec![]),
+            Fault::ConfigureLink { from, to, both, config } => description(
+                11,
+                "link",
+                vec![nested(FieldRef::Endpoints(from, to, both)), nested(FieldRef::LinkConfig(config))],
+            ),
+            Fault::Drop(selector) => description(12, "drop", vec![nested(FieldRef::Messages(selector, true))]),
+            Fault::Duplicate(selector) => {
+                description(13, "duplicate", vec![nested(FieldRef::Messages(selector, false))])
             }
-            Fault::Deliver(which) => act(15, "deliver", vec![inside(Slot::Messages(which, false))]),
-            Fault::Drift(who, rate) => act(16, "drift", vec![own(Slot::Who(who)), beside(&["rate"], Slot::Rate(rate))]),
-            Fault::Request(word, who) => {
-                act(17, "request", vec![own(Slot::Word(word)), beside(&["to", "of"], Slot::Who(who))])
-            }
-            Fault::Requests(times, who) => {
-                act(29, "requests", vec![own(Slot::Times(times)), beside(&["to", "of"], Slot::Who(who))])
-            }
-            Fault::Read(word, who) => {
-                act(18, "read", vec![own(Slot::Word(word)), beside(&["of", "to"], Slot::Who(who))])
-            }
-            Fault::SlowDisk(who, disk) => {
-                act(24, "slow_disk", vec![own(Slot::Who(who)), Field { home: Home::Spread, slot: Slot::Disk(disk) }])
-            }
-            Fault::TimeOutNow(who) => act(19, "timeout_now", vec![own(Slot::Who(who))]),
-            Fault::Transfer { from, to } => {
-                act(20, "transfer", vec![optional("from", Slot::Who(from)), own(Slot::Successor(to))])
-            }
-            Fault::Resign(who) => act(21, "resign", vec![own(Slot::Who(who))]),
-            Fault::ForgetLeader(who) => act(22, "forget_leader", vec![own(Slot::Who(who))]),
-            Fault::Member(step, who, by) => {
-                let (number, id) = match step {
-                    Step::Promote => (26, "promote"),
-                    Step::Remove => (27, "remove"),
+            Fault::Delay(selector, delay) => description(
+                14,
+                "delay",
+                vec![nested(FieldRef::Messages(selector, true)), nested(FieldRef::Delay(delay))],
+            ),
+            Fault::Deliver(selector) => description(15, "deliver", vec![nested(FieldRef::Messages(selector, false))]),
+            Fault::Drift(target, rate) => description(
+                16,
+                "drift",
+                vec![primary(FieldRef::Target(target)), sibling(&["rate"], FieldRef::DriftRate(rate))],
+            ),
+            Fault::Write(text, target) => description(
+                17,
+                "request",
+                vec![primary(FieldRef::Text(text)), sibling(&["to", "of"], FieldRef::Target(target))],
+            ),
+            Fault::ConcurrentWrites(count, target) => description(
+                29,
+                "requests",
+                vec![primary(FieldRef::Count(count)), sibling(&["to", "of"], FieldRef::Target(target))],
+            ),
+            Fault::Read(text, target) => description(
+                18,
+                "read",
+                vec![primary(FieldRef::Text(text)), sibling(&["of", "to"], FieldRef::Target(target))],
+            ),
+            Fault::SlowDisk(target, disk) => description(
+                24,
+                "slow_disk",
+                vec![
+                    primary(FieldRef::Target(target)),
+                    ActionField { location: FieldLocation::Flattened, value: FieldRef::Disk(disk) },
+                ],
+            ),
+            Fault::TimeoutNow(target) => description(19, "timeout_now", vec![primary(FieldRef::Target(target))]),
+            Fault::Transfer { from, to } => description(
+                20,
+                "transfer",
+                vec![optional("from", FieldRef::Target(from)), primary(FieldRef::Successor(to))],
+            ),
+            Fault::Resign(target) => description(21, "resign", vec![primary(FieldRef::Target(target))]),
+            Fault::ForgetLeader(target) => description(22, "forget_leader", vec![primary(FieldRef::Target(target))]),
+            Fault::ChangeMember(change, target, via) => {
+                let (number, id) = match change {
+                    MembershipChange::Promote => (26, "promote"),
+                    MembershipChange::Remove => (27, "remove"),
                     _ => (25, "add"),
                 };
-                let mut fields = vec![own(Slot::Who(who)), optional("by", Slot::Who(by))];
+                let mut fields = vec![primary(FieldRef::Target(target)), optional("by", FieldRef::Target(via))];
                 if number == 25 {
-                    fields.push(optional("learner", Slot::Instead(step, Step::Learn)));
+                    fields.push(optional("learner", FieldRef::Alternative(change, MembershipChange::AddLearner)));
                 }
-                act(number, id, fields)
+                description(number, id, fields)
             }
-            Fault::Voters(step, nodes, by) => {
-                let force = optional("force", Slot::Instead(step, Step::Force));
-                act(28, "voters", vec![own(Slot::Nodes(nodes)), optional("by", Slot::Who(by)), force])
+            Fault::SetVoters(change, nodes, via) => {
+                let force = optional("force", FieldRef::Alternative(change, MembershipChange::ForceReplace));
+                description(
+                    28,
+                    "voters",
+                    vec![primary(FieldRef::Nodes(nodes)), optional("by", FieldRef::Target(via)), force],
+                )
             }
-            Fault::Tune(scope, key, value) => act(23, "tune", vec![inside(Slot::Setting(scope, key, value))]),
+            Fault::ChangeSetting(scope, key, value) => {
+                description(23, "tune", vec![nested(FieldRef::Setting(scope, key, value))])
+            }
         }
     }
 
-    /// The id of the act, as documents and `words` know it.
+    /// The action's ID in scenario files and catalog keys.
     pub fn id(&self) -> &'static str {
         self.clone().describe().id
     }
 
-    /// What clients ask, which is no fault.
-    pub fn is_asked(&self) -> bool {
-        self.writes() || matches!(self, Fault::Read(..))
+    /// Whether this is a client read or write rather than a fault.
+    pub fn is_client_request(&self) -> bool {
+        self.is_write() || matches!(self, Fault::Read(..))
     }
 
-    /// Whether clients write to the cluster itself.
-    pub fn writes(&self) -> bool {
-        matches!(self, Fault::Request(..) | Fault::Requests(..))
+    /// Whether this is a client write to the cluster.
+    pub fn is_write(&self) -> bool {
+        matches!(self, Fault::Write(..) | Fault::ConcurrentWrites(..))
     }
 
-    /// Whether a node is told to do it, and may have a reason not to.
-    pub fn is_order(&self) -> bool {
-        matches!(self, Fault::Transfer { .. } | Fault::Resign(_) | Fault::ForgetLeader(_) | Fault::TimeOutNow(_))
+    /// Whether this is a command that the target node may decline.
+    pub fn is_admin_command(&self) -> bool {
+        matches!(self, Fault::Transfer { .. } | Fault::Resign(_) | Fault::ForgetLeader(_) | Fault::TimeoutNow(_))
     }
 
-    /// Whether it changes who the members are, which most families cannot.
+    /// Whether this is a membership change, which most protocols don't support.
     pub fn changes_members(&self) -> bool {
-        matches!(self, Fault::Member(..) | Fault::Voters(..))
+        matches!(self, Fault::ChangeMember(..) | Fault::SetVoters(..))
     }
 
-    /// The place an act is about, or starts from, if there is one.
-    pub fn aimed_at(&self) -> Option<Who> {
-        let mut act = self.clone();
-        let mut slots = act.describe().fields.into_iter().map(|field| field.slot);
-        slots.find_map(|slot| match slot {
-            Slot::Who(who) | Slot::Ends(who, ..) => Some(*who),
+    /// The action's first target, or the source of its link.
+    pub fn target(&self) -> Option<Target> {
+        let mut action = self.clone();
+        let mut values = action.describe().fields.into_iter().map(|field| field.value);
+        values.find_map(|value| match value {
+            FieldRef::Target(target) | FieldRef::Endpoints(target, ..) => Some(*target),
             _ => None,
         })
     }
 
-    /// The same, aimed at another.
+    /// Returns a copy of this action with every target field set to `target`.
     #[must_use]
-    pub fn at(&self, target: Who) -> Fault {
-        let mut act = self.clone();
-        for field in act.describe().fields {
-            if let Slot::Who(who) = field.slot {
-                *who = target;
+    pub fn with_target(&self, target: Target) -> Fault {
+        let mut action = self.clone();
+        for field in action.describe().fields {
+            if let FieldRef::Target(current) = field.value {
+                *current = target;
             }
         }
-        act
+        action
     }
 }
 
-fn own(slot: Slot<'_>) -> Field<'_> {
-    Field { home: Home::Own, slot }
+fn primary(value: FieldRef<'_>) -> ActionField<'_> {
+    ActionField { location: FieldLocation::Primary, value }
 }
 
-fn inside(slot: Slot<'_>) -> Field<'_> {
-    Field { home: Home::Inside, slot }
+fn nested(value: FieldRef<'_>) -> ActionField<'_> {
+    ActionField { location: FieldLocation::Nested, value }
 }
 
-fn beside<'a>(names: &'static [&'static str], slot: Slot<'a>) -> Field<'a> {
-    Field { home: Home::Beside(names), slot }
+fn sibling<'a>(names: &'static [&'static str], value: FieldRef<'a>) -> ActionField<'a> {
+    ActionField { location: FieldLocation::Sibling(names), value }
 }
 
-fn optional<'a>(name: &'static str, slot: Slot<'a>) -> Field<'a> {
-    Field { home: Home::Optional(name), slot }
+fn optional<'a>(name: &'static str, value: FieldRef<'a>) -> ActionField<'a> {
+    ActionField { location: FieldLocation::Optional(name), value }
 }
 
-// ---- buttons ---------------------------------------------------------------------------------------------------
-
-/// An act as it is before anybody says more, and the button that does it to a node, if one does.
+/// An action with default field values, and the node button that triggers it, if any.
 #[derive(Debug)]
-pub struct Act {
+pub struct ActionTemplate {
     pub fault: Fault,
     pub button: Option<Button>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Button {
-    /// Acts that share a button take turns: it does the first that has something to do.
+    /// Actions with the same name share a button, which runs the first one whose condition holds.
     pub name: &'static str,
-    /// What it says: `button.` and this, in `words`.
-    pub says: &'static str,
-    pub when: When,
+    /// Identifies the button's label in the catalog.
+    pub label_id: &'static str,
+    pub condition: ButtonCondition,
 }
 
-/// How a node must stand for an act to have something to do.
+/// The state a node must be in for a button's action to apply.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum ButtonCondition {
     Always,
     Up,
     Paused,
     Down,
     /// Up or paused.
     Alive,
-    /// Every link of it is cut, both ways.
-    CutOff,
-    /// Its disk has a speed of its own.
-    OwnDisk,
+    /// All of the node's links are cut in both directions.
+    Isolated,
+    /// The node's disk latency is overridden.
+    CustomDisk,
 }
 
-const fn button(fault: Fault, name: &'static str, says: &'static str, when: When) -> Act {
-    Act { fault, button: Some(Button { name, says, when }) }
+const fn button(
+    fault: Fault,
+    name: &'static str,
+    label_id: &'static str,
+    condition: ButtonCondition,
+) -> ActionTemplate {
+    ActionTemplate { fault, button: Some(Button { name, label_id, condition }) }
 }
 
-const fn script(fault: Fault) -> Act {
-    Act { fault, button: None }
+const fn script_only(fault: Fault) -> ActionTemplate {
+    ActionTemplate { fault, button: None }
 }
 
-const LEADER: Who = Who::Leader;
-const AS_ALL: OwnDisk = OwnDisk { time: None, stall_chance: 0, stall_time: None };
-const SLOW: OwnDisk = OwnDisk { time: Some((100 * MILLISECOND, 100 * MILLISECOND)), ..AS_ALL };
-const ANY: Which = Which::Like { kind: None, from: None, to: None };
+const LEADER: Target = Target::Leader;
+const DEFAULT_DISK: DiskConfig = DiskConfig { latency: None, stall_probability: 0, stall_latency: None };
+const SLOW_DISK: DiskConfig = DiskConfig { latency: Some((100 * MILLISECOND, 100 * MILLISECOND)), ..DEFAULT_DISK };
+const ANY_MESSAGE: MessageSelector = MessageSelector::Matching { kind: None, from: None, to: None };
 
-/// Every act, in the order of menus.
-pub static ACTS: &[Act] = &[
-    button(Fault::Crash(LEADER), "CrashOrRestart", "crash", When::Alive),
-    button(Fault::Restart(LEADER), "CrashOrRestart", "restart", When::Down),
-    button(Fault::Pause(LEADER), "PauseOrResume", "pause", When::Up),
-    button(Fault::Resume(LEADER, Waking::Either), "PauseOrResume", "resume", When::Paused),
-    button(Fault::Rejoin(LEADER), "CutOffOrRejoin", "rejoin", When::CutOff),
-    button(Fault::Isolate(LEADER), "CutOffOrRejoin", "isolate", When::Always),
-    button(Fault::TimeOutNow(LEADER), "TimeOutNow", "timeout_now", When::Up),
-    button(Fault::Request(Word::EMPTY, LEADER), "Write", "request", When::Up),
-    button(Fault::Heal, "Heal", "heal", When::Always),
-    button(Fault::Read(Word::EMPTY, LEADER), "Read", "read", When::Up),
-    button(Fault::Transfer { from: LEADER, to: None }, "HandOver", "transfer", When::Up),
-    button(Fault::Resign(LEADER), "Resign", "resign", When::Up),
-    button(Fault::ForgetLeader(LEADER), "ForgetLeader", "forget_leader", When::Up),
-    button(Fault::Drift(LEADER, 200_000), "ClockFast", "clock_fast", When::Always),
-    button(Fault::Drift(LEADER, -200_000), "ClockSlow", "clock_slow", When::Always),
-    button(Fault::Drift(LEADER, 0), "ClockRight", "clock_right", When::Always),
-    button(Fault::SlowDisk(LEADER, AS_ALL), "SlowDisk", "disk_right", When::OwnDisk),
-    button(Fault::SlowDisk(LEADER, SLOW), "SlowDisk", "slow_disk", When::Always),
-    button(Fault::Wipe(LEADER), "Wipe", "wipe", When::Always),
-    script(Fault::Cut { from: LEADER, to: LEADER, both: true }),
-    script(Fault::Mend { from: LEADER, to: LEADER, both: true }),
-    script(Fault::Partition(Vec::new())),
-    script(Fault::Rewire { from: LEADER, to: LEADER, both: true, wires: LinkWires { latency: None, loss: None } }),
-    script(Fault::Drop(ANY)),
-    script(Fault::Duplicate(ANY)),
-    script(Fault::Delay(ANY, 0)),
-    script(Fault::Deliver(ANY)),
-    script(Fault::Requests(1, LEADER)),
-    script(Fault::Member(Step::Add, LEADER, LEADER)),
-    script(Fault::Member(Step::Promote, LEADER, LEADER)),
-    script(Fault::Member(Step::Remove, LEADER, LEADER)),
-    script(Fault::Voters(Step::Replace, NodeSet::up_to(0), LEADER)),
-    script(Fault::Tune(Scope::Protocol, 0, Value::Switch(false))),
+/// Every action, in menu order.
+pub static ACTIONS: &[ActionTemplate] = &[
+    button(Fault::Crash(LEADER), "CrashOrRestart", "crash", ButtonCondition::Alive),
+    button(Fault::Restart(LEADER), "CrashOrRestart", "restart", ButtonCondition::Down),
+    button(Fault::Pause(LEADER), "PauseOrResume", "pause", ButtonCondition::Up),
+    button(Fault::Resume(LEADER, ResumeOrder::Random), "PauseOrResume", "resume", ButtonCondition::Paused),
+    button(Fault::Rejoin(LEADER), "CutOffOrRejoin", "rejoin", ButtonCondition::Isolated),
+    button(Fault::Isolate(LEADER), "CutOffOrRejoin", "isolate", ButtonCondition::Always),
+    button(Fault::TimeoutNow(LEADER), "TimeOutNow", "timeout_now", ButtonCondition::Up),
+    button(Fault::Write(ShortText::EMPTY, LEADER), "Write", "request", ButtonCondition::Up),
+    button(Fault::Heal, "Heal", "heal", ButtonCondition::Always),
+    button(Fault::Read(ShortText::EMPTY, LEADER), "Read", "read", ButtonCondition::Up),
+    button(Fault::Transfer { from: LEADER, to: None }, "HandOver", "transfer", ButtonCondition::Up),
+    button(Fault::Resign(LEADER), "Resign", "resign", ButtonCondition::Up),
+    button(Fault::ForgetLeader(LEADER), "ForgetLeader", "forget_leader", ButtonCondition::Up),
+    button(Fault::Drift(LEADER, 200_000), "ClockFast", "clock_fast", ButtonCondition::Always),
+    button(Fault::Drift(LEADER, -200_000), "ClockSlow", "clock_slow", ButtonCondition::Always),
+    button(Fault::Drift(LEADER, 0), "ClockRight", "clock_right", ButtonCondition::Always),
+    button(Fault::SlowDisk(LEADER, DEFAULT_DISK), "SlowDisk", "disk_right", ButtonCondition::CustomDisk),
+    button(Fault::SlowDisk(LEADER, SLOW_DISK), "SlowDisk", "slow_disk", ButtonCondition::Always),
+    button(Fault::Wipe(LEADER), "Wipe", "wipe", ButtonCondition::Always),
+    script_only(Fault::CutLink { from: LEADER, to: LEADER, both: true }),
+    script_only(Fault::HealLink { from: LEADER, to: LEADER, both: true }),
+    script_only(Fault::Partition(Vec::new())),
+    script_only(Fault::ConfigureLink {
+        from: LEADER,
+        to: LEADER,
+        both: true,
+        config: LinkConfig { latency: None, loss: None },
+    }),
+    script_only(Fault::Drop(ANY_MESSAGE)),
+    script_only(Fault::Duplicate(ANY_MESSAGE)),
+    script_only(Fault::Delay(ANY_MESSAGE, 0)),
+    script_only(Fault::Deliver(ANY_MESSAGE)),
+    script_only(Fault::ConcurrentWrites(1, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Add, LEADER, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Promote, LEADER, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Remove, LEADER, LEADER)),
+    script_only(Fault::SetVoters(MembershipChange::Replace, NodeSet::up_to(0), LEADER)),
+    script_only(Fault::ChangeSetting(SettingScope::Protocol, 0, Value::Bool(false))),
 ];
 
-/// The act of [`ACTS`] that fits, to be filled in.
-pub fn blank(fits: impl Fn(&Description<'_>) -> bool) -> Option<Fault> {
-    ACTS.iter().map(|act| act.fault.clone()).find(|fault| fits(&fault.clone().describe()))
+/// Returns the first entry of `ACTIONS` that matches, for the caller to fill in.
+pub fn find_template(predicate: impl Fn(&ActionDescription<'_>) -> bool) -> Option<Fault> {
+    ACTIONS.iter().map(|template| template.fault.clone()).find(|fault| predicate(&fault.clone().describe()))
 }

@@ -1,62 +1,62 @@
-//! What clients asked for, what came of it, and whether what they were told is written is still there.
+//! The history of client requests and their outcomes, including acknowledged writes that were later lost.
 
 use super::event::EventId;
-use super::place::Place;
-use super::request::{Answer, RequestId};
+use super::place::ProcessId;
+use super::request::{RequestId, Response};
 use super::time::Micros;
 
-/// What tells a write from every other one at the same index: the reign or the request it is of, and its word.
-pub type Print = (u64, u64);
+/// Distinguishes writes at the same log index: the write's term or request ID, and its value.
+pub type WriteDigest = (u64, u64);
 
-/// What became of a request, as far as its client knows.
+/// The outcome of a request from the client's point of view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Outcome {
-    Waits,
-    /// `index` and `print` say where the write is to be found.
+pub enum RequestOutcome {
+    Pending,
+    /// Acknowledged. `index` and `digest` identify the write in the log.
     Written {
         index: u64,
-        print: Option<Print>,
+        digest: Option<WriteDigest>,
         is_lost: bool,
     },
-    /// The word that was found, 0 if there was none; absent where the engine does not say.
+    /// `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record it.
     Read {
         found: Option<u64>,
     },
-    Refused,
+    Rejected,
     Unknown,
     Unanswered,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Asked {
-    pub place: Place,
+pub struct ClientRequest {
+    pub process: ProcessId,
     pub is_read: bool,
-    /// The word to write, or to read.
+    /// The value to write or the key to read, as an encoded `ShortText`.
     pub value: u64,
-    pub outcome: Outcome,
-    /// When it was asked, and by which event.
-    pub asked: (Micros, EventId),
-    /// The same of the answer, if there is one.
-    pub answered: Option<(Micros, EventId)>,
+    pub outcome: RequestOutcome,
+    /// Time and event of the request.
+    pub invoked: (Micros, EventId),
+    /// Time and event of the response.
+    pub completed: Option<(Micros, EventId)>,
 }
 
-/// How writes ended. One that still waits is unanswered so far.
+/// Number of client writes by outcome. Pending writes count as unanswered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Tally {
+pub struct WriteCounts {
     pub written: u64,
-    pub refused: u64,
+    pub rejected: u64,
     pub unknown: u64,
     pub unanswered: u64,
-    /// Of those that were answered as written.
+    /// Acknowledged writes that were later lost.
     pub lost: u64,
 }
 
-impl Tally {
-    /// What was added since; one that waited then and was answered since is taken off, down to nothing.
-    pub fn since(self, before: Tally) -> Tally {
-        Tally {
+impl WriteCounts {
+    /// The increase since `before`. `unanswered` and `lost` can decrease, so they saturate at zero.
+    pub fn since(self, before: WriteCounts) -> WriteCounts {
+        WriteCounts {
             written: self.written - before.written,
-            refused: self.refused - before.refused,
+            rejected: self.rejected - before.rejected,
             unknown: self.unknown - before.unknown,
             unanswered: self.unanswered.saturating_sub(before.unanswered),
             lost: self.lost.saturating_sub(before.lost),
@@ -65,161 +65,175 @@ impl Tally {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Clients {
-    /// By number of the request, from 1.
-    asked: Vec<Asked>,
-    /// Writes for which no running node was found.
-    nobody_there: u64,
-    /// Time in which a write waited and nothing was committed, up to the last change.
-    uncommitted: Micros,
-    /// Since when a write waits without a commit.
-    waits_since: Option<Micros>,
-    /// Writes that wait for a running node.
-    waiting: u32,
-    /// A client waits for a node that will never answer.
-    waits_in_vain: bool,
-    /// Writes that were answered as written.
-    written: u64,
+pub struct ClientHistory {
+    /// Indexed by request ID minus 1.
+    requests: Vec<ClientRequest>,
+    /// Writes whose target was not a running process.
+    unroutable_writes: u64,
+    /// Total length of the write stalls that have ended.
+    stall_time: Micros,
+    /// Start of the current stall, in which a write is waiting and nothing commits.
+    stalled_since: Option<Micros>,
+    /// Writes that reached a node and are waiting for its response.
+    pending_writes: u32,
+    /// Whether a client is waiting for a response that will never come.
+    has_abandoned_write: bool,
+    acknowledged_writes: u64,
 }
 
-impl Clients {
+impl ClientHistory {
     pub(super) fn reset(&mut self) {
-        self.asked.clear();
-        *self = Clients { asked: std::mem::take(&mut self.asked), ..Clients::default() };
+        self.requests.clear();
+        *self = ClientHistory { requests: std::mem::take(&mut self.requests), ..ClientHistory::default() };
     }
 
-    /// How many requests reached a node so far: the number of the last one.
+    /// Number of requests that have reached a node, which is also the latest request ID.
     pub fn count(&self) -> RequestId {
-        self.asked.len() as RequestId
+        self.requests.len() as RequestId
     }
 
-    /// Ids are never 0.
-    pub fn request(&self, id: RequestId) -> Option<&Asked> {
-        self.asked.get((id as usize).checked_sub(1)?)
+    /// Looks up a request. IDs start at 1.
+    pub fn request(&self, id: RequestId) -> Option<&ClientRequest> {
+        self.requests.get((id as usize).checked_sub(1)?)
     }
 
-    /// Every request, under its number.
-    pub fn all(&self) -> impl Iterator<Item = (RequestId, &Asked)> {
-        (1..).zip(&self.asked)
+    pub fn all(&self) -> impl Iterator<Item = (RequestId, &ClientRequest)> {
+        (1..).zip(&self.requests)
     }
 
-    pub(super) fn ask(&mut self, asked: (Micros, EventId), place: Place, is_read: bool, value: u64) -> RequestId {
-        self.asked.push(Asked { place, is_read, value, outcome: Outcome::Waits, asked, answered: None });
+    pub(super) fn record_request(
+        &mut self,
+        invoked: (Micros, EventId),
+        process: ProcessId,
+        is_read: bool,
+        value: u64,
+    ) -> RequestId {
+        self.requests.push(ClientRequest {
+            process,
+            is_read,
+            value,
+            outcome: RequestOutcome::Pending,
+            invoked,
+            completed: None,
+        });
         if !is_read {
-            self.waiting += 1;
-            self.waits_since.get_or_insert(asked.0);
+            self.pending_writes += 1;
+            self.stalled_since.get_or_insert(invoked.0);
         }
         self.count()
     }
 
-    /// A client wanted to write, and nobody was there to ask.
-    pub(super) fn find_nobody(&mut self, now: Micros) {
-        self.nobody_there += 1;
-        self.waits_in_vain = true;
-        self.waits_since.get_or_insert(now);
+    /// Records a write that found no running node.
+    pub(super) fn record_unroutable_write(&mut self, now: Micros) {
+        self.unroutable_writes += 1;
+        self.has_abandoned_write = true;
+        self.stalled_since.get_or_insert(now);
     }
 
-    /// `print` is what the request wrote, or found. Returns whether a write was answered as written.
-    pub(super) fn answer(
+    /// Records a response and the digest of the value written or read. Returns true if it acknowledges a write.
+    pub(super) fn record_response(
         &mut self,
-        answered: (Micros, EventId),
+        completed: (Micros, EventId),
         id: RequestId,
-        answer: Answer,
-        print: Option<Print>,
+        response: Response,
+        digest: Option<WriteDigest>,
     ) -> bool {
-        let now = answered.0;
-        let Some(asked) = self.asked.get_mut((id as usize).wrapping_sub(1)) else { return false };
-        let waited = asked.outcome == Outcome::Waits;
-        asked.answered = Some(answered);
-        asked.outcome = match answer {
-            Answer::Written { index } => Outcome::Written { index, print, is_lost: false },
-            Answer::Read { .. } => Outcome::Read { found: print.map(|(_, word)| word) },
-            Answer::Refused(_) => Outcome::Refused,
-            Answer::Unknown(_) => Outcome::Unknown,
+        let now = completed.0;
+        let Some(request) = self.requests.get_mut((id as usize).wrapping_sub(1)) else { return false };
+        let was_pending = request.outcome == RequestOutcome::Pending;
+        request.completed = Some(completed);
+        request.outcome = match response {
+            Response::Written { index } => RequestOutcome::Written { index, digest, is_lost: false },
+            Response::Read { .. } => RequestOutcome::Read { found: digest.map(|(_, text)| text) },
+            Response::Rejected(_) => RequestOutcome::Rejected,
+            Response::Unknown(_) => RequestOutcome::Unknown,
         };
-        if asked.is_read {
+        if request.is_read {
             return false;
         }
-        self.waiting -= u32::from(waited);
-        if matches!(answer, Answer::Written { .. }) {
-            self.waits_in_vain = false;
-            self.stop_waiting(now);
-            self.waits_since = (self.waiting > 0).then_some(now);
-            self.written += 1;
+        self.pending_writes -= u32::from(was_pending);
+        if matches!(response, Response::Written { .. }) {
+            self.has_abandoned_write = false;
+            self.end_stall(now);
+            self.stalled_since = (self.pending_writes > 0).then_some(now);
+            self.acknowledged_writes += 1;
             return true;
         }
-        if !self.waits_in_vain && self.waiting == 0 {
-            self.stop_waiting(now);
+        if !self.has_abandoned_write && self.pending_writes == 0 {
+            self.end_stall(now);
         }
         false
     }
 
-    /// Whoever waits for this place will never hear from it.
-    pub(super) fn crash(&mut self, place: Place) {
-        let waiting = self.asked.iter_mut().filter(|asked| asked.place == place && asked.outcome == Outcome::Waits);
-        for asked in waiting {
-            asked.outcome = Outcome::Unanswered;
-            self.waiting -= u32::from(!asked.is_read);
-            self.waits_in_vain |= !asked.is_read;
+    /// Marks all requests pending at a crashed process as unanswered.
+    pub(super) fn record_crash(&mut self, process: ProcessId) {
+        let pending = self
+            .requests
+            .iter_mut()
+            .filter(|request| request.process == process && request.outcome == RequestOutcome::Pending);
+        for request in pending {
+            request.outcome = RequestOutcome::Unanswered;
+            self.pending_writes -= u32::from(!request.is_read);
+            self.has_abandoned_write |= !request.is_read;
         }
     }
 
-    fn stop_waiting(&mut self, now: Micros) {
-        if let Some(since) = self.waits_since.take() {
-            self.uncommitted += now - since;
+    fn end_stall(&mut self, now: Micros) {
+        if let Some(since) = self.stalled_since.take() {
+            self.stall_time += now - since;
         }
     }
 
-    /// How long a write waited and nothing was committed.
-    pub fn uncommitted(&self, now: Micros) -> Micros {
-        self.uncommitted + self.waits_since.map_or(0, |since| now - since)
+    /// Total time during which a write was waiting and nothing was committed.
+    pub fn stall_time(&self, now: Micros) -> Micros {
+        self.stall_time + self.stalled_since.map_or(0, |since| now - since)
     }
 
-    pub fn tally(&self) -> Tally {
-        let mut tally = Tally { unanswered: self.nobody_there, ..Tally::default() };
-        for asked in self.asked.iter().filter(|asked| !asked.is_read) {
-            match asked.outcome {
-                Outcome::Written { is_lost, .. } => {
-                    tally.written += 1;
-                    tally.lost += u64::from(is_lost);
+    pub fn write_counts(&self) -> WriteCounts {
+        let mut counts = WriteCounts { unanswered: self.unroutable_writes, ..WriteCounts::default() };
+        for request in self.requests.iter().filter(|request| !request.is_read) {
+            match request.outcome {
+                RequestOutcome::Written { is_lost, .. } => {
+                    counts.written += 1;
+                    counts.lost += u64::from(is_lost);
                 }
-                Outcome::Refused => tally.refused += 1,
-                Outcome::Unknown => tally.unknown += 1,
-                Outcome::Waits | Outcome::Unanswered => tally.unanswered += 1,
-                Outcome::Read { .. } => {}
+                RequestOutcome::Rejected => counts.rejected += 1,
+                RequestOutcome::Unknown => counts.unknown += 1,
+                RequestOutcome::Pending | RequestOutcome::Unanswered => counts.unanswered += 1,
+                RequestOutcome::Read { .. } => {}
             }
         }
-        tally
+        counts
     }
 
-    /// The writes that are lost, where they were and what they looked like.
-    pub(super) fn lost(&self) -> impl Iterator<Item = (RequestId, u64, Print)> {
-        (1..).zip(&self.asked).filter_map(|(id, asked)| match asked.outcome {
-            Outcome::Written { index, print: Some(print), is_lost: true } => Some((id, index, print)),
+    /// The request ID, log index and digest of each lost write.
+    pub(super) fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
+        (1..).zip(&self.requests).filter_map(|(id, request)| match request.outcome {
+            RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
             _ => None,
         })
     }
 
-    pub(super) fn has_written(&self) -> bool {
-        self.written > 0
+    pub(super) fn has_acknowledged_writes(&self) -> bool {
+        self.acknowledged_writes > 0
     }
 
-    /// Looks at every write that was answered as written: `is_there` says whether it still is, as far as can be said.
-    /// Returns each that is newly lost, or there again, with its word. `only` names the one that matters.
-    pub(super) fn look_for_lost(
+    /// Rechecks all acknowledged writes, or just `only`. `is_present` returns `None` if it can't tell.
+    /// Returns `(id, value, is_lost)` for each write that was newly lost or recovered.
+    pub(super) fn update_lost_writes(
         &mut self,
         only: Option<RequestId>,
-        is_there: impl Fn(u64, Print) -> Option<bool>,
+        is_present: impl Fn(u64, WriteDigest) -> Option<bool>,
     ) -> Vec<(RequestId, u64, bool)> {
         let mut changed = Vec::new();
         let first = only.map_or(0, |id| id as usize - 1);
-        let end = only.map_or(self.asked.len(), |id| id as usize);
-        for (number, asked) in (first..).zip(&mut self.asked[first..end]) {
-            if let Outcome::Written { index, print: Some(print), is_lost } = &mut asked.outcome
-                && is_there(*index, *print) == Some(*is_lost)
+        let end = only.map_or(self.requests.len(), |id| id as usize);
+        for (position, request) in (first..).zip(&mut self.requests[first..end]) {
+            if let RequestOutcome::Written { index, digest: Some(digest), is_lost } = &mut request.outcome
+                && is_present(*index, *digest) == Some(*is_lost)
             {
                 *is_lost = !*is_lost;
-                changed.push((number as RequestId + 1, asked.value, *is_lost));
+                changed.push((position as RequestId + 1, request.value, *is_lost));
             }
         }
         changed

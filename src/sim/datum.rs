@@ -1,50 +1,50 @@
-//! Plain data that a document gives a node to start with; each family reads it its own way.
+//! Untyped data from a scenario file, which each protocol parses into a node's initial state.
 
-use super::misfit::Misfit;
+use super::misfit::ValidationError;
 
-/// A value of a document.
+/// A JSON or YAML value.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Datum {
+pub enum DataValue {
     Null,
-    Flag(bool),
+    Bool(bool),
     Number(u64),
     Text(String),
-    List(Vec<Datum>),
-    /// In the document's order.
-    Map(Vec<(String, Datum)>),
+    List(Vec<DataValue>),
+    /// Entries in file order.
+    Map(Vec<(String, DataValue)>),
 }
 
-/// Greater numbers are refused, so that terms, ballots and epochs have room to grow in any run.
-const GREATEST: u64 = 2_000_000_000;
+/// Larger numbers are rejected so that terms, ballots and epochs can't overflow during a run.
+const MAX_NUMBER: u64 = 2_000_000_000;
 
-impl Datum {
-    pub fn number(&self) -> Result<u64, Misfit> {
+impl DataValue {
+    pub fn as_number(&self) -> Result<u64, ValidationError> {
         match self {
-            Datum::Number(number) if *number > GREATEST => Err(Misfit::of("at_most", &[&GREATEST])),
-            Datum::Number(number) => Ok(*number),
-            // As programs for tables save it.
-            Datum::Text(digits) => match digits.parse() {
-                Ok(number) => Datum::Number(number).number(),
+            DataValue::Number(number) if *number > MAX_NUMBER => Err(ValidationError::new("at_most", &[&MAX_NUMBER])),
+            DataValue::Number(number) => Ok(*number),
+            // Spreadsheets export numbers as strings.
+            DataValue::Text(digits) => match digits.parse() {
+                Ok(number) => DataValue::Number(number).as_number(),
                 Err(_) => Err("whole_number".into()),
             },
             _ => Err("whole_number".into()),
         }
     }
 
-    pub fn list(&self) -> Result<&[Datum], Misfit> {
+    pub fn as_list(&self) -> Result<&[DataValue], ValidationError> {
         match self {
-            Datum::List(items) => Ok(items),
+            DataValue::List(items) => Ok(items),
             _ => Err("list".into()),
         }
     }
 
-    pub fn numbers(&self) -> Result<Vec<u64>, Misfit> {
-        self.list()?.iter().map(Datum::number).collect()
+    pub fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
+        self.as_list()?.iter().map(DataValue::as_number).collect()
     }
 
-    pub fn flag(&self) -> Result<bool, Misfit> {
+    pub fn as_bool(&self) -> Result<bool, ValidationError> {
         match self {
-            Datum::Flag(flag) => Ok(*flag),
+            DataValue::Bool(flag) => Ok(*flag),
             _ => Err("flag".into()),
         }
     }

@@ -1,28 +1,30 @@
-//! How long writes to disk take, where one place differs from the others.
+//! Per-process disk latency and write stalls.
 
 use super::rng::Pcg;
 use super::settings::FieldKind;
 use super::time::{MILLISECOND, Micros, SECOND};
 
-/// As long as a write may take.
-pub const WRITE_TIME: FieldKind = FieldKind::Range { low: 0, high: 60 * SECOND };
+/// The valid range for disk write latency.
+pub const DISK_LATENCY_RANGE: FieldKind = FieldKind::Range { low: 0, high: 60 * SECOND };
 
-/// How long a stall lasts if nobody says.
-const STALL: (Micros, Micros) = (500 * MILLISECOND, 2 * SECOND);
+const DEFAULT_STALL: (Micros, Micros) = (500 * MILLISECOND, 2 * SECOND);
 
-/// A disk with a speed of its own. What is `None` is as everywhere.
+/// Latency overrides for one process's disk. `None` uses the default.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct OwnDisk {
-    /// How long a write takes.
-    pub time: Option<(Micros, Micros)>,
-    /// The chance, in parts per million, that a write takes `stall_time` instead.
-    pub stall_chance: u32,
-    pub stall_time: Option<(Micros, Micros)>,
+pub struct DiskConfig {
+    pub latency: Option<(Micros, Micros)>,
+    /// Probability, in parts per million, that a write takes `stall_latency` instead of `latency`.
+    pub stall_probability: u32,
+    pub stall_latency: Option<(Micros, Micros)>,
 }
 
-impl OwnDisk {
-    /// Bounds for the next write; `usual` is what it takes everywhere.
-    pub(super) fn next_write(self, usual: (Micros, Micros), chance: &mut Pcg) -> (Micros, Micros) {
-        if chance.happens(self.stall_chance) { self.stall_time.unwrap_or(STALL) } else { self.time.unwrap_or(usual) }
+impl DiskConfig {
+    /// Decides whether the next write stalls and returns its latency range.
+    pub(super) fn next_latency_range(self, default: (Micros, Micros), rng: &mut Pcg) -> (Micros, Micros) {
+        if rng.bernoulli(self.stall_probability) {
+            self.stall_latency.unwrap_or(DEFAULT_STALL)
+        } else {
+            self.latency.unwrap_or(default)
+        }
     }
 }

@@ -1,122 +1,137 @@
-//! The work of a leader: whoever believes it leads does its job at a set pace, through real messages to the
-//! store, carrying its token. It acts on what it believes at that moment, and checks before it acts, not while:
-//! a leader that is paused in the middle of a piece of work finishes it when it wakes.
+//! The leader workload: every node that believes it is the leader periodically writes to the store with its fencing
+//! token.
+//!
+//! A leader checks its role before each task but not during it, so a leader paused mid-task still writes when it
+//! resumes.
 
-use super::reign::Token;
+use super::reign::FencingToken;
 use super::settings::{Field, FieldKind, Settings, Value};
-use super::store::{JOBS, Job, StoreMessage};
+use super::store::{JOB_IDS, Job, StoreMessage};
 use super::time::{HOUR, MILLISECOND, Micros};
 
-/// What leaders do, and how fast.
+/// The job that leaders run and its timing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Work {
+pub struct WorkloadConfig {
     pub job: Job,
-    /// From the beginning of one piece of work to the beginning of the next.
-    pub pace: Micros,
-    /// From the moment a leader decides to act to the moment its write leaves.
-    pub takes: Micros,
-    /// F-4: raise the fence before the first read.
+    /// Time between the starts of consecutive tasks.
+    pub interval: Micros,
+    /// Time from the start of a task until its write is sent.
+    pub duration: Micros,
+    /// F-4: register the token with the store before the first read.
     pub raise_fence: bool,
-    /// The token is the leader's own clock (`clock_token`).
+    /// Use the leader's local time as the token, which is unsafe.
     pub clock_token: bool,
 }
 
-impl Default for Work {
-    fn default() -> Work {
-        Work { job: Job::None, pace: 100 * MILLISECOND, takes: 5 * MILLISECOND, raise_fence: true, clock_token: false }
+impl Default for WorkloadConfig {
+    fn default() -> WorkloadConfig {
+        WorkloadConfig {
+            job: Job::None,
+            interval: 100 * MILLISECOND,
+            duration: 5 * MILLISECOND,
+            raise_fence: true,
+            clock_token: false,
+        }
     }
 }
 
-impl Settings for Work {
+impl Settings for WorkloadConfig {
     const FIELDS: &'static [Field] = &[
-        Field { key: 0, id: "job", kind: FieldKind::Choice(JOBS) },
-        Field { key: 1, id: "pace", kind: FieldKind::Span { low: MILLISECOND, high: HOUR } },
-        Field { key: 2, id: "takes", kind: FieldKind::Span { low: 1, high: HOUR } },
-        Field { key: 3, id: "raise_fence", kind: FieldKind::Switch },
-        Field { key: 4, id: "clock_token", kind: FieldKind::Switch },
+        Field { key: 0, id: "job", kind: FieldKind::Choice(JOB_IDS) },
+        Field { key: 1, id: "pace", kind: FieldKind::Duration { low: MILLISECOND, high: HOUR } },
+        Field { key: 2, id: "takes", kind: FieldKind::Duration { low: 1, high: HOUR } },
+        Field { key: 3, id: "raise_fence", kind: FieldKind::Bool },
+        Field { key: 4, id: "clock_token", kind: FieldKind::Bool },
     ];
-    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("idle", Work::default)];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("idle", WorkloadConfig::default)];
 
     fn value(&self, key: u8) -> Value {
         match key {
             0 => Value::Choice(self.job as u8),
-            1 => Value::Span(self.pace),
-            2 => Value::Span(self.takes),
-            3 => Value::Switch(self.raise_fence),
-            _ => Value::Switch(self.clock_token),
+            1 => Value::Duration(self.interval),
+            2 => Value::Duration(self.duration),
+            3 => Value::Bool(self.raise_fence),
+            _ => Value::Bool(self.clock_token),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
             (0, Value::Choice(choice)) => self.job = Job::ALL[usize::from(choice) % Job::ALL.len()],
-            (1, Value::Span(span)) => self.pace = span,
-            (2, Value::Span(span)) => self.takes = span,
-            (3, Value::Switch(on)) => self.raise_fence = on,
-            (4, Value::Switch(on)) => self.clock_token = on,
+            (1, Value::Duration(duration)) => self.interval = duration,
+            (2, Value::Duration(duration)) => self.duration = duration,
+            (3, Value::Bool(on)) => self.raise_fence = on,
+            (4, Value::Bool(on)) => self.clock_token = on,
             _ => {}
         }
     }
 }
 
-/// Where a leader stands in its work.
+/// A leader's progress through its workload.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Stage {
-    /// Does not lead.
+pub enum WorkerStage {
+    /// Not the leader.
     #[default]
     Idle,
-    /// Took office: has asked the store to raise the fence.
+    /// Newly elected and registering its token with the store.
     RaisingFence,
-    /// Has asked where the books stand.
+    /// Reading the store's current state.
     Reading,
-    /// Between two pieces of work.
+    /// Between tasks.
     Ready,
-    /// Has decided to act; the write leaves when the work is done.
-    Acting { number: u64, finishes: bool },
-    /// The write is out.
-    Waiting { number: u64, finishes: bool },
-    /// The store refused it: it does nothing more in this office.
-    Refused,
+    /// Running a task. The write is sent when the task ends.
+    Processing {
+        number: u64,
+        finishes: bool,
+    },
+    AwaitingAck {
+        number: u64,
+        finishes: bool,
+    },
+    /// The store rejected the token, so the leader stops writing with it.
+    Fenced,
 }
 
-/// The working memory of one leader. Lost in a crash.
+/// The in-memory workload state of one node, which is lost in a crash.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Worker {
-    pub stage: Stage,
-    /// The token that its protocol gave it.
-    pub reign: Option<Token>,
-    /// The token it writes with: its protocol's, its clock's, or the store's.
-    pub token: Option<Token>,
-    /// Counts its requests, over all its lives, so that a retry is told from a new request.
+pub struct LeaderWorker {
+    pub stage: WorkerStage,
+    /// The token that the election protocol issued.
+    pub protocol_token: Option<FencingToken>,
+    /// The token sent with writes, which comes from the protocol, the local clock or the store.
+    pub token: Option<FencingToken>,
+    /// Number of the latest request. It survives crashes so that the store can detect retries.
     pub request: u64,
-    /// The newest version, job or offset it knows of.
-    pub known: u64,
-    /// When the present piece of work began.
-    pub begun: Micros,
-    /// When the stage moves on by itself.
+    /// The latest version, job number or offset that this node knows of.
+    pub latest_known: u64,
+    /// Start of the current task.
+    pub started_at: Micros,
+    /// When the current stage ends or times out.
     pub due: Micros,
-    /// Counts stages, so that an old entry of the queue is told from the present one.
-    pub turn: u32,
+    /// Incremented on every reschedule to invalidate older queue entries.
+    pub generation: u32,
 }
 
-impl Worker {
-    /// The message of the present stage, for the first time or again.
+impl LeaderWorker {
+    /// The request to send or resend in the current stage.
     pub fn message(&self) -> Option<StoreMessage> {
         let (request, token) = (self.request, self.token);
         match self.stage {
-            Stage::RaisingFence => Some(StoreMessage::RaiseFence { request, token }),
-            Stage::Reading => Some(StoreMessage::Read { request, token }),
-            Stage::Waiting { number, finishes } => Some(StoreMessage::Write { request, token, number, finishes }),
+            WorkerStage::RaisingFence => Some(StoreMessage::RaiseFence { request, token }),
+            WorkerStage::Reading => Some(StoreMessage::Read { request, token }),
+            WorkerStage::AwaitingAck { number, finishes } => {
+                Some(StoreMessage::Write { request, token, number, finishes })
+            }
             _ => None,
         }
     }
 
-    /// The next piece of work: what the store should be told.
-    pub fn next_piece(&self, job: Job) -> (u64, bool) {
+    /// The `number` and `finishes` fields of the next task's write.
+    pub fn next_write(&self, job: Job) -> (u64, bool) {
         match job {
-            // An update goes by the version it was based on.
-            Job::None | Job::Database => (self.known, false),
-            Job::Scheduler | Job::Partition => (self.known + 1, false),
+            // An update carries the version that it read.
+            Job::None | Job::Database => (self.latest_known, false),
+            Job::Scheduler | Job::Partition => (self.latest_known + 1, false),
         }
     }
 }

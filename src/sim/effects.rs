@@ -1,172 +1,169 @@
-//! What a process may ask for while it handles one event.
+//! The side effects that a process can request while it handles an event.
 
-use super::place::{Census, Place};
-use super::protocol::{Disk, Protocol, Ticket, Timer};
-use super::request::{Answer, RequestId};
+use super::place::{ProcessId, Topology};
+use super::protocol::{Disk, Protocol, Timer, WriteId};
+use super::request::{RequestId, Response};
 use super::rng::Pcg;
 use super::rule::{Reason, Rule};
 use super::time::Micros;
 
-/// A thing worth telling that is neither a message nor a change of role, such as
-/// `("committed", [index, term, 0])`. The id is a key of `words`.
+/// A notable protocol event other than a message or role change, such as `("committed", [index, term, 0])`. `id`
+/// selects its text in the catalog.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Note {
     pub id: &'static str,
     pub numbers: [u64; 3],
 }
 
-/// One thing asked for. The world carries them out in order.
+/// A side effect requested by a process. The world applies effects in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect<M, R> {
     Send {
-        to: Place,
+        to: ProcessId,
         message: M,
-        after: Option<Ticket>,
+        after: Option<WriteId>,
     },
     SetTimer {
         timer: u8,
-        span: Micros,
+        duration: Micros,
     },
     CancelTimer {
         timer: u8,
     },
-    Save {
+    Persist {
         record: R,
-        ticket: Ticket,
+        write_id: WriteId,
     },
     Because(Rule),
     Ignore(Reason),
-    Tell(Note),
-    Answer(RequestId, Answer),
-    /// Close the connection to a peer, which sees it break; later messages open a new one.
-    Close(Place),
+    Note(Note),
+    Respond(RequestId, Response),
+    /// Closes the connection to a peer, which sees it break. Later messages open a new connection.
+    Close(ProcessId),
 }
 
-/// The effects of a family.
 pub type EffectOf<P> = Effect<<P as Protocol>::Message, <<P as Protocol>::Disk as Disk>::Record>;
 
-/// The hands of a process during one event.
+/// A process's interface to the world while it handles one event.
 pub struct Effects<'a, P: Protocol> {
-    /// Who I am.
-    pub me: Place,
-    pub census: Census,
-    /// This node's settings.
+    pub me: ProcessId,
+    pub topology: Topology,
     pub settings: &'a P::Settings,
-    /// My own clock, which may drift. Comparable only with itself.
+    /// The local clock, which may drift. Don't compare it with other processes' clocks.
     pub now: Micros,
-    pub(super) chance: &'a mut Pcg,
-    /// Bit t is set while timer t runs.
-    pub(super) running: &'a mut u32,
-    pub(super) tickets: &'a mut u32,
+    pub(super) rng: &'a mut Pcg,
+    /// Bit `t` is set while timer `t` is running.
+    pub(super) running_timers: &'a mut u32,
+    pub(super) write_count: &'a mut u32,
     pub(super) out: &'a mut Vec<EffectOf<P>>,
 }
 
 impl<'a, P: Protocol> Effects<'a, P> {
-    /// For harnesses outside the world, such as exhaustive exploration. `running` has bit t set while
-    /// timer t runs; `tickets` counts writes of this life.
+    /// Creates a context for harnesses that don't use `World`, such as model checkers. `running_timers` has one bit per
+    /// timer, and `write_count` counts this incarnation's disk writes.
     #[allow(clippy::too_many_arguments)]
-    pub fn outside(
-        me: Place,
-        census: Census,
+    pub fn new(
+        me: ProcessId,
+        topology: Topology,
         settings: &'a P::Settings,
         now: Micros,
-        chance: &'a mut Pcg,
-        running: &'a mut u32,
-        tickets: &'a mut u32,
+        rng: &'a mut Pcg,
+        running_timers: &'a mut u32,
+        write_count: &'a mut u32,
         out: &'a mut Vec<EffectOf<P>>,
     ) -> Self {
-        Effects { me, census, settings, now, chance, running, tickets, out }
+        Effects { me, topology, settings, now, rng, running_timers, write_count, out }
     }
 
-    /// Put together where it will stand: a copy of something just written is slow.
+    /// Takes a closure so that the effect is built in place, because copying a freshly written value is slow.
     #[inline]
-    fn ask(&mut self, effect: impl FnOnce() -> EffectOf<P>) {
+    fn push(&mut self, effect: impl FnOnce() -> EffectOf<P>) {
         self.out.extend(std::iter::once_with(effect));
     }
 
-    /// The other nodes, in order.
-    pub fn peers(&self) -> impl Iterator<Item = Place> + use<P> {
+    /// All other nodes, in ascending order.
+    pub fn peers(&self) -> impl Iterator<Item = ProcessId> + use<P> {
         let me = self.me;
-        self.census.nodes().filter(move |&node| node != me)
+        self.topology.nodes().filter(move |&node| node != me)
     }
 
-    /// Uniform over `low..=high`.
+    /// Samples uniformly from `low..=high`.
     pub fn random_between(&mut self, low: Micros, high: Micros) -> Micros {
-        self.chance.between(low, high)
+        self.rng.between(low, high)
     }
 
-    pub fn send(&mut self, to: Place, message: P::Message) {
-        self.ask(|| Effect::Send { to, message, after: None });
+    pub fn send(&mut self, to: ProcessId, message: P::Message) {
+        self.push(|| Effect::Send { to, message, after: None });
     }
 
-    /// The message leaves once the write is durable, and never if the process dies first.
-    pub fn send_after(&mut self, ticket: Ticket, to: Place, message: P::Message) {
-        self.ask(|| Effect::Send { to, message, after: Some(ticket) });
+    /// Sends a message once the given write is durable. If the process crashes first, it is never sent.
+    pub fn send_after(&mut self, write_id: WriteId, to: ProcessId, message: P::Message) {
+        self.push(|| Effect::Send { to, message, after: Some(write_id) });
     }
 
-    /// To every other node.
+    /// Sends a message to all other nodes.
     pub fn broadcast(&mut self, message: &P::Message) {
         for peer in self.peers() {
             self.send(peer, message.clone());
         }
     }
 
-    /// Starts the timer, or starts it anew. `span` is measured by this node's own clock.
-    pub fn set_timer(&mut self, timer: P::Timer, span: Micros) {
-        *self.running |= 1 << timer.number();
-        self.ask(|| Effect::SetTimer { timer: timer.number(), span });
+    /// Starts or restarts a timer. `duration` is measured on the local clock.
+    pub fn set_timer(&mut self, timer: P::Timer, duration: Micros) {
+        *self.running_timers |= 1 << timer.number();
+        self.push(|| Effect::SetTimer { timer: timer.number(), duration });
     }
 
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         if self.is_running(timer) {
-            *self.running &= !(1 << timer.number());
-            self.ask(|| Effect::CancelTimer { timer: timer.number() });
+            *self.running_timers &= !(1 << timer.number());
+            self.push(|| Effect::CancelTimer { timer: timer.number() });
         }
     }
 
     pub fn is_running(&self, timer: P::Timer) -> bool {
-        *self.running & 1 << timer.number() != 0
+        *self.running_timers & 1 << timer.number() != 0
     }
 
-    /// Asks for a durable change. `on_saved` is called with the ticket once it is on disk.
-    pub fn save(&mut self, record: <P::Disk as Disk>::Record) -> Ticket {
-        *self.tickets += 1;
-        let ticket = Ticket(*self.tickets);
-        self.ask(|| Effect::Save { record, ticket });
-        ticket
+    /// Starts a disk write. `Protocol::on_persisted` is called with the returned ID once the write is durable.
+    pub fn persist(&mut self, record: <P::Disk as Disk>::Record) -> WriteId {
+        *self.write_count += 1;
+        let write_id = WriteId(*self.write_count);
+        self.push(|| Effect::Persist { record, write_id });
+        write_id
     }
 
-    /// Names the rule that decides what follows: it is written on the event and on all later effects of it.
+    /// Attributes the current event and its subsequent effects to a protocol rule.
     pub fn because(&mut self, rule: Rule) {
-        self.ask(|| Effect::Because(rule));
+        self.push(|| Effect::Because(rule));
     }
 
-    /// Says why nothing (more) happens.
+    /// Records why the process takes no further action on this event.
     pub fn ignore(&mut self, reason: Reason) {
-        self.ask(|| Effect::Ignore(reason));
+        self.push(|| Effect::Ignore(reason));
     }
 
-    /// The newest write of this life. What is sent after it leaves once everything written so far is durable.
-    pub fn last_write(&self) -> Ticket {
-        Ticket(*self.tickets)
+    /// The latest disk write of this incarnation. Pass it to `send_after` to wait for all writes so far.
+    pub fn last_write(&self) -> WriteId {
+        WriteId(*self.write_count)
     }
 
-    /// The newest write of this life that was asked for before this event.
-    pub fn last_write_before(&self) -> Ticket {
-        let now = self.out.iter().filter(|effect| matches!(effect, Effect::Save { .. })).count();
-        Ticket(*self.tickets - now as u32)
+    /// The latest disk write of this incarnation that was started before the current event.
+    pub fn last_write_before(&self) -> WriteId {
+        let new_writes = self.out.iter().filter(|effect| matches!(effect, Effect::Persist { .. })).count();
+        WriteId(*self.write_count - new_writes as u32)
     }
 
-    pub fn tell(&mut self, id: &'static str, numbers: [u64; 3]) {
-        self.ask(|| Effect::Tell(Note { id, numbers }));
+    pub fn note(&mut self, id: &'static str, numbers: [u64; 3]) {
+        self.push(|| Effect::Note(Note { id, numbers }));
     }
 
-    pub fn answer(&mut self, id: RequestId, answer: Answer) {
-        self.ask(|| Effect::Answer(id, answer));
+    pub fn respond(&mut self, id: RequestId, response: Response) {
+        self.push(|| Effect::Respond(id, response));
     }
 
-    /// Closes the connection to a peer: what is in flight on it is lost, both ends see it break.
-    pub fn close(&mut self, peer: Place) {
-        self.ask(|| Effect::Close(peer));
+    /// Closes the connection to a peer. Messages in flight are lost, and both ends see the connection break.
+    pub fn close(&mut self, peer: ProcessId) {
+        self.push(|| Effect::Close(peer));
     }
 }

@@ -1,138 +1,135 @@
-//! What happened: one entry of the history.
+//! The events that a run records in its history.
 
 use super::effects::Note;
-use super::message::Facts;
-use super::place::Place;
-use super::reign::Standing;
-use super::request::{Answer, RequestId};
+use super::message::FieldValues;
+use super::place::ProcessId;
+use super::reign::RoleState;
+use super::request::{RequestId, Response};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
 
-/// The number of an event, counted from 0 in a run, whether history is kept or not.
+/// An event's position in the run, starting at 0. Events are numbered even if history is disabled.
 pub type EventId = u64;
 
 /// Why a message did not arrive.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Loss {
-    /// The link was cut when it was sent.
-    Cut,
-    /// Lost by chance.
-    Chance,
-    /// Dropped by an act.
+pub enum LossReason {
+    /// The link was cut when the message was sent.
+    LinkCut,
+    /// Random packet loss.
+    Random,
+    /// Dropped by an injected fault.
     Dropped,
-    /// The receiver was down when it arrived, or went down with it in the inbox.
+    /// The receiver was down on arrival, or crashed with the message in its inbox.
     ReceiverDown,
-    /// The connection it travelled on broke.
-    ConnectionBroke,
+    /// The connection carrying the message broke.
+    ConnectionReset,
 }
 
-/// A message as events name it.
+/// Identifies and summarizes a message in an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MessageRef {
-    pub from: Place,
-    pub to: Place,
-    /// The n-th sent on this directed link, from 1.
+    pub from: ProcessId,
+    pub to: ProcessId,
+    /// Sequence number on this directed link, starting at 1.
     pub nth: u32,
     pub kind: u8,
-    pub facts: Facts,
+    pub values: FieldValues,
 }
 
-/// What happened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum What {
-    /// A process started; `life` counts from 1.
-    Booted {
-        life: u32,
+pub enum EventKind {
+    /// A process started. `incarnation` starts at 1.
+    Started {
+        incarnation: u32,
     },
     Crashed,
-    /// The disk was lost.
+    /// The process lost its disk.
     Wiped,
-    /// `by_chance` tells a random pause from an act.
+    /// `random` distinguishes a random pause from an injected one.
     Paused {
-        by_chance: bool,
+        random: bool,
     },
     Resumed {
         timers_first: bool,
     },
-    /// `arrives` is absent if the message is lost or waits for its connection.
+    /// `arrives_at` is `None` if the message is lost or stalled on a cut connection.
     Sent {
         message: MessageRef,
-        arrives: Option<Micros>,
-        lost: Option<Loss>,
+        arrives_at: Option<Micros>,
+        loss: Option<LossReason>,
     },
     Delivered {
         message: MessageRef,
     },
-    /// Arrived at a paused process: it waits in the inbox.
-    Waits {
+    /// A message reached a paused process and is waiting in its inbox.
+    Queued {
         message: MessageRef,
     },
     Lost {
         message: MessageRef,
-        why: Loss,
+        reason: LossReason,
     },
     TimerFired {
         timer: u8,
     },
-    Saved {
-        ticket: u32,
+    Persisted {
+        write_id: u32,
     },
     LinkChanged {
-        peer: Place,
+        peer: ProcessId,
         up: bool,
     },
-    Became(Standing),
-    Told(Note),
-    /// The store applies a write that it checked earlier (`check_then_apply`).
-    Applies,
-    /// A leader's work moves on: what it knew, and the stage that is over.
-    Works {
+    RoleChanged(RoleState),
+    Note(Note),
+    /// The store applied a write whose token it had checked earlier (`check_then_apply`).
+    StoreApplied,
+    /// A leader finished a workload `stage`. `number` is the latest version, job or offset that it knew of.
+    WorkloadStep {
         number: u64,
-        stage: super::duty::Stage,
+        stage: super::duty::WorkerStage,
     },
-    Asked {
+    ClientRequest {
         id: RequestId,
-        read: bool,
+        is_read: bool,
         value: u64,
     },
-    Answered {
+    ClientResponse {
         id: RequestId,
-        answer: Answer,
+        response: Response,
     },
-    /// A write that a client was told is written is gone: this place leads without it, or was the last to have it.
+    /// An acknowledged write was lost: this process is a leader without the write, or held the last copy.
     WriteLost {
         id: RequestId,
         value: u64,
-        leads: bool,
+        is_leader: bool,
     },
-    /// A write that was lost is there again: whoever leads now has it.
-    WriteFound {
+    /// The current leader has a write that was previously considered lost.
+    WriteRecovered {
         id: RequestId,
         value: u64,
     },
-    /// An act; its number in [`super::history::History::acts`].
-    Acted {
-        act: u32,
+    /// An action was injected. `index` points into `History::actions`.
+    Action {
+        index: u32,
     },
-    /// An act that could not be carried out; the event's reason says why.
-    NotActed,
+    /// An action could not be applied. `Event::reason` says why.
+    ActionFailed,
 }
 
-/// One entry of the history.
+/// One entry in the history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Event {
     pub id: EventId,
     pub at: Micros,
-    /// Where it happened.
-    pub place: Place,
-    pub what: What,
-    /// The event that led to this one: the sending of a delivery, the event that set a timer, the event
-    /// during which a message was sent.
+    pub process: ProcessId,
+    pub kind: EventKind,
+    /// The event that triggered this one, such as the send for a delivery or the event that set a timer.
     pub cause: Option<EventId>,
-    /// True for the first event of a step; what follows up to the next first one happened in its course.
-    pub leads_step: bool,
-    /// The rule that decided it.
+    /// True for the first event of a step. The events up to the next such event belong to the same step.
+    pub starts_step: bool,
+    /// The protocol rule responsible for this event.
     pub rule: Option<Rule>,
-    /// Why nothing (more) happened.
+    /// Why the event had no further effect.
     pub reason: Option<Reason>,
 }

@@ -1,161 +1,157 @@
-//! The one vocabulary of acts: buttons, scripts, shortcuts, links and tests all speak it. What each is called, and
-//! what it says, is in [`super::acts`].
+//! The faults and other actions that buttons, scripts, links and tests can inject into a run. `world::actions` applies
+//! them.
 
-use super::disk::OwnDisk;
-use super::members::Step;
+use super::disk::DiskConfig;
+use super::members::MembershipChange;
 use super::node_set::NodeSet;
-use super::place::Place;
-use super::request::Word;
+use super::place::ProcessId;
+use super::request::ShortText;
 use super::settings::Value;
 use super::time::Micros;
 
-/// Whom an act is aimed at; roles are resolved when it acts.
+/// The process that an action applies to. Roles are resolved when the action runs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Who {
-    At(Place),
-    /// The live node that believes it leads the newest reign.
+pub enum Target {
+    Process(ProcessId),
+    /// The live node that believes it is the leader in the highest term.
     Leader,
-    /// The live node that believes it leads an older reign than [`Who::Leader`].
+    /// A live node other than `Leader` that still believes it is the leader.
     OldLeader,
     /// The lowest-numbered live candidate.
     Candidate,
     /// The lowest-numbered live follower.
     Follower,
-    /// Whom most live nodes follow, itself dead or alive.
-    Followed,
+    /// The node that most live nodes consider the leader, even if it is down.
+    MostFollowed,
 }
 
-/// One message: the `nth` sent on a directed link, counted from 1.
+/// Identifies the `nth` message sent on a directed link, starting at 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct MessageName {
-    pub from: Place,
-    pub to: Place,
+pub struct MessageId {
+    pub from: ProcessId,
+    pub to: ProcessId,
     pub nth: u32,
 }
 
-/// Which messages an act is aimed at.
+/// Selects the messages that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Which {
-    One(MessageName),
-    /// Those in flight that match; if none is, the next one sent.
-    Like {
+pub enum MessageSelector {
+    One(MessageId),
+    /// The matching messages in flight. If there are none, a drop applies to the next match.
+    Matching {
         kind: Option<u8>,
-        from: Option<Who>,
-        to: Option<Who>,
+        from: Option<Target>,
+        to: Option<Target>,
     },
-    /// All that match, from now until the next heal.
-    Every {
+    /// All matching messages until the next heal.
+    All {
         kind: Option<u8>,
-        from: Option<Who>,
-        to: Option<Who>,
+        from: Option<Target>,
+        to: Option<Target>,
     },
 }
 
-/// What wakes first in a resumed process.
+/// Whether a resumed process handles its queued messages or its expired timers first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Waking {
-    /// A seeded choice.
-    Either,
+pub enum ResumeOrder {
+    /// Chosen by the seeded RNG.
+    Random,
     InboxFirst,
     TimersFirst,
 }
 
-/// Whose setting a [`Fault::Tune`] changes.
+/// The group of settings that a `Fault::ChangeSetting` applies to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Scope {
-    /// The protocol's, at every node.
+pub enum SettingScope {
+    /// Protocol settings on all processes.
     Protocol,
-    /// The protocol's, at one node.
-    Node(Place),
-    /// The wires of every link.
-    Wires,
-    /// The random pauses.
+    /// Protocol settings on one process.
+    Node(ProcessId),
+    Network,
     Pauses,
-    /// The work of leaders.
-    Work,
-    /// The store.
+    Workload,
     Store,
 }
 
-/// Properties of one directed link that differ from the wires' own; `None` leaves them.
+/// Overrides for one directed link. `None` uses the value from `NetworkConfig`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct LinkWires {
+pub struct LinkConfig {
     pub latency: Option<(Micros, Micros)>,
-    /// Parts per million.
+    /// Loss probability in parts per million.
     pub loss: Option<u32>,
 }
 
-/// An act on the world.
+/// An action injected into a run: a fault, a recovery, a client request or an admin command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Fault {
-    /// Memory is lost, the disk stays; unfinished writes are lost.
-    Crash(Who),
-    Restart(Who),
-    /// Crash, and the disk is lost too. No protocol here survives that under the same identity.
-    Wipe(Who),
-    /// Freeze: nothing is lost, timers fall due, messages wait.
-    Pause(Who),
-    Resume(Who, Waking),
-    /// From the first to the second; `both` cuts the way back too.
-    Cut {
-        from: Who,
-        to: Who,
+    /// Loses memory and unfinished disk writes. Durable state survives.
+    Crash(Target),
+    Restart(Target),
+    /// Crashes the process and erases its disk. No protocol here is safe if the node then rejoins under the same ID.
+    Wipe(Target),
+    /// Freezes the process without losing state. Expired timers and incoming messages wait until it resumes.
+    Pause(Target),
+    Resume(Target, ResumeOrder),
+    /// Cuts a directed link, and the reverse direction too if `both` is set.
+    CutLink {
+        from: Target,
+        to: Target,
         both: bool,
     },
-    Mend {
-        from: Who,
-        to: Who,
+    HealLink {
+        from: Target,
+        to: Target,
         both: bool,
     },
-    /// Cut all links of one place.
-    Isolate(Who),
-    /// Mend all links of one place.
-    Rejoin(Who),
-    /// Cut every link that crosses the groups. Places in no group stay with the first; the store is reached
-    /// from every side unless a group names it.
-    Partition(Vec<Vec<Who>>),
-    /// Mend every link and end standing drops. Link wires stay.
+    /// Cuts all links to and from a process.
+    Isolate(Target),
+    /// Restores all links to and from a process.
+    Rejoin(Target),
+    /// Cuts all links between the groups. Unlisted processes join the first group, except for the store, which stays
+    /// reachable from every group unless it is listed.
+    Partition(Vec<Vec<Target>>),
+    /// Restores all links and removes drop and delay filters. `LinkConfig` overrides remain.
     Heal,
-    /// Give one directed link its own latency or loss; both `None` restores it.
-    Rewire {
-        from: Who,
-        to: Who,
+    /// Overrides a link's latency or loss. An empty `config` restores the defaults.
+    ConfigureLink {
+        from: Target,
+        to: Target,
         both: bool,
-        wires: LinkWires,
+        config: LinkConfig,
     },
-    Drop(Which),
-    Duplicate(Which),
-    /// Arrive this much later.
-    Delay(Which, Micros),
-    /// Arrive now.
-    Deliver(Which),
-    /// The clock runs this many parts per million fast (negative: slow).
-    Drift(Who, i32),
-    /// Writes of this place take their own time from now on; nothing of its own makes them as everywhere again.
-    SlowDisk(Who, OwnDisk),
-    Request(Word, Who),
-    /// So many clients write at the same moment.
-    Requests(u16, Who),
-    Read(Word, Who),
-    TimeOutNow(Who),
-    /// The leader hands over to the second, or to the best node.
+    Drop(MessageSelector),
+    Duplicate(MessageSelector),
+    /// Postpones delivery by the given duration.
+    Delay(MessageSelector, Micros),
+    /// Delivers the messages immediately.
+    Deliver(MessageSelector),
+    /// Sets the clock drift in parts per million. Positive values make the clock run fast.
+    Drift(Target, i32),
+    /// Overrides a process's disk latency. An empty `DiskConfig` restores the default.
+    SlowDisk(Target, DiskConfig),
+    Write(ShortText, Target),
+    /// The given number of clients write at the same instant.
+    ConcurrentWrites(u16, Target),
+    Read(ShortText, Target),
+    TimeoutNow(Target),
+    /// Transfers leadership to `to`, or to a successor that the protocol chooses.
     Transfer {
-        from: Who,
-        to: Option<Who>,
+        from: Target,
+        to: Option<Target>,
     },
-    Resign(Who),
-    ForgetLeader(Who),
-    /// The first joins or leaves the cluster, or gets a vote: the second is told to see to it.
-    Member(Step, Who, Who),
-    /// These vote, and nobody else: the second is told to see to it.
-    Voters(Step, NodeSet, Who),
-    /// Set the setting with this key.
-    Tune(Scope, u8, Value),
+    Resign(Target),
+    ForgetLeader(Target),
+    /// Adds, promotes or removes the first target. The second target receives the request.
+    ChangeMember(MembershipChange, Target, Target),
+    /// Replaces the set of voters. The target receives the request.
+    SetVoters(MembershipChange, NodeSet, Target),
+    /// Changes the setting with the given key.
+    ChangeSetting(SettingScope, u8, Value),
 }
 
-/// Who acted.
+/// The source of an action.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum By {
+pub enum Initiator {
     Script,
-    Visitor,
+    User,
 }

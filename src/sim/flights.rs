@@ -1,29 +1,29 @@
-//! Messages under way: sent, kept while they fly or wait, landed or lost, and counted.
+//! Sends messages and tracks them until they are delivered or lost.
 
-use super::event::{EventId, Loss, MessageRef, What};
-use super::fault::{MessageName, Who};
+use super::event::{EventId, EventKind, LossReason, MessageRef};
+use super::fault::{MessageId, Target};
 use super::kernel::Kernel;
-use super::leader_work::{STORE_KIND, STORE_KINDS};
-use super::message::{Facts, Shape};
-use super::network::Fate;
-use super::order::put_in_order;
-use super::place::Place;
+use super::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+use super::message::{FieldValues, Shape};
+use super::network::Delivery;
+use super::order::insertion_sort_by_key;
+use super::place::ProcessId;
 use super::protocol::Transport;
-use super::queue::Item;
-use super::reign::Reign;
+use super::queue::QueueItem;
+use super::reign::Term;
 use super::time::{END_OF_TIME, Micros};
 
-/// A message under way. Its content is kept by the world, under the same number.
+/// A message in flight. The payload is stored separately under the same index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flight {
     pub message: MessageRef,
     pub shape: Shape,
-    pub reign: Option<Reign>,
+    pub term: Option<Term>,
     pub sent_at: Micros,
-    /// When it arrives, or would have arrived; the end of time while it waits on a cut connection.
+    /// The scheduled arrival time, even if the message is lost. `END_OF_TIME` while it is stalled.
     pub arrives_at: Micros,
     pub sent_event: EventId,
-    /// When it was lost, which may be before it would have arrived; when it was sent, while it is not.
+    /// When the message was lost, which may be before `arrives_at`. Equals `sent_at` until then.
     pub lost_at: Micros,
     pub state: FlightState,
     pub transport: Transport,
@@ -31,193 +31,198 @@ pub struct Flight {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FlightState {
-    Flying,
-    /// Waits on a cut connection.
+    InFlight,
+    /// Waiting for a cut connection to heal.
     Stalled,
-    /// Arrived at a paused process.
+    /// Waiting in a paused process's inbox.
     InInbox,
-    /// Does not arrive, and why.
-    Lost(Loss),
-    /// The entry is free.
+    Lost(LossReason),
+    /// An unused entry in `Kernel::flights`.
     Free,
 }
 
-/// How often each kind of message was sent, delivered, lost.
+/// Counters for one kind of message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Tally {
+pub struct MessageCounts {
     pub sent: u64,
     pub delivered: u64,
     pub lost: u64,
 }
 
-/// What the wires did to messages between nodes in the course of the present step or act. Algorithms that
-/// assume a bound on delays are judged by it.
+/// Delay and loss between nodes during the current step or action. Used to check the assumptions of protocols that need
+/// bounded delays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Strain {
-    /// It is an act that is carried out: whatever happens in its course is no doing of the algorithm.
-    pub by_act: bool,
-    /// The longest flight arranged, or just over.
-    pub longest_flight: Micros,
-    /// A message was lost for another reason than that its receiver was down.
-    pub lost: bool,
+pub struct Disruption {
+    /// Whether an injected action, rather than the protocol, started the step.
+    pub from_action: bool,
+    /// The highest latency of any message scheduled or delivered.
+    pub max_latency: Micros,
+    /// Whether a message was lost for a reason other than its receiver being down.
+    pub message_lost: bool,
 }
 
-/// A standing order to drop messages.
+/// Drops matching messages as they are sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct DropOrder {
+pub struct DropFilter {
     pub kind: Option<u8>,
-    pub from: Option<Who>,
-    pub to: Option<Who>,
-    /// Only the next one.
+    pub from: Option<Target>,
+    pub to: Option<Target>,
+    /// Drop only the next match.
     pub once: bool,
 }
 
-/// A standing order to delay messages.
+/// Delays matching messages as they are sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct DelayOrder {
+pub struct DelayFilter {
     pub kind: Option<u8>,
-    pub from: Option<Who>,
-    pub to: Option<Who>,
-    pub by: Micros,
+    pub from: Option<Target>,
+    pub to: Option<Target>,
+    pub delay: Micros,
 }
 
-/// At most this many lost messages are remembered for the picture.
-const LOST_SHOWN: usize = 32;
+/// Number of lost messages retained for rendering.
+const MAX_RECENTLY_LOST: usize = 32;
 
 impl Kernel {
-    /// Sends: decides the fate, books it, and returns the flights to keep the content under (none, one or two).
+    /// Sends a message and returns the flight indexes for its payload: none if it is lost, two if it is duplicated.
     #[allow(clippy::too_many_arguments)]
     pub fn send(
         &mut self,
-        from: Place,
-        to: Place,
+        from: ProcessId,
+        to: ProcessId,
         kind: u8,
         shape: Shape,
-        reign: Option<Reign>,
-        facts: Facts,
+        term: Option<Term>,
+        values: FieldValues,
         transport: Transport,
     ) -> [Option<u32>; 2] {
-        let late = self.delay_of(&MessageRef { from, to, nth: 0, kind, facts });
-        let (fate, nth) = self.network.fate(from, to, transport, self.now, late);
-        let message = MessageRef { from, to, nth, kind, facts };
-        // What waits on a cut connection is sent again and again: it cannot be dropped.
-        let fate = if fate != Fate::Stalls && self.is_dropped(&message) { Fate::Lost(Loss::Dropped) } else { fate };
-        self.tally(kind).sent += 1;
-        self.touched.network = true;
-        let (arrives, lost) = match fate {
-            Fate::Arrives(at) | Fate::Twice(at, _) => (Some(at), None),
-            Fate::Lost(why) => (None, Some(why)),
-            Fate::Stalls => (None, None),
+        let extra_delay = self.injected_delay(&MessageRef { from, to, nth: 0, kind, values });
+        let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now, extra_delay);
+        let message = MessageRef { from, to, nth, kind, values };
+        // A stalled message keeps being retransmitted, so it can't be dropped.
+        let delivery = if delivery != Delivery::Stalled && self.should_drop(&message) {
+            Delivery::Lost(LossReason::Dropped)
+        } else {
+            delivery
         };
-        if let Fate::Twice(_, again) = fate {
-            self.strain_by(&message, again - self.now);
+        self.message_counts_mut(kind).sent += 1;
+        self.changes.network = true;
+        let (arrives_at, loss) = match delivery {
+            Delivery::Arrives(at) | Delivery::Duplicated(at, _) => (Some(at), None),
+            Delivery::Lost(reason) => (None, Some(reason)),
+            Delivery::Stalled => (None, None),
+        };
+        if let Delivery::Duplicated(_, duplicate_at) = delivery {
+            self.note_latency(&message, duplicate_at - self.now);
         }
-        match arrives {
-            Some(at) => self.strain_by(&message, at - self.now),
-            None => self.strain_by_loss(&message),
+        match arrives_at {
+            Some(at) => self.note_latency(&message, at - self.now),
+            None => self.note_loss(&message),
         }
-        let sent_event = self.record(from, What::Sent { message, arrives, lost });
+        let sent_event = self.record(from, EventKind::Sent { message, arrives_at, loss });
         let flight = Flight {
             message,
             shape,
-            reign,
+            term,
             sent_at: self.now,
-            arrives_at: arrives.unwrap_or(END_OF_TIME),
+            arrives_at: arrives_at.unwrap_or(END_OF_TIME),
             sent_event,
             lost_at: self.now,
-            state: FlightState::Flying,
+            state: FlightState::InFlight,
             transport,
         };
-        match fate {
-            Fate::Arrives(_) => [Some(self.launch(flight)), None],
-            Fate::Twice(_, again) => {
-                [Some(self.launch(flight)), Some(self.launch(Flight { arrives_at: again, ..flight }))]
-            }
-            Fate::Stalls => [Some(self.park(Flight { state: FlightState::Stalled, ..flight })), None],
-            Fate::Lost(why) => {
-                self.tally(kind).lost += 1;
-                let latency = self.network.link(from, to).wires.latency.unwrap_or(self.network.wires.latency);
+        match delivery {
+            Delivery::Arrives(_) => [Some(self.schedule_flight(flight)), None],
+            Delivery::Duplicated(_, duplicate_at) => [
+                Some(self.schedule_flight(flight)),
+                Some(self.schedule_flight(Flight { arrives_at: duplicate_at, ..flight })),
+            ],
+            Delivery::Stalled => [Some(self.allocate_flight(Flight { state: FlightState::Stalled, ..flight })), None],
+            Delivery::Lost(reason) => {
+                self.message_counts_mut(kind).lost += 1;
+                let latency = self.network.link(from, to).overrides.latency.unwrap_or(self.network.config.latency);
                 let would_arrive = self.now + latency.0.midpoint(latency.1);
-                self.remember_lost(Flight { arrives_at: would_arrive, ..flight }, why);
+                self.record_lost(Flight { arrives_at: would_arrive, ..flight }, reason);
                 [None, None]
             }
         }
     }
 
-    /// A flight of this length was arranged.
-    pub fn strain_by(&mut self, message: &MessageRef, flight: Micros) {
+    /// Records a message's latency in `disruption`.
+    pub fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
         if message.from.is_node() && message.to.is_node() {
-            self.strain.longest_flight = self.strain.longest_flight.max(flight);
+            self.disruption.max_latency = self.disruption.max_latency.max(latency);
         }
     }
 
-    /// A message does not arrive, or nobody knows when.
-    pub fn strain_by_loss(&mut self, message: &MessageRef) {
-        self.strain.lost |= message.from.is_node() && message.to.is_node();
+    /// Records in `disruption` that a message is lost or delayed indefinitely.
+    pub fn note_loss(&mut self, message: &MessageRef) {
+        self.disruption.message_lost |= message.from.is_node() && message.to.is_node();
     }
 
-    /// By how much standing orders make it late.
-    fn delay_of(&self, message: &MessageRef) -> Micros {
-        let own = self.delays.iter().filter(|order| self.matches(message, order.kind, order.from, order.to));
-        own.map(|order| order.by).max().unwrap_or(0)
+    /// The longest delay among the filters that match a message.
+    fn injected_delay(&self, message: &MessageRef) -> Micros {
+        let matching =
+            self.delay_filters.iter().filter(|filter| self.matches(message, filter.kind, filter.from, filter.to));
+        matching.map(|filter| filter.delay).max().unwrap_or(0)
     }
 
-    fn is_dropped(&mut self, message: &MessageRef) -> bool {
-        if self.drops.is_empty() {
+    fn should_drop(&mut self, message: &MessageRef) -> bool {
+        if self.drop_filters.is_empty() {
             return false;
         }
-        let hit = self.drops.iter().position(|order| self.matches(message, order.kind, order.from, order.to));
+        let hit =
+            self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to));
         let Some(index) = hit else { return false };
-        if self.drops[index].once {
-            self.drops.remove(index);
+        if self.drop_filters[index].once {
+            self.drop_filters.remove(index);
         }
         true
     }
 
-    /// Whether a message is of this kind, from and to these.
-    pub fn matches(&self, message: &MessageRef, kind: Option<u8>, from: Option<Who>, to: Option<Who>) -> bool {
+    /// Whether a message has the given kind, sender and receiver. `None` matches anything.
+    pub fn matches(&self, message: &MessageRef, kind: Option<u8>, from: Option<Target>, to: Option<Target>) -> bool {
         kind.is_none_or(|kind| kind == message.kind)
-            && from.is_none_or(|who| self.resolve(who) == Some(message.from))
-            && to.is_none_or(|who| self.resolve(who) == Some(message.to))
+            && from.is_none_or(|target| self.resolve(target) == Some(message.from))
+            && to.is_none_or(|target| self.resolve(target) == Some(message.to))
     }
 
-    pub fn remember_lost(&mut self, flight: Flight, why: Loss) {
-        if self.lost.len() == LOST_SHOWN {
-            self.lost.pop_front();
+    pub fn record_lost(&mut self, flight: Flight, reason: LossReason) {
+        if self.recently_lost.len() == MAX_RECENTLY_LOST {
+            self.recently_lost.pop_front();
         }
-        self.lost.push_back(Flight { state: FlightState::Lost(why), lost_at: self.now, ..flight });
-        self.touched.network = true;
+        self.recently_lost.push_back(Flight { state: FlightState::Lost(reason), lost_at: self.now, ..flight });
+        self.changes.network = true;
     }
 
-    /// The counters of a kind; those of the store's kinds come after the family's.
-    pub(super) fn tally(&mut self, kind: u8) -> &mut Tally {
-        let index = self.tally_index(kind);
-        &mut self.tallies[index]
+    /// The counters for a message kind. The store's kinds follow the protocol's.
+    pub(super) fn message_counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
+        let index = self.counts_index(kind);
+        &mut self.counts_by_kind[index]
     }
 
-    /// How often a kind of message was sent, delivered and lost.
-    pub fn tally_of(&self, kind: u8) -> Tally {
-        self.tallies.get(self.tally_index(kind)).copied().unwrap_or_default()
+    pub fn message_counts(&self, kind: u8) -> MessageCounts {
+        self.counts_by_kind.get(self.counts_index(kind)).copied().unwrap_or_default()
     }
 
-    fn tally_index(&self, kind: u8) -> usize {
-        match kind.checked_sub(STORE_KIND) {
-            Some(store) => self.tallies.len() - STORE_KINDS.len() + usize::from(store),
+    fn counts_index(&self, kind: u8) -> usize {
+        match kind.checked_sub(FIRST_STORE_KIND) {
+            Some(offset) => self.counts_by_kind.len() - STORE_KINDS.len() + usize::from(offset),
             None => usize::from(kind),
         }
     }
 
-    /// Puts a flight under way.
+    /// Stores a flight, schedules its arrival and returns its index.
     #[inline]
-    pub fn launch(&mut self, flight: Flight) -> u32 {
-        let index = self.park(flight);
-        self.queue.push(flight.arrives_at, Item::Arrival { flight: index });
+    pub fn schedule_flight(&mut self, flight: Flight) -> u32 {
+        let index = self.allocate_flight(flight);
+        self.queue.push(flight.arrives_at, QueueItem::Arrival { flight: index });
         index
     }
 
     #[inline]
-    fn park(&mut self, flight: Flight) -> u32 {
-        if let Some(index) = self.free.pop() {
+    fn allocate_flight(&mut self, flight: Flight) -> u32 {
+        if let Some(index) = self.free_flights.pop() {
             self.flights[index as usize] = flight;
             return index;
         }
@@ -225,30 +230,30 @@ impl Kernel {
         self.flights.len() as u32 - 1
     }
 
-    /// Frees the entry of a flight. Its content must be taken by the caller.
-    pub fn land(&mut self, index: u32) {
+    /// Releases a flight's entry. The caller must remove the payload.
+    pub fn free_flight(&mut self, index: u32) {
         self.flights[index as usize].state = FlightState::Free;
-        self.free.push(index);
-        self.touched.network = true;
+        self.free_flights.push(index);
+        self.changes.network = true;
     }
 
-    /// The flight with this name, if it is still under way or waiting.
-    pub fn find_flight(&self, name: MessageName) -> Option<u32> {
-        let named = |flight: &Flight| {
-            matches!(flight.state, FlightState::Flying | FlightState::Stalled)
-                && flight.message.from == name.from
-                && flight.message.to == name.to
-                && flight.message.nth == name.nth
+    /// The index of a message that is still in flight or stalled.
+    pub fn find_flight(&self, id: MessageId) -> Option<u32> {
+        let has_id = |flight: &Flight| {
+            matches!(flight.state, FlightState::InFlight | FlightState::Stalled)
+                && flight.message.from == id.from
+                && flight.message.to == id.to
+                && flight.message.nth == id.nth
         };
-        self.flights.iter().position(named).map(|index| index as u32)
+        self.flights.iter().position(has_id).map(|index| index as u32)
     }
 
-    /// The flights in this state on one directed link, first sent first: the entries themselves are in no order.
-    pub(super) fn network_order(&self, from: Place, to: Place, state: FlightState) -> Vec<u32> {
+    /// The indexes of a directed link's flights in the given state, sorted by send order.
+    pub(super) fn flights_on_link(&self, from: ProcessId, to: ProcessId, state: FlightState) -> Vec<u32> {
         let on_link = |flight: &Flight| flight.state == state && flight.message.from == from && flight.message.to == to;
         let flights = self.flights.iter().enumerate().filter(|(_, flight)| on_link(flight));
         let mut found: Vec<(u32, u32)> = flights.map(|(index, flight)| (flight.message.nth, index as u32)).collect();
-        put_in_order(&mut found, |&(nth, _)| nth);
+        insertion_sort_by_key(&mut found, |&(nth, _)| nth);
         found.into_iter().map(|(_, index)| index).collect()
     }
 }

@@ -1,145 +1,138 @@
-//! What a process shows of itself: the picture's data on one node, and the inspector's rows.
-//! Ids are keys of `words`; nothing here is a sentence.
+//! The state that a process exposes for rendering and for the inspector. Text is referenced by catalog ID.
 
-use super::place::Place;
-use super::reign::{Reign, Standing};
+use super::place::ProcessId;
+use super::reign::{RoleState, Term};
 use super::time::Micros;
 
-/// A value of the inspector and of the command line's summary.
+/// A value shown in the inspector or the CLI summary.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Shown {
+pub enum DisplayValue {
     Number(u64),
     Numbers(Vec<u64>),
-    Place(Place),
-    Places(Vec<Place>),
-    Reign(Reign),
-    Flag(bool),
-    /// An id of `words`.
-    Id(&'static str),
+    Process(ProcessId),
+    Processes(Vec<ProcessId>),
+    Term(Term),
+    Bool(bool),
+    CatalogId(&'static str),
     Text(String),
-    Nothing,
-}
-
-/// One row: a fact the node knows. `durable` facts are on disk and survive a crash.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Row {
-    pub id: &'static str,
-    pub value: Shown,
-    pub durable: bool,
-}
-
-/// One cell of the strip below a node: a log entry, a slot, a part of a vote.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Cell {
-    /// Printed on the cell.
-    pub number: u64,
-    /// Printed before the number: `'e'`, `'z'`, `'s'` of a Zab vote; a space for none.
-    pub letter: char,
-    /// Gives the wax.
-    pub reign: Reign,
-    /// Solid: committed, chosen, decided the comparison. Otherwise dashed.
-    pub settled: bool,
-}
-
-/// The ballot slip on a node: whom it voted for, in the wax of that reign.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Slip {
-    pub to: Place,
-    pub reign: Reign,
-    /// False for an outlined slip, which promises nothing (a pre-vote).
-    pub binding: bool,
-}
-
-/// One seat of the bench.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Seat {
-    /// Counted.
-    Taken,
-    /// Said no.
-    Refused,
-    /// Not heard.
     Empty,
 }
 
-/// The quorum bench as the node that counts sees it.
+/// One piece of a node's state. `durable` state is on disk and survives a crash.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Bench {
-    /// What is counted: `"votes"`, `"pre_votes"`, `"heard"`, `"promises"` ...
-    pub counts: &'static str,
-    /// One seat per configured voter.
-    pub seats: Vec<(Place, Seat)>,
-    pub needed: u8,
-    /// False while only outlined (pre-votes).
+pub struct InspectorRow {
+    pub id: &'static str,
+    pub value: DisplayValue,
+    pub durable: bool,
+}
+
+/// One cell in the row drawn below a node: a log entry, a Paxos slot or part of a vote.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LogCell {
+    /// The cell's label.
+    pub number: u64,
+    /// Shown before the number (`'e'`, `'z'` or `'s'` in a Zab vote), or a space for none.
+    pub prefix: char,
+    /// Determines the cell's color.
+    pub term: Term,
+    /// Whether the entry is committed or chosen, or decided a vote comparison. Drawn solid instead of dashed.
+    pub settled: bool,
+}
+
+/// The vote that a node cast, drawn in the color of its term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CastVote {
+    pub candidate: ProcessId,
+    pub term: Term,
+    /// False for a pre-vote, which is drawn as an outline.
     pub binding: bool,
 }
 
-/// A vote as the server that looks for a leader has it in its table.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Heard {
-    pub from: Place,
-    /// Its parts in order of weight, each with its letter: `e 4`, `z 12`, `s 3`, and the round `r 2`.
-    pub parts: [(char, u64); 4],
-    /// It counts towards the majority that is looked for.
-    pub counts: bool,
+/// One voter's contribution to a `QuorumCount`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum VoterStatus {
+    Counted,
+    Rejected,
+    Pending,
 }
 
-/// What the ring around a node shows.
+/// A node's progress toward a quorum.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct QuorumCount {
+    /// Catalog ID of the thing being counted, such as `"votes"`, `"pre_votes"`, `"heard"` or `"promises"`.
+    pub label_id: &'static str,
+    /// One entry per configured voter.
+    pub voters: Vec<(ProcessId, VoterStatus)>,
+    pub needed: u8,
+    /// False for pre-votes, which are drawn as outlines.
+    pub binding: bool,
+}
+
+/// An entry in the vote table of a Zab server in the LOOKING state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReceivedVote {
+    pub from: ProcessId,
+    /// Labeled components in comparison order (`e 4`, `z 12`, `s 3`), followed by the round (`r 2`).
+    pub parts: [(char, u64); 4],
+    /// Whether the vote counts toward the quorum that the server is collecting.
+    pub in_quorum: bool,
+}
+
+/// A running timer, drawn as a ring around its node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Ring {
-    /// The timer's number.
+pub struct TimerProgress {
     pub timer: u8,
-    /// Filled in by the world.
     pub set_at: Micros,
     pub due_at: Micros,
 }
 
-/// Everything to show of one process.
+/// A snapshot of one process for display.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Inspection {
-    pub standing: Standing,
-    /// The second line inside the node: an id and a value, `("term", 8)`.
-    pub line: Option<(&'static str, Shown)>,
-    /// The number of the timer that the ring shows, if it runs.
-    pub ring_timer: Option<u8>,
-    pub ring: Option<Ring>,
-    /// When whoever leads was heard of last, and when it loses its place unless it is heard of again. Filled in by the world.
-    pub lapses: Option<(Micros, Micros)>,
-    pub slip: Option<Slip>,
-    /// Oldest first. `strip_start` is the index of the first cell.
-    pub strip: Vec<Cell>,
-    pub strip_start: u64,
-    pub card: Vec<Row>,
-    pub bench: Option<Bench>,
-    /// Its table of votes, its own among them, in the order of the servers.
-    pub heard: Vec<Heard>,
-    /// Thin arrows from this node: whom it waits for, whom it watches.
-    pub waits_for: Vec<Place>,
-    /// Cells of the strip that others wait for: who waits, and the number on the cell.
-    pub awaited: Vec<(Place, u64)>,
-    /// The line below the node: ids and values, `("round", 2)`.
-    pub caption: Vec<(&'static str, Shown)>,
-    pub rows: Vec<Row>,
+    pub role_state: RoleState,
+    /// The second line of text inside the node, as a catalog ID and a value: `("term", 8)`.
+    pub subtitle: Option<(&'static str, DisplayValue)>,
+    /// The timer to display. If it is running, the world fills in `timer_progress`.
+    pub displayed_timer: Option<u8>,
+    pub timer_progress: Option<TimerProgress>,
+    /// When the leader was last heard from and when its leadership expires. Filled in by the world.
+    pub leader_expiry: Option<(Micros, Micros)>,
+    pub vote: Option<CastVote>,
+    /// Oldest first. `log_start` is the index of the first cell.
+    pub log: Vec<LogCell>,
+    pub log_start: u64,
+    pub card: Vec<InspectorRow>,
+    pub quorum: Option<QuorumCount>,
+    /// The vote table in server order, including this server's own vote.
+    pub received_votes: Vec<ReceivedVote>,
+    /// The processes that this node is waiting for or watching, drawn as arrows.
+    pub waits_for: Vec<ProcessId>,
+    /// Cells of `log` that other processes are watching, as (watcher, cell number).
+    pub watched_cells: Vec<(ProcessId, u64)>,
+    /// The text below the node, as catalog IDs and values: `("round", 2)`.
+    pub caption: Vec<(&'static str, DisplayValue)>,
+    pub rows: Vec<InspectorRow>,
 }
 
 impl Inspection {
-    /// Adds a fact held in memory.
-    pub fn row(&mut self, id: &'static str, value: Shown) {
-        self.rows.push(Row { id, value, durable: false });
+    /// Adds a row for in-memory state.
+    pub fn add_row(&mut self, id: &'static str, value: DisplayValue) {
+        self.rows.push(InspectorRow { id, value, durable: false });
     }
 
-    /// The voters of before and those of now, while a majority of each is needed.
-    pub fn majorities(&self) -> Option<[&[Place]; 2]> {
-        let listed = |id| {
+    /// The old and new voters during joint consensus.
+    pub fn joint_voters(&self) -> Option<[&[ProcessId]; 2]> {
+        let processes_in_row = |id| {
             self.rows.iter().find_map(|row| match &row.value {
-                Shown::Places(places) if row.id == id => Some(places.as_slice()),
+                DisplayValue::Processes(processes) if row.id == id => Some(processes.as_slice()),
                 _ => None,
             })
         };
-        Some([listed("members_before")?, listed("members")?])
+        Some([processes_in_row("members_before")?, processes_in_row("members")?])
     }
 
-    /// Adds a fact that is on disk.
-    pub fn on_disk(&mut self, id: &'static str, value: Shown) {
-        self.rows.push(Row { id, value, durable: true });
+    /// Adds a row for state that is on disk.
+    pub fn add_durable_row(&mut self, id: &'static str, value: DisplayValue) {
+        self.rows.push(InspectorRow { id, value, durable: true });
     }
 }

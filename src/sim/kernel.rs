@@ -1,313 +1,320 @@
-//! Everything of a world that does not depend on the algorithm: the clock, the queue, chance, wires, who is
-//! up, what was written down. It is compiled once, whatever number of families there is.
+//! The protocol-independent state of a world: clock, event queue, RNGs, network, process status and history. It is not
+//! generic, so it is compiled once for all protocols.
 
-use super::clients::Clients;
-use super::disk::OwnDisk;
-use super::duty::{Work, Worker};
-use super::event::{Event, EventId, What};
-use super::flights::{DelayOrder, DropOrder, Flight, Strain, Tally};
+use super::clients::ClientHistory;
+use super::disk::DiskConfig;
+use super::duty::{LeaderWorker, WorkloadConfig};
+use super::event::{Event, EventId, EventKind};
+use super::flights::{DelayFilter, Disruption, DropFilter, Flight, MessageCounts};
 use super::history::History;
 use super::leader_work::STORE_KINDS;
-use super::measures::{Measures, Status};
+use super::measures::{Metrics, Status};
 use super::members::Members;
-use super::network::{Network, Wires};
-use super::pauses::Pauses;
-use super::place::{Census, Place};
-use super::queue::Queue;
-use super::reign::{Role, Standing};
-use super::rng::{Pcg, Purpose, place_stream};
+use super::network::{Network, NetworkConfig};
+use super::pauses::PauseConfig;
+use super::place::{ProcessId, Topology};
+use super::queue::EventQueue;
+use super::reign::{Role, RoleState};
+use super::rng::{Pcg, StreamKind, process_stream};
 use super::rule::{Reason, Rule};
 use super::store::{Store, StoreMessage};
 use super::time::{END_OF_TIME, Micros};
 use super::timers::Timers;
-use super::touched::Touched;
+use super::touched::Changes;
 use std::collections::VecDeque;
 
-/// What the world knows of one process besides its state.
+/// The simulator's bookkeeping for one process, apart from its protocol state.
 #[derive(Clone, Debug)]
-pub struct Body {
-    pub life: u32,
-    pub tickets: u32,
-    pub choice: Pcg,
-    pub disk_chance: Pcg,
-    pub pause_chance: Pcg,
-    /// Messages that arrived during a pause.
+pub struct ProcessRuntime {
+    pub incarnation: u32,
+    pub write_count: u32,
+    pub protocol_rng: Pcg,
+    pub disk_rng: Pcg,
+    pub pause_rng: Pcg,
+    /// Indexes of the flights that arrived during a pause.
     pub inbox: VecDeque<u32>,
-    /// Changes of connections that it has not noticed yet, because it is paused: after how many messages of the inbox,
-    /// the peer's slot, whether it is up.
-    pub unnoticed: VecDeque<(usize, u8, bool)>,
-    /// When the last write asked for will be durable.
+    /// Connection changes during a pause, as (inbox length at the time, peer slot, is up).
+    pub pending_link_changes: VecDeque<(usize, u8, bool)>,
+    /// When the most recent disk write will be durable.
     pub disk_free_at: Micros,
-    /// Where its speed differs from the others'.
-    pub disk: OwnDisk,
+    pub disk: DiskConfig,
     pub wiped: bool,
-    pub pauses: u32,
-    /// When the present status began.
-    pub since: Micros,
-    /// What it was when it was last stopped.
-    pub stopped_as: Role,
-    drift: i32,
+    pub pause_generation: u32,
+    /// When the process last started, crashed, paused or resumed.
+    pub status_since: Micros,
+    /// The role at the time of the last crash or pause.
+    pub role_when_stopped: Role,
+    drift_ppm: i32,
     drift_since: Micros,
     clock_at_drift: Micros,
 }
 
 #[derive(Clone, Debug)]
 pub struct Kernel {
-    pub census: Census,
-    /// As the newest leader knows them; before anybody has led, as those do who have started.
+    pub topology: Topology,
+    /// The membership according to the latest leader or, before the first election, to the nodes that have started.
     pub members: Members,
     pub seed: u64,
     pub now: Micros,
-    /// Steps taken so far.
     pub steps: u64,
-    /// Steps taken, and entries of a script carried out, at this very instant.
-    pub steps_now: u32,
-    pub events: EventId,
-    pub queue: Queue,
+    /// Number of steps and scripted actions at the current simulated time.
+    pub steps_this_instant: u32,
+    pub event_count: EventId,
+    pub queue: EventQueue,
     pub timers: Timers,
     pub network: Network,
-    pub pauses: Pauses,
-    pub bodies: Vec<Body>,
+    pub pauses: PauseConfig,
+    pub runtimes: Vec<ProcessRuntime>,
     pub statuses: Vec<Status>,
-    pub standings: Vec<Standing>,
-    pub measures: Measures,
+    pub role_states: Vec<RoleState>,
+    pub metrics: Metrics,
     pub history: History,
     pub flights: Vec<Flight>,
-    pub lost: VecDeque<Flight>,
-    pub tallies: Vec<Tally>,
-    pub drops: Vec<DropOrder>,
-    pub delays: Vec<DelayOrder>,
-    pub clients: Clients,
-    pub touched: Touched,
-    pub strain: Strain,
-    /// What leaders do with their office.
-    pub work: Work,
+    pub recently_lost: VecDeque<Flight>,
+    pub counts_by_kind: Vec<MessageCounts>,
+    pub drop_filters: Vec<DropFilter>,
+    pub delay_filters: Vec<DelayFilter>,
+    pub clients: ClientHistory,
+    pub changes: Changes,
+    pub disruption: Disruption,
+    pub workload: WorkloadConfig,
     pub store: Store,
-    /// By slot.
-    pub workers: Vec<Worker>,
-    /// Contents of flights to and from the store, under the flights' numbers.
-    pub(super) errands: Vec<Option<StoreMessage>>,
-    /// The rules that are or were taken out in this run, by their places in the family's list.
-    pub taken_out: u64,
-    /// Whether this family's leaders have tokens; if not, they write without.
-    pub has_tokens: bool,
-    /// Entries of `flights` that may be used again.
-    pub(super) free: Vec<u32>,
+    /// Indexed by slot.
+    pub workers: Vec<LeaderWorker>,
+    /// Payloads of messages to and from the store, by flight index.
+    pub(super) store_payloads: Vec<Option<StoreMessage>>,
+    /// Bitmask over `Settings::SWITCHES` of the rules that were disabled at any point in this run.
+    pub disabled_rules: u64,
+    /// False if the protocol's leaders write without a fencing token.
+    pub has_fencing_tokens: bool,
+    /// Indexes of reusable entries in `flights`.
+    pub(super) free_flights: Vec<u32>,
     cause: Option<EventId>,
     step_event: EventId,
-    /// When the last step was taken or act carried out.
-    pub step_at: Micros,
+    /// Time of the latest step or action.
+    pub last_step_at: Micros,
     rule: Option<Rule>,
 }
 
 impl Kernel {
-    pub fn new(census: Census, wires: Wires, pauses: Pauses, seed: u64, kinds: usize) -> Kernel {
+    pub fn new(
+        topology: Topology,
+        network: NetworkConfig,
+        pauses: PauseConfig,
+        seed: u64,
+        kind_count: usize,
+    ) -> Kernel {
         let mut kernel = Kernel {
-            census,
-            members: Members::all(census),
+            topology,
+            members: Members::all_voters(topology),
             seed,
             now: 0,
             steps: 0,
-            steps_now: 0,
-            events: 0,
-            queue: Queue::default(),
+            steps_this_instant: 0,
+            event_count: 0,
+            queue: EventQueue::default(),
             timers: Timers::default(),
-            network: Network::new(census, wires, seed),
+            network: Network::new(topology, network, seed),
             pauses,
-            bodies: Vec::new(),
+            runtimes: Vec::new(),
             statuses: Vec::new(),
-            standings: Vec::new(),
-            measures: Measures::default(),
+            role_states: Vec::new(),
+            metrics: Metrics::default(),
             history: History::new(0),
             flights: Vec::new(),
-            lost: VecDeque::new(),
-            tallies: vec![Tally::default(); kinds + STORE_KINDS.len()],
-            drops: Vec::new(),
-            delays: Vec::new(),
-            clients: Clients::default(),
-            touched: Touched::default(),
-            strain: Strain::default(),
-            work: Work::default(),
+            recently_lost: VecDeque::new(),
+            counts_by_kind: vec![MessageCounts::default(); kind_count + STORE_KINDS.len()],
+            drop_filters: Vec::new(),
+            delay_filters: Vec::new(),
+            clients: ClientHistory::default(),
+            changes: Changes::default(),
+            disruption: Disruption::default(),
+            workload: WorkloadConfig::default(),
             store: Store::default(),
             workers: Vec::new(),
-            errands: Vec::new(),
-            taken_out: 0,
-            has_tokens: true,
-            free: Vec::new(),
+            store_payloads: Vec::new(),
+            disabled_rules: 0,
+            has_fencing_tokens: true,
+            free_flights: Vec::new(),
             cause: None,
             step_event: 0,
-            step_at: 0,
+            last_step_at: 0,
             rule: None,
         };
         kernel.reset(seed);
         kernel
     }
 
-    /// Back to the start with another seed, keeping what is allocated.
+    /// Returns to the initial state with a new seed, reusing allocations.
     pub fn reset(&mut self, seed: u64) {
-        let census = self.census;
+        let topology = self.topology;
         self.seed = seed;
-        self.members = Members::all(census);
-        (self.now, self.steps, self.steps_now, self.events) = (0, 0, 0, 0);
+        self.members = Members::all_voters(topology);
+        (self.now, self.steps, self.steps_this_instant, self.event_count) = (0, 0, 0, 0);
         self.queue.clear();
-        self.timers.reset(census.processes());
+        self.timers.reset(topology.process_count());
         self.network.reset(seed);
-        self.bodies.clear();
-        self.bodies.extend(census.all().map(|place| {
-            let stream = |purpose| place_stream(seed, purpose, place.code());
-            Body {
-                life: 0,
-                tickets: 0,
-                choice: stream(Purpose::Choice),
-                disk_chance: stream(Purpose::Disk),
-                pause_chance: stream(Purpose::Pause),
+        self.runtimes.clear();
+        self.runtimes.extend(topology.all().map(|process| {
+            let stream = |kind| process_stream(seed, kind, process.code());
+            ProcessRuntime {
+                incarnation: 0,
+                write_count: 0,
+                protocol_rng: stream(StreamKind::Protocol),
+                disk_rng: stream(StreamKind::Disk),
+                pause_rng: stream(StreamKind::Pause),
                 inbox: VecDeque::new(),
-                unnoticed: VecDeque::new(),
+                pending_link_changes: VecDeque::new(),
                 disk_free_at: 0,
-                disk: OwnDisk::default(),
+                disk: DiskConfig::default(),
                 wiped: false,
-                pauses: 0,
-                since: 0,
-                stopped_as: Role::Follower,
-                drift: 0,
+                pause_generation: 0,
+                status_since: 0,
+                role_when_stopped: Role::Follower,
+                drift_ppm: 0,
                 drift_since: 0,
                 clock_at_drift: 0,
             }
         }));
         self.statuses.clear();
-        self.statuses.resize(census.slots(), Status::Down);
-        self.statuses[census.processes()] = Status::Up;
+        self.statuses.resize(topology.slot_count(), Status::Down);
+        self.statuses[topology.process_count()] = Status::Up;
         self.workers.clear();
-        self.workers.resize(census.processes(), Worker::default());
-        self.errands.clear();
-        self.standings.clear();
-        self.standings.resize(census.slots(), Standing::default());
-        self.measures.reset();
-        self.history = History::new(self.history.bound());
+        self.workers.resize(topology.process_count(), LeaderWorker::default());
+        self.store_payloads.clear();
+        self.role_states.clear();
+        self.role_states.resize(topology.slot_count(), RoleState::default());
+        self.metrics.reset();
+        self.history = History::new(self.history.capacity());
         self.flights.clear();
-        self.lost.clear();
-        self.tallies.fill(Tally::default());
-        self.drops.clear();
-        self.delays.clear();
-        self.free.clear();
+        self.recently_lost.clear();
+        self.counts_by_kind.fill(MessageCounts::default());
+        self.drop_filters.clear();
+        self.delay_filters.clear();
+        self.free_flights.clear();
         self.clients.reset();
-        self.touched = Touched::default();
-        self.strain = Strain::default();
-        (self.cause, self.step_event, self.step_at, self.rule) = (None, 0, 0, None);
+        self.changes = Changes::default();
+        self.disruption = Disruption::default();
+        (self.cause, self.step_event, self.last_step_at, self.rule) = (None, 0, 0, None);
     }
 
-    /// The rest of the run draws as with another seed.
-    pub fn draw_anew(&mut self, seed: u64) {
-        for (place, body) in self.census.all().zip(&mut self.bodies) {
-            body.choice = place_stream(seed, Purpose::Choice, place.code());
-            body.disk_chance = place_stream(seed, Purpose::Disk, place.code());
-            body.pause_chance = place_stream(seed, Purpose::Pause, place.code());
+    /// Reseeds the process and link RNGs without changing any other state.
+    pub fn reseed(&mut self, seed: u64) {
+        for (process, runtime) in self.topology.all().zip(&mut self.runtimes) {
+            runtime.protocol_rng = process_stream(seed, StreamKind::Protocol, process.code());
+            runtime.disk_rng = process_stream(seed, StreamKind::Disk, process.code());
+            runtime.pause_rng = process_stream(seed, StreamKind::Pause, process.code());
         }
-        self.network.draw_anew(seed);
+        self.network.reseed(seed);
     }
 
-    // ---- time -------------------------------------------------------------------------------------------
-
-    pub fn move_to(&mut self, now: Micros) {
+    pub fn advance_to(&mut self, now: Micros) {
         debug_assert!(now >= self.now, "time runs backwards");
         if now > self.now {
             self.now = now;
-            self.steps_now = 0;
+            self.steps_this_instant = 0;
         }
     }
 
-    /// The clock of this place.
+    /// A process's local time, including clock drift.
     pub fn local_now(&self, slot: usize) -> Micros {
-        let body = &self.bodies[slot];
-        if body.drift == 0 {
-            return body.clock_at_drift + (self.now - body.drift_since);
+        let runtime = &self.runtimes[slot];
+        if runtime.drift_ppm == 0 {
+            return runtime.clock_at_drift + (self.now - runtime.drift_since);
         }
-        body.clock_at_drift + scale(self.now - body.drift_since, 1_000_000 + i64::from(body.drift), 1_000_000)
+        runtime.clock_at_drift
+            + scale(self.now - runtime.drift_since, 1_000_000 + i64::from(runtime.drift_ppm), 1_000_000)
     }
 
-    /// When the clock of this place shows this, as it runs now.
+    /// Converts a process's local time to simulated time, assuming its current drift.
     pub fn world_time(&self, slot: usize, local: Micros) -> Micros {
         let clock = self.local_now(slot);
-        let span = |local: Micros| scale(local, 1_000_000, 1_000_000 + i64::from(self.bodies[slot].drift));
-        if local < clock { self.now.saturating_sub(span(clock - local)) } else { self.now + span(local - clock) }
+        let to_world = |local: Micros| scale(local, 1_000_000, 1_000_000 + i64::from(self.runtimes[slot].drift_ppm));
+        if local < clock {
+            self.now.saturating_sub(to_world(clock - local))
+        } else {
+            self.now + to_world(local - clock)
+        }
     }
 
-    pub fn set_drift(&mut self, slot: usize, parts_per_million: i32) {
+    pub fn set_drift(&mut self, slot: usize, drift_ppm: i32) {
         let clock = self.local_now(slot);
-        let body = &mut self.bodies[slot];
-        body.clock_at_drift = clock;
-        body.drift_since = self.now;
-        body.drift = parts_per_million.clamp(-900_000, 9_000_000);
+        let runtime = &mut self.runtimes[slot];
+        runtime.clock_at_drift = clock;
+        runtime.drift_since = self.now;
+        runtime.drift_ppm = drift_ppm.clamp(-900_000, 9_000_000);
     }
 
     pub fn drift(&self, slot: usize) -> i32 {
-        self.bodies[slot].drift
+        self.runtimes[slot].drift_ppm
     }
 
-    /// Starts a timer of a place, its span measured by that place's clock.
-    pub fn set_timer(&mut self, slot: usize, timer: u8, span: Micros) {
-        let drift = self.bodies[slot].drift;
-        // Some time has to pass, or a process whose clock stands still would set the same timer for ever.
-        let least = span.min(1);
-        let span = if drift == 0 { span } else { scale(span, 1_000_000, 1_000_000 + i64::from(drift)).max(least) };
-        let due = self.now.saturating_add(span).min(END_OF_TIME);
+    /// Starts a timer. `duration` is measured on the process's local clock.
+    pub fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
+        let drift = self.runtimes[slot].drift_ppm;
+        // Don't round down to zero, or a process could keep setting the same timer without time advancing.
+        let min_duration = duration.min(1);
+        let duration = if drift == 0 {
+            duration
+        } else {
+            scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(min_duration)
+        };
+        let due = self.now.saturating_add(duration).min(END_OF_TIME);
         self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
     }
 
-    // ---- writing down -----------------------------------------------------------------------------------
-
-    /// Begins a step: the first event of it.
-    pub fn begin(&mut self, place: Place, what: What, cause: Option<EventId>) {
-        self.strain = Strain::default();
+    /// Records the first event of a step.
+    pub fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
+        self.disruption = Disruption::default();
         self.rule = None;
         self.cause = cause;
-        self.step_event = self.events;
-        self.push(place, what, true);
+        self.step_event = self.event_count;
+        self.push(process, kind, true);
         self.cause = Some(self.step_event);
     }
 
-    /// An act: like a step, but not counted as one.
-    pub fn begin_act(&mut self, place: Place, what: What) {
-        self.strain = Strain { by_act: true, ..Strain::default() };
+    /// Records the first event of an action, which doesn't count as a step.
+    pub fn begin_action(&mut self, process: ProcessId, kind: EventKind) {
+        self.disruption = Disruption { from_action: true, ..Disruption::default() };
         self.rule = None;
         self.cause = None;
-        self.step_event = self.events;
-        self.push(place, what, true);
+        self.step_event = self.event_count;
+        self.push(process, kind, true);
         self.cause = Some(self.step_event);
     }
 
-    /// Something that happened in the course of the step.
-    pub fn record(&mut self, place: Place, what: What) -> EventId {
-        let id = self.events;
-        self.push(place, what, false);
+    /// Records a further event in the current step.
+    pub fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
+        let id = self.event_count;
+        self.push(process, kind, false);
         id
     }
 
     #[inline]
-    fn push(&mut self, place: Place, what: What, leads_step: bool) {
-        if self.history.is_kept() {
+    fn push(&mut self, process: ProcessId, kind: EventKind, starts_step: bool) {
+        if self.history.is_enabled() {
             self.history.push(Event {
-                id: self.events,
+                id: self.event_count,
                 at: self.now,
-                place,
-                what,
+                process,
+                kind,
                 cause: self.cause,
-                leads_step,
+                starts_step,
                 rule: self.rule,
                 reason: None,
             });
         }
-        self.events += 1;
+        self.event_count += 1;
     }
 
     pub fn because(&mut self, rule: Rule) {
         self.rule = Some(rule);
-        if self.history.is_kept() {
-            self.history.note_rule(self.step_event, rule);
+        if self.history.is_enabled() {
+            self.history.set_rule(self.step_event, rule);
         }
     }
 
-    /// The rule named last in this step.
+    /// The rule most recently cited in this step.
     pub fn rule(&self) -> Option<Rule> {
         self.rule
     }
@@ -317,17 +324,17 @@ impl Kernel {
     }
 
     pub fn ignore(&mut self, reason: Reason) {
-        if self.history.is_kept() {
-            self.history.note_reason(self.step_event, reason);
+        if self.history.is_enabled() {
+            self.history.set_reason(self.step_event, reason);
         }
     }
 
-    /// The event that leads this step.
+    /// The first event of the current step.
     pub fn step_event(&self) -> EventId {
         self.step_event
     }
 }
 
-fn scale(span: Micros, by: i64, over: i64) -> Micros {
-    (u128::from(span) * by.max(1) as u128 / over.max(1) as u128) as Micros
+fn scale(duration: Micros, numerator: i64, denominator: i64) -> Micros {
+    (u128::from(duration) * numerator.max(1) as u128 / denominator.max(1) as u128) as Micros
 }

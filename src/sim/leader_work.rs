@@ -1,289 +1,295 @@
-//! Leaders at work: how taking office, the pieces of work, the store's answers and the loss of office follow
-//! one another. Part of the kernel, because no election rule is involved.
+//! Runs the leader workload: starts and stops it as leadership changes, and exchanges messages with the store. It
+//! involves no election logic, so it is part of `Kernel`.
 
-use super::duty::{Stage, Worker};
-use super::event::What;
+use super::duty::{LeaderWorker, WorkerStage};
+use super::event::EventKind;
 use super::kernel::Kernel;
 use super::measures::Status;
-use super::message::{ABSENT, Facts, Kind, Shape};
-use super::place::Place;
+use super::message::{ABSENT, FieldValues, MessageKind, Shape};
+use super::place::ProcessId;
 use super::protocol::Transport;
-use super::queue::Item;
-use super::reign::{Reign, Role, Token};
-use super::store::{Fencing, Job, StoreMessage};
+use super::queue::QueueItem;
+use super::reign::{FencingToken, Role, Term};
+use super::store::{FencingMode, Job, StoreMessage};
 use super::time::{MILLISECOND, Micros, SECOND};
 
-/// Kinds of messages to and from the store are numbered from here.
-pub const STORE_KIND: u8 = 200;
+/// Store message kinds are numbered from this value.
+pub const FIRST_STORE_KIND: u8 = 200;
 
-/// A leader whose token came from the store and is outdated asks for another one after this long.
-const ASK_AGAIN: Micros = SECOND;
+/// How long a leader waits to request a new token after its store-issued token is rejected.
+const NEW_TOKEN_DELAY: Micros = SECOND;
 
-/// A leader that hears nothing from the store asks again after this long.
-const RETRY: Micros = 500 * MILLISECOND;
+/// How long a leader waits for the store before resending a request.
+const RETRY_TIMEOUT: Micros = 500 * MILLISECOND;
 
-pub const STORE_KINDS: &[Kind] = &[
-    Kind { id: "store_read", fields: &["request", "token", "by"], purposes: &[] },
-    Kind { id: "raise_fence", fields: &["request", "token", "by"], purposes: &[] },
-    Kind { id: "store_write", fields: &["request", "token", "number", "finishes", "by"], purposes: &[] },
-    Kind { id: "store_state", fields: &["request", "newest"], purposes: &[] },
-    Kind { id: "store_accepted", fields: &["request", "newest"], purposes: &[] },
-    Kind { id: "store_fenced", fields: &["request", "seen", "by"], purposes: &[] },
+pub const STORE_KINDS: &[MessageKind] = &[
+    MessageKind { id: "store_read", fields: &["request", "token", "by"], purposes: &[] },
+    MessageKind { id: "raise_fence", fields: &["request", "token", "by"], purposes: &[] },
+    MessageKind { id: "store_write", fields: &["request", "token", "number", "finishes", "by"], purposes: &[] },
+    MessageKind { id: "store_state", fields: &["request", "newest"], purposes: &[] },
+    MessageKind { id: "store_accepted", fields: &["request", "newest"], purposes: &[] },
+    MessageKind { id: "store_fenced", fields: &["request", "seen", "by"], purposes: &[] },
 ];
 
-/// The kind, shape, reign and numbers of a message of the store. A ballot is a pair: `by` is its second half.
-fn describe(message: &StoreMessage) -> (u8, Shape, Option<Reign>, Facts) {
-    let number = |token: Option<Token>| token.map_or(ABSENT, |token| token.number);
-    let by = |token: Option<Token>| token.filter(|token| token.by > 0).map_or(ABSENT, |token| token.by.into());
-    let facts = |a, b, c| [a, b, c, ABSENT, ABSENT];
+/// A store message's kind, shape, term and field values. The `by` field is the node ID of a ballot.
+fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
+    let token_number = |token: Option<FencingToken>| token.map_or(ABSENT, |token| token.number);
+    let token_node =
+        |token: Option<FencingToken>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
+    let values = |a, b, c| [a, b, c, ABSENT, ABSENT];
     match *message {
-        StoreMessage::Read { request, token } => (0, Shape::Ask, token, facts(request, number(token), by(token))),
+        StoreMessage::Read { request, token } => {
+            (0, Shape::Request, token, values(request, token_number(token), token_node(token)))
+        }
         StoreMessage::RaiseFence { request, token } => {
-            (1, Shape::Write, token, facts(request, number(token), by(token)))
+            (1, Shape::Write, token, values(request, token_number(token), token_node(token)))
         }
-        StoreMessage::Write { request, token, number: what, finishes } => {
-            (2, Shape::Write, token, [request, number(token), what, u64::from(finishes), by(token)])
+        StoreMessage::Write { request, token, number: position, finishes } => {
+            (2, Shape::Write, token, [request, token_number(token), position, u64::from(finishes), token_node(token)])
         }
-        StoreMessage::State { request, newest, granted } => (3, Shape::Reply, granted, facts(request, newest, ABSENT)),
-        StoreMessage::Accepted { request, newest } => (4, Shape::Reply, None, facts(request, newest, ABSENT)),
+        StoreMessage::State { request, latest, granted } => (3, Shape::Reply, granted, values(request, latest, ABSENT)),
+        StoreMessage::Accepted { request, latest } => (4, Shape::Reply, None, values(request, latest, ABSENT)),
         StoreMessage::Fenced { request, seen } => {
-            (5, Shape::Refuse, Some(seen), facts(request, seen.number, by(Some(seen))))
+            (5, Shape::Reject, Some(seen), values(request, seen.number, token_node(Some(seen))))
         }
     }
 }
 
 impl Kernel {
-    /// The token with which this place may act as leader now; `None` if it may not.
-    fn leads_with(&self, slot: usize) -> Option<Option<Token>> {
-        let standing = &self.standings[slot];
-        let leads = self.statuses[slot] != Status::Down && standing.role == Role::Leader;
-        let may_write = standing.token.is_some() || !self.has_tokens;
-        (leads && may_write).then_some(standing.token)
+    /// Returns `None` if the process may not write as leader, and `Some(None)` if it writes without a token.
+    fn leader_token(&self, slot: usize) -> Option<Option<FencingToken>> {
+        let role_state = &self.role_states[slot];
+        let is_leader = self.statuses[slot] != Status::Down && role_state.role == Role::Leader;
+        let may_write = role_state.token.is_some() || !self.has_fencing_tokens;
+        (is_leader && may_write).then_some(role_state.token)
     }
 
-    /// Its standing may have changed: it takes office, or leaves it.
-    pub(super) fn start_or_stop_work(&mut self, slot: usize) {
-        let place = self.census.place(slot);
-        if let Some(token) = self.standings[slot].token.filter(|_| place.is_node()) {
-            self.measures.note_token(self.now, place, token);
+    /// Starts or stops a node's workload after its role state may have changed.
+    pub(super) fn sync_worker(&mut self, slot: usize) {
+        let process = self.topology.process_at(slot);
+        if let Some(token) = self.role_states[slot].token.filter(|_| process.is_node()) {
+            self.metrics.record_token(self.now, process, token);
         }
-        if self.work.job == Job::None || !place.is_node() {
+        if self.workload.job == Job::None || !process.is_node() {
             return;
         }
         let worker = &self.workers[slot];
-        match self.leads_with(slot) {
-            Some(token) if worker.stage == Stage::Idle || worker.reign != token => self.start_work(slot, token),
-            // It does not notice in the middle of a piece of work.
-            None if !matches!(worker.stage, Stage::Acting { .. }) => self.workers[slot].stage = Stage::Idle,
+        match self.leader_token(slot) {
+            Some(token) if worker.stage == WorkerStage::Idle || worker.protocol_token != token => {
+                self.start_worker(slot, token)
+            }
+            // A node in the middle of a task doesn't notice that it lost leadership.
+            None if !matches!(worker.stage, WorkerStage::Processing { .. }) => {
+                self.workers[slot].stage = WorkerStage::Idle
+            }
             _ => {}
         }
     }
 
-    /// Leaders do another job from now on: each takes office anew. One that is paused does so when it wakes.
+    /// Restarts each leader's workload if the job changed. A paused leader restarts when it resumes.
     pub(super) fn change_job(&mut self) {
-        if self.store.job == self.work.job {
+        if self.store.job == self.workload.job {
             return;
         }
-        self.store.change_job(self.work.job);
-        for slot in 0..usize::from(self.census.nodes) {
-            self.workers[slot].stage = Stage::Idle;
+        self.store.change_job(self.workload.job);
+        for slot in 0..usize::from(self.topology.nodes) {
+            self.workers[slot].stage = WorkerStage::Idle;
             if self.statuses[slot] == Status::Up {
-                self.start_or_stop_work(slot);
+                self.sync_worker(slot);
             }
         }
     }
 
-    fn start_work(&mut self, slot: usize, reign: Option<Token>) {
-        let token = if self.work.clock_token { Some(Token::counted(self.local_now(slot))) } else { reign };
-        let raises = self.work.raise_fence && token.is_some();
+    fn start_worker(&mut self, slot: usize, protocol_token: Option<FencingToken>) {
+        let token =
+            if self.workload.clock_token { Some(FencingToken::new(self.local_now(slot))) } else { protocol_token };
+        let raises_fence = self.workload.raise_fence && token.is_some();
         let worker = &mut self.workers[slot];
-        worker.reign = reign;
+        worker.protocol_token = protocol_token;
         worker.token = token;
-        self.ask(slot, if raises { Stage::RaisingFence } else { Stage::Reading });
+        self.begin_store_request(slot, if raises_fence { WorkerStage::RaisingFence } else { WorkerStage::Reading });
     }
 
-    /// Enters a stage that sends a new request and waits for the answer.
-    fn ask(&mut self, slot: usize, stage: Stage) {
+    /// Enters `stage` and sends its request under a new request number.
+    fn begin_store_request(&mut self, slot: usize, stage: WorkerStage) {
         let worker = &mut self.workers[slot];
         worker.stage = stage;
         worker.request += 1;
-        self.send_request(slot);
+        self.send_store_request(slot);
     }
 
-    fn send_request(&mut self, slot: usize) {
+    fn send_store_request(&mut self, slot: usize) {
         if let Some(message) = self.workers[slot].message() {
-            self.send_errand(self.census.place(slot), Place::Store, message);
+            self.send_store_message(self.topology.process_at(slot), ProcessId::Store, message);
         }
-        self.move_on_at(slot, self.now + RETRY);
+        self.schedule_worker(slot, self.now + RETRY_TIMEOUT);
     }
 
-    fn move_on_at(&mut self, slot: usize, due: Micros) {
+    fn schedule_worker(&mut self, slot: usize, due: Micros) {
         let worker = &mut self.workers[slot];
-        worker.turn += 1;
+        worker.generation += 1;
         worker.due = due;
-        self.queue.push(due, Item::Duty { slot: slot as u8, turn: worker.turn });
+        self.queue.push(due, QueueItem::Workload { slot: slot as u8, generation: worker.generation });
     }
 
-    /// Its process wakes: work that fell due during the pause goes on now, other work at its time.
-    pub(super) fn wake_duty(&mut self, slot: usize) {
+    /// Reschedules the workload after a pause. A stage that came due during the pause ends immediately.
+    pub(super) fn resume_worker(&mut self, slot: usize) {
         match self.workers.get(slot) {
-            Some(worker) if worker.stage != Stage::Idle => self.move_on_at(slot, worker.due.max(self.now)),
-            Some(_) => self.start_or_stop_work(slot),
+            Some(worker) if worker.stage != WorkerStage::Idle => self.schedule_worker(slot, worker.due.max(self.now)),
+            Some(_) => self.sync_worker(slot),
             None => {}
         }
     }
 
-    pub(super) fn is_duty_live(&self, slot: usize, turn: u32) -> bool {
+    pub(super) fn is_worker_item_live(&self, slot: usize, generation: u32) -> bool {
         let worker = &self.workers[slot];
-        worker.turn == turn && self.statuses[slot] == Status::Up && worker.stage != Stage::Idle
+        worker.generation == generation && self.statuses[slot] == Status::Up && worker.stage != WorkerStage::Idle
     }
 
-    /// A stage is over.
-    pub(super) fn duty_due(&mut self, slot: usize) {
-        let place = self.census.place(slot);
+    /// Handles the end or timeout of a worker's current stage.
+    pub(super) fn advance_worker(&mut self, slot: usize) {
+        let process = self.topology.process_at(slot);
         let worker = self.workers[slot];
-        self.begin(place, What::Works { number: worker.known, stage: worker.stage }, None);
+        self.begin_step(process, EventKind::WorkloadStep { number: worker.latest_known, stage: worker.stage }, None);
         match worker.stage {
-            Stage::Refused => match self.leads_with(slot) {
-                Some(token) => self.start_work(slot, token),
-                None => self.workers[slot].stage = Stage::Idle,
+            WorkerStage::Fenced => match self.leader_token(slot) {
+                Some(token) => self.start_worker(slot, token),
+                None => self.workers[slot].stage = WorkerStage::Idle,
             },
-            Stage::Ready if self.leads_with(slot).is_none() => self.workers[slot].stage = Stage::Idle,
-            Stage::Ready => {
-                let (number, finishes) = worker.next_piece(self.work.job);
-                self.workers[slot].begun = self.now;
-                self.act_on(slot, number, finishes);
+            WorkerStage::Ready if self.leader_token(slot).is_none() => self.workers[slot].stage = WorkerStage::Idle,
+            WorkerStage::Ready => {
+                let (number, finishes) = worker.next_write(self.workload.job);
+                self.workers[slot].started_at = self.now;
+                self.begin_task(slot, number, finishes);
             }
-            Stage::Acting { number, finishes } => {
-                self.ask(slot, Stage::Waiting { number, finishes });
-                if self.leads_with(slot).is_none() {
-                    self.workers[slot].stage = Stage::Idle;
+            WorkerStage::Processing { number, finishes } => {
+                self.begin_store_request(slot, WorkerStage::AwaitingAck { number, finishes });
+                if self.leader_token(slot).is_none() {
+                    self.workers[slot].stage = WorkerStage::Idle;
                 }
             }
-            _ => self.send_request(slot),
+            _ => self.send_store_request(slot),
         }
     }
 
-    fn act_on(&mut self, slot: usize, number: u64, finishes: bool) {
-        self.workers[slot].stage = Stage::Acting { number, finishes };
-        self.move_on_at(slot, self.now + self.work.takes);
+    fn begin_task(&mut self, slot: usize, number: u64, finishes: bool) {
+        self.workers[slot].stage = WorkerStage::Processing { number, finishes };
+        self.schedule_worker(slot, self.now + self.workload.duration);
     }
 
-    /// An answer of the store arrives; the token that speaks against this leader, if it was refused.
-    pub(super) fn answered(&mut self, slot: usize, answer: StoreMessage) -> Option<Token> {
+    /// Handles a response from the store. Returns the higher token if the leader was fenced off.
+    pub(super) fn on_store_response(&mut self, slot: usize, response: StoreMessage) -> Option<FencingToken> {
         let worker = self.workers[slot];
-        match answer {
+        match response {
             StoreMessage::Fenced { request, seen } if request == worker.request => {
-                self.workers[slot].stage = Stage::Refused;
-                if worker.reign.is_none() && self.store.guard.grants_tokens {
-                    // What the store gave it once, it may ask for again, if it still leads by then.
-                    self.move_on_at(slot, self.now + ASK_AGAIN);
+                self.workers[slot].stage = WorkerStage::Fenced;
+                if worker.protocol_token.is_none() && self.store.config.grants_tokens {
+                    // The store issued the token, so the node can request a new one if it is still the leader.
+                    self.schedule_worker(slot, self.now + NEW_TOKEN_DELAY);
                 }
                 Some(seen)
             }
-            StoreMessage::State { request, newest, granted }
-                if request == worker.request && worker.stage == Stage::Reading =>
+            StoreMessage::State { request, latest, granted }
+                if request == worker.request && worker.stage == WorkerStage::Reading =>
             {
                 let worker = &mut self.workers[slot];
-                worker.known = newest;
+                worker.latest_known = latest;
                 worker.token = granted.or(worker.token);
-                worker.stage = Stage::Ready;
+                worker.stage = WorkerStage::Ready;
                 if let Some(token) = granted {
-                    self.measures.note_token(self.now, self.census.place(slot), token);
+                    self.metrics.record_token(self.now, self.topology.process_at(slot), token);
                 }
-                self.move_on_at(slot, self.now + 1);
+                self.schedule_worker(slot, self.now + 1);
                 None
             }
             StoreMessage::Accepted { request, .. } if request == worker.request => {
-                self.accepted(slot, worker);
+                self.on_store_accepted(slot, worker);
                 None
             }
             _ => None,
         }
     }
 
-    fn accepted(&mut self, slot: usize, worker: Worker) {
+    fn on_store_accepted(&mut self, slot: usize, worker: LeaderWorker) {
         match worker.stage {
-            Stage::RaisingFence => self.ask(slot, Stage::Reading),
-            Stage::Waiting { number, finishes: false } if self.work.job == Job::Scheduler => {
-                self.act_on(slot, number, true)
+            WorkerStage::RaisingFence => self.begin_store_request(slot, WorkerStage::Reading),
+            WorkerStage::AwaitingAck { number, finishes: false } if self.workload.job == Job::Scheduler => {
+                self.begin_task(slot, number, true)
             }
-            Stage::Waiting { number, .. } => {
-                let mine = &mut self.workers[slot];
-                // It believes that nobody else writes.
-                mine.known = if self.work.job == Job::Database { worker.known + 1 } else { number };
-                mine.stage = Stage::Ready;
-                self.move_on_at(slot, (worker.begun + self.work.pace).max(self.now + 1));
+            WorkerStage::AwaitingAck { number, .. } => {
+                let updated = &mut self.workers[slot];
+                // The leader assumes that it is the only writer.
+                updated.latest_known =
+                    if self.workload.job == Job::Database { worker.latest_known + 1 } else { number };
+                updated.stage = WorkerStage::Ready;
+                self.schedule_worker(slot, (worker.started_at + self.workload.interval).max(self.now + 1));
             }
             _ => {}
         }
     }
 
-    // ---- messages ---------------------------------------------------------------------------------------
-
-    fn send_errand(&mut self, from: Place, to: Place, message: StoreMessage) {
-        let (kind, shape, reign, facts) = describe(&message);
-        let flights = self.send(from, to, STORE_KIND + kind, shape, reign, facts, Transport::Datagram);
+    fn send_store_message(&mut self, from: ProcessId, to: ProcessId, message: StoreMessage) {
+        let (kind, shape, term, values) = describe(&message);
+        let flights = self.send(from, to, FIRST_STORE_KIND + kind, shape, term, values, Transport::Datagram);
         for flight in flights.into_iter().flatten() {
-            self.keep_errand(flight, message);
+            self.put_store_payload(flight, message);
         }
     }
 
-    pub(super) fn keep_errand(&mut self, flight: u32, message: StoreMessage) {
+    pub(super) fn put_store_payload(&mut self, flight: u32, message: StoreMessage) {
         let index = flight as usize;
-        if self.errands.len() <= index {
-            self.errands.resize(index + 1, None);
+        if self.store_payloads.len() <= index {
+            self.store_payloads.resize(index + 1, None);
         }
-        self.errands[index] = Some(message);
+        self.store_payloads[index] = Some(message);
     }
 
-    /// The content of a flight to or from the store.
-    pub(super) fn take_errand(&mut self, flight: u32) -> Option<StoreMessage> {
-        self.errands.get_mut(flight as usize)?.take()
+    pub(super) fn take_store_payload(&mut self, flight: u32) -> Option<StoreMessage> {
+        self.store_payloads.get_mut(flight as usize)?.take()
     }
 
-    /// A message arrives at the store, which answers it.
-    pub(super) fn store_receives(&mut self, from: Place, message: StoreMessage) {
-        let (waiting, written) = (self.store.waiting(), self.store.written);
-        let answer = self.store.receive(self.now, from, message);
-        self.store.annotate(written, self.step_event(), self.measures.highest_token());
-        if let Some(due) = self.store.last_check_due().filter(|_| self.store.waiting() > waiting) {
-            self.queue.push(due, Item::StoreApplies);
+    /// Passes a request to the store and sends back its response.
+    pub(super) fn deliver_to_store(&mut self, from: ProcessId, message: StoreMessage) {
+        let (pending_before, entries_before) = (self.store.pending_count(), self.store.entry_count);
+        let response = self.store.receive(self.now, from, message);
+        self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+        if let Some(due) = self.store.last_pending_due().filter(|_| self.store.pending_count() > pending_before) {
+            self.queue.push(due, QueueItem::StoreApply);
         }
-        if let Some(answer) = answer {
-            if let StoreMessage::Fenced { .. } = answer {
+        if let Some(response) = response {
+            if let StoreMessage::Fenced { .. } = response {
                 self.because(super::rule::Rule::new('F', 2));
             } else if let StoreMessage::Write { token, .. } = message {
-                // Without a comparison no rule let it pass.
-                if token.is_some() && self.store.guard.fencing != Fencing::Off {
+                // F-1 applies only if the store compared the token.
+                if token.is_some() && self.store.config.fencing != FencingMode::Off {
                     self.because(super::rule::Rule::new('F', 1));
                 }
             } else if let StoreMessage::RaiseFence { .. } = message {
                 self.because(super::rule::Rule::new('F', 4));
             }
-            self.send_errand(Place::Store, from, answer);
+            self.send_store_message(ProcessId::Store, from, response);
         }
     }
 
-    /// The store applies what it checked a while ago.
-    pub(super) fn store_applies(&mut self) {
-        self.begin(Place::Store, What::Applies, None);
-        let written = self.store.written;
-        if let Some((writer, answer)) = self.store.apply(self.now) {
-            self.store.annotate(written, self.step_event(), self.measures.highest_token());
-            self.send_errand(Place::Store, writer, answer);
+    /// Applies a write whose token the store checked earlier (`check_then_apply`).
+    pub(super) fn apply_pending_store_write(&mut self) {
+        self.begin_step(ProcessId::Store, EventKind::StoreApplied, None);
+        let entries_before = self.store.entry_count;
+        if let Some((writer, response)) = self.store.apply_pending(self.now) {
+            self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+            self.send_store_message(ProcessId::Store, writer, response);
         }
     }
 
-    /// A process died: its work dies with it; only the count of its requests goes on.
-    pub(super) fn leave_work(&mut self, slot: usize) {
+    /// Clears the workload state after a crash, except for the request counter.
+    pub(super) fn reset_worker(&mut self, slot: usize) {
         let request = self.workers[slot].request;
-        let turn = self.workers[slot].turn + 1;
-        self.workers[slot] = Worker { request, turn, ..Worker::default() };
+        let generation = self.workers[slot].generation + 1;
+        self.workers[slot] = LeaderWorker { request, generation, ..LeaderWorker::default() };
     }
 }
 
-/// Whether a message of this kind is the store's refusal of a write.
-pub fn is_refusal(kind: u8) -> bool {
-    kind == STORE_KIND + 5
+/// Whether `kind` is `StoreMessage::Fenced`.
+pub fn is_store_rejection(kind: u8) -> bool {
+    kind == FIRST_STORE_KIND + 5
 }

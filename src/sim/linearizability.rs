@@ -1,370 +1,385 @@
-//! Whether clients were told what a single machine could have told them, doing one thing after the other (Herlihy and
-//! Wing 1990); and if not, which read gives it away.
+//! Checks the client history for linearizability (Herlihy and Wing 1990) and identifies stale reads.
 //!
-//! The history is played again with every order that is still possible, and an order is chosen only where an answer asks for
-//! it (Lowe 2017). What reads of one name see is judged by itself: see [`Word::is_seen_by`].
+//! The checker replays the history while tracking every order that is still possible, and linearizes an operation only
+//! when a response requires it (Lowe 2017). Each key is checked separately; see `ShortText::is_visible_to`.
 
-use super::clients::{Asked, Clients, Outcome};
+use super::clients::{ClientHistory, ClientRequest, RequestOutcome};
 use super::event::EventId;
-use super::request::{RequestId, Word};
+use super::request::{RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many orders are followed at once. More come only of a dozen writes under way together, each of them read.
-const MOST: usize = 50_000;
+/// Limit on the search states tracked at once. Reaching it takes about a dozen concurrent writes that are all read.
+const MAX_STATES: usize = 50_000;
 
-/// A read whose answer fits no order of what clients did.
+/// A read whose result is inconsistent with every linearization.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StaleRead {
     pub read: RequestId,
-    /// What speaks against it: an answered write, or read, that came after what was found and before this was asked.
-    /// Absent where it takes more than one.
-    pub against: Option<RequestId>,
+    /// An operation that proves the read stale: it followed the value read and completed before the read began. `None`
+    /// if no single operation proves it.
+    pub witness: Option<RequestId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Judgement {
-    /// In the order of their answers.
-    pub stale: Vec<StaleRead>,
-    /// Some reads were not judged: too much was under way at once.
-    pub gave_up: bool,
+pub struct LinearizabilityReport {
+    /// In order of completion.
+    pub stale_reads: Vec<StaleRead>,
+    /// Whether some reads went unchecked because there were too many concurrent operations.
+    pub incomplete: bool,
 }
 
-/// Judges every read that was answered so far.
-pub fn judge(clients: &Clients) -> Judgement {
-    let is_answered = |asked: &Asked| matches!(asked.outcome, Outcome::Read { found: Some(_) });
-    let names: BTreeSet<u64> =
-        clients.all().filter(|(_, asked)| is_answered(asked)).map(|(_, asked)| asked.value).collect();
-    let mut judgement = Judgement::default();
-    for name in names {
-        let history = History::of(clients, Word::from_number(name));
-        match history.stale() {
-            Some(found) => judgement.stale.extend(found),
-            None => judgement.gave_up = true,
+/// Checks all completed reads.
+pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
+    let is_completed_read =
+        |request: &ClientRequest| matches!(request.outcome, RequestOutcome::Read { found: Some(_) });
+    let keys: BTreeSet<u64> =
+        clients.all().filter(|(_, request)| is_completed_read(request)).map(|(_, request)| request.value).collect();
+    let mut report = LinearizabilityReport::default();
+    for key in keys {
+        let history = KeyHistory::new(clients, ShortText::from_u64(key));
+        match history.stale_reads() {
+            Some(stale_reads) => report.stale_reads.extend(stale_reads),
+            None => report.incomplete = true,
         }
     }
-    let answered = |found: &StaleRead| clients.request(found.read).and_then(|asked| asked.answered);
-    judgement.stale.sort_by_key(answered);
-    judgement
+    let completed_at = |stale_read: &StaleRead| clients.request(stale_read.read).and_then(|request| request.completed);
+    report.stale_reads.sort_by_key(completed_at);
+    report
 }
 
-/// What a client did, from its asking to its answer.
+/// A client read or write, from invocation to completion.
 #[derive(Clone, Copy)]
-struct Deed {
+struct Operation {
     id: RequestId,
     is_read: bool,
-    /// What was written, or found.
+    /// The value written or read.
     value: u64,
-    asked: EventId,
-    /// The last moment there is, if nobody ever answered.
-    answered: EventId,
+    invoked: EventId,
+    /// `EventId::MAX` if the operation never completed.
+    completed: EventId,
 }
 
-/// All that concerns one name.
-struct History {
-    deeds: Vec<Deed>,
-    /// When each value was found for the last time.
-    last_found: BTreeMap<u64, EventId>,
+/// The operations that affect one key.
+struct KeyHistory {
+    ops: Vec<Operation>,
+    /// For each value, when the last read that returned it completed.
+    last_read_at: BTreeMap<u64, EventId>,
 }
 
-/// What is the case in one order of what was done so far.
+/// The state of the key after one possible linearization of the history so far.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Order {
+struct SearchState {
     value: u64,
-    /// When the last write was put into the order. One that nobody reads fits in unseen before it, if it was under way then.
-    since: EventId,
-    /// What is in the order already though its answer is still to come.
-    ahead: BTreeSet<usize>,
+    /// When the last write was linearized. An unread write that was in progress then can be ordered just before it.
+    last_write_at: EventId,
+    /// Operations that are linearized but have not completed yet.
+    linearized: BTreeSet<usize>,
 }
 
-impl History {
-    fn of(clients: &Clients, name: Word) -> History {
-        let deeds = clients.all().filter_map(|(id, asked)| {
-            let answered = asked.answered.map_or(EventId::MAX, |(_, event)| event);
-            let (value, answered) = match asked.outcome {
-                Outcome::Read { found: Some(found) } if Word::from_number(asked.value) == name => (found, answered),
-                // It may have been written, and may still be.
-                Outcome::Waits | Outcome::Unanswered | Outcome::Unknown if !asked.is_read => {
-                    (asked.value, EventId::MAX)
+impl KeyHistory {
+    fn new(clients: &ClientHistory, key: ShortText) -> KeyHistory {
+        let ops = clients.all().filter_map(|(id, request)| {
+            let completed = request.completed.map_or(EventId::MAX, |(_, event)| event);
+            let (value, completed) = match request.outcome {
+                RequestOutcome::Read { found: Some(found) } if ShortText::from_u64(request.value) == key => {
+                    (found, completed)
                 }
-                Outcome::Written { .. } => (asked.value, answered),
+                // The write may have taken effect, or may still do so.
+                RequestOutcome::Pending | RequestOutcome::Unanswered | RequestOutcome::Unknown if !request.is_read => {
+                    (request.value, EventId::MAX)
+                }
+                RequestOutcome::Written { .. } => (request.value, completed),
                 _ => return None,
             };
-            let concerns = asked.is_read || Word::from_number(value).is_seen_by(name);
-            concerns.then_some(Deed { id, is_read: asked.is_read, value, asked: asked.asked.1, answered })
+            let is_relevant = request.is_read || ShortText::from_u64(value).is_visible_to(key);
+            is_relevant.then_some(Operation {
+                id,
+                is_read: request.is_read,
+                value,
+                invoked: request.invoked.1,
+                completed,
+            })
         });
-        let mut deeds: Vec<Deed> = deeds.collect();
-        let mut last_found = BTreeMap::new();
-        for read in deeds.iter().filter(|deed| deed.is_read) {
-            let last = last_found.entry(read.value).or_insert(read.answered);
-            *last = read.answered.max(*last);
+        let mut ops: Vec<Operation> = ops.collect();
+        let mut last_read_at = BTreeMap::new();
+        for read in ops.iter().filter(|op| op.is_read) {
+            let last = last_read_at.entry(read.value).or_insert(read.completed);
+            *last = read.completed.max(*last);
         }
-        // What nobody answered for and nobody found may as well not have been.
-        deeds.retain(|deed| deed.answered < EventId::MAX || last_found.contains_key(&deed.value));
-        History { deeds, last_found }
+        // A write that never completed and was never read can be ignored.
+        ops.retain(|op| op.completed < EventId::MAX || last_read_at.contains_key(&op.value));
+        KeyHistory { ops, last_read_at }
     }
 
-    fn is_found_from(&self, now: EventId, value: u64) -> bool {
-        self.last_found.get(&value).is_some_and(|&last| last >= now)
+    fn is_read_later(&self, now: EventId, value: u64) -> bool {
+        self.last_read_at.get(&value).is_some_and(|&last| last >= now)
     }
 
-    /// `None` if there are too many orders.
-    fn stale(&self) -> Option<Vec<StaleRead>> {
-        let asked = self.deeds.iter().enumerate().map(|(index, deed)| (deed.asked, false, index));
-        let answered = self.deeds.iter().enumerate().map(|(index, deed)| (deed.answered, true, index));
-        let mut moments: Vec<(EventId, bool, usize)> =
-            asked.chain(answered.filter(|&(event, ..)| event < EventId::MAX)).collect();
-        moments.sort_unstable();
-        let mut orders = BTreeSet::from([Order { value: 0, since: 0, ahead: BTreeSet::new() }]);
-        let mut under_way = BTreeSet::new();
-        let mut found = Vec::new();
-        for (now, is_answer, index) in moments {
-            let deed = &self.deeds[index];
-            if !is_answer {
-                under_way.insert(index);
-                if deed.is_read {
-                    let seen = |mut order: Order| {
-                        if order.value == deed.value {
-                            order.ahead.insert(index);
+    /// Returns `None` if the search exceeds `MAX_STATES`.
+    fn stale_reads(&self) -> Option<Vec<StaleRead>> {
+        let invocations = self.ops.iter().enumerate().map(|(index, op)| (op.invoked, false, index));
+        let completions = self.ops.iter().enumerate().map(|(index, op)| (op.completed, true, index));
+        let mut events: Vec<(EventId, bool, usize)> =
+            invocations.chain(completions.filter(|&(event, ..)| event < EventId::MAX)).collect();
+        events.sort_unstable();
+        let mut states = BTreeSet::from([SearchState { value: 0, last_write_at: 0, linearized: BTreeSet::new() }]);
+        let mut in_progress = BTreeSet::new();
+        let mut stale_reads = Vec::new();
+        for (now, is_completion, index) in events {
+            let op = &self.ops[index];
+            if !is_completion {
+                in_progress.insert(index);
+                if op.is_read {
+                    let linearize_read = |mut state: SearchState| {
+                        if state.value == op.value {
+                            state.linearized.insert(index);
                         }
-                        order
+                        state
                     };
-                    orders = orders.into_iter().map(seen).collect();
+                    states = states.into_iter().map(linearize_read).collect();
                 }
                 continue;
             }
-            let fitting = self.with(index, &orders, &under_way, now)?;
-            under_way.remove(&index);
-            if fitting.is_empty() {
-                // Only a read can fit nowhere. The rest is judged as if it had not been.
-                found.push(StaleRead { read: deed.id, against: self.against(deed) });
+            let next_states = self.linearize(index, &states, &in_progress, now)?;
+            in_progress.remove(&index);
+            if next_states.is_empty() {
+                // Only a read can fail to linearize. Report it and continue without it.
+                stale_reads.push(StaleRead { read: op.id, witness: self.witness(op) });
             } else {
-                orders = fitting;
+                states = next_states;
             }
         }
-        Some(found)
+        Some(stale_reads)
     }
 
-    /// The orders in which this is done by now. Others are put before it where they may matter.
-    fn with(
+    /// The states in which operation `index` has taken effect, possibly after other writes in progress.
+    fn linearize(
         &self,
         index: usize,
-        orders: &BTreeSet<Order>,
-        under_way: &BTreeSet<usize>,
+        states: &BTreeSet<SearchState>,
+        in_progress: &BTreeSet<usize>,
         now: EventId,
-    ) -> Option<BTreeSet<Order>> {
-        let deed = &self.deeds[index];
-        let matters = |&other: &usize| {
-            let write = &self.deeds[other];
-            !write.is_read && (other == index || self.is_found_from(now, write.value))
+    ) -> Option<BTreeSet<SearchState>> {
+        let op = &self.ops[index];
+        let is_observable = |&other: &usize| {
+            let write = &self.ops[other];
+            !write.is_read && (other == index || self.is_read_later(now, write.value))
         };
-        let writes: Vec<usize> = under_way.iter().copied().filter(matters).collect();
-        let mut fitting = BTreeSet::new();
-        let mut known = orders.clone();
-        let mut next: Vec<Order> = orders.iter().cloned().collect();
-        while let Some(mut order) = next.pop() {
-            if known.len() > MOST {
+        let writes: Vec<usize> = in_progress.iter().copied().filter(is_observable).collect();
+        let mut next_states = BTreeSet::new();
+        let mut visited = states.clone();
+        let mut stack: Vec<SearchState> = states.iter().cloned().collect();
+        while let Some(mut state) = stack.pop() {
+            if visited.len() > MAX_STATES {
                 return None;
             }
-            if order.ahead.remove(&index) {
-                fitting.insert(order);
+            if state.linearized.remove(&index) {
+                next_states.insert(state);
                 continue;
             }
-            if !deed.is_read && order.since > deed.asked {
-                // Overwritten before anybody saw it.
-                fitting.insert(order.clone());
-                if !self.is_found_from(now, deed.value) {
+            if !op.is_read && state.last_write_at > op.invoked {
+                // The write was overwritten before any read saw it.
+                next_states.insert(state.clone());
+                if !self.is_read_later(now, op.value) {
                     continue;
                 }
             }
-            for &write in writes.iter().filter(|write| !order.ahead.contains(write)) {
-                let value = self.deeds[write].value;
-                let finds_it = |&&other: &&usize| self.deeds[other].is_read && self.deeds[other].value == value;
-                let mut after = Order { value, since: now, ahead: order.ahead.clone() };
-                after.ahead.extend(under_way.iter().filter(finds_it).copied().chain([write]));
-                if known.insert(after.clone()) {
-                    next.push(after);
+            for &write in writes.iter().filter(|write| !state.linearized.contains(write)) {
+                let value = self.ops[write].value;
+                let reads_value = |&&other: &&usize| self.ops[other].is_read && self.ops[other].value == value;
+                let mut successor = SearchState { value, last_write_at: now, linearized: state.linearized.clone() };
+                successor.linearized.extend(in_progress.iter().filter(reads_value).copied().chain([write]));
+                if visited.insert(successor.clone()) {
+                    stack.push(successor);
                 }
             }
         }
-        Some(fitting)
+        Some(next_states)
     }
 
-    /// The last write, else the last read, that was over before this read was asked, and began after what this one found was
-    /// there for all to see.
-    fn against(&self, read: &Deed) -> Option<RequestId> {
-        let alike = self.deeds.iter().filter(|deed| deed.value == read.value && deed.asked < read.answered);
-        let writes = alike.clone().filter(|deed| !deed.is_read).map(|write| write.answered);
-        let there_since = match writes.clone().count() {
+    /// Finds the latest write, or else read, of another value that began after `read`'s value became visible and
+    /// completed before `read` began.
+    fn witness(&self, read: &Operation) -> Option<RequestId> {
+        let same_value = self.ops.iter().filter(|op| op.value == read.value && op.invoked < read.completed);
+        let writes = same_value.clone().filter(|op| !op.is_read).map(|write| write.completed);
+        let visible_since = match writes.clone().count() {
             0 => 0,
-            1 => alike.map(|deed| deed.answered).min().unwrap_or(0),
+            1 => same_value.map(|op| op.completed).min().unwrap_or(0),
             _ => writes.max().unwrap_or(0),
         };
-        let speaks = |deed: &&Deed| deed.value != read.value && deed.answered < read.asked && there_since <= deed.asked;
-        let last = self.deeds.iter().filter(speaks).max_by_key(|deed| (!deed.is_read, deed.answered));
-        last.map(|deed| deed.id)
+        let contradicts =
+            |op: &&Operation| op.value != read.value && op.completed < read.invoked && visible_since <= op.invoked;
+        let last = self.ops.iter().filter(contradicts).max_by_key(|op| (!op.is_read, op.completed));
+        last.map(|op| op.id)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Deed, History, Judgement, StaleRead, judge};
-    use crate::sim::clients::Clients;
+    use super::{KeyHistory, LinearizabilityReport, Operation, StaleRead, check_linearizability};
+    use crate::sim::clients::ClientHistory;
     use crate::sim::event::EventId;
-    use crate::sim::place::Place;
-    use crate::sim::request::{Answer, RequestId, Word};
+    use crate::sim::place::ProcessId;
+    use crate::sim::request::{RequestId, Response, ShortText};
     use crate::sim::rng::Pcg;
 
-    /// A client's side of a history: each call is one event.
+    /// Builds a client history, with one event per invocation or response.
     #[derive(Default)]
-    struct Told {
-        clients: Clients,
+    struct Recorder {
+        clients: ClientHistory,
         events: EventId,
     }
 
-    impl Told {
-        fn moment(&mut self) -> (u64, EventId) {
+    impl Recorder {
+        fn tick(&mut self) -> (u64, EventId) {
             self.events += 1;
             (self.events, self.events)
         }
 
-        fn asks(&mut self, read: bool, word: &str) -> RequestId {
-            let now = self.moment();
-            self.clients.ask(now, Place::Node(1), read, Word::new(word).expect("a short word").number())
+        fn invoke(&mut self, is_read: bool, text: &str) -> RequestId {
+            let now = self.tick();
+            self.clients.record_request(
+                now,
+                ProcessId::Node(1),
+                is_read,
+                ShortText::new(text).expect("at most 8 bytes").to_u64(),
+            )
         }
 
-        fn finds(&mut self, id: RequestId, word: &str) {
-            let (now, word) = (self.moment(), Word::new(word).expect("a short word").number());
-            self.clients.answer(now, id, Answer::Read { as_of: 0 }, Some((0, word)));
+        fn complete_read(&mut self, id: RequestId, text: &str) {
+            let (now, text) = (self.tick(), ShortText::new(text).expect("at most 8 bytes").to_u64());
+            self.clients.record_response(now, id, Response::Read { as_of: 0 }, Some((0, text)));
         }
 
-        fn has_written(&mut self, id: RequestId) {
-            let now = self.moment();
-            self.clients.answer(now, id, Answer::Written { index: 0 }, None);
+        fn complete_write(&mut self, id: RequestId) {
+            let now = self.tick();
+            self.clients.record_response(now, id, Response::Written { index: 0 }, None);
         }
 
-        fn writes(&mut self, word: &str) -> RequestId {
-            let id = self.asks(false, word);
-            self.has_written(id);
+        fn write(&mut self, text: &str) -> RequestId {
+            let id = self.invoke(false, text);
+            self.complete_write(id);
             id
         }
 
-        fn reads(&mut self, name: &str, word: &str) -> RequestId {
-            let id = self.asks(true, name);
-            self.finds(id, word);
+        fn read(&mut self, key: &str, text: &str) -> RequestId {
+            let id = self.invoke(true, key);
+            self.complete_read(id, text);
             id
         }
 
-        fn stale(&self) -> Vec<StaleRead> {
-            let Judgement { stale, gave_up } = judge(&self.clients);
-            assert!(!gave_up);
-            stale
+        fn stale_reads(&self) -> Vec<StaleRead> {
+            let LinearizabilityReport { stale_reads, incomplete } = check_linearizability(&self.clients);
+            assert!(!incomplete);
+            stale_reads
         }
     }
 
     #[test]
-    fn an_overwritten_word_cannot_be_read_any_more() {
-        let mut told = Told::default();
-        assert_eq!(told.reads("x", ""), 1);
-        told.writes("x=1");
-        told.reads("x", "x=1");
-        let second = told.writes("x=2");
-        let read = told.reads("x", "x=1");
-        told.reads("x", "x=2");
-        assert_eq!(told.stale(), [StaleRead { read, against: Some(second) }]);
+    fn reading_an_overwritten_value_is_stale() {
+        let mut recorder = Recorder::default();
+        assert_eq!(recorder.read("x", ""), 1);
+        recorder.write("x=1");
+        recorder.read("x", "x=1");
+        let second = recorder.write("x=2");
+        let read = recorder.read("x", "x=1");
+        recorder.read("x", "x=2");
+        assert_eq!(recorder.stale_reads(), [StaleRead { read, witness: Some(second) }]);
     }
 
     #[test]
-    fn names_are_apart_and_words_without_one_concern_all() {
-        let mut told = Told::default();
-        told.writes("x=1");
-        told.writes("y=2");
-        told.reads("x", "x=1");
-        told.reads("", "y=2");
-        assert!(told.stale().is_empty());
-        let all = told.writes("z");
-        let read = told.reads("y", "y=2");
-        assert_eq!(told.stale(), [StaleRead { read, against: Some(all) }]);
+    fn keys_are_independent_and_unkeyed_writes_affect_all_keys() {
+        let mut recorder = Recorder::default();
+        recorder.write("x=1");
+        recorder.write("y=2");
+        recorder.read("x", "x=1");
+        recorder.read("", "y=2");
+        assert!(recorder.stale_reads().is_empty());
+        let all = recorder.write("z");
+        let read = recorder.read("y", "y=2");
+        assert_eq!(recorder.stale_reads(), [StaleRead { read, witness: Some(all) }]);
     }
 
     #[test]
-    fn whatever_is_under_way_may_be_seen_or_not_but_not_both_in_turn() {
-        let mut told = Told::default();
-        told.writes("1");
-        // Nobody ever answers for it.
-        told.asks(false, "2");
-        told.reads("x", "1");
-        let seen = told.reads("x", "2");
-        let read = told.reads("x", "1");
-        assert_eq!(told.stale(), [StaleRead { read, against: Some(seen) }]);
+    fn pending_write_must_stay_visible_once_read() {
+        let mut recorder = Recorder::default();
+        recorder.write("1");
+        // This write never completes.
+        recorder.invoke(false, "2");
+        recorder.read("x", "1");
+        let witness = recorder.read("x", "2");
+        let read = recorder.read("x", "1");
+        assert_eq!(recorder.stale_reads(), [StaleRead { read, witness: Some(witness) }]);
     }
 
     #[test]
-    fn a_word_that_was_written_twice_may_be_the_second() {
-        let mut told = Told::default();
-        for word in ["1", "2", "1"] {
-            told.writes(word);
+    fn read_may_match_the_later_of_two_equal_writes() {
+        let mut recorder = Recorder::default();
+        for text in ["1", "2", "1"] {
+            recorder.write(text);
         }
-        told.reads("x", "1");
-        assert!(told.stale().is_empty());
-        let read = told.reads("x", "2");
-        assert_eq!(told.stale(), [StaleRead { read, against: Some(3) }]);
+        recorder.read("x", "1");
+        assert!(recorder.stale_reads().is_empty());
+        let read = recorder.read("x", "2");
+        assert_eq!(recorder.stale_reads(), [StaleRead { read, witness: Some(3) }]);
     }
 
     #[test]
-    fn many_writes_at_once_are_judged_all_the_same() {
-        let mut told = Told::default();
-        let writes: Vec<RequestId> = (0..40).map(|number| told.asks(false, &format!("{number}"))).collect();
-        writes.into_iter().for_each(|id| told.has_written(id));
-        told.reads("x", "7");
-        told.reads("x", "7");
-        assert!(told.stale().is_empty());
-        told.reads("x", "8");
-        assert_eq!(told.stale().len(), 1);
+    fn handles_many_concurrent_writes() {
+        let mut recorder = Recorder::default();
+        let writes: Vec<RequestId> = (0..40).map(|number| recorder.invoke(false, &format!("{number}"))).collect();
+        writes.into_iter().for_each(|id| recorder.complete_write(id));
+        recorder.read("x", "7");
+        recorder.read("x", "7");
+        assert!(recorder.stale_reads().is_empty());
+        recorder.read("x", "8");
+        assert_eq!(recorder.stale_reads().len(), 1);
     }
 
-    /// Tries every order there is.
-    fn fits(deeds: &[Deed], value: u64, left: u32) -> bool {
-        let is_left = |index: &usize| left >> index & 1 == 1;
-        let over = (0..deeds.len()).filter(is_left).map(|index| deeds[index].answered).min().unwrap_or(EventId::MAX);
-        if over == EventId::MAX {
+    /// Brute-force reference implementation that tries every order.
+    fn is_linearizable(ops: &[Operation], value: u64, remaining: u32) -> bool {
+        let is_remaining = |index: &usize| remaining >> index & 1 == 1;
+        let first_completion =
+            (0..ops.len()).filter(is_remaining).map(|index| ops[index].completed).min().unwrap_or(EventId::MAX);
+        if first_completion == EventId::MAX {
             return true;
         }
-        (0..deeds.len()).filter(is_left).any(|index| {
-            let deed = &deeds[index];
-            let possible = deed.asked < over && (!deed.is_read || deed.value == value);
-            possible && fits(deeds, deed.value, left & !(1 << index))
+        (0..ops.len()).filter(is_remaining).any(|index| {
+            let op = &ops[index];
+            let possible = op.invoked < first_completion && (!op.is_read || op.value == value);
+            possible && is_linearizable(ops, op.value, remaining & !(1 << index))
         })
     }
 
     #[test]
-    fn it_finds_what_trying_every_order_finds() {
-        let mut chance = Pcg::new(1, 1);
-        let mut wrong = 0;
+    fn matches_brute_force_search() {
+        let mut rng = Pcg::new(1, 1);
+        let mut violations = 0;
         for _ in 0..4_000 {
-            let mut told = Told::default();
+            let mut recorder = Recorder::default();
             let mut open: Vec<(RequestId, bool)> = Vec::new();
             let mut first = None;
             for _ in 0..14 {
-                if open.len() < 4 && chance.happens(550_000) {
-                    let read = chance.happens(500_000);
-                    let word = if read { "x".into() } else { chance.between(1, 3).to_string() };
-                    open.push((told.asks(read, &word), read));
+                if open.len() < 4 && rng.bernoulli(550_000) {
+                    let is_read = rng.bernoulli(500_000);
+                    let text = if is_read { "x".into() } else { rng.between(1, 3).to_string() };
+                    open.push((recorder.invoke(is_read, &text), is_read));
                 } else if !open.is_empty() {
-                    let (id, read) = open.swap_remove(chance.between(0, open.len() as u64 - 1) as usize);
-                    if !read {
-                        told.has_written(id);
+                    let (id, is_read) = open.swap_remove(rng.between(0, open.len() as u64 - 1) as usize);
+                    if !is_read {
+                        recorder.complete_write(id);
                         continue;
                     }
-                    told.finds(id, &chance.between(1, 3).to_string());
-                    let deeds = History::of(&told.clients, Word::new("x").expect("a word")).deeds;
-                    if first.is_none() && !fits(&deeds, 0, (1 << deeds.len()) - 1) {
+                    recorder.complete_read(id, &rng.between(1, 3).to_string());
+                    let ops = KeyHistory::new(&recorder.clients, ShortText::new("x").expect("at most 8 bytes")).ops;
+                    if first.is_none() && !is_linearizable(&ops, 0, (1 << ops.len()) - 1) {
                         first = Some(id);
                     }
                 }
             }
-            assert_eq!(told.stale().first().map(|stale| stale.read), first);
-            wrong += u32::from(first.is_some());
+            assert_eq!(recorder.stale_reads().first().map(|stale_read| stale_read.read), first);
+            violations += u32::from(first.is_some());
         }
-        assert!((400..3_600).contains(&wrong), "{wrong}");
+        assert!((400..3_600).contains(&violations), "{violations}");
     }
 }

@@ -1,22 +1,22 @@
-//! What is measured of leadership: who led when, how long nobody did, how long several did.
+//! Leadership metrics: each leader's tenure, and the time spent with no leader or with several.
 
 use super::members::Members;
 use super::node_set::NodeSet;
-use super::place::{Census, Place};
-use super::reign::{Reign, Role, Standing, Token};
+use super::place::{ProcessId, Topology};
+use super::reign::{FencingToken, Role, RoleState, Term};
 use super::time::Micros;
 
-/// A node believed that it led, from and until.
+/// A period during which a node believed it was the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Tenure {
-    pub place: Place,
-    pub reign: Option<Reign>,
+    pub process: ProcessId,
+    pub term: Option<Term>,
     pub from: Micros,
-    /// Absent while it goes on.
+    /// `None` while the tenure is ongoing.
     pub until: Option<Micros>,
 }
 
-/// Whether a process runs.
+/// Whether a process is running, paused or crashed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Status {
     #[default]
@@ -25,175 +25,173 @@ pub enum Status {
     Down,
 }
 
-/// A leader was given a fencing token.
+/// A fencing token issued to a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Issue {
+pub struct IssuedToken {
     pub at: Micros,
-    pub place: Place,
-    pub token: Token,
+    pub process: ProcessId,
+    pub token: FencingToken,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Measures {
+pub struct Metrics {
     pub tenures: Vec<Tenure>,
-    /// Every token that a leader was ever given, by its protocol or by the store, in order of time.
-    pub tokens: Vec<Issue>,
-    /// No live, unpaused node believed it led.
+    /// Every token issued by the protocol or the store, in chronological order.
+    pub tokens: Vec<IssuedToken>,
+    /// Time during which no running node believed it was the leader.
     pub leaderless: Micros,
-    /// No live, unpaused leader was followed by a quorum (itself counted).
+    /// Time during which no running leader had the support of a quorum, including itself.
     pub majority_leaderless: Micros,
-    /// Two or more live nodes, paused ones included, believed they led.
+    /// Time during which several nodes, including paused ones, believed they were the leader.
     pub multi_leader: Micros,
-    /// The newest reign that anybody ever led.
-    pub newest_reign: Option<Reign>,
-    since: Micros,
+    /// The highest term that has had a leader.
+    pub highest_term: Option<Term>,
+    updated_at: Micros,
     no_leader: bool,
     no_majority: bool,
-    several: bool,
-    /// Who believes that it leads, as bits by slot: whoever is not down, and those of them that run.
-    leading: u32,
-    running: u32,
-    /// Open tenures, as indices into `tenures`.
-    open: Vec<(Place, usize)>,
+    multiple_leaders: bool,
+    /// One bit per slot for each running or paused node that believes it is the leader.
+    leader_mask: u32,
+    running_leader_mask: u32,
+    /// Ongoing tenures, as indexes into `tenures`.
+    open_tenures: Vec<(ProcessId, usize)>,
 }
 
-impl Measures {
+impl Metrics {
     pub fn reset(&mut self) {
         self.tenures.clear();
-        self.open.clear();
+        self.open_tenures.clear();
         self.tokens.clear();
-        *self = Measures {
+        *self = Metrics {
             tokens: std::mem::take(&mut self.tokens),
             tenures: std::mem::take(&mut self.tenures),
-            open: std::mem::take(&mut self.open),
+            open_tenures: std::mem::take(&mut self.open_tenures),
             no_leader: true,
             no_majority: true,
-            ..Measures::default()
+            ..Metrics::default()
         };
     }
 
-    /// Counts the time since the last change.
+    /// Adds the time since the last update to the totals.
     pub fn advance(&mut self, now: Micros) {
-        let span = now - self.since;
-        self.since = now;
-        self.leaderless += if self.no_leader { span } else { 0 };
-        self.majority_leaderless += if self.no_majority { span } else { 0 };
-        self.multi_leader += if self.several { span } else { 0 };
+        let duration = now - self.updated_at;
+        self.updated_at = now;
+        self.leaderless += if self.no_leader { duration } else { 0 };
+        self.majority_leaderless += if self.no_majority { duration } else { 0 };
+        self.multi_leader += if self.multiple_leaders { duration } else { 0 };
     }
 
-    /// How long this node still believed it led beside a later leader.
-    pub fn zombie(&self, place: Place, now: Micros) -> Micros {
-        let mine = self.tenures.iter().enumerate().filter(|(_, tenure)| tenure.place == place);
-        mine.map(|(index, _)| self.zombie_of(index, now)).sum()
+    /// Total time for which a node still believed it was the leader after a newer leader was elected.
+    pub fn stale_leader_time(&self, process: ProcessId, now: Micros) -> Micros {
+        let tenures = self.tenures.iter().enumerate().filter(|(_, tenure)| tenure.process == process);
+        tenures.map(|(index, _)| self.tenure_overlap(index, now)).sum()
     }
 
-    /// The same of one tenure, by its index.
-    pub fn zombie_of(&self, index: usize, now: Micros) -> Micros {
+    /// How long the tenure at `index` overlapped with later tenures of other nodes.
+    pub fn tenure_overlap(&self, index: usize, now: Micros) -> Micros {
         let tenure = &self.tenures[index];
         let until = tenure.until.unwrap_or(now);
-        // Later leaders stand in the order in which they stood up; where two of them overlap, time counts once.
-        let (mut beside, mut counted) = (0, tenure.from);
-        for later in self.tenures[index + 1..].iter().filter(|later| later.place != tenure.place) {
+        // Tenures are sorted by start time. Count the time only once where later tenures overlap each other.
+        let (mut overlap, mut counted_until) = (0, tenure.from);
+        for later in self.tenures[index + 1..].iter().filter(|later| later.process != tenure.process) {
             let end = later.until.unwrap_or(now).min(until);
-            beside += end.saturating_sub(later.from.max(counted));
-            counted = counted.max(end);
+            overlap += end.saturating_sub(later.from.max(counted_until));
+            counted_until = counted_until.max(end);
         }
-        beside
+        overlap
     }
 
-    /// A leader has this token now.
-    pub(super) fn note_token(&mut self, at: Micros, place: Place, token: Token) {
-        let is_known = |issue: &Issue| (issue.place, issue.token) == (place, token);
+    pub(super) fn record_token(&mut self, at: Micros, process: ProcessId, token: FencingToken) {
+        let is_known = |issued: &IssuedToken| (issued.process, issued.token) == (process, token);
         if !self.tokens.iter().rev().any(is_known) {
-            self.tokens.push(Issue { at, place, token });
+            self.tokens.push(IssuedToken { at, process, token });
         }
     }
 
-    /// The highest token that any leader was ever given.
-    pub fn highest_token(&self) -> Option<Token> {
-        self.tokens.iter().map(|issue| issue.token).max()
+    /// The highest token issued to any leader.
+    pub fn highest_token(&self) -> Option<FencingToken> {
+        self.tokens.iter().map(|issued| issued.token).max()
     }
 
-    /// The tenure of this place that ended at this moment.
-    pub fn ended(&self, place: Place, at: Micros) -> Option<&Tenure> {
-        self.tenures.iter().rev().find(|tenure| tenure.place == place && tenure.until == Some(at))
+    pub fn tenure_ended_at(&self, process: ProcessId, at: Micros) -> Option<&Tenure> {
+        self.tenures.iter().rev().find(|tenure| tenure.process == process && tenure.until == Some(at))
     }
 
-    /// Two or more live nodes believe they lead.
-    pub fn several_lead(&self) -> bool {
-        self.several
+    /// Whether several running or paused nodes believe they are the leader.
+    pub fn has_multiple_leaders(&self) -> bool {
+        self.multiple_leaders
     }
 
-    /// A live, unpaused leader is followed by a quorum.
-    pub fn majority_is_led(&self) -> bool {
+    /// Whether a running leader has the support of a quorum.
+    pub fn has_quorum_leader(&self) -> bool {
         !self.no_majority
     }
 
-    /// The standing or status of this slot changed.
-    pub(super) fn changed(
+    /// Updates the metrics after a process's role state or status changes.
+    pub(super) fn update(
         &mut self,
         now: Micros,
         slot: usize,
-        census: Census,
+        topology: Topology,
         members: Members,
-        standings: &[Standing],
+        role_states: &[RoleState],
         statuses: &[Status],
     ) {
         self.advance(now);
-        let nodes = usize::from(census.nodes);
+        let nodes = usize::from(topology.nodes);
         if slot < nodes {
-            let leads = standings[slot].role == Role::Leader && statuses[slot] != Status::Down;
-            self.leading = self.leading & !(1 << slot) | u32::from(leads) << slot;
-            let runs = leads && statuses[slot] == Status::Up;
-            self.running = self.running & !(1 << slot) | u32::from(runs) << slot;
+            let is_leader = role_states[slot].role == Role::Leader && statuses[slot] != Status::Down;
+            self.leader_mask = self.leader_mask & !(1 << slot) | u32::from(is_leader) << slot;
+            let is_running = is_leader && statuses[slot] == Status::Up;
+            self.running_leader_mask = self.running_leader_mask & !(1 << slot) | u32::from(is_running) << slot;
         }
-        let (leading, running) = (self.leading, self.running);
+        let (leading, running) = (self.leader_mask, self.running_leader_mask);
         self.no_leader = running == 0;
-        self.several = leading.count_ones() > 1;
-        if leading == 0 && self.open.is_empty() {
-            // Nobody led, nobody leads.
+        self.multiple_leaders = leading.count_ones() > 1;
+        if leading == 0 && self.open_tenures.is_empty() {
+            // Fast path: there was no leader and there still is none.
             self.no_majority = true;
             return;
         }
-        let (standings, statuses) = (&standings[..nodes], &statuses[..nodes]);
-        self.update_tenures(now, census, standings, leading);
-        let is_followed = |leader: usize| {
-            let is_behind = |&slot: &usize| {
-                let standing = &standings[slot];
+        let (role_states, statuses) = (&role_states[..nodes], &statuses[..nodes]);
+        self.update_tenures(now, topology, role_states, leading);
+        let has_quorum = |leader: usize| {
+            let is_supporter = |&slot: &usize| {
+                let role_state = &role_states[slot];
                 slot == leader
                     || statuses[slot] != Status::Down
-                        && standing.role != Role::Leader
-                        && standing.follows == Some(census.place(leader))
-                        && standing.reign == standings[leader].reign
+                        && role_state.role != Role::Leader
+                        && role_state.leader == Some(topology.process_at(leader))
+                        && role_state.term == role_states[leader].term
             };
-            let behind: NodeSet = (0..nodes).filter(is_behind).map(|slot| census.place(slot)).collect();
-            members.is_majority(behind)
+            let supporters: NodeSet = (0..nodes).filter(is_supporter).map(|slot| topology.process_at(slot)).collect();
+            members.is_majority(supporters)
         };
-        // Clients of a service need no majority of each other: the service decides.
-        self.no_majority = if census.servers > 0 {
+        // With a coordination service, the service picks the leader, so the nodes need no quorum.
+        self.no_majority = if topology.servers > 0 {
             self.no_leader
         } else {
-            !(0..nodes).any(|slot| running >> slot & 1 == 1 && is_followed(slot))
+            !(0..nodes).any(|slot| running >> slot & 1 == 1 && has_quorum(slot))
         };
     }
 
-    fn update_tenures(&mut self, now: Micros, census: Census, standings: &[Standing], leading: u32) {
+    fn update_tenures(&mut self, now: Micros, topology: Topology, role_states: &[RoleState], leading: u32) {
         let tenures = &mut self.tenures;
-        let leads = |slot: usize| leading >> slot & 1 == 1;
-        self.open.retain(|&(place, index)| {
-            let slot = census.slot(place);
-            let goes_on = leads(slot) && standings[slot].reign == tenures[index].reign;
-            if !goes_on {
+        let is_leader = |slot: usize| leading >> slot & 1 == 1;
+        self.open_tenures.retain(|&(process, index)| {
+            let slot = topology.slot(process);
+            let continues = is_leader(slot) && role_states[slot].term == tenures[index].term;
+            if !continues {
                 tenures[index].until = Some(now);
             }
-            goes_on
+            continues
         });
-        for slot in (0..standings.len()).filter(|&slot| leads(slot)) {
-            let place = census.place(slot);
-            if !self.open.iter().any(|&(open, _)| open == place) {
-                self.open.push((place, tenures.len()));
-                self.newest_reign = self.newest_reign.max(standings[slot].reign);
-                tenures.push(Tenure { place, reign: standings[slot].reign, from: now, until: None });
+        for slot in (0..role_states.len()).filter(|&slot| is_leader(slot)) {
+            let process = topology.process_at(slot);
+            if !self.open_tenures.iter().any(|&(other, _)| other == process) {
+                self.open_tenures.push((process, tenures.len()));
+                self.highest_term = self.highest_term.max(role_states[slot].term);
+                tenures.push(Tenure { process, term: role_states[slot].term, from: now, until: None });
             }
         }
     }

@@ -1,54 +1,53 @@
-//! The members of a cluster: who votes, and who only listens. In most families all nodes vote, for ever.
+//! Cluster membership: voters and learners. In most protocols, every node is a voter permanently.
 
 use super::node_set::NodeSet;
-use super::place::{Census, Place};
+use super::place::{ProcessId, Topology};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Members {
     pub voters: NodeSet,
-    /// The voters of before, while every decision needs a majority of them as well; else nobody.
-    pub before: NodeSet,
-    /// They get whatever is written, and count for nothing.
+    /// The previous voters during joint consensus. Empty otherwise.
+    pub outgoing_voters: NodeSet,
+    /// Nodes that replicate the log but don't count toward a quorum.
     pub learners: NodeSet,
 }
 
 impl Members {
-    /// Every node votes.
-    pub const fn all(census: Census) -> Members {
-        let nobody = NodeSet::up_to(0);
-        Members { voters: NodeSet::up_to(census.nodes), before: nobody, learners: nobody }
+    /// A membership in which every node is a voter.
+    pub const fn all_voters(topology: Topology) -> Members {
+        let empty = NodeSet::up_to(0);
+        Members { voters: NodeSet::up_to(topology.nodes), outgoing_voters: empty, learners: empty }
     }
 
-    pub fn may_vote(self, node: Place) -> bool {
-        (self.voters | self.before).contains(node)
+    pub fn may_vote(self, node: ProcessId) -> bool {
+        (self.voters | self.outgoing_voters).contains(node)
     }
 
-    pub fn everybody(self) -> NodeSet {
-        self.voters | self.before | self.learners
+    pub fn all_nodes(self) -> NodeSet {
+        self.voters | self.outgoing_voters | self.learners
     }
 
-    /// Whether these can decide something: more than half of the voters, and of those of before while they count.
+    /// Whether `nodes` include a majority of the voters and, during joint consensus, of the outgoing voters.
     pub fn is_majority(self, nodes: NodeSet) -> bool {
-        nodes.is_majority_of(self.voters) && (self.before.is_empty() || nodes.is_majority_of(self.before))
+        nodes.is_majority_of(self.voters)
+            && (self.outgoing_voters.is_empty() || nodes.is_majority_of(self.outgoing_voters))
     }
 
-    /// How many voters make a majority.
+    /// The size of a majority of `voters`.
     pub fn quorum(self) -> usize {
         self.voters.len() / 2 + 1
     }
 }
 
-/// How the members are to change.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Step {
+pub enum MembershipChange {
     Add,
-    /// As a learner.
-    Learn,
-    /// A learner votes from now on.
+    AddLearner,
+    /// Makes a learner a voter.
     Promote,
     Remove,
-    /// These vote, and nobody else.
+    /// Replaces the set of voters.
     Replace,
-    /// The same without a majority of those who vote now, who may be gone for good.
-    Force,
+    /// Replaces the set of voters without a quorum of the current ones, which may be permanently lost.
+    ForceReplace,
 }

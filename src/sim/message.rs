@@ -1,79 +1,78 @@
-//! What the world knows of a message without knowing its family.
+//! Protocol-independent metadata about messages.
 
-/// How a message is drawn: the kind is told by shape (ui.md, section 8).
+/// The symbol used to draw a message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Shape {
-    /// Unfilled slip: asks for a vote, a promise, an election.
-    Ask,
-    /// Filled slip: granted.
+    /// Outlined ballot: a request for a vote, a promise or an election.
+    Request,
+    /// Filled ballot: a request was granted.
     Grant,
-    /// Slip with a cross: refused.
-    Refuse,
-    /// Disc: a heartbeat, or another sign of life.
-    Beat,
-    /// Small ring: a reply.
+    /// Crossed ballot: a request was rejected.
+    Reject,
+    /// Disc: a heartbeat or other keepalive.
+    Heartbeat,
     Reply,
-    /// Disc with a page: carries entries.
+    /// Disc with a page: log entries.
     Entries,
-    /// Page with a seal: a write with a token.
+    /// Page with a seal: a write with a fencing token.
     Write,
-    /// An order or an announcement.
-    Order,
+    /// A command or an announcement.
+    Command,
 }
 
-/// What a kind of message is for. Whatever works for every family goes by this and never by ids.
+/// The function of a message kind. Protocol-independent code uses this instead of message IDs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Purpose {
-    /// Decides who leads, and is counted as a cost of that. All others keep a leader or do its work.
+    /// Helps choose a leader, so it counts toward the cost of an election.
     Election,
-    /// Asks that its sender may lead. Whoever gives a reason for not doing it refuses.
+    /// Asks for the sender to become leader. A receiver that ignores it with a reason has rejected it.
     Candidacy,
-    /// Asks for something else that can be refused, also by silence.
-    Demand,
-    /// Says no, whatever it carries. An answer that can be either carries `granted` or `success`.
-    Refusal,
-    /// Says whom its sender wants to lead: the picture shows slips.
+    /// Any other request that can be rejected or ignored.
+    Request,
+    /// Always a rejection. A response that can go either way has a `granted` or `success` field instead.
+    Rejection,
+    /// Names the sender's choice of leader, which is drawn as a ballot.
     Vote,
-    /// Binds its sender, who writes it down first: a vote, a promise.
-    Pledge,
-    /// Shows that its sender lives, and nothing else. Left out of sequence diagrams and of the short log.
-    SignOfLife,
-    /// Comes all the time while all is well. Left out of the short log, unless it brings entries.
+    /// A binding vote or promise, which the sender persists before sending.
+    DurableVote,
+    /// Only shows that the sender is alive. Omitted from sequence diagrams and the condensed event log.
+    Heartbeat,
+    /// Sent regularly in normal operation. Omitted from the condensed event log unless it carries entries.
     Routine,
-    /// Brings entries that are to be kept.
-    Work,
+    /// Carries log entries.
+    Replication,
 }
 
-/// One kind of message of a family. Its place in [`Message::KINDS`] is its number.
+/// Describes one of a protocol's message types. Its number is its index in `Message::KINDS`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Kind {
-    /// Stable id, used in documents and by `words`: `"vote_request"`.
+pub struct MessageKind {
+    /// Stable ID, used in scenario files and catalog keys, such as `"vote_request"`.
     pub id: &'static str,
-    /// Names of the numbers in [`Facts`], in order.
+    /// The names of the entries in `FieldValues`, in order.
     pub fields: &'static [&'static str],
     pub purposes: &'static [Purpose],
 }
 
-impl Kind {
-    pub fn is_for(&self, purpose: Purpose) -> bool {
+impl MessageKind {
+    pub fn has_purpose(&self, purpose: Purpose) -> bool {
         self.purposes.contains(&purpose)
     }
 }
 
-/// The numbers a message carries, as named by its kind; [`ABSENT`] where there is none.
-pub type Facts = [u64; 5];
+/// A message's numeric fields, in the order of `MessageKind::fields`. Unused entries are `ABSENT`.
+pub type FieldValues = [u64; 5];
 
-/// Stands for "no number".
+/// Marks an entry of `FieldValues` that has no value.
 pub const ABSENT: u64 = u64::MAX;
 
-/// A message of some family.
+/// Implemented by each protocol's message type.
 pub trait Message: Clone + Eq + std::hash::Hash + std::fmt::Debug {
-    const KINDS: &'static [Kind];
+    const KINDS: &'static [MessageKind];
 
-    /// Index into [`Message::KINDS`].
+    /// Index into `KINDS`.
     fn kind(&self) -> u8;
     fn shape(&self) -> Shape;
-    /// The reign that the sender speaks for, which gives the message its wax.
-    fn reign(&self) -> Option<super::reign::Reign>;
-    fn facts(&self) -> Facts;
+    /// The term that the message is sent for, which determines its color.
+    fn term(&self) -> Option<super::reign::Term>;
+    fn field_values(&self) -> FieldValues;
 }

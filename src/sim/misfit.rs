@@ -1,20 +1,20 @@
-//! Why something that was asked for cannot be.
+//! The error for invalid scenario input.
 
-/// An id of `words`, and what fills the places of its sentence, in order.
+/// A localizable error: a catalog ID and the message's arguments, in order.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Misfit {
+pub struct ValidationError {
     pub id: &'static str,
     pub values: Vec<String>,
 }
 
-impl Misfit {
-    pub fn of(id: &'static str, values: &[&dyn ToString]) -> Misfit {
-        Misfit { id, values: values.iter().map(|value| value.to_string()).collect() }
+impl ValidationError {
+    pub fn new(id: &'static str, values: &[&dyn ToString]) -> ValidationError {
+        ValidationError { id, values: values.iter().map(|value| value.to_string()).collect() }
     }
 }
 
-impl From<&'static str> for Misfit {
-    fn from(id: &'static str) -> Misfit {
-        Misfit { id, values: Vec::new() }
+impl From<&'static str> for ValidationError {
+    fn from(id: &'static str) -> ValidationError {
+        ValidationError { id, values: Vec::new() }
     }
 }

@@ -1,8 +1,8 @@
-//! A small world: time, chance, wires, crashes. It knows no election rule.
+//! A deterministic discrete-event simulator with a clock, seeded RNGs, a network and fault injection. It contains no
+//! election logic.
 //!
-//! [`world::World`] runs one [`protocol::Protocol`] on every place; [`simulation::Simulation`] is the same
-//! without the type. What happens is decided in [`network`] (messages), [`timers`] and `world` (everything else),
-//! and written to [`history`].
+//! Each algorithm implements `Protocol`, `World` runs one instance of it per process, and `Simulation` is the
+//! type-erased interface to a world.
 
 pub mod acts;
 pub mod clients;

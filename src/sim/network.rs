@@ -1,136 +1,135 @@
-//! The wires: what becomes of a message is decided here and nowhere else.
+//! The network model: decides the latency, loss and duplication of each message on each link.
 
-use super::disk::WRITE_TIME;
-use super::event::Loss;
-use super::fault::LinkWires;
-use super::place::{Census, Place};
+use super::disk::DISK_LATENCY_RANGE;
+use super::event::LossReason;
+use super::fault::LinkConfig;
+use super::place::{ProcessId, Topology};
 use super::protocol::Transport;
 use super::reign::Role;
 use super::rng::{Pcg, link_stream};
 use super::settings::{Field, FieldKind, Settings, Value};
 use super::time::{HOUR, MILLISECOND, Micros, SECOND};
 
-/// How long a connection waits before it sends a lost packet again (TCP's usual minimum).
-pub const RETRANSMISSION: Micros = 200 * MILLISECOND;
+/// The delay that a lost packet adds on a connection. This is TCP's usual minimum.
+pub const RETRANSMISSION_TIMEOUT: Micros = 200 * MILLISECOND;
 
-/// What all links and disks have in common.
+/// Default latency and failure rates for all links and disks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Wires {
-    /// One-way, uniform, inclusive. At least one microsecond.
+pub struct NetworkConfig {
+    /// Inclusive bounds of the uniformly distributed one-way latency, which is at least 1 µs.
     pub latency: (Micros, Micros),
-    /// The chance, in parts per million, that a message takes `tail_latency` instead.
-    pub tail_chance: u32,
+    /// Probability, in parts per million, that a message takes `tail_latency` instead of `latency`.
+    pub tail_probability: u32,
     pub tail_latency: (Micros, Micros),
     pub loss: u32,
     pub duplicate: u32,
-    /// How long a write to disk takes; equal zeros make it instant.
-    pub disk: (Micros, Micros),
+    /// Bounds of the disk write latency. `(0, 0)` makes writes instant.
+    pub disk_latency: (Micros, Micros),
 }
 
-impl Default for Wires {
-    fn default() -> Wires {
-        Wires {
+impl Default for NetworkConfig {
+    fn default() -> NetworkConfig {
+        NetworkConfig {
             latency: (10 * MILLISECOND, 20 * MILLISECOND),
-            tail_chance: 0,
+            tail_probability: 0,
             tail_latency: (200 * MILLISECOND, 400 * MILLISECOND),
             loss: 0,
             duplicate: 0,
-            disk: (0, 0),
+            disk_latency: (0, 0),
         }
     }
 }
 
-impl Settings for Wires {
+impl Settings for NetworkConfig {
     const FIELDS: &'static [Field] = &[
         Field { key: 0, id: "latency", kind: FieldKind::Range { low: 1, high: 60 * SECOND } },
-        Field { key: 1, id: "tail_chance", kind: FieldKind::Chance },
+        Field { key: 1, id: "tail_chance", kind: FieldKind::Probability },
         Field { key: 2, id: "tail_latency", kind: FieldKind::Range { low: 1, high: HOUR } },
-        Field { key: 3, id: "loss", kind: FieldKind::Chance },
-        Field { key: 4, id: "duplicate", kind: FieldKind::Chance },
-        Field { key: 5, id: "disk", kind: WRITE_TIME },
+        Field { key: 3, id: "loss", kind: FieldKind::Probability },
+        Field { key: 4, id: "duplicate", kind: FieldKind::Probability },
+        Field { key: 5, id: "disk", kind: DISK_LATENCY_RANGE },
     ];
-    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("near", Wires::default)];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("near", NetworkConfig::default)];
 
     fn value(&self, key: u8) -> Value {
         match key {
             0 => Value::Range(self.latency.0, self.latency.1),
-            1 => Value::Chance(self.tail_chance),
+            1 => Value::Probability(self.tail_probability),
             2 => Value::Range(self.tail_latency.0, self.tail_latency.1),
-            3 => Value::Chance(self.loss),
-            4 => Value::Chance(self.duplicate),
-            _ => Value::Range(self.disk.0, self.disk.1),
+            3 => Value::Probability(self.loss),
+            4 => Value::Probability(self.duplicate),
+            _ => Value::Range(self.disk_latency.0, self.disk_latency.1),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
             (0, Value::Range(low, high)) => self.latency = (low, high),
-            (1, Value::Chance(chance)) => self.tail_chance = chance,
+            (1, Value::Probability(probability)) => self.tail_probability = probability,
             (2, Value::Range(low, high)) => self.tail_latency = (low, high),
-            (3, Value::Chance(chance)) => self.loss = chance,
-            (4, Value::Chance(chance)) => self.duplicate = chance,
-            (5, Value::Range(low, high)) => self.disk = (low, high),
+            (3, Value::Probability(probability)) => self.loss = probability,
+            (4, Value::Probability(probability)) => self.duplicate = probability,
+            (5, Value::Range(low, high)) => self.disk_latency = (low, high),
             _ => {}
         }
     }
 }
 
-/// One direction between two places.
+/// A directed link between two processes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Link {
-    chance: Pcg,
-    /// How many messages were sent on it.
+    rng: Pcg,
+    /// Number of messages sent on this link.
     pub sent: u32,
     pub cut: bool,
-    /// Own wires, where they differ.
-    pub wires: LinkWires,
-    /// Connections: nothing arrives before this.
-    arrived_by: Micros,
-    /// Connections: messages wait for the link to be mended.
+    pub overrides: LinkConfig,
+    /// The latest arrival scheduled on the connection. Later messages can't arrive before it.
+    last_arrival: Micros,
+    /// Whether messages on the connection are waiting for the link to heal.
     stalled: bool,
 }
 
-/// What becomes of one message.
+/// The network's decision for one message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Fate {
+pub enum Delivery {
     Arrives(Micros),
-    /// By chance it arrives twice.
-    Twice(Micros, Micros),
-    Lost(Loss),
-    /// It waits on a connection that is cut.
-    Stalls,
+    /// The message arrives twice, at these times.
+    Duplicated(Micros, Micros),
+    Lost(LossReason),
+    /// The message waits for a cut connection to heal.
+    Stalled,
 }
 
 impl Link {
-    /// `now` is later for a message that is held back.
-    fn fate(&mut self, wires: &Wires, transport: Transport, now: Micros) -> Fate {
-        let latency = self.wires.latency.unwrap_or(wires.latency);
-        let loss = self.wires.loss.unwrap_or(wires.loss);
+    /// `now` includes any injected delay.
+    fn plan_delivery(&mut self, config: &NetworkConfig, transport: Transport, now: Micros) -> Delivery {
+        let latency = self.overrides.latency.unwrap_or(config.latency);
+        let loss = self.overrides.loss.unwrap_or(config.loss);
         match transport {
             Transport::Datagram => {
                 if self.cut {
-                    return Fate::Lost(Loss::Cut);
+                    return Delivery::Lost(LossReason::LinkCut);
                 }
-                if self.chance.happens(loss) {
-                    return Fate::Lost(Loss::Chance);
+                if self.rng.bernoulli(loss) {
+                    return Delivery::Lost(LossReason::Random);
                 }
-                let first = now + flight_time(&mut self.chance, latency, wires);
-                if self.chance.happens(wires.duplicate) {
-                    return Fate::Twice(first, now + flight_time(&mut self.chance, latency, wires));
+                let first = now + sample_latency(&mut self.rng, latency, config);
+                if self.rng.bernoulli(config.duplicate) {
+                    return Delivery::Duplicated(first, now + sample_latency(&mut self.rng, latency, config));
                 }
-                Fate::Arrives(first)
+                Delivery::Arrives(first)
             }
             Transport::Connection => {
                 if self.cut || self.stalled {
                     self.stalled = true;
-                    return Fate::Stalls;
+                    return Delivery::Stalled;
                 }
-                let mut arrives = now + flight_time(&mut self.chance, latency, wires);
-                if self.chance.happens(loss) {
-                    arrives += RETRANSMISSION;
+                let mut arrives_at = now + sample_latency(&mut self.rng, latency, config);
+                if self.rng.bernoulli(loss) {
+                    arrives_at += RETRANSMISSION_TIMEOUT;
                 }
-                self.arrived_by = arrives.max(self.arrived_by);
-                Fate::Arrives(self.arrived_by)
+                self.last_arrival = arrives_at.max(self.last_arrival);
+                Delivery::Arrives(self.last_arrival)
             }
         }
     }
@@ -138,70 +137,70 @@ impl Link {
 
 #[derive(Clone, Debug)]
 pub struct Network {
-    pub census: Census,
-    pub wires: Wires,
+    pub topology: Topology,
+    pub config: NetworkConfig,
     links: Vec<Link>,
-    /// The groups of the newest partition, for the picture; empty when healed.
-    pub groups: Vec<Vec<Place>>,
-    /// Who was cut off from all others by an act and not joined again, and what it was then; the last one last.
-    pub cut_off: Vec<(Place, Role)>,
-    /// How many directed links are cut.
-    pub cuts: u32,
+    /// The groups of the latest partition, for rendering. Empty once all links are healed.
+    pub groups: Vec<Vec<ProcessId>>,
+    /// Isolated processes and their roles at the time, in the order in which they were isolated.
+    pub isolated: Vec<(ProcessId, Role)>,
+    /// Number of directed links that are cut.
+    pub cut_count: u32,
 }
 
 impl Network {
-    pub fn new(census: Census, wires: Wires, seed: u64) -> Network {
+    pub fn new(topology: Topology, config: NetworkConfig, seed: u64) -> Network {
         let mut network =
-            Network { census, wires, links: Vec::new(), groups: Vec::new(), cut_off: Vec::new(), cuts: 0 };
+            Network { topology, config, links: Vec::new(), groups: Vec::new(), isolated: Vec::new(), cut_count: 0 };
         network.reset(seed);
         network
     }
 
     pub fn reset(&mut self, seed: u64) {
-        let census = self.census;
+        let topology = self.topology;
         self.links.clear();
-        for from in census.all() {
-            self.links.extend(census.all().map(|to| Link {
-                chance: link_stream(seed, from.code(), to.code()),
+        for from in topology.all() {
+            self.links.extend(topology.all().map(|to| Link {
+                rng: link_stream(seed, from.code(), to.code()),
                 sent: 0,
                 cut: false,
-                wires: LinkWires::default(),
-                arrived_by: 0,
+                overrides: LinkConfig::default(),
+                last_arrival: 0,
                 stalled: false,
             }));
         }
         self.groups.clear();
-        self.cut_off.clear();
-        self.cuts = 0;
+        self.isolated.clear();
+        self.cut_count = 0;
     }
 
-    pub(super) fn draw_anew(&mut self, seed: u64) {
-        let census = self.census;
-        let ends = census.all().flat_map(|from| census.all().map(move |to| (from, to)));
-        for ((from, to), link) in ends.zip(&mut self.links) {
-            link.chance = link_stream(seed, from.code(), to.code());
+    pub(super) fn reseed(&mut self, seed: u64) {
+        let topology = self.topology;
+        let endpoints = topology.all().flat_map(|from| topology.all().map(move |to| (from, to)));
+        for ((from, to), link) in endpoints.zip(&mut self.links) {
+            link.rng = link_stream(seed, from.code(), to.code());
         }
     }
 
-    fn index(&self, from: Place, to: Place) -> usize {
-        self.census.slot(from) * self.census.slots() + self.census.slot(to)
+    fn index(&self, from: ProcessId, to: ProcessId) -> usize {
+        self.topology.slot(from) * self.topology.slot_count() + self.topology.slot(to)
     }
 
-    pub fn link(&self, from: Place, to: Place) -> &Link {
+    pub fn link(&self, from: ProcessId, to: ProcessId) -> &Link {
         &self.links[self.index(from, to)]
     }
 
-    pub(super) fn link_mut(&mut self, from: Place, to: Place) -> &mut Link {
+    pub(super) fn link_mut(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {
         let index = self.index(from, to);
         &mut self.links[index]
     }
 
-    pub fn is_cut(&self, from: Place, to: Place) -> bool {
+    pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.link(from, to).cut
     }
 
-    /// Cuts or mends one direction; true if that changed it.
-    pub(super) fn set_cut(&mut self, from: Place, to: Place, cut: bool) -> bool {
+    /// Cuts or restores a directed link. Returns true if its state changed.
+    pub(super) fn set_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) -> bool {
         let link = self.link_mut(from, to);
         if link.cut == cut {
             return false;
@@ -209,51 +208,51 @@ impl Network {
         link.cut = cut;
         link.stalled = false;
         if cut {
-            self.cuts += 1;
+            self.cut_count += 1;
         } else {
-            self.cuts -= 1;
+            self.cut_count -= 1;
         }
         true
     }
 
-    /// Decides what becomes of a message sent now, and counts it: the n-th on its link. It is held back for `late`.
-    pub(super) fn fate(
+    /// Decides the delivery of a message sent now, and returns it with the message's sequence number on the link.
+    pub(super) fn plan_delivery(
         &mut self,
-        from: Place,
-        to: Place,
+        from: ProcessId,
+        to: ProcessId,
         transport: Transport,
         now: Micros,
-        late: Micros,
-    ) -> (Fate, u32) {
+        extra_delay: Micros,
+    ) -> (Delivery, u32) {
         let index = self.index(from, to);
         let link = &mut self.links[index];
         link.sent += 1;
-        (link.fate(&self.wires, transport, now.saturating_add(late)), link.sent)
+        (link.plan_delivery(&self.config, transport, now.saturating_add(extra_delay)), link.sent)
     }
 
-    /// When a message that waited on a mended connection arrives.
-    pub(super) fn resume(&mut self, from: Place, to: Place, now: Micros) -> Micros {
-        let wires = self.wires;
+    /// Picks the arrival time of the next message on a connection, preserving FIFO order.
+    pub(super) fn reserve_arrival(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
+        let config = self.config;
         let link = self.link_mut(from, to);
-        let latency = link.wires.latency.unwrap_or(wires.latency);
-        let arrives = now + flight_time(&mut link.chance, latency, &wires);
-        link.arrived_by = arrives.max(link.arrived_by);
-        link.arrived_by
+        let latency = link.overrides.latency.unwrap_or(config.latency);
+        let arrives_at = now + sample_latency(&mut link.rng, latency, &config);
+        link.last_arrival = arrives_at.max(link.last_arrival);
+        link.last_arrival
     }
 
-    /// Nothing more arrives on this connection before that.
-    pub(super) fn hold_until(&mut self, from: Place, to: Place, at: Micros) {
+    /// Prevents later messages on a connection from arriving before `at`.
+    pub(super) fn hold_until(&mut self, from: ProcessId, to: ProcessId, at: Micros) {
         let link = self.link_mut(from, to);
-        link.arrived_by = link.arrived_by.max(at);
+        link.last_arrival = link.last_arrival.max(at);
     }
 
-    /// How long one end takes to learn that the other broke the connection.
-    pub(super) fn news(&mut self, from: Place, to: Place, now: Micros) -> Micros {
-        self.resume(from, to, now)
+    /// When `to` learns that `from` opened or closed their connection.
+    pub(super) fn notification_time(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
+        self.reserve_arrival(from, to, now)
     }
 }
 
-fn flight_time(chance: &mut Pcg, latency: (Micros, Micros), wires: &Wires) -> Micros {
-    let (low, high) = if chance.happens(wires.tail_chance) { wires.tail_latency } else { latency };
-    chance.between(low, high).max(1)
+fn sample_latency(rng: &mut Pcg, latency: (Micros, Micros), config: &NetworkConfig) -> Micros {
+    let (low, high) = if rng.bernoulli(config.tail_probability) { config.tail_latency } else { latency };
+    rng.between(low, high).max(1)
 }

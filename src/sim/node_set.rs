@@ -1,23 +1,23 @@
-//! A set of nodes, for counting quorums by distinct member.
+//! A bitset of nodes, used to count each member once toward a quorum.
 
-use super::place::Place;
+use super::place::ProcessId;
 use std::ops::{BitAnd, BitOr, Sub};
 
-/// Nodes from 1 to 31: more than any cluster has.
+/// A set of nodes numbered 1 to 31, which exceeds the maximum cluster size.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct NodeSet(u32);
 
 impl NodeSet {
-    fn bit(node: Place) -> u32 {
+    fn bit(node: ProcessId) -> u32 {
         1 << (node.number() & 31)
     }
 
-    /// The first nodes, up to this number.
+    /// The set of nodes `1..=last`.
     pub const fn up_to(last: u8) -> NodeSet {
         NodeSet((2 << (last & 31)) - 2)
     }
 
-    /// A bit for each node, the lowest for node 1.
+    /// One bit per node, with node 1 in the lowest bit.
     pub fn bits(self) -> u32 {
         self.0 >> 1
     }
@@ -26,14 +26,14 @@ impl NodeSet {
         NodeSet(bits << 1)
     }
 
-    /// True if it was not in there before.
-    pub fn insert(&mut self, node: Place) -> bool {
+    /// Adds a node. Returns true if it was not already present.
+    pub fn insert(&mut self, node: ProcessId) -> bool {
         let before = self.0;
         self.0 |= NodeSet::bit(node);
         self.0 != before
     }
 
-    pub fn contains(self, node: Place) -> bool {
+    pub fn contains(self, node: ProcessId) -> bool {
         self.0 & NodeSet::bit(node) != 0
     }
 
@@ -45,25 +45,25 @@ impl NodeSet {
         self.0 == 0
     }
 
-    /// In order.
-    pub fn nodes(self) -> impl Iterator<Item = Place> {
-        (1..32).map(Place::Node).filter(move |&node| self.contains(node))
+    /// The nodes in ascending order.
+    pub fn nodes(self) -> impl Iterator<Item = ProcessId> {
+        (1..32).map(ProcessId::Node).filter(move |&node| self.contains(node))
     }
 
-    /// Whether more than half of all these are in here.
+    /// Whether this set contains more than half of `all`.
     pub fn is_majority_of(self, all: NodeSet) -> bool {
         (self & all).len() > all.len() / 2
     }
 }
 
-impl From<Place> for NodeSet {
-    fn from(node: Place) -> NodeSet {
+impl From<ProcessId> for NodeSet {
+    fn from(node: ProcessId) -> NodeSet {
         NodeSet(NodeSet::bit(node))
     }
 }
 
-impl FromIterator<Place> for NodeSet {
-    fn from_iter<I: IntoIterator<Item = Place>>(nodes: I) -> NodeSet {
+impl FromIterator<ProcessId> for NodeSet {
+    fn from_iter<I: IntoIterator<Item = ProcessId>>(nodes: I) -> NodeSet {
         nodes.into_iter().fold(NodeSet::default(), |set, node| set | node.into())
     }
 }

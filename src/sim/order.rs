@@ -1,13 +1,13 @@
-//! Order in short lists.
+//! A compact sort for short slices.
 
-/// Puts a short list in the order of its keys; equal ones keep theirs. Slow for long lists, and a tenth of the code of the
-/// standard sort, which is made anew for every type and downloaded with the page.
-pub fn put_in_order<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
+/// Stable insertion sort. It is slow on long slices, but generates a tenth as much code per type as the standard sort,
+/// which keeps the wasm download small.
+pub fn insertion_sort_by_key<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
     for end in 1..list.len() {
-        let mut at = end;
-        while at > 0 && key(&list[at - 1]) > key(&list[at]) {
-            list.swap(at - 1, at);
-            at -= 1;
+        let mut index = end;
+        while index > 0 && key(&list[index - 1]) > key(&list[index]) {
+            list.swap(index - 1, index);
+            index -= 1;
         }
     }
 }
@@ -17,9 +17,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_keys_keep_their_order() {
+    fn sort_is_stable() {
         let mut list = [(3, 'a'), (1, 'b'), (3, 'c'), (2, 'd'), (1, 'e')];
-        put_in_order(&mut list, |entry| entry.0);
+        insertion_sort_by_key(&mut list, |entry| entry.0);
         assert_eq!(list, [(1, 'b'), (1, 'e'), (2, 'd'), (3, 'a'), (3, 'c')]);
     }
 }

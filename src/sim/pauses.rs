@@ -1,40 +1,40 @@
-//! Random pauses: every node freezes now and then, as a garbage collection does.
+//! Settings for random process pauses, which model garbage collection.
 
 use super::settings::{Field, FieldKind, Settings, Value};
 use super::time::{HOUR, MILLISECOND, Micros};
 
-/// Off while `every` is 0.
+/// Frequency and duration of random pauses. An `interval` of 0 disables them.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Pauses {
-    /// The mean time between two pauses of a node; each gap is uniform between 0 and twice this.
-    pub every: Micros,
-    pub length: (Micros, Micros),
+pub struct PauseConfig {
+    /// Mean time between a node's pauses. Each gap is uniformly distributed between 0 and twice this value.
+    pub interval: Micros,
+    pub duration: (Micros, Micros),
 }
 
-impl Default for Pauses {
-    fn default() -> Pauses {
-        Pauses { every: 0, length: (50 * MILLISECOND, 400 * MILLISECOND) }
+impl Default for PauseConfig {
+    fn default() -> PauseConfig {
+        PauseConfig { interval: 0, duration: (50 * MILLISECOND, 400 * MILLISECOND) }
     }
 }
 
-impl Settings for Pauses {
+impl Settings for PauseConfig {
     const FIELDS: &'static [Field] = &[
-        Field { key: 0, id: "every", kind: FieldKind::Span { low: 0, high: HOUR } },
+        Field { key: 0, id: "every", kind: FieldKind::Duration { low: 0, high: HOUR } },
         Field { key: 1, id: "length", kind: FieldKind::Range { low: 1, high: HOUR } },
     ];
-    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("none", Pauses::default)];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("none", PauseConfig::default)];
 
     fn value(&self, key: u8) -> Value {
         match key {
-            0 => Value::Span(self.every),
-            _ => Value::Range(self.length.0, self.length.1),
+            0 => Value::Duration(self.interval),
+            _ => Value::Range(self.duration.0, self.duration.1),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (0, Value::Span(every)) => self.every = every,
-            (1, Value::Range(low, high)) => self.length = (low, high),
+            (0, Value::Duration(interval)) => self.interval = interval,
+            (1, Value::Range(low, high)) => self.duration = (low, high),
             _ => {}
         }
     }

@@ -1,118 +1,116 @@
-//! Where things are: the places that wires, faults, random streams and lanes are named by.
+//! Process IDs and their mapping to dense array indexes, called slots.
 
 use std::fmt;
 
-/// A place in the world. Nodes compete for leadership and are what quorums and leader measures see;
-/// servers are the ensemble behind a recipe; the store is what every leader wants to write to.
+/// Identifies a participant in the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Place {
-    /// A participant, numbered from 1.
+pub enum ProcessId {
+    /// A node that competes for leadership, numbered from 1. Only nodes count in quorums and leadership metrics.
     Node(u8),
-    /// A server of a service that the nodes are clients of, numbered from 1.
+    /// A server of a coordination service that the nodes use, numbered from 1.
     Server(u8),
     /// The shared resource that leaders write to.
     Store,
 }
 
-impl Place {
-    /// The number printed after the letter; 0 for the store.
+impl ProcessId {
+    /// The number in the display name, such as 3 for N3. Returns 0 for the store.
     pub fn number(self) -> u8 {
         match self {
-            Place::Node(n) | Place::Server(n) => n,
-            Place::Store => 0,
+            ProcessId::Node(n) | ProcessId::Server(n) => n,
+            ProcessId::Store => 0,
         }
     }
 
     pub fn is_node(self) -> bool {
-        matches!(self, Place::Node(_))
+        matches!(self, ProcessId::Node(_))
     }
 
-    /// A number for this place that never changes, whatever other places a world has:
-    /// random streams and recordings are named by it.
+    /// A stable numeric encoding that doesn't depend on the topology. Used for RNG streams and recordings.
     pub fn code(self) -> u16 {
         match self {
-            Place::Node(n) => u16::from(n),
-            Place::Server(n) => 256 + u16::from(n),
-            Place::Store => 512,
+            ProcessId::Node(n) => u16::from(n),
+            ProcessId::Server(n) => 256 + u16::from(n),
+            ProcessId::Store => 512,
         }
     }
 
-    /// The place with this [`Place::code`].
-    pub fn from_code(code: u16) -> Option<Place> {
+    /// The inverse of `code`.
+    pub fn from_code(code: u16) -> Option<ProcessId> {
         match code {
-            1..=255 => Some(Place::Node(code as u8)),
-            257..=511 => Some(Place::Server((code - 256) as u8)),
-            512 => Some(Place::Store),
+            1..=255 => Some(ProcessId::Node(code as u8)),
+            257..=511 => Some(ProcessId::Server((code - 256) as u8)),
+            512 => Some(ProcessId::Store),
             _ => None,
         }
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for ProcessId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Place::Node(n) => write!(f, "N{n}"),
-            Place::Server(n) => write!(f, "S{n}"),
-            Place::Store => write!(f, "Store"),
+            ProcessId::Node(n) => write!(f, "N{n}"),
+            ProcessId::Server(n) => write!(f, "S{n}"),
+            ProcessId::Store => write!(f, "Store"),
         }
     }
 }
 
-/// Which places a world has, and the dense slot of each (nodes first, then servers, then the store).
+/// The processes in a world. Slots are assigned to nodes first, then servers, then the store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Census {
+pub struct Topology {
     pub nodes: u8,
     pub servers: u8,
 }
 
-impl Census {
-    /// How many slots there are.
-    pub fn slots(self) -> usize {
+impl Topology {
+    /// Number of slots, including the store's.
+    pub fn slot_count(self) -> usize {
         usize::from(self.nodes) + usize::from(self.servers) + 1
     }
 
-    /// Slots that run a process: every one but the store's.
-    pub fn processes(self) -> usize {
-        self.slots() - 1
+    /// Number of processes that run the protocol, which excludes the store.
+    pub fn process_count(self) -> usize {
+        self.slot_count() - 1
     }
 
-    /// Strictly more than half of the configured nodes.
+    /// The size of a majority of the configured nodes.
     pub fn quorum(self) -> usize {
         usize::from(self.nodes) / 2 + 1
     }
 
-    pub fn slot(self, place: Place) -> usize {
-        match place {
-            Place::Node(n) => usize::from(n) - 1,
-            Place::Server(n) => usize::from(self.nodes) + usize::from(n) - 1,
-            Place::Store => self.processes(),
+    pub fn slot(self, process: ProcessId) -> usize {
+        match process {
+            ProcessId::Node(n) => usize::from(n) - 1,
+            ProcessId::Server(n) => usize::from(self.nodes) + usize::from(n) - 1,
+            ProcessId::Store => self.process_count(),
         }
     }
 
-    pub fn place(self, slot: usize) -> Place {
+    pub fn process_at(self, slot: usize) -> ProcessId {
         let nodes = usize::from(self.nodes);
         if slot < nodes {
-            Place::Node(slot as u8 + 1)
-        } else if slot < self.processes() {
-            Place::Server((slot - nodes) as u8 + 1)
+            ProcessId::Node(slot as u8 + 1)
+        } else if slot < self.process_count() {
+            ProcessId::Server((slot - nodes) as u8 + 1)
         } else {
-            Place::Store
+            ProcessId::Store
         }
     }
 
-    pub fn contains(self, place: Place) -> bool {
-        match place {
-            Place::Node(n) => n >= 1 && n <= self.nodes,
-            Place::Server(n) => n >= 1 && n <= self.servers,
-            Place::Store => true,
+    pub fn contains(self, process: ProcessId) -> bool {
+        match process {
+            ProcessId::Node(n) => n >= 1 && n <= self.nodes,
+            ProcessId::Server(n) => n >= 1 && n <= self.servers,
+            ProcessId::Store => true,
         }
     }
 
-    pub fn all(self) -> impl Iterator<Item = Place> {
-        (0..self.slots()).map(move |slot| self.place(slot))
+    pub fn all(self) -> impl Iterator<Item = ProcessId> {
+        (0..self.slot_count()).map(move |slot| self.process_at(slot))
     }
 
-    pub fn nodes(self) -> impl Iterator<Item = Place> {
-        (1..=self.nodes).map(Place::Node)
+    pub fn nodes(self) -> impl Iterator<Item = ProcessId> {
+        (1..=self.nodes).map(ProcessId::Node)
     }
 }

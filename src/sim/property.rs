@@ -1,185 +1,186 @@
-//! Named promises, judged after every event from the world itself, never from what a node believes.
+//! Safety invariants, checked after every event against the true global state rather than any node's view.
 
 use super::kernel::Kernel;
 use super::measures::Status;
-use super::place::{Census, Place};
+use super::place::{ProcessId, Topology};
 use super::protocol::{Disk, Protocol};
-use super::request::{Answer, Request, RequestId};
+use super::request::{Request, RequestId, Response};
 use super::time::Micros;
 
-/// One promise of a family.
+/// A safety property of a protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Promise {
-    /// Stable id, a key of `words`: `"one_leader_per_term"`.
+pub struct Invariant {
+    /// Stable ID, used in catalog keys, such as `"one_leader_per_term"`.
     pub id: &'static str,
-    /// False for what people wrongly believe the family promises; shown, never judged broken.
-    pub promised: bool,
-    /// Whether a lost disk voids it.
-    pub needs_disks: bool,
+    /// False for a property that the protocol is often wrongly assumed to have. It is displayed but never reported as
+    /// violated.
+    pub guaranteed: bool,
+    /// Whether losing a disk voids the guarantee.
+    pub needs_durable_disks: bool,
 }
 
-/// The promise of a world whose leaders write to a store with tokens.
-static STORE_PROMISE: Promise = Promise { id: "store_tokens_never_go_back", promised: true, needs_disks: false };
+/// The invariant added when leaders write to the store with fencing tokens.
+static STORE_INVARIANT: Invariant =
+    Invariant { id: "store_tokens_never_go_back", guaranteed: true, needs_durable_disks: false };
 
-/// What was seen when a promise broke. The meaning of the numbers is the promise's own (see `words`).
+/// The details of an invariant violation. Each invariant defines the meaning of `numbers` in its catalog text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Break {
+pub struct Violation {
     pub at: Micros,
-    /// The event after which it was broken.
+    /// The event that caused the violation.
     pub event: u64,
-    pub places: [Option<Place>; 2],
+    pub processes: [Option<ProcessId>; 2],
     pub numbers: [u64; 3],
 }
 
-/// How a promise stands.
+/// Whether an invariant holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    Kept,
-    Broken(Break),
-    /// Not promised since this place lost its disk; with the break that followed, if one did.
-    Withdrawn {
+    Holds,
+    Violated(Violation),
+    /// No longer guaranteed because `process` lost its disk. Includes the first violation since then, if any.
+    Voided {
         at: Micros,
-        place: Place,
-        then: Option<Break>,
+        process: ProcessId,
+        violation: Option<Violation>,
     },
-    /// Not promised at present, since what the algorithm assumes does not hold: a reason id of `words`;
-    /// with the break that followed, if one did.
+    /// Not guaranteed while an assumption of the protocol fails, as named by the catalog ID `reason`. Includes the
+    /// first violation since then, if any.
     Suspended {
         at: Micros,
-        why: &'static str,
-        then: Option<Break>,
+        reason: &'static str,
+        violation: Option<Violation>,
     },
-    NotPromised,
+    NotGuaranteed,
 }
 
-/// A promise and how it stands. `checks` counts the occasions on which it could have broken.
+/// An invariant and its verdict. `checks` counts the occasions on which it could have been violated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Property {
-    pub promise: &'static Promise,
+pub struct InvariantStatus {
+    pub invariant: &'static Invariant,
     pub verdict: Verdict,
     pub checks: u64,
 }
 
-/// Where a family's observer writes its verdicts.
+/// The verdicts for all invariants in a run, updated by an `InvariantChecker`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Book {
-    pub properties: Vec<Property>,
+pub struct Verdicts {
+    pub statuses: Vec<InvariantStatus>,
     pub(super) now: Micros,
     pub(super) event: u64,
-    /// Set when a verdict changed; cleared by the world.
+    /// Set when a verdict changes and cleared by the world.
     pub(super) changed: bool,
 }
 
-impl Book {
-    /// `with_store` adds the store's own promise at the end.
-    pub fn new(promises: &'static [Promise], with_store: bool) -> Book {
-        let mut book = Book { properties: Vec::new(), now: 0, event: 0, changed: false };
-        book.reset(promises, with_store);
-        book
+impl Verdicts {
+    /// `with_store` appends the store's invariant to the protocol's.
+    pub fn new(invariants: &'static [Invariant], with_store: bool) -> Verdicts {
+        let mut verdicts = Verdicts { statuses: Vec::new(), now: 0, event: 0, changed: false };
+        verdicts.reset(invariants, with_store);
+        verdicts
     }
 
-    /// Begins anew, keeping what is allocated.
-    pub(super) fn reset(&mut self, promises: &'static [Promise], with_store: bool) {
-        let fresh = |promise: &'static Promise| Property {
-            promise,
-            verdict: if promise.promised { Verdict::Kept } else { Verdict::NotPromised },
+    /// Resets all verdicts, reusing the allocation.
+    pub(super) fn reset(&mut self, invariants: &'static [Invariant], with_store: bool) {
+        let initial_status = |invariant: &'static Invariant| InvariantStatus {
+            invariant,
+            verdict: if invariant.guaranteed { Verdict::Holds } else { Verdict::NotGuaranteed },
             checks: 0,
         };
         (self.now, self.event, self.changed) = (0, 0, false);
-        self.properties.clear();
-        self.properties.extend(promises.iter().map(fresh));
+        self.statuses.clear();
+        self.statuses.extend(invariants.iter().map(initial_status));
         if with_store {
-            self.properties.push(fresh(&STORE_PROMISE));
+            self.statuses.push(initial_status(&STORE_INVARIANT));
         }
     }
 
-    /// The promise with this index was put to the test once more.
-    pub fn checked(&mut self, index: usize) {
-        self.properties[index].checks += 1;
+    /// Counts one check of the invariant at `index`.
+    pub fn record_check(&mut self, index: usize) {
+        self.statuses[index].checks += 1;
     }
 
-    /// The first break counts; later ones are its consequences.
-    pub fn broken(&mut self, index: usize, places: [Option<Place>; 2], numbers: [u64; 3]) {
-        let found = Break { at: self.now, event: self.event, places, numbers };
-        let verdict = &mut self.properties[index].verdict;
+    /// Records a violation. Only the first is retained, because later ones are usually its consequences.
+    pub fn record_violation(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
+        let found = Violation { at: self.now, event: self.event, processes, numbers };
+        let verdict = &mut self.statuses[index].verdict;
         match verdict {
-            Verdict::Kept => *verdict = Verdict::Broken(found),
-            Verdict::Withdrawn { then: then @ None, .. } | Verdict::Suspended { then: then @ None, .. } => {
-                *then = Some(found)
-            }
+            Verdict::Holds => *verdict = Verdict::Violated(found),
+            Verdict::Voided { violation: violation @ None, .. }
+            | Verdict::Suspended { violation: violation @ None, .. } => *violation = Some(found),
             _ => return,
         }
         self.changed = true;
     }
 
-    /// What came of a lost disk, for a promise that is not made since.
-    pub fn followed(&mut self, index: usize, places: [Option<Place>; 2], numbers: [u64; 3]) {
-        if matches!(self.properties[index].verdict, Verdict::Withdrawn { .. }) {
-            self.broken(index, places, numbers);
+    /// Records a violation only if a lost disk has already voided the invariant.
+    pub fn record_violation_if_voided(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
+        if matches!(self.statuses[index].verdict, Verdict::Voided { .. }) {
+            self.record_violation(index, processes, numbers);
         }
     }
 
-    /// What the algorithm assumes does not hold: the promise is not given at present.
-    pub fn suspended(&mut self, index: usize, why: &'static str) {
-        let verdict = &mut self.properties[index].verdict;
-        if *verdict == Verdict::Kept {
-            *verdict = Verdict::Suspended { at: self.now, why, then: None };
+    /// Suspends an invariant because an assumption of the protocol no longer holds.
+    pub fn suspend(&mut self, index: usize, reason: &'static str) {
+        let verdict = &mut self.statuses[index].verdict;
+        if *verdict == Verdict::Holds {
+            *verdict = Verdict::Suspended { at: self.now, reason, violation: None };
             self.changed = true;
         }
     }
 
-    /// What the algorithm assumes holds again, and the consequences are over.
-    pub fn resumed(&mut self, index: usize) {
-        let verdict = &mut self.properties[index].verdict;
+    /// Reinstates a suspended invariant once its assumptions hold again and the system has recovered.
+    pub fn resume(&mut self, index: usize) {
+        let verdict = &mut self.statuses[index].verdict;
         if matches!(verdict, Verdict::Suspended { .. }) {
-            *verdict = Verdict::Kept;
+            *verdict = Verdict::Holds;
             self.changed = true;
         }
     }
 
-    pub(super) fn disk_lost(&mut self, place: Place) {
-        for property in &mut self.properties {
-            let stands = matches!(property.verdict, Verdict::Kept | Verdict::Suspended { .. });
-            if property.promise.needs_disks && stands {
-                property.verdict = Verdict::Withdrawn { at: self.now, place, then: None };
+    pub(super) fn void_after_disk_loss(&mut self, process: ProcessId) {
+        for status in &mut self.statuses {
+            let can_be_voided = matches!(status.verdict, Verdict::Holds | Verdict::Suspended { .. });
+            if status.invariant.needs_durable_disks && can_be_voided {
+                status.verdict = Verdict::Voided { at: self.now, process, violation: None };
                 self.changed = true;
             }
         }
     }
 }
 
-/// What an observer may look at: everything, as only the world knows it.
-pub struct View<'a, P: Protocol> {
+/// Read-only access to the global state, for invariant checkers.
+pub struct WorldView<'a, P: Protocol> {
     pub now: Micros,
-    pub census: Census,
-    /// By slot; `None` while crashed.
+    pub topology: Topology,
+    /// Protocol state by slot, or `None` for a crashed process.
     pub processes: &'a [Option<P>],
-    /// By slot: what is durable now.
+    /// Durable state by slot.
     pub disks: &'a [P::Disk],
-    /// By slot: how often the place has booted.
-    pub lives: &'a [u32],
+    /// Number of times each slot's process has started.
+    pub incarnations: &'a [u32],
     pub settings: &'a [P::Settings],
-    /// Who is up, and what the wires did.
+    /// Process status and network state.
     pub kernel: &'a Kernel,
 }
 
-impl<P: Protocol> View<'_, P> {
-    pub fn process(&self, place: Place) -> Option<&P> {
-        self.processes[self.census.slot(place)].as_ref()
+impl<P: Protocol> WorldView<'_, P> {
+    pub fn process(&self, process: ProcessId) -> Option<&P> {
+        self.processes[self.topology.slot(process)].as_ref()
     }
 
-    pub fn disk(&self, place: Place) -> &P::Disk {
-        &self.disks[self.census.slot(place)]
+    pub fn disk(&self, process: ProcessId) -> &P::Disk {
+        &self.disks[self.topology.slot(process)]
     }
 
-    /// Why silence is no proof of a crash now, for nodes that wait this long for an answer: a reason id of `words`. An
-    /// answer must be back before the wait is over, so one way must take less than half of it.
-    pub fn why_not_synchronous(&self, wait: Micros) -> Option<&'static str> {
+    /// The catalog ID of the reason, if any, why `timeout` expiring would not prove a crash. A round trip must finish
+    /// within the timeout, so one-way latency must be less than half of it.
+    pub fn why_not_synchronous(&self, timeout: Micros) -> Option<&'static str> {
         let kernel = self.kernel;
-        if kernel.strain.lost {
+        if kernel.disruption.message_lost {
             return Some("message_lost");
         }
-        if kernel.strain.longest_flight * 2 >= wait {
+        if kernel.disruption.max_latency * 2 >= timeout {
             return Some("message_late");
         }
         if kernel.statuses.contains(&Status::Paused) {
@@ -189,20 +190,51 @@ impl<P: Protocol> View<'_, P> {
     }
 }
 
-/// The observer of a family's promises. Incremental: it looks at what the event touched.
-pub trait Promises<P: Protocol>: Clone + Default {
-    const LIST: &'static [Promise];
+/// Checks a protocol's invariants incrementally, looking only at the state that each event changed.
+pub trait InvariantChecker<P: Protocol>: Clone + Default {
+    const INVARIANTS: &'static [Invariant];
 
-    /// After every event that touched a process (also its crash, wipe and boot).
-    fn check(&mut self, view: &View<'_, P>, touched: Place, book: &mut Book);
-    /// A record of this place became durable.
-    fn saved(&mut self, _view: &View<'_, P>, _by: Place, _record: &<P::Disk as Disk>::Record, _book: &mut Book) {}
-    /// After every act, whatever it touched.
-    fn acted(&mut self, _view: &View<'_, P>, _book: &mut Book) {}
-    /// A client asked.
-    fn asked(&mut self, _view: &View<'_, P>, _of: Place, _id: RequestId, _request: Request, _book: &mut Book) {}
-    /// This place took the lead and lacks a write that is lost: the request, and the index at which it was answered.
-    fn leads_without(&mut self, _view: &View<'_, P>, _leader: Place, _id: RequestId, _index: u64, _book: &mut Book) {}
-    /// A client was answered.
-    fn answered(&mut self, _view: &View<'_, P>, _by: Place, _id: RequestId, _answer: Answer, _book: &mut Book) {}
+    /// Called after every event that affects `process`, including a crash, wipe or start.
+    fn check(&mut self, view: &WorldView<'_, P>, process: ProcessId, verdicts: &mut Verdicts);
+    /// Called when a disk record becomes durable.
+    fn on_persisted(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _record: &<P::Disk as Disk>::Record,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called after every injected action.
+    fn on_action(&mut self, _view: &WorldView<'_, P>, _verdicts: &mut Verdicts) {}
+    /// Called when a process receives a client request.
+    fn on_client_request(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _id: RequestId,
+        _request: Request,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called when a new leader lacks a lost write that was acknowledged at the given log index.
+    fn on_leader_missing_write(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _leader: ProcessId,
+        _id: RequestId,
+        _index: u64,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called when a process responds to a client.
+    fn on_client_response(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _id: RequestId,
+        _response: Response,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
 }

@@ -1,149 +1,156 @@
-//! The contract between an algorithm and the world: one process, told things, asking for things.
+//! The `Protocol` trait that every election algorithm implements, and its supporting types.
 
-use super::clients::Print;
-use super::datum::Datum;
+use super::clients::WriteDigest;
+use super::datum::DataValue;
 use super::effects::Effects;
 use super::inspection::Inspection;
-use super::members::{Members, Step};
+use super::members::{Members, MembershipChange};
 use super::message::Message;
-use super::misfit::Misfit;
+use super::misfit::ValidationError;
 use super::node_set::NodeSet;
-use super::place::{Census, Place};
-use super::property::Promises;
-use super::reign::Standing;
-use super::request::{Order, Request, RequestId};
+use super::place::{ProcessId, Topology};
+use super::property::InvariantChecker;
+use super::reign::RoleState;
+use super::request::{AdminCommand, Request, RequestId};
 use super::settings::Settings;
 use super::time::Micros;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// How messages between two places travel.
+/// The delivery semantics between two processes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Transport {
-    /// Each message alone: may be lost, doubled, overtaken.
+    /// Like UDP: messages may be lost, duplicated or reordered.
     Datagram,
-    /// First in, first out. Loss becomes delay, a cut becomes silence; a crash breaks it visibly.
+    /// Like TCP: messages arrive in order, loss causes delay, a cut link stalls, and peers detect a crash.
     Connection,
 }
 
-/// A timer of a family, numbered from 0.
+/// A protocol's timers, numbered from 0.
 pub trait Timer: Copy + Eq + Hash + Debug {
-    /// Stable ids, by number.
+    /// Stable IDs, indexed by timer number.
     const NAMES: &'static [&'static str];
-    /// Those of them that run out all the time while all is well.
+    /// IDs of the timers that fire regularly in normal operation.
     const ROUTINE: &'static [&'static str];
     fn number(self) -> u8;
-    /// Only called with numbers that [`Timer::number`] returned.
+    /// Only called with values returned by `number`.
     fn from_number(number: u8) -> Self;
 }
 
-/// What survives a crash, changed by one durable record at a time.
+/// A process's durable state, which survives crashes and is updated one record at a time.
 pub trait Disk: Clone + Default + Eq + Hash + Debug {
-    /// One durable change. Never a save of the whole disk.
+    /// One incremental update, never a copy of the whole disk.
     type Record: Clone + Eq + Hash + Debug;
     fn apply(&mut self, record: &Self::Record);
 }
 
-/// How a link of a connection changed.
+/// A change in the state of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LinkChange {
     Up,
     Down,
 }
 
-/// The number of a write to disk, counted within one life of a process.
+/// Sequence number of a disk write within one incarnation of a process.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Ticket(pub u32);
+pub struct WriteId(pub u32);
 
-/// One election algorithm, as one process lives it.
+/// The state machine that one process runs for an election algorithm.
 ///
-/// Pure: it reads no clock and no chance but what `fx` hands it. Two equal values behave the same,
-/// which is what exhaustive exploration rests on. `fx.settings` holds the settings; what must survive
-/// a crash goes through `fx.save` and lives in [`Disk`].
+/// Implementations must be deterministic and get time, randomness and settings only from `fx`. Model checking relies on
+/// equal states behaving identically. State that must survive a crash belongs in `Disk` and is written with
+/// `fx.persist`.
 pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     type Settings: Settings;
     type Message: Message;
     type Timer: Timer;
     type Disk: Disk;
-    type Promises: Promises<Self>;
+    type Checker: InvariantChecker<Self>;
 
-    /// Whether clients' reads are kept with what they found. The engine that the page loads first leaves that out.
-    const KNOWS_WHAT_READS_FIND: bool = true;
-    /// Whether nodes can join and leave a cluster of this family.
-    const MEMBERS_CHANGE: bool = false;
-    /// Whether they leave it altogether, and the rest can overrule a majority that is gone; else who has no vote still learns.
-    const MEMBERS_LEAVE: bool = false;
+    /// Whether the client history records the values that reads return. The web app's initial chunk omits this.
+    const RECORDS_READ_VALUES: bool = true;
+    /// Whether the membership can change during a run.
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = false;
+    /// Whether nodes can be removed entirely and a change can be forced without a quorum. If false, non-voters remain
+    /// learners.
+    const SUPPORTS_MEMBER_REMOVAL: bool = false;
 
-    /// Whether a leader of this family has a fencing token. Without, it writes as soon as it believes it leads.
-    fn has_tokens(_settings: &Self::Settings) -> bool {
+    /// Whether leaders get a fencing token. If not, a node writes as soon as it believes it is the leader.
+    fn has_fencing_tokens(_settings: &Self::Settings) -> bool {
         true
     }
 
-    /// How many servers a world of this family has besides its nodes (0 but for recipes).
-    fn servers(_settings: &Self::Settings) -> u8 {
+    /// Number of coordination service servers to run in addition to the nodes.
+    fn server_count(_settings: &Self::Settings) -> u8 {
         0
     }
-    /// Why a cluster with these settings, by node, will hardly do what it is for: an id for `words`.
-    fn doubt(_nodes: &[Self::Settings]) -> Option<&'static str> {
+    /// The catalog ID of a warning if the nodes' settings are unlikely to work.
+    fn settings_warning(_nodes: &[Self::Settings]) -> Option<&'static str> {
         None
     }
-    /// How long whoever stands for election waits for answers at most, if it gives up then.
-    fn waits_for_votes(_settings: &Self::Settings) -> Option<Micros> {
+    /// The longest time a candidate waits for votes, or `None` if it never gives up.
+    fn vote_timeout(_settings: &Self::Settings) -> Option<Micros> {
         None
     }
-    fn transport(_settings: &Self::Settings, _from: Place, _to: Place) -> Transport {
+    fn transport(_settings: &Self::Settings, _from: ProcessId, _to: ProcessId) -> Transport {
         Transport::Datagram
     }
-    /// Puts one field of a document's `initial` entry on the disk.
+    /// Applies one field of a scenario file's `initial` entry to a disk.
     ///
     /// # Errors
-    /// For the author of the document: the field is unknown or its value is bad.
-    fn seed_disk(disk: &mut Self::Disk, census: Census, me: Place, field: &str, value: &Datum) -> Result<(), Misfit>;
+    /// Returns an error if the field is unknown or its value is invalid.
+    fn init_disk_field(
+        disk: &mut Self::Disk,
+        topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError>;
 
-    /// Adds what follows for some disks from what a document put on others.
-    fn settle_disks(_disks: &mut Vec<(Place, Self::Disk)>) {}
+    /// Fills in disk state that is implied by the initial state of other disks.
+    fn reconcile_disks(_disks: &mut Vec<(ProcessId, Self::Disk)>) {}
 
-    /// A process starts, for the first time or after a crash.
-    fn boot(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;
-    fn on_message(&mut self, from: Place, message: Self::Message, fx: &mut Effects<'_, Self>);
+    /// Creates the process's state on first start and after every restart.
+    fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;
+    fn on_message(&mut self, from: ProcessId, message: Self::Message, fx: &mut Effects<'_, Self>);
     fn on_timer(&mut self, timer: Self::Timer, fx: &mut Effects<'_, Self>);
-    /// The record is durable: own vote and own acknowledgement count from here.
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Effects<'_, Self>);
-    /// Connections only: the link to this peer came up or broke.
-    fn on_link(&mut self, _peer: Place, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
-    fn on_request(&mut self, id: RequestId, request: Request, fx: &mut Effects<'_, Self>);
-    fn on_order(&mut self, order: Order, fx: &mut Effects<'_, Self>);
-    /// An operator wants other members. Only where they can change.
-    fn on_change(&mut self, _step: Step, _nodes: NodeSet, _fx: &mut Effects<'_, Self>) {}
+    /// Called when a disk write is durable. A node may count its own vote or acknowledgment only from then on.
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Effects<'_, Self>);
+    /// Called when a `Transport::Connection` to a peer comes up or breaks.
+    fn on_link_change(&mut self, _peer: ProcessId, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Effects<'_, Self>);
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Self>);
+    /// Handles an operator's membership change. Only called if `SUPPORTS_MEMBERSHIP_CHANGES` is true.
+    fn on_membership_change(&mut self, _change: MembershipChange, _nodes: NodeSet, _fx: &mut Effects<'_, Self>) {}
 
-    /// Who the members are, as far as this process knows; nothing where all nodes are, for ever.
+    /// This process's view of the membership, or `None` if the membership is fixed.
     fn members(&self) -> Option<Members> {
         None
     }
 
-    /// When it heard of the leader last, and when that one loses its place unless it is heard of again, by the own clock: where a
-    /// service, or those who wait, count that.
-    fn lapses(&self, _settings: &Self::Settings) -> Option<(Micros, Micros)> {
+    /// The local times at which this process last heard from the leader and at which its lease or session expires, if
+    /// it tracks them.
+    fn leader_expiry(&self, _settings: &Self::Settings) -> Option<(Micros, Micros)> {
         None
     }
 
-    /// What it has at the index at which a write was answered, if this family keeps what clients write.
-    fn written_at(&self, _index: u64) -> Option<Print> {
+    /// The digest of the write at `index`, as in `Response::Written`. `None` if the protocol stores no writes.
+    fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
         None
     }
-    /// What the nth decided write wrote, from 1, as far as this process knows it.
-    fn decided(&self, nth: u64) -> Option<Print> {
-        self.written_at(nth)
+    /// The digest of the `nth` committed write known to this process, starting at 1.
+    fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
+        self.digest_at(nth)
     }
-    /// What the disk of a place that is down has at an index.
-    fn written_on(_disk: &Self::Disk, _index: u64) -> Option<Print> {
+    /// The digest of the write at `index` on a crashed process's disk.
+    fn digest_on_disk(_disk: &Self::Disk, _index: u64) -> Option<WriteDigest> {
         None
     }
 
-    /// Cheap: asked after every event that touched this process.
-    fn standing(&self) -> Standing;
-    /// Everything the picture and the inspector show. Asked only when looked at.
-    fn inspect(&self, disk: &Self::Disk, page: &mut Inspection);
-    /// What stays visible of a crashed node: the data on its disk.
-    fn inspect_disk(disk: &Self::Disk, page: &mut Inspection);
+    /// The current role, term and leader. Called after every event at this process, so it must be cheap.
+    fn role_state(&self) -> RoleState;
+    /// Describes the process for rendering and the inspector. Called only on demand.
+    fn inspect(&self, disk: &Self::Disk, inspection: &mut Inspection);
+    /// Describes the durable state of a crashed process.
+    fn inspect_disk(disk: &Self::Disk, inspection: &mut Inspection);
 }

@@ -1,13 +1,13 @@
-//! What is due, in order of time and then of asking.
+//! The event queue, ordered by time and then by insertion order.
 
 use super::time::Micros;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// A thing that will happen.
+/// A scheduled event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Item {
-    /// A flight reaches its receiver.
+pub enum QueueItem {
+    /// A message reaches its receiver.
     Arrival {
         flight: u32,
     },
@@ -15,18 +15,18 @@ pub enum Item {
         slot: u8,
         timer: u8,
     },
-    /// The oldest unfinished write of this life is durable.
-    Saved {
+    /// The oldest pending disk write of this incarnation becomes durable.
+    DiskWrite {
         slot: u8,
-        life: u32,
+        incarnation: u32,
     },
-    PauseBegins {
+    PauseStart {
         slot: u8,
-        nth: u32,
+        generation: u32,
     },
-    PauseEnds {
+    PauseEnd {
         slot: u8,
-        nth: u32,
+        generation: u32,
     },
     /// A process learns that its connection to a peer changed.
     LinkChanged {
@@ -34,109 +34,108 @@ pub enum Item {
         peer: u8,
         up: bool,
     },
-    /// The store applies the oldest write that it has checked.
-    StoreApplies,
-    /// A leader's work moves on.
-    Duty {
+    /// The store applies a write whose token it has already checked.
+    StoreApply,
+    /// A leader's workload stage ends or times out.
+    Workload {
         slot: u8,
-        turn: u32,
+        generation: u32,
     },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Entry {
+pub struct QueueEntry {
     pub at: Micros,
     pub sequence: u64,
-    pub item: Item,
+    pub item: QueueItem,
 }
 
-impl Entry {
-    /// Time and order of asking as one number: one comparison instead of two.
-    fn rank(&self) -> u128 {
+impl QueueEntry {
+    /// Packs the time and sequence number into one integer so that ordering takes a single comparison.
+    fn sort_key(&self) -> u128 {
         u128::from(self.at) << 64 | u128::from(self.sequence)
     }
 }
 
-impl Ord for Entry {
-    /// Reversed: the heap's greatest is the earliest.
-    fn cmp(&self, other: &Entry) -> Ordering {
-        other.rank().cmp(&self.rank())
+impl Ord for QueueEntry {
+    /// Reversed so that the max-heap yields the earliest entry.
+    fn cmp(&self, other: &QueueEntry) -> Ordering {
+        other.sort_key().cmp(&self.sort_key())
     }
 }
 
-impl PartialOrd for Entry {
-    fn partial_cmp(&self, other: &Entry) -> Option<Ordering> {
+impl PartialOrd for QueueEntry {
+    fn partial_cmp(&self, other: &QueueEntry) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-/// At most this many things stand in the row.
-const ROW: usize = 32;
+const MAX_NEAR_ENTRIES: usize = 32;
 
-/// A short row for what is next and a heap for what comes after it. Most worlds never need the heap, and a row of few
-/// entries is faster.
+/// A priority queue with a short sorted vector for the next entries and a heap for the rest. The vector is faster, and
+/// most runs never need the heap.
 #[derive(Clone, Debug, Default)]
-pub struct Queue {
-    /// The next one last. Empty only if everything is.
-    row: Vec<Entry>,
-    /// What is due after all of the row.
-    later: BinaryHeap<Entry>,
+pub struct EventQueue {
+    /// Sorted with the earliest entry last. Empty only if the whole queue is empty.
+    near: Vec<QueueEntry>,
+    /// Entries that are due after everything in `near`.
+    far: BinaryHeap<QueueEntry>,
     sequence: u64,
 }
 
-impl Queue {
+impl EventQueue {
     pub fn next_sequence(&mut self) -> u64 {
         self.sequence += 1;
         self.sequence
     }
 
-    pub fn push(&mut self, at: Micros, item: Item) {
+    pub fn push(&mut self, at: Micros, item: QueueItem) {
         let sequence = self.next_sequence();
-        self.push_as(at, sequence, item);
+        self.push_with_sequence(at, sequence, item);
     }
 
-    /// With a sequence number drawn earlier, so that a late insertion keeps its place.
-    pub fn push_as(&mut self, at: Micros, sequence: u64, item: Item) {
-        let entry = Entry { at, sequence, item };
-        if !self.later.is_empty() && entry < self.row[0] {
-            self.later.push(entry);
+    /// Inserts an entry with a previously reserved sequence number, so that deferring the insertion doesn't change the
+    /// order.
+    pub fn push_with_sequence(&mut self, at: Micros, sequence: u64, item: QueueItem) {
+        let entry = QueueEntry { at, sequence, item };
+        if !self.far.is_empty() && entry < self.near[0] {
+            self.far.push(entry);
             return;
         }
-        // What is due earlier makes room.
-        let mut place = self.row.len();
-        self.row.push(entry);
-        while place > 0 && self.row[place - 1] > entry {
-            self.row[place] = self.row[place - 1];
-            place -= 1;
+        // Shift earlier entries toward the end.
+        let mut index = self.near.len();
+        self.near.push(entry);
+        while index > 0 && self.near[index - 1] > entry {
+            self.near[index] = self.near[index - 1];
+            index -= 1;
         }
-        self.row[place] = entry;
-        if self.row.len() > ROW {
-            self.later.extend(self.row.drain(..ROW / 2));
+        self.near[index] = entry;
+        if self.near.len() > MAX_NEAR_ENTRIES {
+            self.far.extend(self.near.drain(..MAX_NEAR_ENTRIES / 2));
         }
     }
 
-    pub fn peek(&self) -> Option<&Entry> {
-        self.row.last()
+    pub fn peek(&self) -> Option<&QueueEntry> {
+        self.near.last()
     }
 
-    pub fn pop(&mut self) -> Option<Entry> {
-        let next = self.row.pop();
-        if self.row.is_empty() && !self.later.is_empty() {
-            self.row.extend(std::iter::from_fn(|| self.later.pop()).take(ROW / 2));
-            self.row.reverse();
+    pub fn pop(&mut self) -> Option<QueueEntry> {
+        let next = self.near.pop();
+        if self.near.is_empty() && !self.far.is_empty() {
+            self.near.extend(std::iter::from_fn(|| self.far.pop()).take(MAX_NEAR_ENTRIES / 2));
+            self.near.reverse();
         }
         next
     }
 
-    /// How many things are due some time.
-    #[allow(clippy::len_without_is_empty, reason = "nobody asks")]
+    #[allow(clippy::len_without_is_empty, reason = "no caller needs it")]
     pub fn len(&self) -> usize {
-        self.row.len() + self.later.len()
+        self.near.len() + self.far.len()
     }
 
     pub fn clear(&mut self) {
-        self.row.clear();
-        self.later.clear();
+        self.near.clear();
+        self.far.clear();
         self.sequence = 0;
     }
 }
@@ -147,17 +146,17 @@ mod tests {
     use crate::sim::rng::Pcg;
 
     #[test]
-    fn things_come_in_order_of_time_and_then_of_asking() {
-        let (mut queue, mut chance) = (Queue::default(), Pcg::new(1, 1));
+    fn pops_by_time_then_insertion_order() {
+        let (mut queue, mut rng) = (EventQueue::default(), Pcg::new(1, 1));
         let mut expected = Vec::new();
-        // Grows past the row, shrinks back into it, and both again.
+        // Overflow into the heap and drain it again, twice.
         for (pushes, pops) in [(10, 4), (200, 190), (16, 30), (500, 20), (0, 400), (5, 87)] {
             for _ in 0..pushes {
-                // Few different times, so that many are equal.
-                let at = chance.between(0, 50);
+                // Use a narrow range to get many ties.
+                let at = rng.between(0, 50);
                 let flight = expected.len() as u32;
-                queue.push(at, Item::Arrival { flight });
-                expected.push((at, queue.sequence, Item::Arrival { flight }));
+                queue.push(at, QueueItem::Arrival { flight });
+                expected.push((at, queue.sequence, QueueItem::Arrival { flight }));
             }
             for _ in 0..pops {
                 let next = (0..expected.len()).min_by_key(|&index| (expected[index].0, expected[index].1));

@@ -1,36 +1,36 @@
-//! Who believes what about leadership: reigns, tokens, roles.
+//! Terms, fencing tokens and a node's view of its role.
 
-use super::place::Place;
+use super::place::ProcessId;
 use std::fmt;
 
-/// What names a reign: a term, a ballot, an epoch, a czxid. Ordered as a pair.
+/// A Raft term, Paxos ballot, Zab epoch or ZooKeeper czxid. Ordered by `number`, then `node`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct Reign {
-    /// The counter: a Raft term, the round of a ballot, a Zab epoch.
+pub struct Term {
+    /// The term, ballot round or epoch.
     pub number: u64,
-    /// The id that makes a ballot unique; 0 where the counter alone names the reign.
-    pub by: u8,
+    /// The node ID that makes a ballot unique, or 0 if `number` is unique by itself.
+    pub node: u8,
 }
 
-impl Reign {
-    pub const fn counted(number: u64) -> Reign {
-        Reign { number, by: 0 }
+impl Term {
+    pub const fn new(number: u64) -> Term {
+        Term { number, node: 0 }
     }
 }
 
-impl fmt::Display for Reign {
+impl fmt::Display for Term {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.by {
+        match self.node {
             0 => write!(f, "{}", self.number),
-            by => write!(f, "{}·N{by}", self.number),
+            node => write!(f, "{}·N{node}", self.number),
         }
     }
 }
 
-/// A fencing token. The store compares tokens as pairs.
-pub type Token = Reign;
+/// A token that the store compares to reject writes from stale leaders.
+pub type FencingToken = Term;
 
-/// What a node believes it is. Families name their own variants through [`Standing::title`].
+/// The role that a node believes it has. `RoleState::label_id` gives the protocol's own name for it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub enum Role {
     #[default]
@@ -39,27 +39,27 @@ pub enum Role {
     Leader,
 }
 
-/// What a process says of itself after every event.
+/// A process's view of leadership, which it reports after every event.
 #[derive(Clone, Copy, Eq, Debug, Default)]
-pub struct Standing {
+pub struct RoleState {
     pub role: Role,
-    /// The family's own word for the role, as an id of `words`: `"pre_candidate"`, `"looking"` ...
-    pub title: &'static str,
-    /// The reign it believes in; `None` where the family has none or nothing is known yet.
-    pub reign: Option<Reign>,
-    /// Whom it takes for the leader; itself while it leads.
-    pub follows: Option<Place>,
-    /// The fencing token it would write with, if it leads and may write.
-    pub token: Option<Token>,
+    /// Catalog ID of the protocol's name for the role, such as `"pre_candidate"` or `"looking"`.
+    pub label_id: &'static str,
+    /// The current term, or `None` if it is unknown or the protocol has no terms.
+    pub term: Option<Term>,
+    /// The process that this one considers the leader, which may be itself.
+    pub leader: Option<ProcessId>,
+    /// The fencing token, if this process is the leader and may write.
+    pub token: Option<FencingToken>,
 }
 
-impl PartialEq for Standing {
-    /// Asked after every event. The same title is nearly always the same text in memory, which saves reading it.
-    fn eq(&self, other: &Standing) -> bool {
-        (std::ptr::eq(self.title, other.title) || self.title == other.title)
+impl PartialEq for RoleState {
+    /// Runs after every event, so it compares label pointers first to avoid a string comparison.
+    fn eq(&self, other: &RoleState) -> bool {
+        (std::ptr::eq(self.label_id, other.label_id) || self.label_id == other.label_id)
             && self.role == other.role
-            && self.reign == other.reign
-            && self.follows == other.follows
+            && self.term == other.term
+            && self.leader == other.leader
             && self.token == other.token
     }
 }

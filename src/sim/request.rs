@@ -1,92 +1,93 @@
-//! What clients ask of a node, and what operators order.
+//! Client requests, their responses and admin commands.
 
-use super::place::Place;
-use super::reign::Token;
+use super::place::ProcessId;
+use super::reign::FencingToken;
 use super::rule::Reason;
 use std::fmt;
 
-/// A value that clients write: up to eight bytes of text.
+/// Up to eight bytes of text, used for the keys and values of client requests.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct Word([u8; 8]);
+pub struct ShortText([u8; 8]);
 
-impl Word {
-    pub const EMPTY: Word = Word([0; 8]);
+impl ShortText {
+    pub const EMPTY: ShortText = ShortText([0; 8]);
 
-    /// `None` if the text is longer than eight bytes or contains a zero byte.
-    pub fn new(text: &str) -> Option<Word> {
+    /// Returns `None` if the text is longer than eight bytes or contains a NUL byte.
+    pub fn new(text: &str) -> Option<ShortText> {
         let bytes = text.as_bytes();
         if bytes.len() > 8 || bytes.contains(&0) {
             return None;
         }
-        let mut word = [0; 8];
-        word[..bytes.len()].copy_from_slice(bytes);
-        Some(Word(word))
+        let mut buffer = [0; 8];
+        buffer[..bytes.len()].copy_from_slice(bytes);
+        Some(ShortText(buffer))
     }
 
-    pub fn number(self) -> u64 {
+    pub fn to_u64(self) -> u64 {
         u64::from_be_bytes(self.0)
     }
 
-    pub fn from_number(number: u64) -> Word {
-        Word(number.to_be_bytes())
+    pub fn from_u64(number: u64) -> ShortText {
+        ShortText(number.to_be_bytes())
     }
 
-    /// Whether a read of `asked` sees a write of this: `x=1` is written to `x`, a word without `=` to everything, and who
-    /// names nothing sees every write.
-    pub fn is_seen_by(self, asked: Word) -> bool {
-        let before = |word: &Word| word.0.iter().position(|&byte| matches!(byte, 0 | b'=')).unwrap_or(word.0.len());
-        let (mine, theirs) = (before(&self), before(&asked));
-        let is_named = self.0.get(mine) == Some(&b'=');
-        !is_named || mine == 0 || theirs == 0 || self.0[..mine] == asked.0[..theirs]
+    /// Whether a read of `key` sees this write. `x=1` writes to key `x`, a value without `=` writes to every key, and
+    /// an empty key reads every write.
+    pub fn is_visible_to(self, key: ShortText) -> bool {
+        let key_len =
+            |text: &ShortText| text.0.iter().position(|&byte| matches!(byte, 0 | b'=')).unwrap_or(text.0.len());
+        let (write_key_len, read_key_len) = (key_len(&self), key_len(&key));
+        let has_key = self.0.get(write_key_len) == Some(&b'=');
+        !has_key || write_key_len == 0 || read_key_len == 0 || self.0[..write_key_len] == key.0[..read_key_len]
     }
 }
 
-impl fmt::Display for Word {
+impl fmt::Display for ShortText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let used = self.0.iter().position(|&byte| byte == 0).unwrap_or(8);
-        f.write_str(std::str::from_utf8(&self.0[..used]).unwrap_or("?"))
+        let len = self.0.iter().position(|&byte| byte == 0).unwrap_or(8);
+        f.write_str(std::str::from_utf8(&self.0[..len]).unwrap_or("?"))
     }
 }
 
-/// The number of a client's request, counted from 1 in a run.
+/// Identifies a client request within a run, starting at 1.
 pub type RequestId = u32;
 
-/// What a client asks.
+/// A client request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Request {
-    Write(Word),
-    Read(Word),
+    Write(ShortText),
+    Read(ShortText),
 }
 
-/// What the client is told.
+/// A node's response to a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Answer {
-    /// The write is decided and will survive; at this index, slot or zxid.
+pub enum Response {
+    /// The write is committed at this log index, slot or zxid.
     Written { index: u64 },
-    /// A read, served from the state after this many decided writes.
+    /// The read was served from the state after `as_of` committed writes.
     Read { as_of: u64 },
-    /// Not served, and nothing was done; a reason id such as `"not_the_leader"`.
-    Refused(Reason),
-    /// A write was begun, and who began it can no longer say whether it will last.
+    /// The request had no effect, for a reason such as `"not_the_leader"`.
+    Rejected(Reason),
+    /// The write was started, but the node can't tell whether it will commit.
     Unknown(Reason),
 }
 
-/// Why a family that only elects refuses every request.
-pub const ONLY_ELECTS: [Reason; 2] = [Reason("keeps_no_log"), Reason("keeps_no_values")];
+/// The reasons that election-only protocols give for rejecting all client requests.
+pub const ELECTION_ONLY_REASONS: [Reason; 2] = [Reason("keeps_no_log"), Reason("keeps_no_values")];
 
-/// What an operator, or the store, tells a process.
+/// A command or notification from an operator or the store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Order {
-    /// Let the timer that starts an election run out now.
-    TimeOutNow,
-    /// Hand leadership to this place, or to the best one.
-    Transfer(Option<Place>),
-    /// Give up leadership.
+pub enum AdminCommand {
+    /// Expires the election timer immediately.
+    TimeoutNow,
+    /// Transfers leadership to the given process, or to a successor that the protocol chooses.
+    Transfer(Option<ProcessId>),
+    /// Steps down as leader.
     Resign,
-    /// Forget who leads (etcd's `ForgetLeader`).
+    /// Forgets the current leader, like etcd's `ForgetLeader`.
     ForgetLeader,
-    /// The store refused a write: it has seen this newer token.
-    Fenced(Token),
-    /// A setting was changed during the run; the new values are in `fx.settings`.
-    Retuned,
+    /// The store rejected a write because it has seen this higher token.
+    Fenced(FencingToken),
+    /// A setting changed during the run. The new values are in `fx.settings`.
+    SettingsChanged,
 }

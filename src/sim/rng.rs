@@ -1,11 +1,12 @@
-//! Chance: a fixed generator (PCG-XSH-RR 64/32, O'Neill 2014) with our own integer sampling,
-//! so that a seed means the same run for years. Never change what a draw returns.
+//! The seeded random number generator: PCG-XSH-RR 64/32 (O'Neill 2014) with custom integer sampling.
+//!
+//! A seed must always reproduce the same run, so never change the values that these functions return.
 
 use super::time::Micros;
 
 const MULTIPLIER: u64 = 6_364_136_223_846_793_005;
 
-/// One random stream.
+/// One stream of pseudorandom numbers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Pcg {
     state: u64,
@@ -13,7 +14,7 @@ pub struct Pcg {
 }
 
 impl Pcg {
-    /// The reference initialisation: `stream` selects one of 2^63 independent sequences.
+    /// Seeds the generator like the reference implementation. `stream` selects one of 2^63 sequences.
     pub fn new(seed: u64, stream: u64) -> Pcg {
         let mut pcg = Pcg { state: 0, increment: (stream << 1) | 1 };
         pcg.next_u32();
@@ -25,15 +26,15 @@ impl Pcg {
     pub fn next_u32(&mut self) -> u32 {
         let old = self.state;
         self.state = old.wrapping_mul(MULTIPLIER).wrapping_add(self.increment);
-        let folded = (((old >> 18) ^ old) >> 27) as u32;
-        folded.rotate_right((old >> 59) as u32)
+        let xorshifted = (((old >> 18) ^ old) >> 27) as u32;
+        xorshifted.rotate_right((old >> 59) as u32)
     }
 
     fn next_u64(&mut self) -> u64 {
         u64::from(self.next_u32()) << 32 | u64::from(self.next_u32())
     }
 
-    /// Uniform over `0..bound`, without bias (Lemire 2019). `bound` 0 gives 0.
+    /// Samples from `0..bound` without bias (Lemire 2019). Returns 0 if `bound` is 0.
     fn below(&mut self, bound: u64) -> u64 {
         if let Ok(bound) = u32::try_from(bound) {
             let mut wide = u64::from(self.next_u32()) * u64::from(bound);
@@ -54,7 +55,7 @@ impl Pcg {
         }
     }
 
-    /// Uniform over `low..=high`. Equal bounds are exact and draw nothing.
+    /// Samples uniformly from `low..=high`. Equal bounds don't advance the generator.
     pub fn between(&mut self, low: Micros, high: Micros) -> Micros {
         if high <= low {
             return low;
@@ -62,50 +63,49 @@ impl Pcg {
         low + self.below(high - low + 1)
     }
 
-    /// True with `chance` parts per million. 0 and a full million draw nothing.
-    pub fn happens(&mut self, chance: u32) -> bool {
-        match chance {
+    /// Returns true with the given probability. A certain outcome doesn't advance the generator.
+    pub fn bernoulli(&mut self, probability_ppm: u32) -> bool {
+        match probability_ppm {
             0 => false,
             1_000_000.. => true,
-            _ => self.below(1_000_000) < u64::from(chance),
+            _ => self.below(1_000_000) < u64::from(probability_ppm),
         }
     }
 }
 
-/// What a stream is for. Each purpose of each place or link has its own stream,
-/// so that one extra message does not shift every later draw elsewhere.
+/// The purpose of an RNG stream. Each process and link has separate streams, so an extra message doesn't change random
+/// values elsewhere.
 #[derive(Clone, Copy)]
-pub enum Purpose {
-    /// Draws of the protocol at a place.
-    Choice,
-    /// Disk latencies at a place.
+pub enum StreamKind {
+    /// Random choices made by the protocol.
+    Protocol,
+    /// Disk latencies.
     Disk,
-    /// Pauses of a place, and the order in which it wakes.
+    /// Random pauses and the `ResumeOrder`.
     Pause,
-    /// Times drawn by the script.
+    /// Random times in a script.
     Script,
-    /// The work of a leader at a place.
-    Duty,
+    Workload,
 }
 
-/// The stream of one purpose at the place with this code.
-pub fn place_stream(seed: u64, purpose: Purpose, code: u16) -> Pcg {
-    stream_of(seed, (purpose as u64 + 1) << 32 | u64::from(code))
+/// The RNG for one purpose of the process with the given `ProcessId::code`.
+pub fn process_stream(seed: u64, kind: StreamKind, code: u16) -> Pcg {
+    derive_stream(seed, (kind as u64 + 1) << 32 | u64::from(code))
 }
 
-/// The stream of one directed link.
+/// The RNG for one directed link.
 pub fn link_stream(seed: u64, from: u16, to: u16) -> Pcg {
-    stream_of(seed, 1 << 48 | u64::from(from) << 16 | u64::from(to))
+    derive_stream(seed, 1 << 48 | u64::from(from) << 16 | u64::from(to))
 }
 
-/// Neighbouring seeds and places must not draw alike: a PCG alone does not see to that, so both are scrambled first.
-fn stream_of(seed: u64, name: u64) -> Pcg {
-    let state = scrambled(scrambled(seed) ^ name);
-    Pcg::new(state, scrambled(state))
+/// Hashes the seed and stream ID first, because PCG alone gives correlated output for adjacent values.
+fn derive_stream(seed: u64, stream_id: u64) -> Pcg {
+    let state = split_mix(split_mix(seed) ^ stream_id);
+    Pcg::new(state, split_mix(state))
 }
 
 /// The output function of SplitMix64 (Steele, Lea, Flood 2014).
-fn scrambled(number: u64) -> u64 {
+fn split_mix(number: u64) -> u64 {
     let number = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let number = (number ^ number >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let number = (number ^ number >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -117,41 +117,41 @@ mod tests {
     use super::*;
 
     #[test]
-    fn golden_vectors_of_the_reference_implementation() {
+    fn matches_pcg_reference_vectors() {
         let mut pcg = Pcg::new(42, 54);
-        let drawn: Vec<u32> = (0..6).map(|_| pcg.next_u32()).collect();
-        assert_eq!(drawn, [0xa15c_02b7, 0x7b47_f409, 0xba1d_3330, 0x83d2_f293, 0xbfa4_784b, 0xcbed_606e]);
+        let samples: Vec<u32> = (0..6).map(|_| pcg.next_u32()).collect();
+        assert_eq!(samples, [0xa15c_02b7, 0x7b47_f409, 0xba1d_3330, 0x83d2_f293, 0xbfa4_784b, 0xcbed_606e]);
     }
 
     #[test]
-    fn golden_vectors_of_our_sampling() {
+    fn range_sampling_matches_golden_vectors() {
         let mut pcg = Pcg::new(42, 54);
-        let drawn: Vec<u64> = (0..6).map(|_| pcg.between(150_000, 300_000)).collect();
-        assert_eq!(drawn, [244_547, 222_235, 259_051, 227_241, 262_291, 269_489]);
+        let samples: Vec<u64> = (0..6).map(|_| pcg.between(150_000, 300_000)).collect();
+        assert_eq!(samples, [244_547, 222_235, 259_051, 227_241, 262_291, 269_489]);
         let wide: Vec<u64> = (0..2).map(|_| pcg.between(0, 1 << 40)).collect();
         assert!(wide.iter().all(|&t| t <= 1 << 40));
     }
 
     #[test]
-    fn equal_bounds_and_certain_chances_draw_nothing() {
+    fn equal_bounds_and_certain_outcomes_do_not_advance_the_rng() {
         let mut pcg = Pcg::new(1, 1);
         let before = pcg;
         assert_eq!(pcg.between(7, 7), 7);
-        assert!(pcg.happens(1_000_000) && !pcg.happens(0));
+        assert!(pcg.bernoulli(1_000_000) && !pcg.bernoulli(0));
         assert_eq!(pcg, before);
     }
 
     #[test]
-    fn the_first_draws_of_neighbours_are_unrelated() {
-        // Five places draw one of ten ticks: two or more share the first one in 23.3 % of all seeds.
+    fn adjacent_seeds_and_streams_are_uncorrelated() {
+        // If five processes each pick one of ten ticks, the earliest tick is tied for 23.3% of seeds.
         let collides = |seed: &u64| {
-            let first = |code| place_stream(*seed, Purpose::Choice, code).between(0, 9);
-            let drawn: Vec<u64> = (1..=5).map(first).collect();
-            drawn.iter().filter(|&tick| Some(tick) == drawn.iter().min()).count() > 1
+            let first = |code| process_stream(*seed, StreamKind::Protocol, code).between(0, 9);
+            let samples: Vec<u64> = (1..=5).map(first).collect();
+            samples.iter().filter(|&tick| Some(tick) == samples.iter().min()).count() > 1
         };
         for from in [1, 100_000, 1 << 40] {
-            let share = (from..from + 10_000).filter(collides).count();
-            assert!((2_200..2_460).contains(&share), "{share} of 10 000");
+            let collisions = (from..from + 10_000).filter(collides).count();
+            assert!((2_200..2_460).contains(&collisions), "{collisions} of 10,000");
         }
     }
 }

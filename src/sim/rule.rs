@@ -1,36 +1,36 @@
-//! Ids of rules and reasons. `words` turns them into sentences; engines only ever name them.
+//! IDs of protocol rules and reasons. The text for each ID is in the catalog.
 
 use std::fmt;
 
-/// A rule of docs/protocols: `R-5`, `R-6b`, `Z-4`.
+/// A rule in docs/protocols, such as `R-5`, `R-6b` or `Z-4`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Rule {
-    pub family: char,
+    pub prefix: char,
     pub number: u8,
-    /// The letter after the number, or a space.
-    pub part: char,
+    /// The letter after the number, or a space for none.
+    pub suffix: char,
 }
 
 impl Rule {
-    pub const fn new(family: char, number: u8) -> Rule {
-        Rule { family, number, part: ' ' }
+    pub const fn new(prefix: char, number: u8) -> Rule {
+        Rule { prefix, number, suffix: ' ' }
     }
-    pub const fn part(family: char, number: u8, part: char) -> Rule {
-        Rule { family, number, part }
+    pub const fn with_suffix(prefix: char, number: u8, suffix: char) -> Rule {
+        Rule { prefix, number, suffix }
     }
 }
 
 impl fmt::Display for Rule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.family, self.number)?;
-        if self.part != ' ' {
-            write!(f, "{}", self.part)?;
+        write!(f, "{}-{}", self.prefix, self.number)?;
+        if self.suffix != ' ' {
+            write!(f, "{}", self.suffix)?;
         }
         Ok(())
     }
 }
 
-/// Why nothing happened: a stable id such as `"not_a_candidate_any_more"`.
+/// A stable ID that explains why an event had no effect, such as `"not_a_candidate_any_more"`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Reason(pub &'static str);
 

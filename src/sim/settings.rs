@@ -1,108 +1,106 @@
-//! Settings that describe themselves: documents, links, sliders and `Tune` share one description.
+//! Self-describing settings, shared by scenario files, links, sliders and `Fault::ChangeSetting`.
 
 use super::rule::Rule;
 use super::time::Micros;
 
-/// The value of one setting.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {
-    Switch(bool),
-    Span(Micros),
-    /// Inclusive bounds of a uniform draw.
+    Bool(bool),
+    Duration(Micros),
+    /// Inclusive bounds of a uniformly distributed duration.
     Range(Micros, Micros),
     Count(u64),
-    /// Parts per million.
-    Chance(u32),
-    /// Index into the choices of [`FieldKind::Choice`].
+    /// In parts per million.
+    Probability(u32),
+    /// Index into the options of `FieldKind::Choice`.
     Choice(u8),
 }
 
-/// What values a setting takes.
+/// A setting's type and valid range.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldKind {
-    Switch,
-    Span { low: Micros, high: Micros },
+    Bool,
+    Duration { low: Micros, high: Micros },
     Range { low: Micros, high: Micros },
     Count { low: u64, high: u64 },
-    Chance,
+    Probability,
     Choice(&'static [&'static str]),
 }
 
 impl FieldKind {
-    /// Whether the value is of this kind and within its bounds (a range must not be empty).
-    pub fn admits(self, value: Value) -> bool {
+    /// Whether a value has this type and is within bounds. A range must not be empty.
+    pub fn accepts(self, value: Value) -> bool {
         match (self, value) {
-            (FieldKind::Switch, Value::Switch(_)) => true,
-            (FieldKind::Span { low, high }, Value::Span(span)) => (low..=high).contains(&span),
+            (FieldKind::Bool, Value::Bool(_)) => true,
+            (FieldKind::Duration { low, high }, Value::Duration(duration)) => (low..=high).contains(&duration),
             (FieldKind::Range { low, high }, Value::Range(from, to)) => low <= from && from <= to && to <= high,
             (FieldKind::Count { low, high }, Value::Count(count)) => (low..=high).contains(&count),
-            (FieldKind::Chance, Value::Chance(chance)) => chance <= 1_000_000,
+            (FieldKind::Probability, Value::Probability(probability)) => probability <= 1_000_000,
             (FieldKind::Choice(choices), Value::Choice(choice)) => usize::from(choice) < choices.len(),
             _ => false,
         }
     }
 }
 
-/// One setting.
+/// Describes one setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// Stable number, used in links. Never reuse one.
+    /// Stable number, used in links. Never reuse a number.
     pub key: u8,
-    /// Stable id, used in documents and by `words`.
+    /// Stable ID, used in scenario files and catalog keys.
     pub id: &'static str,
     pub kind: FieldKind,
 }
 
-/// The key under which a family's settings have the rules that are taken out: a bit for each of [`Settings::SWITCHES`].
-pub const WITHOUT: u8 = 255;
+/// The setting key for the disabled rules. Its value has one bit per entry of `Settings::SWITCHES`.
+pub const DISABLED_RULES_KEY: u8 = 255;
 
-/// A rule that can be taken out, under the id of what is the case then.
+/// A protocol rule that can be disabled to show why it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Removable {
-    /// Stable id, used in documents and by `words`.
+pub struct DisableableRule {
+    /// Stable ID that names the behavior without the rule. Used in scenario files and catalog keys.
     pub id: &'static str,
     pub rule: Rule,
-    pub shows: Shows,
+    pub relevance: Relevance,
 }
 
-/// Where a run can show what a rule is for.
+/// The conditions under which disabling a rule can affect a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Shows {
-    Anywhere,
-    WhereMembersChange,
-    /// With this setting, or one like it.
-    With(u8, Value),
+pub enum Relevance {
+    Always,
+    WithMembershipChanges,
+    /// Requires the setting with this key to have this value or a similar one.
+    WithSetting(u8, Value),
 }
 
-/// A bundle of settings.
+/// A group of settings that can be read and written by numeric key.
 pub trait Settings: Clone + PartialEq + Eq + std::fmt::Debug + Default + 'static {
-    /// Rules that can be taken out. Links know them by their place here.
-    const SWITCHES: &'static [Removable] = &[];
+    /// The rules that can be disabled. Links refer to them by index.
+    const SWITCHES: &'static [DisableableRule] = &[];
     const FIELDS: &'static [Field];
-    /// Named bundles; the first is the default.
+    /// Named presets. The first is the default.
     const PRESETS: &'static [(&'static str, fn() -> Self)];
 
     fn value(&self, key: u8) -> Value;
-    /// The value has been checked against the field's kind; an unknown key changes nothing.
+    /// Sets a value that has already been validated against its `FieldKind`. Unknown keys are ignored.
     fn set(&mut self, key: u8, value: Value);
 
-    /// Whether these rules, and no others, can be taken out.
-    fn can_go(value: Value) -> bool {
+    /// Whether `value` is a bitmask that refers only to entries of `SWITCHES`.
+    fn is_valid_rule_mask(value: Value) -> bool {
         matches!(value, Value::Count(bits) if bits >> Self::SWITCHES.len() == 0)
     }
 
-    /// Sets what is one place's own and differs from the others'.
-    fn set_own(&mut self, key: u8, value: Value) {
+    /// Overrides a setting for a single node.
+    fn set_for_node(&mut self, key: u8, value: Value) {
         self.set(key, value);
     }
 }
 
-/// The ids of the rules that these bits stand for.
-pub fn taken_out(switches: &'static [Removable], bits: u64) -> impl Iterator<Item = &'static str> {
+/// The IDs of the rules whose bits are set.
+pub fn disabled_rule_ids(switches: &'static [DisableableRule], bits: u64) -> impl Iterator<Item = &'static str> {
     switches.iter().enumerate().filter(move |(index, _)| bits >> index & 1 == 1).map(|(_, switch)| switch.id)
 }
 
-/// The field with this id.
 pub fn field_by_id(fields: &'static [Field], id: &str) -> Option<&'static Field> {
     fields.iter().find(|field| field.id == id)
 }

@@ -1,51 +1,53 @@
-//! A world seen from outside, whatever its algorithm.
+//! The protocol-independent interface to a running simulation.
 
 use super::event::EventId;
-use super::fault::{By, Fault};
+use super::fault::{Fault, Initiator};
 use super::history::History;
 use super::inspection::Inspection;
 use super::kernel::Kernel;
-use super::message::Kind;
-use super::place::Place;
-use super::property::Property;
-use super::settings::{Field, Removable, Value};
+use super::message::MessageKind;
+use super::place::ProcessId;
+use super::property::InvariantStatus;
+use super::settings::{DisableableRule, Field, Value};
 use super::time::Micros;
-use super::touched::Touched;
+use super::touched::Changes;
 
-/// Object-safe: the player, the page, the lab and the command line see worlds only like this.
+/// An object-safe interface to `World`, used by the player, the web app, the lab and the CLI.
 pub trait Simulation {
-    /// The parts that do not depend on the algorithm: clock, wires, statuses, standings, measures, flights.
+    /// The protocol-independent state, such as the clock, network, roles and metrics.
     fn kernel(&self) -> &Kernel;
     fn next_event_at(&self) -> Option<Micros>;
-    /// Lets the next thing happen, if anything is due at all.
-    fn step(&mut self) -> Touched;
-    /// Everything due up to and including `until`; then it is that time.
-    fn run_until(&mut self, until: Micros) -> Touched;
-    /// Moves the clock without letting anything happen; the next event must not be earlier.
-    fn wait_until(&mut self, until: Micros);
-    /// Acts, now.
-    fn inject(&mut self, by: By, fault: &Fault) -> Touched;
-    /// Everything to show of one place.
-    fn inspect(&self, place: Place) -> Inspection;
-    fn properties(&self) -> &[Property];
-    fn kinds(&self) -> &'static [Kind];
+    /// Processes the next scheduled event, if there is one.
+    fn step(&mut self) -> Changes;
+    /// Processes all events up to and including `until`, then advances the clock to `until`.
+    fn run_until(&mut self, until: Micros) -> Changes;
+    /// Advances the clock without processing events. No event may be due before `until`.
+    fn advance_to(&mut self, until: Micros);
+    /// Applies an action at the current time.
+    fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
+    /// A snapshot of one process for display.
+    fn inspect(&self, process: ProcessId) -> Inspection;
+    fn invariants(&self) -> &[InvariantStatus];
+    fn message_kinds(&self) -> &'static [MessageKind];
     fn timer_names(&self) -> &'static [&'static str];
-    /// The names of timers that run out all the time while all is well.
+    /// IDs of the timers that fire regularly in normal operation.
     fn routine_timers(&self) -> &'static [&'static str];
-    fn fields(&self) -> &'static [Field];
-    /// Rules that can be taken out.
-    fn switches(&self) -> &'static [Removable];
-    /// The present value of a protocol setting at a node.
-    fn setting(&self, place: Place, key: u8) -> Value;
-    /// History is off at first; properties are on.
-    fn keep_history(&mut self, bound: usize);
-    fn judge_promises(&mut self, judge: bool);
+    fn setting_fields(&self) -> &'static [Field];
+    /// The rules that can be disabled.
+    fn switches(&self) -> &'static [DisableableRule];
+    /// The current value of a protocol setting on one process.
+    fn setting(&self, process: ProcessId, key: u8) -> Value;
+    /// Starts a new history that retains up to `capacity` events. History is off by default.
+    fn enable_history(&mut self, capacity: usize);
+    /// Turns invariant checking on or off. It is on by default.
+    fn set_invariant_checks(&mut self, enabled: bool);
     fn history_mut(&mut self) -> &mut History;
-    /// A copy of the world without its history.
+    /// Clones the world without its history.
     fn checkpoint(&mut self) -> Box<dyn Simulation>;
-    /// From now on chance takes the course of another seed. Only where rules can be taken out: nobody else asks for it.
-    fn draw_anew(&mut self, seed: u64);
-    /// Starts the same world anew with another seed, keeping what is allocated.
+    /// Continues the run with a new seed. Does nothing if the protocol has no disableable rules, since no caller needs
+    /// it then.
+    fn reseed(&mut self, seed: u64);
+    /// Restarts the run with a new seed, reusing allocations.
     fn restart(&mut self, seed: u64);
 
     fn history(&self) -> &History {
@@ -54,7 +56,7 @@ pub trait Simulation {
     fn now(&self) -> Micros {
         self.kernel().now
     }
-    fn events(&self) -> EventId {
-        self.kernel().events
+    fn event_count(&self) -> EventId {
+        self.kernel().event_count
     }
 }

@@ -1,348 +1,354 @@
-//! The store that every leader wants to write to, and the only judge of tokens (docs/protocols/fencing.md).
-//! It knows no election: it sees writes, tokens, and the order in which they arrive.
+//! The shared store and its fencing token check (docs/protocols/fencing.md). The store knows nothing about elections
+//! and sees only writes and their tokens.
 
 mod books;
 mod guard;
 
 use super::event::EventId;
-use super::place::Place;
-use super::reign::Token;
+use super::place::ProcessId;
+use super::reign::FencingToken;
 use super::time::{MILLISECOND, Micros};
-use books::Run;
-pub use guard::{FENCINGS, Fencing, Guard, JOBS, Job};
+use books::WorkItem;
+pub use guard::{FENCING_MODE_IDS, FencingMode, JOB_IDS, Job, StoreConfig};
 use std::collections::VecDeque;
 
-/// A message between a leader and the store. `request` is the same in a retry.
+/// A message between a leader and the store. A retry reuses its `request` number.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum StoreMessage {
-    /// Tell me where the books stand.
+    /// Requests the store's current state.
     Read {
         request: u64,
-        token: Option<Token>,
+        token: Option<FencingToken>,
     },
-    /// Refuse older tokens from now on; carries no data (F-4).
+    /// Registers a token without writing data, so that lower tokens are rejected from now on (F-4).
     RaiseFence {
         request: u64,
-        token: Option<Token>,
+        token: Option<FencingToken>,
     },
-    /// `number` is the row version read, the job, or the offset that the writer goes by.
+    /// `number` is the row version that the writer read, the job number or the log offset.
     Write {
         request: u64,
-        token: Option<Token>,
+        token: Option<FencingToken>,
         number: u64,
         finishes: bool,
     },
-    /// Where the books stand: the newest version, job, or offset.
+    /// The response to `Read`, with the latest version, job number or offset.
     State {
         request: u64,
-        newest: u64,
-        granted: Option<Token>,
+        latest: u64,
+        granted: Option<FencingToken>,
     },
     Accepted {
         request: u64,
-        newest: u64,
+        latest: u64,
     },
-    /// Refused: this higher token has been seen.
+    /// The request was rejected because the store has seen a higher token.
     Fenced {
         request: u64,
-        seen: Token,
+        seen: FencingToken,
     },
 }
 
-/// What became of a write.
+/// How the store handled a write.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Outcome {
+pub enum WriteOutcome {
     Accepted,
-    /// A retry of a write that was accepted before: nothing is done twice.
-    Repeated,
-    /// Refused for its token.
-    Refused,
-    /// Accepted although a newer token had been accepted before.
+    /// A retry of an accepted write, which is not applied again.
+    Duplicate,
+    /// Rejected by the fencing token check.
+    Rejected,
+    /// Accepted even though a higher token had already been accepted.
     Stale,
-    /// Accepted, and it destroyed what another leader had written.
+    /// Accepted, overwriting or duplicating another leader's work.
     Overwrote,
 }
 
-/// One line of the ledger.
+/// The store's record of one write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Row {
+pub struct LedgerEntry {
     pub at: Micros,
-    pub writer: Place,
-    pub token: Option<Token>,
-    /// The row's version, the job, or the offset.
+    pub writer: ProcessId,
+    pub token: Option<FencingToken>,
+    /// The row version, job number or log offset.
     pub number: u64,
-    /// Jobs: false when it starts, true when it is done.
+    /// For scheduler jobs, false when the job starts and true when it finishes.
     pub finishes: bool,
-    pub outcome: Outcome,
-    /// Whose work it destroyed or doubled.
-    pub victim: Option<Victim>,
-    /// What speaks against it: the higher token that refused it, that it came behind, or that a leader had already
-    /// been given although the store had not seen it yet (F-5, which is legal).
-    pub newer: Option<Token>,
-    /// The event of its arrival.
+    pub outcome: WriteOutcome,
+    /// The earlier write that this one overwrote or duplicated.
+    pub conflict: Option<Conflict>,
+    /// A higher token that the store had already seen, or that had been issued but had not reached the store yet
+    /// (allowed by F-5).
+    pub newer_token: Option<FencingToken>,
+    /// The event in which the store handled the write.
     pub event: EventId,
 }
 
-/// The work that a write destroyed or doubled: who had done it, when, and under which number it had been sent.
+/// An earlier write that another leader overwrote or duplicated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Victim {
-    pub writer: Place,
+pub struct Conflict {
+    pub writer: ProcessId,
     pub at: Micros,
     pub number: u64,
 }
 
-/// What was counted.
+/// Counts of the store's writes and the anomalies they caused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Damage {
+pub struct WriteStats {
     pub accepted: u64,
-    pub refused: u64,
-    /// Writes accepted with an older token than one accepted before, or that destroyed another leader's work.
+    pub rejected: u64,
+    /// Accepted writes that had a stale token or conflicted with another leader's work.
     pub corrupted: u64,
-    /// Of these: accepted with an older token.
+    /// The corrupted writes that had a stale token.
     pub stale: u64,
-    /// Databases: an update based on a version that another leader had updated already.
+    /// Database updates based on a version that another leader had already updated.
     pub lost_updates: u64,
-    /// Schedulers: jobs started by two leaders.
-    pub double_runs: u64,
-    /// Schedulers: jobs that nobody ran although later ones ran.
+    /// Scheduler jobs started by two leaders.
+    pub duplicate_runs: u64,
+    /// Scheduler jobs that were skipped.
     pub missed_runs: u64,
-    /// Schedulers: jobs started and not finished although later ones were started.
-    pub half_runs: u64,
-    /// Partitions: offsets at which two leaders wrote different records.
+    /// Scheduler jobs that were still unfinished when a later job started.
+    pub unfinished_runs: u64,
+    /// Log offsets at which two leaders wrote different records.
     pub diverged: u64,
 }
 
-/// How many rows of the ledger and how many jobs are remembered.
-const REMEMBERED: usize = 256;
+/// Number of ledger entries, requests and work items that the store retains.
+const MAX_RETAINED: usize = 256;
 
-/// How long a store that checks first takes to apply a write (`check_then_apply`).
-const SLOW_HAND: Micros = 400 * MILLISECOND;
-const QUICK_HAND: Micros = 5 * MILLISECOND;
+/// In `check_then_apply` mode, the delay from check to apply alternates between these two values.
+const SLOW_APPLY_DELAY: Micros = 400 * MILLISECOND;
+const FAST_APPLY_DELAY: Micros = 5 * MILLISECOND;
 
-/// The store's state and its books.
+/// The shared resource that leaders write to, with a ledger of recent writes.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    pub guard: Guard,
+    pub config: StoreConfig,
     pub job: Job,
-    /// Highest token seen, as the store knows it.
-    pub highest: Option<Token>,
-    pub rows: VecDeque<Row>,
-    /// How many rows there ever were; the ledger keeps the last of them.
-    pub written: u64,
-    pub damage: Damage,
-    /// The last row that did damage.
-    pub worst: Option<Row>,
-    /// Every token that was ever seen, and when it was first. Grows with reigns only.
-    pub tokens: Vec<(Micros, Token)>,
-    /// The newest version, job or offset.
-    newest: u64,
-    /// What only the world knows: the highest token ever accepted, whatever the store remembers.
-    accepted_highest: Option<Token>,
-    answered: VecDeque<(Place, u64)>,
-    runs: VecDeque<Run>,
-    /// The jobs counted as half done: they may be finished yet.
-    half_done: Vec<u64>,
-    /// Writes that were checked and not applied yet: when each is due, its request, its row.
-    checked: Vec<(Micros, u64, Row)>,
-    checks: u64,
-    /// The last token granted to each writer, and the request that asked for it: asked again, it gets the same.
-    grants: Vec<(Place, u64, Token)>,
-    granted: u64,
-    /// True once a write was accepted behind a newer token.
-    pub went_back: Option<(Place, Token, Token)>,
+    /// The highest token that the store remembers seeing.
+    pub highest_token: Option<FencingToken>,
+    pub ledger: VecDeque<LedgerEntry>,
+    /// Total number of ledger entries, including evicted ones.
+    pub entry_count: u64,
+    pub stats: WriteStats,
+    /// The latest corrupting write, preferring one with a known `conflict`.
+    pub last_corruption: Option<LedgerEntry>,
+    /// Each distinct token and when it was first seen. Grows by one entry per term.
+    pub tokens: Vec<(Micros, FencingToken)>,
+    /// The latest version, job number or offset.
+    latest: u64,
+    /// The highest token ever accepted, even if the store has forgotten it. Used only to detect stale writes.
+    highest_accepted: Option<FencingToken>,
+    recent_requests: VecDeque<(ProcessId, u64)>,
+    recent_work: VecDeque<WorkItem>,
+    /// Jobs counted as unfinished, which may still finish.
+    unfinished_jobs: Vec<u64>,
+    /// Writes that passed the token check but are not applied yet, as (due time, request, entry).
+    pending_writes: Vec<(Micros, u64, LedgerEntry)>,
+    deferred_count: u64,
+    /// Each writer's latest granted token and its request number, so that a retry gets the same token.
+    grants: Vec<(ProcessId, u64, FencingToken)>,
+    grant_count: u64,
+    /// The first stale write accepted with fencing on, as (writer, its token, highest accepted token).
+    pub token_regression: Option<(ProcessId, FencingToken, FencingToken)>,
 }
 
 impl Store {
-    pub fn new(guard: Guard, job: Job) -> Store {
-        Store { guard, job, ..Store::default() }
+    pub fn new(config: StoreConfig, job: Job) -> Store {
+        Store { config, job, ..Store::default() }
     }
 
-    /// Leaders do another job: its numbers mean something else, so the books begin anew.
+    /// Switches to another job and discards the work records, whose numbers no longer apply.
     pub fn change_job(&mut self, job: Job) {
         self.job = job;
-        self.runs.clear();
-        self.half_done.clear();
+        self.recent_work.clear();
+        self.unfinished_jobs.clear();
     }
 
-    /// A crash: what was only in memory is gone.
+    /// Discards the store's in-memory state.
     pub fn crash(&mut self) {
-        self.checked.clear();
-        if self.guard.fencing == Fencing::InMemory {
-            self.highest = None;
+        self.pending_writes.clear();
+        if self.config.fencing == FencingMode::InMemory {
+            self.highest_token = None;
         }
     }
 
-    /// One message arrives; the reply, if there is one. A write that is only checked now waits for [`Store::apply`].
-    pub fn receive(&mut self, now: Micros, from: Place, message: StoreMessage) -> Option<StoreMessage> {
+    /// Handles a request and returns the response. A deferred write gets its response from `apply_pending`.
+    pub fn receive(&mut self, now: Micros, from: ProcessId, message: StoreMessage) -> Option<StoreMessage> {
         match message {
             StoreMessage::Read { request, token } => {
-                let granted = self.grant(now, from, request, token);
-                Some(StoreMessage::State { request, newest: self.newest, granted })
+                let granted = self.grant_token(now, from, request, token);
+                Some(StoreMessage::State { request, latest: self.latest, granted })
             }
-            StoreMessage::RaiseFence { request, token } => match self.refuses(token) {
+            StoreMessage::RaiseFence { request, token } => match self.check_token(token) {
                 Some(seen) => Some(StoreMessage::Fenced { request, seen }),
                 None => {
                     if !self.raised_elsewhere() {
-                        self.see(now, token);
+                        self.observe_token(now, token);
                     }
-                    Some(StoreMessage::Accepted { request, newest: self.newest })
+                    Some(StoreMessage::Accepted { request, latest: self.latest })
                 }
             },
             StoreMessage::Write { request, token, number, finishes } => {
-                let row = Row {
+                let entry = LedgerEntry {
                     at: now,
                     writer: from,
                     token,
                     number,
                     finishes,
-                    outcome: Outcome::Accepted,
-                    victim: None,
-                    newer: None,
+                    outcome: WriteOutcome::Accepted,
+                    conflict: None,
+                    newer_token: None,
                     event: 0,
                 };
-                self.write(row, request)
+                self.write(entry, request)
             }
             _ => None,
         }
     }
 
-    /// A write that was checked and is due is applied, whatever was seen since (`check_then_apply`).
-    pub fn apply(&mut self, now: Micros) -> Option<(Place, StoreMessage)> {
-        let due = self.checked.iter().enumerate().filter(|(_, (due, ..))| *due <= now);
+    /// Applies the earliest deferred write that is due, without checking its token again (`check_then_apply`).
+    pub fn apply_pending(&mut self, now: Micros) -> Option<(ProcessId, StoreMessage)> {
+        let due = self.pending_writes.iter().enumerate().filter(|(_, (due, ..))| *due <= now);
         let (first, _) = due.min_by_key(|(_, (due, ..))| *due)?;
-        let (_, request, row) = self.checked.remove(first);
-        Some((row.writer, self.accept(Row { at: now, ..row }, request)))
+        let (_, request, entry) = self.pending_writes.remove(first);
+        Some((entry.writer, self.accept(LedgerEntry { at: now, ..entry }, request)))
     }
 
-    /// How many writes were checked and wait to be applied.
-    pub fn waiting(&self) -> usize {
-        self.checked.len()
+    /// Number of deferred writes.
+    pub fn pending_count(&self) -> usize {
+        self.pending_writes.len()
     }
 
-    /// When the write that was checked last will be applied.
-    pub fn last_check_due(&self) -> Option<Micros> {
-        self.checked.last().map(|&(due, ..)| due)
+    /// When the most recently deferred write will be applied.
+    pub fn last_pending_due(&self) -> Option<Micros> {
+        self.pending_writes.last().map(|&(due, ..)| due)
     }
 
-    /// What only the world knows of the rows beyond the first `written`: the event, and the highest token issued by then.
-    pub fn annotate(&mut self, written: u64, event: EventId, issued: Option<Token>) {
-        let fresh = (self.written - written).min(self.rows.len() as u64) as usize;
-        let old = self.rows.len() - fresh;
-        for row in self.rows.iter_mut().skip(old) {
-            row.event = event;
-            if row.outcome == Outcome::Accepted && row.token.is_some() && issued > row.token {
-                row.newer = issued;
+    /// Adds what only the simulator knows to the entries from `first_new` on: the event and the highest token issued.
+    pub fn annotate(&mut self, first_new: u64, event: EventId, issued: Option<FencingToken>) {
+        let new_count = (self.entry_count - first_new).min(self.ledger.len() as u64) as usize;
+        let old_count = self.ledger.len() - new_count;
+        for entry in self.ledger.iter_mut().skip(old_count) {
+            entry.event = event;
+            if entry.outcome == WriteOutcome::Accepted && entry.token.is_some() && issued > entry.token {
+                entry.newer_token = issued;
             }
-            if matches!(row.outcome, Outcome::Stale | Outcome::Overwrote) {
-                // One that can be pointed at stays the example.
-                if row.victim.is_some() || self.worst.is_none_or(|worst| worst.victim.is_none()) {
-                    self.worst = Some(*row);
+            if matches!(entry.outcome, WriteOutcome::Stale | WriteOutcome::Overwrote) {
+                // Prefer an example with a known conflict.
+                if entry.conflict.is_some() || self.last_corruption.is_none_or(|last| last.conflict.is_none()) {
+                    self.last_corruption = Some(*entry);
                 }
             }
         }
     }
 
-    /// Compare-and-increment at the store: whoever asks without a token gets the next one.
-    fn grant(&mut self, now: Micros, from: Place, request: u64, token: Option<Token>) -> Option<Token> {
-        if !self.guard.grants_tokens || token.is_some() {
+    /// If the store issues tokens, atomically grants the next one to a reader that has none.
+    fn grant_token(
+        &mut self,
+        now: Micros,
+        from: ProcessId,
+        request: u64,
+        token: Option<FencingToken>,
+    ) -> Option<FencingToken> {
+        if !self.config.grants_tokens || token.is_some() {
             return None;
         }
         if let Some(&(_, _, known)) = self.grants.iter().find(|grant| (grant.0, grant.1) == (from, request)) {
             return Some(known);
         }
-        self.granted += 1;
-        let token = Token::counted(self.granted);
+        self.grant_count += 1;
+        let token = FencingToken::new(self.grant_count);
         self.grants.retain(|grant| grant.0 != from);
         self.grants.push((from, request, token));
-        self.see(now, Some(token));
+        self.observe_token(now, Some(token));
         Some(token)
     }
 
-    /// F-7: one highest token per resource means one raise per resource.
+    /// F-7: each resource tracks its own highest token, so the fence must be raised on each one.
     const fn raised_elsewhere(&self) -> bool {
-        matches!(self.guard.fencing, Fencing::RaisedElsewhere)
+        matches!(self.config.fencing, FencingMode::RaisedElsewhere)
     }
 
-    /// The higher token that speaks against this one.
-    fn refuses(&self, token: Option<Token>) -> Option<Token> {
-        let (highest, token) = (self.highest?, token?);
-        let too_old = match self.guard.fencing {
-            Fencing::Off => false,
-            Fencing::Strict => token <= highest,
+    /// The fencing token check. Returns the highest token seen if `token` must be rejected.
+    fn check_token(&self, token: Option<FencingToken>) -> Option<FencingToken> {
+        let (highest, token) = (self.highest_token?, token?);
+        let too_old = match self.config.fencing {
+            FencingMode::Off => false,
+            FencingMode::Strict => token <= highest,
             _ => token < highest,
         };
         too_old.then_some(highest)
     }
 
-    fn see(&mut self, now: Micros, token: Option<Token>) {
+    fn observe_token(&mut self, now: Micros, token: Option<FencingToken>) {
         let Some(token) = token else { return };
-        if self.highest.is_none_or(|highest| token > highest) {
-            self.highest = Some(token);
+        if self.highest_token.is_none_or(|highest| token > highest) {
+            self.highest_token = Some(token);
         }
         if self.tokens.iter().all(|&(_, known)| known != token) {
             self.tokens.push((now, token));
         }
     }
 
-    fn write(&mut self, row: Row, request: u64) -> Option<StoreMessage> {
-        // A retry is refused like any other write (F-6): whoever sends it must learn that its reign is over.
-        if let Some(seen) = self.refuses(row.token) {
-            self.damage.refused += 1;
-            self.note(Row { outcome: Outcome::Refused, newer: Some(seen), ..row });
+    fn write(&mut self, entry: LedgerEntry, request: u64) -> Option<StoreMessage> {
+        // F-6: check the token before deduplicating, so that a stale leader's retry is rejected too.
+        if let Some(seen) = self.check_token(entry.token) {
+            self.stats.rejected += 1;
+            self.append_to_ledger(LedgerEntry { outcome: WriteOutcome::Rejected, newer_token: Some(seen), ..entry });
             return Some(StoreMessage::Fenced { request, seen });
         }
-        if self.answered.contains(&(row.writer, request)) {
-            self.note(Row { outcome: Outcome::Repeated, ..row });
-            return Some(StoreMessage::Accepted { request, newest: self.newest });
+        if self.recent_requests.contains(&(entry.writer, request)) {
+            self.append_to_ledger(LedgerEntry { outcome: WriteOutcome::Duplicate, ..entry });
+            return Some(StoreMessage::Accepted { request, latest: self.latest });
         }
-        if self.guard.fencing == Fencing::CheckThenApply {
-            // Two hands apply writes, a slow one and a quick one.
-            let takes = if self.checks.is_multiple_of(2) { SLOW_HAND } else { QUICK_HAND };
-            self.checks += 1;
-            self.checked.push((row.at + takes, request, row));
+        if self.config.fencing == FencingMode::CheckThenApply {
+            // Alternate between slow and fast applies so that writes get reordered.
+            let delay = if self.deferred_count.is_multiple_of(2) { SLOW_APPLY_DELAY } else { FAST_APPLY_DELAY };
+            self.deferred_count += 1;
+            self.pending_writes.push((entry.at + delay, request, entry));
             return None;
         }
-        Some(self.accept(row, request))
+        Some(self.accept(entry, request))
     }
 
-    fn accept(&mut self, row: Row, request: u64) -> StoreMessage {
-        let behind = self.accepted_highest;
-        let stale = matches!((row.token, behind), (Some(token), Some(highest)) if token < highest);
-        let victim = self.book(row.at, row.writer, row.number, row.finishes);
-        let outcome = match (stale, victim) {
-            (true, _) => Outcome::Stale,
-            (false, Some(_)) => Outcome::Overwrote,
-            (false, None) => Outcome::Accepted,
+    fn accept(&mut self, entry: LedgerEntry, request: u64) -> StoreMessage {
+        let previous_highest = self.highest_accepted;
+        let stale = matches!((entry.token, previous_highest), (Some(token), Some(highest)) if token < highest);
+        let conflict = self.apply_write(entry.at, entry.writer, entry.number, entry.finishes);
+        let outcome = match (stale, conflict) {
+            (true, _) => WriteOutcome::Stale,
+            (false, Some(_)) => WriteOutcome::Overwrote,
+            (false, None) => WriteOutcome::Accepted,
         };
-        self.damage.accepted += 1;
-        self.damage.corrupted += u64::from(outcome != Outcome::Accepted);
-        self.damage.stale += u64::from(outcome == Outcome::Stale);
-        if let (true, Some(token), Some(highest)) = (stale, row.token, self.accepted_highest) {
-            // With fencing off nothing was promised.
-            if self.guard.fencing != Fencing::Off {
-                self.went_back.get_or_insert((row.writer, token, highest));
+        self.stats.accepted += 1;
+        self.stats.corrupted += u64::from(outcome != WriteOutcome::Accepted);
+        self.stats.stale += u64::from(outcome == WriteOutcome::Stale);
+        if let (true, Some(token), Some(highest)) = (stale, entry.token, self.highest_accepted) {
+            // The invariant doesn't apply with fencing off.
+            if self.config.fencing != FencingMode::Off {
+                self.token_regression.get_or_insert((entry.writer, token, highest));
             }
         }
-        self.see(row.at, row.token);
-        self.accepted_highest = self.accepted_highest.max(row.token);
-        self.remember(row.writer, request);
-        let newer = behind.filter(|_| stale);
-        self.note(Row { outcome, victim, newer, ..row });
-        StoreMessage::Accepted { request, newest: self.newest }
+        self.observe_token(entry.at, entry.token);
+        self.highest_accepted = self.highest_accepted.max(entry.token);
+        self.remember_request(entry.writer, request);
+        let newer_token = previous_highest.filter(|_| stale);
+        self.append_to_ledger(LedgerEntry { outcome, conflict, newer_token, ..entry });
+        StoreMessage::Accepted { request, latest: self.latest }
     }
 
-    fn remember(&mut self, from: Place, request: u64) {
-        if self.answered.len() == REMEMBERED {
-            self.answered.pop_front();
+    fn remember_request(&mut self, from: ProcessId, request: u64) {
+        if self.recent_requests.len() == MAX_RETAINED {
+            self.recent_requests.pop_front();
         }
-        self.answered.push_back((from, request));
+        self.recent_requests.push_back((from, request));
     }
 
-    fn note(&mut self, row: Row) {
-        self.written += 1;
-        if self.rows.len() == REMEMBERED {
-            self.rows.pop_front();
+    fn append_to_ledger(&mut self, entry: LedgerEntry) {
+        self.entry_count += 1;
+        if self.ledger.len() == MAX_RETAINED {
+            self.ledger.pop_front();
         }
-        self.rows.push_back(row);
+        self.ledger.push_back(entry);
     }
 }

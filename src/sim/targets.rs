@@ -1,32 +1,35 @@
-//! Whom an act means that names a leader, a candidate or a follower instead of a node.
+//! Resolves an action's target, such as "the leader", to a process.
 
-use super::fault::Who;
+use super::fault::Target;
 use super::kernel::Kernel;
 use super::measures::Status;
-use super::place::Place;
+use super::place::ProcessId;
 use super::reign::Role;
 use super::time::Micros;
 
 impl Kernel {
-    /// The place that a target names now.
-    pub fn resolve(&self, who: Who) -> Option<Place> {
-        let alive = |slot: usize| self.statuses[slot] != Status::Down;
-        let nodes = 0..usize::from(self.census.nodes);
-        let role = |role: Role| nodes.clone().filter(move |&slot| alive(slot) && self.standings[slot].role == role);
-        let found = match who {
-            Who::At(place) => return self.census.contains(place).then_some(place),
-            Who::Leader => role(Role::Leader).max_by_key(|&slot| (self.standings[slot].reign, std::cmp::Reverse(slot))),
-            Who::OldLeader => {
-                let newest = self.resolve(Who::Leader)?;
-                let old = role(Role::Leader).filter(|&slot| self.census.place(slot) != newest);
-                old.min_by_key(|&slot| (self.standings[slot].reign, slot))
+    /// The process that `target` currently refers to.
+    pub fn resolve(&self, target: Target) -> Option<ProcessId> {
+        let is_alive = |slot: usize| self.statuses[slot] != Status::Down;
+        let nodes = 0..usize::from(self.topology.nodes);
+        let role =
+            |role: Role| nodes.clone().filter(move |&slot| is_alive(slot) && self.role_states[slot].role == role);
+        let found = match target {
+            Target::Process(process) => return self.topology.contains(process).then_some(process),
+            Target::Leader => {
+                role(Role::Leader).max_by_key(|&slot| (self.role_states[slot].term, std::cmp::Reverse(slot)))
             }
-            Who::Candidate => role(Role::Candidate).next(),
-            Who::Follower => role(Role::Follower).next(),
-            Who::Followed => {
+            Target::OldLeader => {
+                let newest = self.resolve(Target::Leader)?;
+                let old = role(Role::Leader).filter(|&slot| self.topology.process_at(slot) != newest);
+                old.min_by_key(|&slot| (self.role_states[slot].term, slot))
+            }
+            Target::Candidate => role(Role::Candidate).next(),
+            Target::Follower => role(Role::Follower).next(),
+            Target::MostFollowed => {
                 let followers = |slot: usize| {
-                    let place = Some(self.census.place(slot));
-                    nodes.clone().filter(|&other| alive(other) && self.standings[other].follows == place).count()
+                    let process = Some(self.topology.process_at(slot));
+                    nodes.clone().filter(|&other| is_alive(other) && self.role_states[other].leader == process).count()
                 };
                 nodes
                     .clone()
@@ -34,37 +37,42 @@ impl Kernel {
                     .max_by_key(|&slot| (followers(slot), std::cmp::Reverse(slot)))
             }
         };
-        found.map(|slot| self.census.place(slot))
+        found.map(|slot| self.topology.process_at(slot))
     }
 
-    /// Whom a target names that is to be woken: where a role is given that another node has by now, the one that was
-    /// last stopped in it.
-    pub fn resolve_stopped(&self, who: Who, status: Status) -> Option<Place> {
-        let stopped = (0..usize::from(self.census.nodes)).filter(|&slot| self.statuses[slot] == status);
-        let stopped =
-            stopped.map(|slot| (self.bodies[slot].since, self.bodies[slot].stopped_as, self.census.place(slot)));
-        self.resolve_past(who, stopped)
+    /// Resolves the target of a restart or resume. If another node has taken over the role, returns the node that most
+    /// recently stopped in that role.
+    pub fn resolve_stopped(&self, target: Target, status: Status) -> Option<ProcessId> {
+        let stopped = (0..usize::from(self.topology.nodes)).filter(|&slot| self.statuses[slot] == status);
+        let stopped = stopped.map(|slot| {
+            (self.runtimes[slot].status_since, self.runtimes[slot].role_when_stopped, self.topology.process_at(slot))
+        });
+        self.resolve_among(target, stopped)
     }
 
-    /// Whom a target names that is to be joined to the others again: the one that was last cut off in this role.
-    pub fn resolve_cut_off(&self, who: Who) -> Option<Place> {
-        let cut_off = self.network.cut_off.iter().enumerate();
-        self.resolve_past(who, cut_off.map(|(nth, &(place, role))| (nth as Micros, role, place)))
+    /// Resolves the target of a rejoin to the node that was most recently isolated in that role.
+    pub fn resolve_isolated(&self, target: Target) -> Option<ProcessId> {
+        let isolated = self.network.isolated.iter().enumerate();
+        self.resolve_among(target, isolated.map(|(nth, &(process, role))| (nth as Micros, role, process)))
     }
 
-    /// Whom a target names among these: since when each is there, what it was then, who it is.
-    fn resolve_past(&self, who: Who, there: impl Iterator<Item = (Micros, Role, Place)> + Clone) -> Option<Place> {
-        let now = self.resolve(who);
-        let role = match who {
-            Who::At(_) => return now,
-            Who::Candidate => Role::Candidate,
-            Who::Follower => Role::Follower,
-            Who::Leader | Who::OldLeader | Who::Followed => Role::Leader,
+    /// Resolves a target among stopped or isolated processes, given as (since, role at that time, process).
+    fn resolve_among(
+        &self,
+        target: Target,
+        affected: impl Iterator<Item = (Micros, Role, ProcessId)> + Clone,
+    ) -> Option<ProcessId> {
+        let current = self.resolve(target);
+        let role = match target {
+            Target::Process(_) => return current,
+            Target::Candidate => Role::Candidate,
+            Target::Follower => Role::Follower,
+            Target::Leader | Target::OldLeader | Target::MostFollowed => Role::Leader,
         };
-        if there.clone().any(|(.., place)| Some(place) == now) {
-            return now;
+        if affected.clone().any(|(.., process)| Some(process) == current) {
+            return current;
         }
-        let in_role = there.filter(|&(_, was, _)| was == role);
-        in_role.max_by_key(|&(since, ..)| since).map(|(.., place)| place).or(now)
+        let in_role = affected.filter(|&(_, past_role, _)| past_role == role);
+        in_role.max_by_key(|&(since, ..)| since).map(|(.., process)| process).or(current)
     }
 }

@@ -1,37 +1,37 @@
-//! What a step changed: the currency between engine and picture.
+//! Tracks what simulation steps changed, so that the renderer can update only those parts.
 
-/// The sum of what some steps changed.
+/// A summary of what one or more steps changed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Touched {
-    /// Bit s is set if the process in slot s was told something.
+pub struct Changes {
+    /// Bit `s` is set if the process in slot `s` was affected.
     pub slots: u64,
-    /// Messages were sent or arrived, or links changed.
+    /// A message was sent or delivered, or a link changed.
     pub network: bool,
-    /// Somebody's standing or status changed.
-    pub standings: bool,
-    /// The same, in more than its token: what the history shows as a change.
-    pub changes: bool,
-    /// A promise's verdict changed.
-    pub promises: bool,
-    /// How many steps and acts this sums up.
+    /// A process's role state or status changed.
+    pub role_states: bool,
+    /// Like `role_states`, but excludes changes to only the fencing token, which the history doesn't show.
+    pub leadership: bool,
+    /// An invariant's verdict changed.
+    pub verdicts: bool,
+    /// Number of steps and actions covered.
     pub steps: u32,
 }
 
-impl Touched {
-    pub fn everything() -> Touched {
-        Touched { slots: u64::MAX, network: true, standings: true, changes: true, promises: true, steps: 0 }
+impl Changes {
+    pub fn all() -> Changes {
+        Changes { slots: u64::MAX, network: true, role_states: true, leadership: true, verdicts: true, steps: 0 }
     }
 
-    pub fn add(&mut self, other: Touched) {
+    pub fn merge(&mut self, other: Changes) {
         self.slots |= other.slots;
         self.network |= other.network;
-        self.standings |= other.standings;
-        self.changes |= other.changes;
-        self.promises |= other.promises;
+        self.role_states |= other.role_states;
+        self.leadership |= other.leadership;
+        self.verdicts |= other.verdicts;
         self.steps += other.steps;
     }
 
-    pub fn has(&self, slot: usize) -> bool {
+    pub fn contains_slot(&self, slot: usize) -> bool {
         self.slots & 1 << slot != 0
     }
 }

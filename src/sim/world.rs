@@ -1,4 +1,5 @@
-//! One algorithm on every place: the only part of the world that depends on the family.
+//! `World` runs a protocol on every process, handling events and injected faults. It is the only part of the simulator
+//! whose state depends on the protocol.
 
 mod acts;
 mod lives;
@@ -6,278 +7,281 @@ mod simulation;
 mod steps;
 mod written;
 
-use super::disk::OwnDisk;
-use super::duty::Work;
+use super::disk::DiskConfig;
+use super::duty::WorkloadConfig;
 use super::effects::{EffectOf, Effects};
 use super::event::EventId;
-use super::fault::LinkWires;
+use super::fault::LinkConfig;
 use super::kernel::Kernel;
 use super::measures::Status;
 use super::message::Message;
-use super::network::Wires;
-use super::pauses::Pauses;
-use super::place::{Census, Place};
-use super::property::{Book, Promises, View};
-use super::protocol::{Disk, Protocol, Ticket};
-use super::queue::Item;
+use super::network::NetworkConfig;
+use super::pauses::PauseConfig;
+use super::place::{ProcessId, Topology};
+use super::property::{InvariantChecker, Verdicts, WorldView};
+use super::protocol::{Disk, Protocol, WriteId};
+use super::queue::QueueItem;
 use super::rule::Rule;
-use super::settings::{Settings, Value, WITHOUT};
-use super::store::{Guard, Job, Store};
+use super::settings::{DISABLED_RULES_KEY, Settings, Value};
+use super::store::{Job, Store, StoreConfig};
 use super::time::Micros;
-use super::touched::Touched;
+use super::touched::Changes;
 use std::collections::VecDeque;
 
-/// A message that leaves once a write is durable.
+/// A message that is held until a disk write is durable.
 #[derive(Clone, Debug)]
-struct Held<M> {
-    ticket: Ticket,
-    to: Place,
+struct HeldMessage<M> {
+    write_id: WriteId,
+    to: ProcessId,
     message: M,
     rule: Option<Rule>,
 }
 
-/// What a process asked for and has not got yet. Gone with a crash.
+/// A process's unfinished disk writes and the messages waiting on them. Lost in a crash.
 #[derive(Clone, Debug)]
-struct Desk<P: Protocol> {
-    /// With the step in which each was asked for.
-    writes: VecDeque<(Ticket, <P::Disk as Disk>::Record, EventId)>,
-    held: Vec<Held<P::Message>>,
-    /// Writes that became durable during a pause.
-    finished: VecDeque<Ticket>,
+struct PendingIo<P: Protocol> {
+    /// Pending writes, oldest first, each with the event that started it.
+    writes: VecDeque<(WriteId, <P::Disk as Disk>::Record, EventId)>,
+    held: Vec<HeldMessage<P::Message>>,
+    /// Writes that are durable but have not been reported to the paused process.
+    completed_while_paused: VecDeque<WriteId>,
 }
 
-impl<P: Protocol> Desk<P> {
-    fn new() -> Desk<P> {
-        Desk { writes: VecDeque::new(), held: Vec::new(), finished: VecDeque::new() }
+impl<P: Protocol> PendingIo<P> {
+    fn new() -> PendingIo<P> {
+        PendingIo { writes: VecDeque::new(), held: Vec::new(), completed_while_paused: VecDeque::new() }
     }
 
     fn clear(&mut self) {
         self.writes.clear();
         self.held.clear();
-        self.finished.clear();
+        self.completed_while_paused.clear();
     }
 }
 
-/// How a world starts.
+/// The initial configuration of a world.
 #[derive(Clone, Debug)]
-pub struct Opening<P: Protocol> {
+pub struct WorldConfig<P: Protocol> {
     pub nodes: u8,
     pub seed: u64,
-    pub wires: Wires,
-    pub pauses: Pauses,
-    pub work: Work,
-    pub guard: Guard,
+    pub network: NetworkConfig,
+    pub pauses: PauseConfig,
+    pub workload: WorkloadConfig,
+    pub store: StoreConfig,
     pub settings: P::Settings,
-    /// Settings of single places that differ.
-    pub own_settings: Vec<(Place, P::Settings)>,
-    /// Disks that are not empty.
-    pub disks: Vec<(Place, P::Disk)>,
-    /// Disks with a speed of their own.
-    pub own_disks: Vec<(Place, OwnDisk)>,
-    /// Places that are down at first.
-    pub down: Vec<Place>,
-    /// Directed links with wires of their own: from, to, how.
-    pub links: Vec<(Place, Place, LinkWires)>,
+    /// Per-process replacements for `settings`.
+    pub setting_overrides: Vec<(ProcessId, P::Settings)>,
+    /// Initial disk contents. Unlisted disks start empty.
+    pub disks: Vec<(ProcessId, P::Disk)>,
+    /// Per-process disk latency overrides.
+    pub disk_configs: Vec<(ProcessId, DiskConfig)>,
+    /// Processes that start out crashed.
+    pub down: Vec<ProcessId>,
+    /// Overrides for directed links, as (from, to, config).
+    pub links: Vec<(ProcessId, ProcessId, LinkConfig)>,
 }
 
-impl<P: Protocol> Opening<P> {
-    pub fn new(nodes: u8, seed: u64, settings: P::Settings) -> Opening<P> {
-        Opening {
+impl<P: Protocol> WorldConfig<P> {
+    pub fn new(nodes: u8, seed: u64, settings: P::Settings) -> WorldConfig<P> {
+        WorldConfig {
             nodes,
             seed,
-            wires: Wires::default(),
-            pauses: Pauses::default(),
-            work: Work::default(),
-            guard: Guard::default(),
+            network: NetworkConfig::default(),
+            pauses: PauseConfig::default(),
+            workload: WorkloadConfig::default(),
+            store: StoreConfig::default(),
             settings,
-            own_settings: Vec::new(),
+            setting_overrides: Vec::new(),
             disks: Vec::new(),
-            own_disks: Vec::new(),
+            disk_configs: Vec::new(),
             down: Vec::new(),
             links: Vec::new(),
         }
     }
 }
 
+/// A simulated cluster running protocol `P`.
 #[derive(Clone, Debug)]
 pub struct World<P: Protocol> {
     kernel: Kernel,
-    opening: Opening<P>,
+    config: WorldConfig<P>,
     settings: Vec<P::Settings>,
     processes: Vec<Option<P>>,
     disks: Vec<P::Disk>,
-    lives: Vec<u32>,
-    desks: Vec<Desk<P>>,
-    /// Contents of flights, under the flights' numbers.
-    mail: Vec<Option<P::Message>>,
-    promises: P::Promises,
-    book: Book,
-    judging: bool,
+    incarnations: Vec<u32>,
+    pending_io: Vec<PendingIo<P>>,
+    /// Message payloads, by flight index.
+    payloads: Vec<Option<P::Message>>,
+    checker: P::Checker,
+    verdicts: Verdicts,
+    checks_enabled: bool,
     effects: Vec<EffectOf<P>>,
-    instant: VecDeque<Ticket>,
+    instant_writes: VecDeque<WriteId>,
 }
 
 impl<P: Protocol> World<P> {
-    pub fn new(opening: Opening<P>) -> World<P> {
-        let census = Census { nodes: opening.nodes, servers: P::servers(&opening.settings) };
-        let kinds = P::Message::KINDS.len();
+    pub fn new(config: WorldConfig<P>) -> World<P> {
+        let topology = Topology { nodes: config.nodes, servers: P::server_count(&config.settings) };
+        let kind_count = P::Message::KINDS.len();
         let mut world = World {
-            kernel: Kernel::new(census, opening.wires, opening.pauses, opening.seed, kinds),
+            kernel: Kernel::new(topology, config.network, config.pauses, config.seed, kind_count),
             settings: Vec::new(),
             processes: Vec::new(),
             disks: Vec::new(),
-            lives: Vec::new(),
-            desks: Vec::new(),
-            mail: Vec::new(),
-            promises: P::Promises::default(),
-            book: Book::new(P::Promises::LIST, false),
-            judging: true,
+            incarnations: Vec::new(),
+            pending_io: Vec::new(),
+            payloads: Vec::new(),
+            checker: P::Checker::default(),
+            verdicts: Verdicts::new(P::Checker::INVARIANTS, false),
+            checks_enabled: true,
             effects: Vec::new(),
-            instant: VecDeque::new(),
-            opening,
+            instant_writes: VecDeque::new(),
+            config,
         };
-        world.open();
+        world.initialize();
         world
     }
 
-    /// Fills the places as the opening says and boots them.
-    fn open(&mut self) {
-        let census = self.kernel.census;
-        self.kernel.network.wires = self.opening.wires;
-        self.kernel.pauses = self.opening.pauses;
-        for &(from, to, wires) in &self.opening.links {
-            self.kernel.network.link_mut(from, to).wires = wires;
+    /// Applies the initial configuration and starts the processes.
+    fn initialize(&mut self) {
+        let topology = self.kernel.topology;
+        self.kernel.network.config = self.config.network;
+        self.kernel.pauses = self.config.pauses;
+        for &(from, to, link) in &self.config.links {
+            self.kernel.network.link_mut(from, to).overrides = link;
         }
-        for &(place, disk) in &self.opening.own_disks {
-            self.kernel.bodies[census.slot(place)].disk = disk;
+        for &(process, disk) in &self.config.disk_configs {
+            self.kernel.runtimes[topology.slot(process)].disk = disk;
         }
         self.settings.clear();
-        self.settings.resize(census.processes(), self.opening.settings.clone());
-        for (place, settings) in &self.opening.own_settings {
-            self.settings[census.slot(*place)] = settings.clone();
+        self.settings.resize(topology.process_count(), self.config.settings.clone());
+        for (process, settings) in &self.config.setting_overrides {
+            self.settings[topology.slot(*process)] = settings.clone();
         }
-        self.kernel.taken_out = 0;
-        (0..self.settings.len()).for_each(|slot| self.note_taken_out(slot));
+        self.kernel.disabled_rules = 0;
+        (0..self.settings.len()).for_each(|slot| self.record_disabled_rules(slot));
         self.disks.clear();
-        self.disks.resize(census.processes(), P::Disk::default());
-        for (place, disk) in &self.opening.disks {
-            self.disks[census.slot(*place)] = disk.clone();
+        self.disks.resize(topology.process_count(), P::Disk::default());
+        for (process, disk) in &self.config.disks {
+            self.disks[topology.slot(*process)] = disk.clone();
         }
         self.processes.clear();
-        self.processes.resize(census.processes(), None);
-        self.lives.clear();
-        self.lives.resize(census.processes(), 0);
-        for desk in &mut self.desks {
-            desk.clear();
+        self.processes.resize(topology.process_count(), None);
+        self.incarnations.clear();
+        self.incarnations.resize(topology.process_count(), 0);
+        for io in &mut self.pending_io {
+            io.clear();
         }
-        self.desks.resize_with(census.processes(), Desk::new);
-        self.mail.clear();
-        self.promises = P::Promises::default();
-        self.kernel.work = self.opening.work;
-        self.kernel.store = Store::new(self.opening.guard, self.opening.work.job);
-        self.kernel.has_tokens = P::has_tokens(&self.opening.settings);
-        let compares_tokens = self.kernel.has_tokens || self.opening.guard.grants_tokens;
-        self.book.reset(P::Promises::LIST, self.opening.work.job != Job::None && compares_tokens);
-        for slot in 0..census.processes() {
-            let place = census.place(slot);
-            if !self.opening.down.contains(&place) {
+        self.pending_io.resize_with(topology.process_count(), PendingIo::new);
+        self.payloads.clear();
+        self.checker = P::Checker::default();
+        self.kernel.workload = self.config.workload;
+        self.kernel.store = Store::new(self.config.store, self.config.workload.job);
+        self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.config.settings);
+        let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
+        self.verdicts.reset(P::Checker::INVARIANTS, self.config.workload.job != Job::None && compares_tokens);
+        for slot in 0..topology.process_count() {
+            let process = topology.process_at(slot);
+            if !self.config.down.contains(&process) {
                 self.boot(slot);
-                self.kernel.touched.steps += 1;
-                self.judge(slot);
+                self.kernel.changes.steps += 1;
+                self.after_event(slot);
             }
         }
-        self.settle_queue();
+        self.drop_stale_entries();
     }
 
-    /// A run with a rule taken out remains one, even if the rule comes back.
-    fn note_taken_out(&mut self, slot: usize) {
+    /// Records a process's disabled rules. They stay recorded for the run even if they are enabled again.
+    fn record_disabled_rules(&mut self, slot: usize) {
         if !P::Settings::SWITCHES.is_empty()
-            && let Value::Count(bits) = self.settings[slot].value(WITHOUT)
+            && let Value::Count(bits) = self.settings[slot].value(DISABLED_RULES_KEY)
         {
-            self.kernel.taken_out |= bits;
+            self.kernel.disabled_rules |= bits;
         }
     }
 
-    /// A process, if it is not crashed.
-    pub fn process(&self, place: Place) -> Option<&P> {
-        self.processes[self.kernel.census.slot(place)].as_ref()
+    /// A process's protocol state, or `None` if it is down.
+    pub fn process(&self, process: ProcessId) -> Option<&P> {
+        self.processes[self.kernel.topology.slot(process)].as_ref()
     }
 
-    pub fn disk(&self, place: Place) -> &P::Disk {
-        &self.disks[self.kernel.census.slot(place)]
+    pub fn disk(&self, process: ProcessId) -> &P::Disk {
+        &self.disks[self.kernel.topology.slot(process)]
     }
 
-    /// Calls a process with hands to ask for things, then carries those out.
-    fn tell(&mut self, slot: usize, handle: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
-        self.call(slot, handle);
-        self.carry_out(slot);
+    /// Calls a protocol handler and applies the effects that it requests.
+    fn dispatch(&mut self, slot: usize, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
+        self.call_handler(slot, handler);
+        self.apply_effects(slot);
     }
 
-    fn call(&mut self, slot: usize, handle: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
-        let Some(process) = self.processes[slot].as_mut() else { return };
+    fn call_handler(&mut self, slot: usize, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
+        let Some(instance) = self.processes[slot].as_mut() else { return };
         let now = self.kernel.local_now(slot);
-        let body = &mut self.kernel.bodies[slot];
+        let runtime = &mut self.kernel.runtimes[slot];
         let mut fx = Effects {
-            me: self.kernel.census.place(slot),
-            census: self.kernel.census,
+            me: self.kernel.topology.process_at(slot),
+            topology: self.kernel.topology,
             settings: &self.settings[slot],
             now,
-            chance: &mut body.choice,
-            running: self.kernel.timers.running(slot),
-            tickets: &mut body.tickets,
+            rng: &mut runtime.protocol_rng,
+            running_timers: self.kernel.timers.running_mask_mut(slot),
+            write_count: &mut runtime.write_count,
             out: &mut self.effects,
         };
-        handle(process, &mut fx);
+        handler(instance, &mut fx);
     }
 
-    /// The promises, after an event that touched this place.
-    fn judge(&mut self, slot: usize) {
-        self.kernel.touched.slots |= 1 << slot;
-        self.note_standing(slot);
-        self.note_members(slot);
-        if self.judging {
-            self.with_view(|promises, view, book, census| promises.check(view, census.place(slot), book));
+    /// Updates the role state and membership and checks the invariants after an event at this process.
+    fn after_event(&mut self, slot: usize) {
+        self.kernel.changes.slots |= 1 << slot;
+        self.update_role_state(slot);
+        self.update_members(slot);
+        if self.checks_enabled {
+            self.with_view(|checker, view, verdicts, topology| {
+                checker.check(view, topology.process_at(slot), verdicts)
+            });
         }
     }
 
-    /// The store's own promise, after something reached it.
-    fn judge_store(&mut self) {
-        if self.judging && self.book.properties.len() > P::Promises::LIST.len() {
-            self.book.now = self.kernel.now;
-            self.book.event = self.kernel.events.saturating_sub(1);
-            let index = P::Promises::LIST.len();
-            if self.kernel.store.guard.fencing == super::store::Fencing::Off {
-                self.book.suspended(index, "fencing_is_off");
-            } else if self.kernel.store.went_back.is_none() {
-                self.book.resumed(index);
+    /// Checks that the store has not accepted a stale fencing token.
+    fn check_store_invariant(&mut self) {
+        if self.checks_enabled && self.verdicts.statuses.len() > P::Checker::INVARIANTS.len() {
+            self.verdicts.now = self.kernel.now;
+            self.verdicts.event = self.kernel.event_count.saturating_sub(1);
+            let index = P::Checker::INVARIANTS.len();
+            if self.kernel.store.config.fencing == super::store::FencingMode::Off {
+                self.verdicts.suspend(index, "fencing_is_off");
+            } else if self.kernel.store.token_regression.is_none() {
+                self.verdicts.resume(index);
             }
-            self.book.checked(index);
-            if let Some((writer, token, highest)) = self.kernel.store.went_back {
-                self.book.broken(index, [Some(writer), None], [token.number, highest.number, 0]);
+            self.verdicts.record_check(index);
+            if let Some((writer, token, highest)) = self.kernel.store.token_regression {
+                self.verdicts.record_violation(index, [Some(writer), None], [token.number, highest.number, 0]);
             }
-            self.kernel.touched.promises |= std::mem::take(&mut self.book.changed);
+            self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
         }
     }
 
-    fn with_view(&mut self, look: impl FnOnce(&mut P::Promises, &View<'_, P>, &mut Book, Census)) {
-        self.book.now = self.kernel.now;
-        self.book.event = self.kernel.events.saturating_sub(1);
-        let census = self.kernel.census;
-        let view = View {
+    fn with_view(&mut self, check: impl FnOnce(&mut P::Checker, &WorldView<'_, P>, &mut Verdicts, Topology)) {
+        self.verdicts.now = self.kernel.now;
+        self.verdicts.event = self.kernel.event_count.saturating_sub(1);
+        let topology = self.kernel.topology;
+        let view = WorldView {
             now: self.kernel.now,
-            census,
+            topology,
             processes: &self.processes,
             disks: &self.disks,
-            lives: &self.lives,
+            incarnations: &self.incarnations,
             settings: &self.settings,
             kernel: &self.kernel,
         };
-        look(&mut self.promises, &view, &mut self.book, census);
-        self.kernel.touched.promises |= std::mem::take(&mut self.book.changed);
+        check(&mut self.checker, &view, &mut self.verdicts, topology);
+        self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
     }
 
-    /// Drops entries at the head of the queue that mean nothing any more, so that what is next really happens.
-    fn settle_queue(&mut self) {
+    /// Pops obsolete entries from the front of the queue, so that the next entry is a real event.
+    fn drop_stale_entries(&mut self) {
         while let Some(entry) = self.kernel.queue.peek() {
             let (at, item) = (entry.at, entry.item);
             if self.is_live(at, item) {
@@ -287,42 +291,44 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn is_live(&mut self, at: Micros, item: Item) -> bool {
+    fn is_live(&mut self, at: Micros, item: QueueItem) -> bool {
         match item {
-            Item::Arrival { flight } => {
+            QueueItem::Arrival { flight } => {
                 let flight = &self.kernel.flights[flight as usize];
-                flight.state == super::flights::FlightState::Flying && flight.arrives_at == at
+                flight.state == super::flights::FlightState::InFlight && flight.arrives_at == at
             }
-            Item::Timer { slot, timer } => {
+            QueueItem::Timer { slot, timer } => {
                 let slot = usize::from(slot);
                 if !self.kernel.timers.is_due(slot, timer, at, &mut self.kernel.queue) {
                     return false;
                 }
                 if self.kernel.statuses[slot] == Status::Paused {
-                    self.kernel.timers.wait_paused(slot, timer);
+                    self.kernel.timers.defer_while_paused(slot, timer);
                     return false;
                 }
                 true
             }
-            Item::Saved { slot, life } => {
-                self.kernel.bodies[usize::from(slot)].life == life && self.processes[usize::from(slot)].is_some()
+            QueueItem::DiskWrite { slot, incarnation } => {
+                self.kernel.runtimes[usize::from(slot)].incarnation == incarnation
+                    && self.processes[usize::from(slot)].is_some()
             }
-            Item::PauseBegins { slot, nth } => {
+            QueueItem::PauseStart { slot, generation } => {
                 let slot = usize::from(slot);
                 let is_up = self.kernel.statuses[slot] == Status::Up;
-                self.kernel.bodies[slot].pauses == nth && is_up && self.kernel.pauses.every > 0
+                self.kernel.runtimes[slot].pause_generation == generation && is_up && self.kernel.pauses.interval > 0
             }
-            Item::PauseEnds { slot, nth } => {
+            QueueItem::PauseEnd { slot, generation } => {
                 let slot = usize::from(slot);
-                self.kernel.bodies[slot].pauses == nth && self.kernel.statuses[slot] == Status::Paused
+                self.kernel.runtimes[slot].pause_generation == generation
+                    && self.kernel.statuses[slot] == Status::Paused
             }
-            Item::StoreApplies => self.kernel.store.waiting() > 0,
-            Item::Duty { slot, turn } => self.kernel.is_duty_live(usize::from(slot), turn),
-            Item::LinkChanged { slot, peer, up } => {
+            QueueItem::StoreApply => self.kernel.store.pending_count() > 0,
+            QueueItem::Workload { slot, generation } => self.kernel.is_worker_item_live(usize::from(slot), generation),
+            QueueItem::LinkChanged { slot, peer, up } => {
                 let slot = usize::from(slot);
                 if self.kernel.statuses[slot] == Status::Paused {
-                    let body = &mut self.kernel.bodies[slot];
-                    body.unnoticed.push_back((body.inbox.len(), peer, up));
+                    let runtime = &mut self.kernel.runtimes[slot];
+                    runtime.pending_link_changes.push_back((runtime.inbox.len(), peer, up));
                     return false;
                 }
                 self.processes[slot].is_some()
@@ -330,10 +336,10 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn finish(&mut self) -> Touched {
-        self.settle_queue();
-        let mut touched = std::mem::take(&mut self.kernel.touched);
-        touched.steps = 1;
-        touched
+    fn finish_step(&mut self) -> Changes {
+        self.drop_stale_entries();
+        let mut changes = std::mem::take(&mut self.kernel.changes);
+        changes.steps = 1;
+        changes
     }
 }

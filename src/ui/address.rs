@@ -1,155 +1,154 @@
-//! The address in the browser: what it asks for, and keeping it true. All of it is in the fragment.
+//! Reads and writes the browser's URL and history entries. The app keeps its whole route in the URL fragment.
 
 use crate::scenarios::algorithm::Algorithm;
-use crate::share::address::{Address, Page, Problem, Run};
+use crate::share::address::{AppRoute, Page, RouteError, RunSpec};
 use crate::ui::bookmark;
-use crate::ui::parts::{self, Missing, part};
+use crate::ui::parts::{self, ChunkLoadError, part};
 use leptos::prelude::*;
 use std::cell::RefCell;
 use web_sys::Storage;
 
-/// What the address asks for; short forms before the fragment (`?alg=raft&n=3`) count too.
-pub fn read() -> Address {
+/// Parses the current URL, including query parameters before the fragment (`?alg=raft&n=3`).
+pub fn current_route() -> AppRoute {
     let search = window().location().search().unwrap_or_default();
-    let mut address = Address::read(&format!("{search}{}", hash()));
-    if let Some(code) = address.view.language.take_if(|code| !super::languages::is_available(code)) {
-        address.problems.push(Problem::unknown("lang", &code, "en"));
+    let mut route = AppRoute::parse(&format!("{search}{}", hash()));
+    if let Some(code) = route.view.language.take_if(|code| !super::languages::is_available(code)) {
+        route.errors.push(RouteError::invalid_parameter("lang", &code, "en"));
     }
-    address
+    route
 }
 
-/// Whether a visit begins with the running cluster that everybody meets: most do.
-pub fn asks_for_nothing() -> bool {
+/// Whether the URL asks only for the default run, as it does on most visits.
+pub fn is_default_route() -> bool {
     let search = window().location().search().unwrap_or_default();
     search.is_empty() && matches!(hash().as_str(), "" | "#" | "#/" | "#/play" | "#/play/" | "#/play/raft")
 }
 
-/// Engines that have to be fetched before an address can be read to its end.
-pub enum Lacking {
-    One(Algorithm),
-    /// The run may take rules out of the first family, or change its members.
-    Rules,
-    /// The link cannot be read yet, and does not say outside itself of what family it is.
-    Any,
+/// An engine chunk that must be loaded before a route can be fully parsed.
+pub enum MissingEngine {
+    Protocol(Algorithm),
+    /// The default protocol's full engine, which can disable rules and change membership.
+    Full,
+    /// The link can't be decoded yet, and the rest of the URL doesn't name its protocol.
+    AllProtocols,
 }
 
-impl Lacking {
-    pub fn of(address: &Address) -> Option<Lacking> {
-        let algorithm = match &address.page {
+impl MissingEngine {
+    pub fn for_route(route: &AppRoute) -> Option<MissingEngine> {
+        let algorithm = match &route.page {
             Page::Play(run) | Page::Embed(run) => run.algorithm(),
-            // These pages fetch all families.
+            // These pages load every protocol anyway.
             Page::Compare(..) | Page::Learn { .. } | Page::Lab(_) | Page::Logs => return None,
         };
-        if !algorithm.is_here() {
-            return Some(Lacking::One(algorithm));
+        if !algorithm.is_loaded() {
+            return Some(MissingEngine::Protocol(algorithm));
         }
-        let is_whole = !algorithm.switches().is_empty();
-        if let Page::Play(Run::New(setup)) | Page::Embed(Run::New(setup)) = &address.page
-            && !is_whole
+        let has_full_engine = !algorithm.switches().is_empty();
+        if let Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) = &route.page
+            && !has_full_engine
             && !parts::can_play(&setup.scenario)
         {
-            return Some(Lacking::Rules);
+            return Some(MissingEngine::Full);
         }
-        if matches!(address.page, Page::Play(_)) && !is_whole && bookmark::is_beyond_this_engine() {
-            return Some(Lacking::Rules);
+        if matches!(route.page, Page::Play(_)) && !has_full_engine && bookmark::needs_full_engine() {
+            return Some(MissingEngine::Full);
         }
-        let is_unread = address.problems.iter().any(|problem| matches!(problem, Problem::Link(_)));
-        if is_unread && !is_whole {
-            return Some(Lacking::Rules);
+        let has_unparsed_link = route.errors.iter().any(|error| matches!(error, RouteError::Link(_)));
+        if has_unparsed_link && !has_full_engine {
+            return Some(MissingEngine::Full);
         }
-        (is_unread && !Algorithm::all().all(Algorithm::is_here)).then_some(Lacking::Any)
+        (has_unparsed_link && !Algorithm::all().all(Algorithm::is_loaded)).then_some(MissingEngine::AllProtocols)
     }
 
-    pub async fn fetch(self) -> Result<(), Missing> {
+    pub async fn load(self) -> Result<(), ChunkLoadError> {
         match self {
-            Lacking::One(algorithm) => parts::family(algorithm).await,
-            Lacking::Rules => parts::rules().await,
-            Lacking::Any => parts::all_families().await,
+            MissingEngine::Protocol(algorithm) => parts::family(algorithm).await,
+            MissingEngine::Full => parts::rules().await,
+            MissingEngine::AllProtocols => parts::load_all_protocols().await,
         }
     }
 }
 
 part! { address:
-    fn lacking() -> Option<Lacking> {
-        catch_up();
-        Lacking::of(&read())
+    fn next_missing_engine() -> Option<MissingEngine> {
+        apply_deferred_state();
+        MissingEngine::for_route(&current_route())
     }
 }
 
-/// Fetches the engines without which the address cannot be read.
-pub async fn engines() -> Result<(), Missing> {
-    while let Some(lacking) = lacking().await? {
-        lacking.fetch().await?;
+/// Loads every engine that is needed to parse the current URL.
+pub async fn load_engines() -> Result<(), ChunkLoadError> {
+    while let Some(missing) = next_missing_engine().await? {
+        missing.load().await?;
     }
     Ok(())
 }
 
 thread_local! {
-    /// The fragment that is open, or was written for what is open.
-    static OPEN: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The fragment that the current run was opened from or last saved to.
+    static ACTIVE_FRAGMENT: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// The fragment in the address, with its `#`.
+/// The URL fragment, including the `#`.
 pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// What the address asks for is being opened: from now on it may be kept true.
-pub fn note_open() {
-    OPEN.set(Some(hash()));
+/// Records that the current URL is the one being shown, which allows autosave to overwrite it.
+pub fn mark_active() {
+    ACTIVE_FRAGMENT.set(Some(hash()));
 }
 
-/// Whether the address says what is open, or asked for it.
-pub fn is_written() -> bool {
-    OPEN.with_borrow(Option::is_some)
+/// Whether the current run was opened from a URL or has been saved to one.
+pub fn has_active_fragment() -> bool {
+    ACTIVE_FRAGMENT.with_borrow(Option::is_some)
 }
 
-/// Whether somebody has put another address in, whose run is still on its way.
-pub fn is_ahead() -> bool {
-    OPEN.with_borrow(|open| open.as_ref().map_or_else(|| !asks_for_nothing(), |open| *open != hash()))
+/// Whether the URL has changed to a run that is still loading.
+pub fn is_navigation_pending() -> bool {
+    ACTIVE_FRAGMENT
+        .with_borrow(|active| active.as_ref().map_or_else(|| !is_default_route(), |active| *active != hash()))
 }
 
-/// The address says again what is open: what it asked for cannot be had.
-pub fn put_back() {
-    let open = OPEN.with_borrow(|open| open.clone().unwrap_or_default());
-    // Where the browser went back to a run, that one keeps its entry.
-    let is_kept = window().history().is_ok_and(|history| history.state().is_ok_and(|state| state.is_string()));
-    if is_kept { push(&open) } else { put(&open) }
+/// Restores the URL of the current run after a navigation has failed.
+pub fn revert() {
+    let active = ACTIVE_FRAGMENT.with_borrow(|active| active.clone().unwrap_or_default());
+    // If the user went back to a saved run, don't overwrite that history entry.
+    let has_saved_state = window().history().is_ok_and(|history| history.state().is_ok_and(|state| state.is_string()));
+    if has_saved_state { push(&active) } else { replace(&active) }
 }
 
-/// Puts a fragment into the address, in place of everything after the path, without adding to the browser's history.
-pub fn put(fragment: &str) {
-    put_with(fragment, "");
+/// Replaces everything after the URL's path with `fragment`, without adding a history entry.
+pub fn replace(fragment: &str) {
+    replace_with_state(fragment, "");
 }
 
-/// The same, with what is to be found when the browser comes back to this entry of its history.
-pub fn put_with(fragment: &str, kept: &str) {
+/// Replaces the URL fragment and stores `state` in the current history entry.
+pub fn replace_with_state(fragment: &str, state: &str) {
     let path = window().location().pathname().unwrap_or_default() + fragment;
     if let Ok(history) = window().history() {
-        // A browser may find it too much to keep.
-        if history.replace_state_with_url(&kept.into(), "", Some(&path)).is_err() {
+        // The browser may reject state that is too large.
+        if history.replace_state_with_url(&state.into(), "", Some(&path)).is_err() {
             let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&path));
         }
     }
-    note_open();
+    mark_active();
 }
 
-/// Adds an entry to the browser's history.
+/// Adds a history entry with this fragment.
 pub fn push(fragment: &str) {
     let path = window().location().pathname().unwrap_or_default() + fragment;
     if let Ok(history) = window().history() {
         let _ = history.push_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&path));
     }
-    note_open();
+    mark_active();
 }
 
-// ---- entries that were left too soon ---------------------------------------------------------------------------
+/// Prefix of the session storage keys that `defer_state` writes. The history entry's fragment follows it.
+const DEFERRED_KEY_PREFIX: &str = "conclave.left";
 
-/// Begins the name under which the tab keeps what an entry of the browser's history was to say; the fragment that it says follows.
-const LEFT: &str = "conclave.left";
-
-/// This entry is ours from now on, even if it is left before anything is put into it.
-pub fn claim() {
+/// Marks the current history entry as the app's own, in case the user leaves it before its state is saved.
+pub fn claim_entry() {
     if let Ok(history) = window().history()
         && history.state().is_ok_and(|state| state.is_null())
     {
@@ -157,44 +156,44 @@ pub fn claim() {
     }
 }
 
-/// The entry that is open is left, or about to be, and can no longer be written to. When the browser comes back to it, it says
-/// this: a fragment, and in further lines whatever else is to be found there.
-pub fn leave(kept: &str) {
-    let open = OPEN.with_borrow(Clone::clone);
-    if let (Some(open), Ok(Some(storage))) = (open, window().session_storage()) {
-        remember(&storage, &format!("{LEFT}{open}"), kept);
+/// Saves the state of a history entry that can no longer be written because the user is leaving it. The first line of
+/// `state` is the entry's new fragment. `apply_deferred_state` applies it if the user returns.
+pub fn defer_state(state: &str) {
+    let active = ACTIVE_FRAGMENT.with_borrow(Clone::clone);
+    if let (Some(active), Ok(Some(storage))) = (active, window().session_storage()) {
+        store_with_eviction(&storage, &format!("{DEFERRED_KEY_PREFIX}{active}"), state);
     }
 }
 
-/// Keeps a text in the tab. Where there is no room, what other entries were to say makes way.
-pub fn remember(storage: &Storage, name: &str, text: &str) {
-    if storage.set_item(name, text).is_ok() {
+/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again.
+pub fn store_with_eviction(storage: &Storage, key: &str, text: &str) {
+    if storage.set_item(key, text).is_ok() {
         return;
     }
-    let names = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok().flatten());
-    for old in names.filter(|name| name.starts_with(LEFT)).collect::<Vec<_>>() {
-        let _ = storage.remove_item(&old);
+    let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok().flatten());
+    for old_key in keys.filter(|key| key.starts_with(DEFERRED_KEY_PREFIX)).collect::<Vec<_>>() {
+        let _ = storage.remove_item(&old_key);
     }
-    let _ = storage.set_item(name, text);
+    let _ = storage.set_item(key, text);
 }
 
-/// Brings an entry up to date that the browser came back to. What is open stays open until somebody opens what it says.
-pub fn catch_up() {
+/// Updates the current history entry with the state that `defer_state` saved for it. Does not open its run.
+pub fn apply_deferred_state() {
     let Ok(history) = window().history() else { return };
-    // Another entry may have the same address, and begin anew.
+    // A fresh entry with the same URL must start from scratch.
     if !history.state().is_ok_and(|state| state.is_string()) {
         return;
     }
-    let name = format!("{LEFT}{}", hash());
+    let key = format!("{DEFERRED_KEY_PREFIX}{}", hash());
     let Ok(Some(storage)) = window().session_storage() else { return };
-    if let Ok(Some(kept)) = storage.get_item(&name) {
-        let _ = storage.remove_item(&name);
-        let path = window().location().pathname().unwrap_or_default() + kept.lines().next().unwrap_or_default();
-        let _ = history.replace_state_with_url(&kept.as_str().into(), "", Some(&path));
+    if let Ok(Some(state)) = storage.get_item(&key) {
+        let _ = storage.remove_item(&key);
+        let path = window().location().pathname().unwrap_or_default() + state.lines().next().unwrap_or_default();
+        let _ = history.replace_state_with_url(&state.as_str().into(), "", Some(&path));
     }
 }
 
-/// What was put beside the present entry.
-pub fn kept() -> Option<String> {
-    window().history().ok()?.state().ok()?.as_string().filter(|kept| !kept.is_empty())
+/// The state stored in the current history entry.
+pub fn history_state() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string().filter(|state| !state.is_empty())
 }

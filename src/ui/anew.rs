@@ -1,4 +1,4 @@
-//! Loading the page anew for what its address asks now, where its server answers. Else what is open stays, and says why.
+//! Reloads the web app for a new URL. If the server is unreachable, keeps the current page and shows a notice.
 
 use crate::ui::address;
 use crate::ui::piece::html;
@@ -10,55 +10,53 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Response;
 
-/// A server that is silent for longer, in milliseconds, does not answer.
-const PATIENCE: i32 = 8_000;
+const SERVER_TIMEOUT_MS: i32 = 8_000;
 
-/// Long enough to read, in milliseconds.
-const SHOWN_FOR: u32 = 8_000;
+const NOTICE_DURATION_MS: u32 = 8_000;
 
 thread_local! {
-    /// Several listeners may ask for the same.
-    static IS_ASKED: Cell<bool> = const { Cell::new(false) };
+    /// Prevents duplicate checks when several listeners request a reload.
+    static IS_PENDING: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn load_anew() {
-    if IS_ASKED.replace(true) {
+pub fn reload_if_online() {
+    if IS_PENDING.replace(true) {
         return;
     }
     spawn_local(async {
-        let is_there = does_server_answer().await;
-        IS_ASKED.set(false);
-        if is_there {
+        let is_reachable = is_server_reachable().await;
+        IS_PENDING.set(false);
+        if is_reachable {
             let _ = window().location().reload();
         } else {
-            address::put_back();
-            say_why();
+            address::revert();
+            show_offline_notice();
         }
     });
 }
 
-/// A browser that finds nobody puts a page of its own in place of this one.
-async fn does_server_answer() -> bool {
+/// Checked before reloading, because a failed reload replaces the app with the browser's error page.
+async fn is_server_reachable() -> bool {
     let location = window().location();
     // A page opened from disk needs no server.
     if !location.protocol().is_ok_and(|protocol| protocol.starts_with("http")) {
         return true;
     }
-    // Not out of a cache.
-    let page = format!("{}?{}", location.pathname().unwrap_or_default(), Date::now());
-    let late = Promise::new(&mut |done, _| {
-        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&done, PATIENCE);
+    // The timestamp bypasses caches.
+    let url = format!("{}?{}", location.pathname().unwrap_or_default(), Date::now());
+    let timeout = Promise::new(&mut |resolve, _| {
+        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, SERVER_TIMEOUT_MS);
     });
-    let first = Promise::race(&Array::of2(&window().fetch_with_str(&page), &late));
-    let answer = JsFuture::from(first).await.ok().and_then(|answer| answer.dyn_into::<Response>().ok());
-    answer.is_some_and(|answer| answer.ok())
+    let first = Promise::race(&Array::of2(&window().fetch_with_str(&url), &timeout));
+    let response = JsFuture::from(first).await.ok().and_then(|response| response.dyn_into::<Response>().ok());
+    response.is_some_and(|response| response.ok())
 }
 
-fn say_why() {
-    let note =
+fn show_offline_notice() {
+    let notice =
         html("p", "notice").with("role", "alert").with("style", "position:fixed").text(t!("notice-server-unreachable"));
     if let Some(body) = document().body() {
-        let _ = body.append_child(note.element());
+        let _ = body.append_child(notice.element());
     }
-    Timeout::new(SHOWN_FOR, move || note.element().remove()).forget();
+    Timeout::new(NOTICE_DURATION_MS, move || notice.element().remove()).forget();
 }

@@ -1,70 +1,76 @@
-//! The app: opens the run and mounts the page that the address asks for.
+//! The root component, which mounts the page that the URL names.
 //!
-//! Most visits ask for nothing: they meet a running cluster at once, with what is in the first load alone. An address that
-//! asks for something is read by [`super::deep_link`], which has to be fetched.
+//! Most visits use the default URL, which shows a running cluster using only the initial download. Any other URL needs
+//! the lazily loaded `deep_link` module.
 
 use super::address;
 use super::catalogs;
 use super::deep_link;
-use super::navigation::Complaints;
-use super::pages::play::{Looks, play};
+use super::navigation::Alerts;
+use super::pages::play::{PlayOptions, play_page};
 use super::pages::{lab, learn};
 use super::parts;
 use super::piece::{Piece, html};
-use super::preferences::{Preferences, wants_less_motion};
+use super::preferences::{Preferences, prefers_reduced_motion};
 use super::router;
 use super::session::Session;
 use crate::scenarios::algorithm::Algorithm;
-use crate::share::address::PageName;
+use crate::share::address::PageKind;
 use crate::share::setup::Setup;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 
-/// The page: it comes into this once everything is here that its address needs.
+/// Creates the root element. The page is mounted in it once its code and catalogs have loaded.
 pub fn app() -> Piece {
-    let page = html("div", "held");
-    let made = page.clone();
+    let root = html("div", "held");
+    let container = root.clone();
     spawn_local_scoped(async move {
         if catalogs::load_startup().await.is_err() {
             // Without a catalog there is no text for the error. assets/boot.js has its own.
             let _ = web_sys::Event::new("conclave-load-failed").map(|event| window().dispatch_event(&event));
             return;
         }
-        let made_of = inside().await.unwrap_or_else(|_| vec![html("p", "empty").text(t!("notice-load-failed"))]);
-        let _ = made.put_all(made_of);
-        // Until now the page showed a still of a cluster.
-        if let Some(still) = document().get_element_by_id("still") {
-            still.remove();
+        let children = load_page().await.unwrap_or_else(|_| vec![html("p", "empty").text(t!("notice-load-failed"))]);
+        let _ = container.put_all(children);
+        // Remove the static image of a cluster that was shown during loading.
+        if let Some(placeholder) = document().get_element_by_id("still") {
+            placeholder.remove();
         }
     });
-    page
+    root
 }
 
-/// What the address names, with the parts of the program that it needs.
-async fn inside() -> Result<Vec<Piece>, parts::Missing> {
-    let styled = parts::load_style("controls");
-    let page = router::begin().await?;
-    if address::asks_for_nothing() {
-        return Ok(first_visit());
+/// Loads the chunks that the current route needs and builds its page.
+async fn load_page() -> Result<Vec<Piece>, parts::ChunkLoadError> {
+    let style_loaded = parts::load_style("controls");
+    let page = router::start().await?;
+    if address::is_default_route() {
+        return Ok(default_page());
     }
-    styled.await;
+    style_loaded.await;
     match page {
-        PageName::Play | PageName::Embed | PageName::Logs => address::engines().await?,
-        _ => parts::all_families().await?,
+        PageKind::Play | PageKind::Embed | PageKind::Logs => address::load_engines().await?,
+        _ => parts::load_all_protocols().await?,
     }
     match page {
-        PageName::Learn => Ok(vec![parts::styled("learn", Box::pin(learn::whole())).await?]),
-        PageName::Lab => Ok(vec![lab::whole().await?]),
-        _ => deep_link::open().await,
+        PageKind::Learn => Ok(vec![parts::with_style("learn", Box::pin(learn::load_page())).await?]),
+        PageKind::Lab => Ok(vec![lab::load_page().await?]),
+        _ => deep_link::open_page().await,
     }
 }
 
-fn first_visit() -> Vec<Piece> {
-    let first = Algorithm::all().next().expect("there is a family that every visitor meets first");
-    let session = Session::open(Setup::opening(first), !wants_less_motion());
-    let preferences = Preferences::open(None, false, true);
-    play(
+fn default_page() -> Vec<Piece> {
+    let algorithm = Algorithm::all().next().expect("at least one algorithm is registered");
+    let session = Session::new(Setup::default_for(algorithm), !prefers_reduced_motion());
+    let preferences = Preferences::load(None, false, true);
+    play_page(
         session,
-        Looks { preferences, complaints: Complaints::new(), in_address: String::new(), locked: false, is_first: true },
+        PlayOptions {
+            preferences,
+            alerts: Alerts::new(),
+            appearance_query: String::new(),
+            locked: false,
+            is_default_route: true,
+        },
     )
 }

@@ -1,270 +1,274 @@
-//! Keeps the address true, so that nothing is lost when the page is loaded again, copied or fails: at a pause, after each
-//! act, at most once a second. What has no place in an address, the runs that were left and the moment of a run that
-//! plays, waits in the tab's own storage for the page to be loaded again. So does an act, from the moment that it is done.
+//! Autosave: keeps the current run in the URL, so that it survives a reload, a copied link or a crash.
+//!
+//! The URL is updated on pause and after each action, at most once a second. Session storage holds the rest: other
+//! branches, the position of a playing run, and actions that have not reached the URL yet.
 
 use crate::playback::recording::Recording;
-use crate::share::address::{PageName, fragment as short, is_plain};
-use crate::share::link::{LONG, Link};
-use crate::share::parameters::write_time;
+use crate::share::address::{PageKind, fits_short_url, short_url as short};
+use crate::share::link::{LONG_LINK_CHARS, ShareLink};
+use crate::share::parameters::format_url_time;
 use crate::sim::time::Micros;
 use crate::ui::address;
 use crate::ui::piece::keep as keep_true;
-use crate::ui::preferences::wants_less_motion;
+use crate::ui::preferences::prefers_reduced_motion;
 use crate::ui::router;
 use crate::ui::selection::Selection;
-use crate::ui::session::{Kept, Restored, Session};
+use crate::ui::session::{SavedRun, SavedSession, Session};
 use crate::words::messages::files as say;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
-/// Between two changes of the address, in milliseconds.
-const PAUSE: u32 = 1_000;
+const URL_UPDATE_INTERVAL_MS: u32 = 1_000;
 
-/// Longer runs are kept in the tab only: some browsers cut longer addresses.
-const LONGEST: usize = 16_000;
+/// Longer runs are saved only in session storage, because some browsers truncate long URLs.
+const MAX_URL_PAYLOAD_BYTES: usize = 16_000;
 
-const KEPT: &str = "conclave.kept";
+const STORAGE_KEY: &str = "conclave.kept";
 
-/// What the address should say: if it is the same as before, nothing is written.
+/// The values that trigger a save when they change.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct State {
-    run: u32,
-    number: u32,
-    acts: usize,
-    /// While the run stands still.
-    at: Option<Micros>,
+struct SaveKey {
+    generation: u32,
+    run_number: u32,
+    action_count: usize,
+    paused_at: Option<Micros>,
     selected: Option<Selection>,
 }
 
 thread_local! {
-    /// What is put behind every fragment: `&theme=dark`.
-    static LOOKS: RefCell<String> = const { RefCell::new(String::new()) };
+    /// Appended to every fragment, such as `&theme=dark`.
+    static APPEARANCE_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Another run takes the place of this one: the browser's Back leads to this one again, as it was left.
-pub fn turn<R>(session: Session, change: impl FnOnce() -> R) -> R {
-    // Elsewhere the address is no run's.
-    if router::open() != PageName::Play {
+/// Calls `change`. If it replaces the run, adds a history entry so that Back returns to the previous run.
+pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R {
+    // Only the Play page keeps its run in the URL.
+    if router::current_page() != PageKind::Play {
         return change();
     }
-    put(session, &fragment(session));
-    let run = session.run.get_untracked();
+    write_url(session, &url_fragment(session));
+    let generation = session.generation.get_untracked();
     let result = change();
-    if session.run.get_untracked() != run {
-        let plain = session.setup.with_untracked(|setup| is_plain(setup).then(|| short(setup)));
-        let fragment = plain.filter(|_| session.acts() == 0).unwrap_or_else(|| fragment(session));
-        let next = fragment + &LOOKS.with_borrow(String::clone);
-        // The same run from its start is no other place to be.
-        if window().location().hash().is_ok_and(|here| here != next) {
+    if session.generation.get_untracked() != generation {
+        let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+        let fragment = short_form.filter(|_| session.action_count() == 0).unwrap_or_else(|| url_fragment(session));
+        let next = fragment + &APPEARANCE_QUERY.with_borrow(String::clone);
+        // Restarting the same run doesn't need a new entry.
+        if window().location().hash().is_ok_and(|current| current != next) {
             address::push(&next);
         }
     }
     result
 }
 
-fn put(session: Session, fragment: &str) {
-    if address::is_ahead() {
+fn write_url(session: Session, fragment: &str) {
+    if address::is_navigation_pending() {
         return;
     }
-    let fragment = fragment.to_owned() + &LOOKS.with_borrow(String::clone);
-    let kept = kept(session, &fragment);
-    address::put_with(&fragment, &kept);
+    let fragment = fragment.to_owned() + &APPEARANCE_QUERY.with_borrow(String::clone);
+    let state = serialize(session, &fragment);
+    address::replace_with_state(&fragment, &state);
 }
 
-/// What the address says of looks stays in it: `&theme=dark`.
-pub fn keep_looks(looks: String) {
-    LOOKS.set(looks);
+/// Sets the appearance parameters, such as `&theme=dark`, that every saved URL keeps.
+pub fn set_appearance_query(query: String) {
+    APPEARANCE_QUERY.set(query);
 }
 
-/// The same for an address that asked for nothing, once the run is touched: until then it stays as it is.
-pub fn keep_once_touched(session: Session) {
+/// Starts autosave at the first interaction with the default run. Until then, the URL stays unchanged.
+pub fn start_on_interaction(session: Session) {
     let owner = Owner::current().unwrap_or_default();
-    let is_kept = StoredValue::new(false);
+    let is_started = StoredValue::new(false);
     keep_true(move || {
-        let is_other = session.run.get() > 0 || !session.playing.get();
-        let is_touched = is_other || session.undoable.with(Option::is_some) || session.selected.with(Option::is_some);
-        if is_touched && !is_kept.get_value() {
-            is_kept.set_value(true);
-            // At once: only what asks for something is looked for in the tab's storage.
-            put(session, &fragment(session));
-            owner.with(|| untrack(|| keep(session)));
+        let is_changed = session.generation.get() > 0 || !session.playing.get();
+        let has_interacted =
+            is_changed || session.undoable_action.with(Option::is_some) || session.selected.with(Option::is_some);
+        if has_interacted && !is_started.get_value() {
+            is_started.set_value(true);
+            // Write the URL now, because the default URL never restores from session storage.
+            write_url(session, &url_fragment(session));
+            owner.with(|| untrack(|| start(session)));
         }
     });
 }
 
-/// Keeps the address true from now on.
-pub fn keep(session: Session) {
-    let written = StoredValue::new(None::<State>);
+/// Starts saving the session whenever it changes.
+pub fn start(session: Session) {
+    let last_key = StoredValue::new(None::<SaveKey>);
     let timer = StoredValue::new_local(None::<Timeout>);
-    // Said once, when the run grows too long for some chat tools.
-    let said_long = StoredValue::new(false);
-    if !address::is_ahead() {
-        address::claim();
+    // Warn once when the URL becomes too long for some chat tools.
+    let warned_long = StoredValue::new(false);
+    if !address::is_navigation_pending() {
+        address::claim_entry();
     }
     keep_true(move || {
-        session.pulse.track();
-        let still = !session.playing.get();
-        let state = State {
-            run: session.run.get(),
-            number: session.run_number(),
-            acts: session.acts(),
-            at: still.then(|| session.now.get_untracked()),
+        session.panel_tick.track();
+        let is_paused = !session.playing.get();
+        let key = SaveKey {
+            generation: session.generation.get(),
+            run_number: session.run_number(),
+            action_count: session.action_count(),
+            paused_at: is_paused.then(|| session.now.get_untracked()),
             selected: session.selected.get(),
         };
-        let before = written.get_value();
-        if before == Some(state) {
+        let previous = last_key.get_value();
+        if previous == Some(key) {
             return;
         }
-        written.set_value(Some(state));
-        if before.is_none_or(|before| (before.run, before.number, before.acts) != (state.run, state.number, state.acts))
-        {
-            note_for_rescue(session);
-            // The tab may be gone before the address says it.
-            if before.is_some() {
-                store(session);
+        last_key.set_value(Some(key));
+        if previous.is_none_or(|previous| {
+            (previous.generation, previous.run_number, previous.action_count)
+                != (key.generation, key.run_number, key.action_count)
+        }) {
+            update_crash_links(session);
+            // The tab may close before the next URL update.
+            if previous.is_some() {
+                save_to_storage(session);
             }
         }
-        // The first state is what the address says already, but for what was wrong in it.
+        // The first write normally changes nothing, but it removes any invalid parameters.
         if timer.with_value(Option::is_none) {
             let write = move || {
                 timer.set_value(None);
-                if address::is_ahead() {
-                    // What is on its way may not arrive: then this run is written yet.
-                    return written.set_value(None);
+                if address::is_navigation_pending() {
+                    // Try again later, in case the pending navigation fails.
+                    return last_key.set_value(None);
                 }
-                let fragment = fragment(session);
-                put(session, &fragment);
-                let is_long = fragment.len() > LONG;
-                if is_long && !said_long.get_value() {
-                    session.remark(say::link_length(fragment.len(), LONG));
+                let fragment = url_fragment(session);
+                write_url(session, &fragment);
+                let is_long = fragment.len() > LONG_LINK_CHARS;
+                if is_long && !warned_long.get_value() {
+                    session.show_notice(say::link_length(fragment.len(), LONG_LINK_CHARS));
                 }
-                said_long.set_value(is_long);
+                warned_long.set_value(is_long);
             };
-            timer.set_value(Some(Timeout::new(PAUSE, write)));
+            timer.set_value(Some(Timeout::new(URL_UPDATE_INTERVAL_MS, write)));
         }
     });
     let is_leaving = StoredValue::new(false);
-    hear("pagehide", move || {
+    add_window_listener("pagehide", move || {
         is_leaving.set_value(true);
-        store(session);
+        save_to_storage(session);
     });
-    // A phone may end a page that is out of sight without a word.
-    hear("visibilitychange", move || {
+    // Mobile browsers may discard a hidden page without firing `pagehide`.
+    add_window_listener("visibilitychange", move || {
         if !document().hidden() {
             is_leaving.set_value(false);
         } else if !is_leaving.get_value() {
-            put(session, &fragment(session));
-            store(session);
+            write_url(session, &url_fragment(session));
+            save_to_storage(session);
         }
     });
 }
 
-fn hear(event: &str, heard: impl FnMut() + 'static) {
-    let heard = Closure::<dyn FnMut()>::new(heard);
-    // What the document tells reaches the window.
-    let _ = window().add_event_listener_with_callback(event, heard.as_ref().unchecked_ref());
-    heard.forget();
+fn add_window_listener(event: &str, handler: impl FnMut() + 'static) {
+    let handler = Closure::<dyn FnMut()>::new(handler);
+    // Document events bubble up to the window.
+    let _ = window().add_event_listener_with_callback(event, handler.as_ref().unchecked_ref());
+    handler.forget();
 }
 
-/// `#/play/raft?n=5&seed=17&timing=wide&t=858`, or with the whole run: `#/play/raft?s=1...`.
-pub fn fragment(session: Session) -> String {
-    let still = !session.playing.get_untracked();
-    let plain = session.setup.with_untracked(|setup| is_plain(setup).then(|| short(setup)));
-    let untouched = session.acts() == 0
+/// The URL fragment for the current run: `#/play/raft?n=5&seed=17&timing=wide&t=858` if parameters can describe it,
+/// otherwise `#/play/raft?s=1...` with the encoded run.
+pub fn url_fragment(session: Session) -> String {
+    let is_paused = !session.playing.get_untracked();
+    let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+    let is_unmodified = session.action_count() == 0
         && session.is_live()
         && session.selected.get_untracked().is_none()
-        && session.look(|sim| sim.next_event_at().is_none_or(|next| next > sim.now()));
-    match plain {
-        Some(plain) if untouched && still => format!("{plain}&t={}", write_time(session.now.get_untracked())),
-        Some(plain) if untouched => plain,
-        plain => {
-            let payload = session.link().write();
-            if payload.len() > LONGEST {
-                return plain.unwrap_or_else(|| "#/play".into());
+        && session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > sim.now()));
+    match short_form {
+        Some(short_form) if is_unmodified && is_paused => {
+            format!("{short_form}&t={}", format_url_time(session.now.get_untracked()))
+        }
+        Some(short_form) if is_unmodified => short_form,
+        short_form => {
+            let payload = session.link().encode();
+            if payload.len() > MAX_URL_PAYLOAD_BYTES {
+                return short_form.unwrap_or_else(|| "#/play".into());
             }
-            whole(session, &payload)
+            encoded_fragment(session, &payload)
         }
     }
 }
 
-fn whole(session: Session, payload: &str) -> String {
+fn encoded_fragment(session: Session, payload: &str) -> String {
     format!("#/play/{}?s={payload}", session.setup.with_untracked(|setup| setup.algorithm().id()))
 }
 
-/// Where a script that needs no engine finds the run, with the acts and without: at once, for the next step may fail.
-fn note_for_rescue(session: Session) {
+/// Stores links to the run, with and without its actions, in DOM attributes for the crash screen. This is not
+/// throttled, because the next step may panic.
+fn update_crash_links(session: Session) {
     let Some(root) = document().document_element() else { return };
-    let _ = root.set_attribute("data-address", &whole(session, &session.link().write()));
-    let bare = Link::of_recording(Recording::new(session.setup.with_untracked(|setup| setup.scenario.clone())), 0);
-    let _ = root.set_attribute("data-start", &whole(session, &bare.write()));
+    let _ = root.set_attribute("data-address", &encoded_fragment(session, &session.link().encode()));
+    let without_actions =
+        ShareLink::from_recording(Recording::new(session.setup.with_untracked(|setup| setup.scenario.clone())), 0);
+    let _ = root.set_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
 }
 
-// ---- loading again ---------------------------------------------------------------------------------------------
+/// Prefix of the line that holds the redo stack.
+const UNDONE_PREFIX: &str = "undone\t";
 
-/// Begins the line with what can be redone.
-const UNDONE: &str = "undone\t";
-
-/// Keeps in the tab what the address does not say yet.
-pub fn store(session: Session) {
+/// Saves the session to session storage, including changes that have not reached the URL.
+pub fn save_to_storage(session: Session) {
     let Ok(Some(storage)) = window().session_storage() else { return };
-    // After a failure the visitor has chosen where to go on.
+    // After a crash, the user chooses where to resume.
     if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
         return;
     }
-    if address::is_ahead() {
-        // Under the address of another run this one would be taken for it.
-        let _ = storage.remove_item(KEPT);
-        let fragment = fragment(session) + &LOOKS.with_borrow(String::clone);
-        return address::leave(&kept(session, &fragment));
+    if address::is_navigation_pending() {
+        // Saving under the new URL would restore the wrong run.
+        let _ = storage.remove_item(STORAGE_KEY);
+        let fragment = url_fragment(session) + &APPEARANCE_QUERY.with_borrow(String::clone);
+        return address::defer_state(&serialize(session, &fragment));
     }
-    address::remember(&storage, KEPT, &kept(session, &address::hash()));
+    address::store_with_eviction(&storage, STORAGE_KEY, &serialize(session, &address::hash()));
 }
 
-/// What is to be found again where this fragment leads to: the fragment, the speed and whether it plays, then a line for
-/// each run: its number, its link, its name; and one for what was undone.
-fn kept(session: Session, fragment: &str) -> String {
+/// Serializes the session as lines: the fragment, the speed and play state, one line per run (number, link and name),
+/// and the redo stack.
+fn serialize(session: Session, fragment: &str) -> String {
     let playing = if session.playing.get_untracked() { " playing" } else { "" };
     let mut text = format!("{fragment}\n{}{playing}", session.speed.get_untracked());
-    let kept = session.to_keep();
-    for run in kept.runs {
-        text += &format!("\n{}\t{}\t{}", run.number, run.link.write(), run.called);
+    let saved = session.save();
+    for run in saved.runs {
+        text += &format!("\n{}\t{}\t{}", run.number, run.link.encode(), run.name);
     }
-    if let Some(link) = kept.undone {
-        text += &format!("\n{UNDONE}{}", link.write());
+    if let Some(link) = saved.undone {
+        text += &format!("\n{UNDONE_PREFIX}{}", link.encode());
     }
     text
 }
 
-fn stored() -> Option<String> {
-    window().session_storage().ok().flatten()?.get_item(KEPT).ok().flatten()
+fn read_storage() -> Option<String> {
+    window().session_storage().ok().flatten()?.get_item(STORAGE_KEY).ok().flatten()
 }
 
-/// Whether the tab kept something for this address that the engine which is here cannot play, such as a rule taken out and put
-/// back, to be taken out again.
-pub fn is_beyond_this_engine() -> bool {
-    let link = |line: &str| line.split('\t').nth(1).is_some_and(|link| Link::read(link).is_err());
+/// Whether the state saved for this URL needs the full engine. For example, its redo stack may disable a rule.
+pub fn needs_full_engine() -> bool {
+    let link = |line: &str| line.split('\t').nth(1).is_some_and(|link| ShareLink::parse(link).is_err());
     let hash = address::hash();
-    let mut kept = stored().into_iter().chain(address::kept());
-    kept.any(|kept| kept.lines().next() == Some(&hash) && kept.lines().skip(2).any(link))
+    let mut states = read_storage().into_iter().chain(address::history_state());
+    states.any(|state| state.lines().next() == Some(&hash) && state.lines().skip(2).any(link))
 }
 
-/// Puts back what the tab kept, if the page was loaded again (not merely opened) at the same address. False if not.
-pub fn restore(session: Session) -> bool {
-    let kept = stored();
-    let again = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
-    again && (kept.is_some_and(|kept| take_up(session, &kept)) || return_here(session))
+/// Restores the saved session if the page was reloaded at the same URL. Returns whether it did.
+pub fn restore_after_reload(session: Session) -> bool {
+    let state = read_storage();
+    let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
+    is_reload && (state.is_some_and(|state| restore(session, &state)) || restore_from_history(session))
 }
 
-/// The same where the browser went back, or forth again, to a run of this page.
-pub fn return_here(session: Session) -> bool {
-    address::kept().is_some_and(|kept| take_up(session, &kept))
+/// Restores the session saved in the current history entry, after Back or Forward. Returns whether it did.
+pub fn restore_from_history(session: Session) -> bool {
+    address::history_state().is_some_and(|state| restore(session, &state))
 }
 
-/// Puts back what was kept, if the address is the one it belongs to.
-fn take_up(session: Session, kept: &str) -> bool {
-    let mut lines = kept.lines();
+/// Restores serialized state if it belongs to the current URL.
+fn restore(session: Session, state: &str) -> bool {
+    let mut lines = state.lines();
     let hash = address::hash();
     if lines.next() != Some(hash.as_str()) {
         return false;
@@ -273,23 +277,23 @@ fn take_up(session: Session, kept: &str) -> bool {
         Some(speed) => (speed, true),
         None => (line, false),
     });
-    let undone = lines.clone().find_map(|line| Link::read(line.strip_prefix(UNDONE)?).ok());
-    let kept = Kept { runs: lines.filter_map(run).collect(), undone };
-    let Some(first) = kept.runs.first() else { return false };
+    let undone = lines.clone().find_map(|line| ShareLink::parse(line.strip_prefix(UNDONE_PREFIX)?).ok());
+    let saved = SavedSession { runs: lines.filter_map(parse_run).collect(), undone };
+    let Some(first) = saved.runs.first() else { return false };
     if session.open_link(&first.link, None).is_err() {
         return false;
     }
     if let Ok(speed) = speed.parse() {
         session.set_speed(speed);
     }
-    session.take_up(kept);
-    session.playing.set(playing && !wants_less_motion());
+    session.restore(saved);
+    session.playing.set(playing && !prefers_reduced_motion());
     true
 }
 
-fn run(line: &str) -> Option<Restored> {
-    let mut parts = line.splitn(3, '\t');
-    let number = parts.next()?.parse().ok()?;
-    let link = Link::read(parts.next()?).ok()?;
-    Some(Restored { number, link, called: parts.next().unwrap_or("").into() })
+fn parse_run(line: &str) -> Option<SavedRun> {
+    let mut fields = line.splitn(3, '\t');
+    let number = fields.next()?.parse().ok()?;
+    let link = ShareLink::parse(fields.next()?).ok()?;
+    Some(SavedRun { number, link, name: fields.next().unwrap_or("").into() })
 }

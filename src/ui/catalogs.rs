@@ -1,6 +1,6 @@
 //! Fetches the Fluent catalogs that a code chunk needs, in the page and in workers.
 
-use super::part::Missing;
+use super::part::ChunkLoadError;
 use crate::words::catalog;
 use js_sys::{Promise, Reflect};
 use leptos::prelude::document;
@@ -21,18 +21,18 @@ extern "C" {
     fn console_error(message: &str);
 }
 
-enum State {
+enum CatalogState {
     /// Resolves to the response. Every chunk that needs the catalog waits for the same request.
     Requested(Promise),
     Installed,
 }
 
 thread_local! {
-    static CATALOGS: RefCell<Vec<(&'static str, State)>> = const { RefCell::new(Vec::new()) };
+    static CATALOGS: RefCell<Vec<(&'static str, CatalogState)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Loads the catalogs that are needed before anything is shown.
-pub async fn load_startup() -> Result<(), Missing> {
+pub async fn load_startup() -> Result<(), ChunkLoadError> {
     catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
     request("startup");
     load("startup").await
@@ -41,23 +41,23 @@ pub async fn load_startup() -> Result<(), Missing> {
 /// Starts fetching the catalogs of a chunk, so that they download in parallel with its code.
 pub fn request(chunk: &str) {
     CATALOGS.with_borrow_mut(|catalogs| {
-        for name in of_chunk(chunk) {
+        for name in catalogs_for(chunk) {
             if catalogs.iter().all(|(known, _)| *known != name) {
                 let response = fetch(&format!("{}/{name}.txt", folder()));
                 // Attaches a handler now. Otherwise a request that fails before `load` awaits it is an unhandled rejection.
                 drop(JsFuture::from(response.clone()));
-                catalogs.push((name, State::Requested(response)));
+                catalogs.push((name, CatalogState::Requested(response)));
             }
         }
     });
 }
 
-/// Waits for the catalogs that [`request`] asked for and installs them. After a failure, the next request tries again.
-pub async fn load(chunk: &str) -> Result<(), Missing> {
+/// Waits for the catalogs that `request` asked for and installs them. After a failure, the next request tries again.
+pub async fn load(chunk: &str) -> Result<(), ChunkLoadError> {
     let mut result = Ok(());
-    for name in of_chunk(chunk) {
-        let source = match pending(name) {
-            Some(response) => text(response).await,
+    for name in catalogs_for(chunk) {
+        let source = match pending_request(name) {
+            Some(response) => response_text(response).await,
             None => None,
         };
         result = result.and(settle(name, source));
@@ -65,21 +65,21 @@ pub async fn load(chunk: &str) -> Result<(), Missing> {
     result
 }
 
-fn of_chunk(chunk: &str) -> impl Iterator<Item = &'static str> {
+fn catalogs_for(chunk: &str) -> impl Iterator<Item = &'static str> {
     let line = CHUNKS.lines().find_map(|line| line.strip_prefix(chunk)?.strip_prefix(':'));
     line.unwrap_or_default().split_ascii_whitespace()
 }
 
-fn pending(name: &str) -> Option<Promise> {
+fn pending_request(name: &str) -> Option<Promise> {
     CATALOGS.with_borrow(|catalogs| {
         catalogs.iter().find_map(|(known, state)| match state {
-            State::Requested(response) if *known == name => Some(response.clone()),
+            CatalogState::Requested(response) if *known == name => Some(response.clone()),
             _ => None,
         })
     })
 }
 
-async fn text(response: Promise) -> Option<String> {
+async fn response_text(response: Promise) -> Option<String> {
     let response: Response = JsFuture::from(response).await.ok()?.unchecked_into();
     // A body can be read only once, and another chunk may be waiting for the same response.
     let body = response.ok().then(|| Response::clone(&response))?.ok()?.text().ok()?;
@@ -87,14 +87,14 @@ async fn text(response: Promise) -> Option<String> {
 }
 
 /// Installs a catalog that arrived, or forgets a request that failed.
-fn settle(name: &'static str, source: Option<String>) -> Result<(), Missing> {
+fn settle(name: &'static str, source: Option<String>) -> Result<(), ChunkLoadError> {
     CATALOGS.with_borrow_mut(|catalogs| {
-        if catalogs.iter().any(|(known, state)| *known == name && matches!(state, State::Installed)) {
+        if catalogs.iter().any(|(known, state)| *known == name && matches!(state, CatalogState::Installed)) {
             return Ok(());
         }
         catalogs.retain(|(known, _)| *known != name);
-        catalog::install(folder().rsplit('/').nth(1).unwrap_or("en"), source.ok_or(Missing)?);
-        catalogs.push((name, State::Installed));
+        catalog::install(folder().rsplit('/').nth(1).unwrap_or("en"), source.ok_or(ChunkLoadError)?);
+        catalogs.push((name, CatalogState::Installed));
         Ok(())
     })
 }
@@ -102,7 +102,7 @@ fn settle(name: &'static str, source: Option<String>) -> Result<(), Missing> {
 /// Where the catalogs are: `catalogs/LANGUAGE/HASH`, as scripts/site.mjs wrote it into the page. A worker cannot see the page,
 /// so it is started with this folder as its name.
 pub fn folder() -> String {
-    if !super::lab::entry::is_page() {
+    if !super::lab::entry::is_main_thread() {
         return Reflect::get(&js_sys::global(), &"name".into())
             .ok()
             .and_then(|name| name.as_string())

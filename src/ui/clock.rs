@@ -1,69 +1,70 @@
-//! Wall time on the page, and how much of it makes simulated time.
+//! Converts wall-clock time to simulated time and throttles UI updates.
 
 use crate::sim::time::Micros;
 use leptos::prelude::window;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Panels are told this often, in tenths of a second.
-const PULSE: u64 = 5;
+/// Time between panel updates, in tenths of a second.
+const PANEL_INTERVAL_TENTHS: u64 = 5;
 
-/// See [`tenth`].
-static TENTH: AtomicU64 = AtomicU64::new(0);
+/// The value of `frame_tenth`.
+static FRAME_TENTH: AtomicU64 = AtomicU64::new(0);
 
-/// Turns wall time into simulated time without losing fractions, and says what is due.
+/// Scales wall-clock time without rounding drift, and decides how much of the UI each frame refreshes.
 #[derive(Default)]
-pub struct Throttle {
-    rest: u64,
+pub struct FrameThrottle {
+    remainder: u64,
     last_tenth: u64,
-    last_pulse: u64,
+    last_panel_update: u64,
 }
 
-/// What a frame shows beside what flies.
+/// How much of the UI a frame refreshes. Messages in flight move in every frame.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Due {
-    Nothing,
-    /// What creeps, and what is read.
-    Tenth,
-    /// Everything.
-    Pulse,
+pub enum Refresh {
+    AnimationOnly,
+    /// Slow-moving and textual elements too, such as the timeline and the clock.
+    Readouts,
+    /// Everything, including the panels.
+    All,
 }
 
-impl Throttle {
-    /// `wall * over / under`, what is left over carried to the next frame.
-    pub fn scaled(&mut self, wall: Micros, over: u32, under: u32) -> Micros {
-        let total = wall * u64::from(over) + self.rest;
-        self.rest = total % u64::from(under);
-        total / u64::from(under)
+impl FrameThrottle {
+    /// Returns `wall_time * numerator / denominator`, carrying the remainder over to the next frame.
+    pub fn scale(&mut self, wall_time: Micros, numerator: u32, denominator: u32) -> Micros {
+        let total = wall_time * u64::from(numerator) + self.remainder;
+        self.remainder = total % u64::from(denominator);
+        total / u64::from(denominator)
     }
 
-    pub fn due(&mut self, urgent: bool) -> Due {
-        let tenth = tenth();
-        if urgent || tenth == 0 || tenth.abs_diff(self.last_pulse) >= PULSE {
-            (self.last_tenth, self.last_pulse) = (tenth, tenth);
-            return Due::Pulse;
+    pub fn next_refresh(&mut self, urgent: bool) -> Refresh {
+        let tenth = frame_tenth();
+        if urgent || tenth == 0 || tenth.abs_diff(self.last_panel_update) >= PANEL_INTERVAL_TENTHS {
+            (self.last_tenth, self.last_panel_update) = (tenth, tenth);
+            return Refresh::All;
         }
         match std::mem::replace(&mut self.last_tenth, tenth) == tenth {
-            true => Due::Nothing,
-            false => Due::Tenth,
+            true => Refresh::AnimationOnly,
+            false => Refresh::Readouts,
         }
     }
 }
 
-/// Milliseconds since the page began.
-pub fn wall_clock() -> f64 {
+/// Milliseconds since the page loaded.
+pub fn wall_clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// Makes a frame, at this time of the page in milliseconds.
-pub fn in_frame(time: f64, make: impl FnOnce()) {
-    TENTH.store((time / 100.0) as u64 + 1, Ordering::Relaxed);
-    make();
-    TENTH.store(0, Ordering::Relaxed);
+/// Renders a frame with `frame_tenth` set from the frame's timestamp.
+pub fn with_frame_time(time_ms: f64, render: impl FnOnce()) {
+    FRAME_TENTH.store((time_ms / 100.0) as u64 + 1, Ordering::Relaxed);
+    render();
+    FRAME_TENTH.store(0, Ordering::Relaxed);
 }
 
-/// The tenth of a second that the frame belongs to which is being made; 0 between frames, where everything may move.
-/// What creeps and is read moves when this does, all in the same frame: every frame that lays out and paints the page
-/// again costs as much as ten that only move messages.
-pub fn tenth() -> u64 {
-    TENTH.load(Ordering::Relaxed)
+/// The tenth of a second that the current frame falls in, or 0 between frames, when anything may update.
+///
+/// Slow-moving elements and text all update in the frame where this value changes, because a frame with layout and
+/// paint costs as much as ten that only move messages.
+pub fn frame_tenth() -> u64 {
+    FRAME_TENTH.load(Ordering::Relaxed)
 }

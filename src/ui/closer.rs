@@ -1,98 +1,109 @@
-//! What a visitor looks at more closely: panels that lie on free paper beside the picture, and stay open from visit to visit.
+//! Tracks which inspection panels are open, and remembers them between visits.
 
 use super::fact::Fact;
-use super::preferences::{read, write};
+use super::preferences::{read_setting, write_setting};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
     Events,
-    Facts,
-    Promises,
-    /// What each node keeps, beside it.
-    Logs,
-    /// Every message, in a lane for each node.
+    NodeState,
+    Invariants,
+    /// Each node's log, shown next to the node.
+    NodeLogs,
+    /// A message timeline with one lane per node.
     Messages,
-    Key,
-    Setup,
+    Legend,
+    Settings,
 }
 
-const STORED: &str = "conclave.panels";
+const STORAGE_KEY: &str = "conclave.panels";
 
 impl Panel {
-    pub const ALL: [Panel; 7] =
-        [Panel::Events, Panel::Facts, Panel::Promises, Panel::Logs, Panel::Messages, Panel::Key, Panel::Setup];
+    pub const ALL: [Panel; 7] = [
+        Panel::Events,
+        Panel::NodeState,
+        Panel::Invariants,
+        Panel::NodeLogs,
+        Panel::Messages,
+        Panel::Legend,
+        Panel::Settings,
+    ];
 
-    /// As it is kept in the browser.
+    /// The identifier used in local storage.
     pub fn id(self) -> &'static str {
         match self {
             Panel::Events => "events",
-            Panel::Facts => "node",
-            Panel::Promises => "promises",
-            Panel::Logs => "logs",
+            Panel::NodeState => "node",
+            Panel::Invariants => "promises",
+            Panel::NodeLogs => "logs",
             Panel::Messages => "messages",
-            Panel::Key => "key",
-            Panel::Setup => "setup",
+            Panel::Legend => "key",
+            Panel::Settings => "setup",
         }
     }
 
-    pub fn name(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Panel::Events => t!("menu-events"),
-            Panel::Facts => t!("menu-node-state"),
-            Panel::Promises => t!("menu-safety-properties"),
-            Panel::Logs => t!("menu-node-logs"),
+            Panel::NodeState => t!("menu-node-state"),
+            Panel::Invariants => t!("menu-safety-properties"),
+            Panel::NodeLogs => t!("menu-node-logs"),
             Panel::Messages => t!("menu-messages"),
-            Panel::Key => t!("menu-legend"),
-            Panel::Setup => t!("menu-settings"),
+            Panel::Legend => t!("menu-legend"),
+            Panel::Settings => t!("menu-settings"),
         }
     }
 }
 
-/// The open ones.
+/// The set of open panels.
 #[derive(Clone, Copy)]
-pub struct Closer(Fact<Vec<Panel>>);
+pub struct OpenPanels(Fact<Vec<Panel>>);
 
-impl Closer {
-    /// Those of the last visit.
-    pub fn open() -> Closer {
-        let stored = read(STORED).unwrap_or_default();
-        Closer(Fact::new(Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id())).collect()))
+impl OpenPanels {
+    /// Loads the panels that were open on the last visit.
+    pub fn load() -> OpenPanels {
+        let stored = read_setting(STORAGE_KEY).unwrap_or_default();
+        OpenPanels(Fact::new(
+            Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id())).collect(),
+        ))
     }
 
-    pub fn shows(&self, panel: Panel) -> bool {
+    pub fn is_open(&self, panel: Panel) -> bool {
         self.0.with(|open| open.contains(&panel))
     }
 
-    pub fn show(&self, panel: Panel, shown: bool) {
+    pub fn set_open(&self, panel: Panel, is_open: bool) {
         self.0.update(|open| {
             open.retain(|other| *other != panel);
-            if shown {
+            if is_open {
                 open.push(panel);
             }
         });
-        self.keep();
+        self.save();
     }
 
     pub fn toggle(&self, panel: Panel) {
-        self.show(panel, !self.0.with_untracked(|open| open.contains(&panel)));
+        self.set_open(panel, !self.0.with_untracked(|open| open.contains(&panel)));
     }
 
-    /// One of them lies beside the picture.
-    pub fn any_beside(&self) -> bool {
-        self.0.with(|open| open.iter().any(|panel| !matches!(panel, Panel::Logs | Panel::Messages | Panel::Key)))
+    /// Whether a panel that sits beside the stage is open.
+    pub fn any_side_panel(&self) -> bool {
+        self.0.with(|open| open.iter().any(|panel| !matches!(panel, Panel::NodeLogs | Panel::Messages | Panel::Legend)))
     }
 
-    pub fn any(&self) -> bool {
+    pub fn any_open(&self) -> bool {
         self.0.with(|open| !open.is_empty())
     }
 
-    /// All, or none if any is open.
+    /// Closes all panels if any is open, and otherwise opens them all.
     pub fn toggle_all(&self) {
         self.0.update(|open| *open = if open.is_empty() { Panel::ALL.into() } else { Vec::new() });
-        self.keep();
+        self.save();
     }
 
-    fn keep(&self) {
-        self.0.with_untracked(|open| write(STORED, &open.iter().map(|panel| panel.id()).collect::<Vec<_>>().join(" ")));
+    fn save(&self) {
+        self.0.with_untracked(|open| {
+            write_setting(STORAGE_KEY, &open.iter().map(|panel| panel.id()).collect::<Vec<_>>().join(" "))
+        });
     }
 }

@@ -1,8 +1,8 @@
-//! The frame loop: it runs only while the run plays, the page is visible and what shows the run is on screen.
+//! The frame loop. It runs only while the session is playing, the tab is visible and the run is on screen.
 
-use crate::picture::geometry::within;
+use crate::picture::geometry::clamp;
 use crate::sim::time::Micros;
-use crate::ui::clock::in_frame;
+use crate::ui::clock::with_frame_time;
 use crate::ui::fact::Fact;
 use crate::ui::piece::keep;
 use crate::ui::session::Session;
@@ -12,75 +12,74 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry, Window};
 
-/// A frame that took longer counts as this long: after a hitch the run goes on, it does not jump.
-const LONGEST_FRAME: f64 = 100.0;
+/// Longer frames are clamped to this duration, so that the run doesn't jump ahead after a stall.
+const MAX_FRAME_MS: f64 = 100.0;
 
-type Frame = Closure<dyn FnMut(f64)>;
+type FrameCallback = Closure<dyn FnMut(f64)>;
 
-/// Starts and stops the loop as the session plays, the page hides, the part of the page with the id `shown` leaves the
-/// screen.
-pub fn drive(session: Session, shown: &'static str) {
+/// Advances the session on each animation frame while it is playing and the element `element_id` is visible.
+pub fn start(session: Session, element_id: &'static str) {
     let visible = Fact::new(!document().hidden());
     let on_screen = Fact::new(true);
     watch_visibility(visible);
-    watch_screen(session, shown, on_screen);
+    watch_intersection(session, element_id, on_screen);
     let running = Rc::new(Cell::new(false));
-    let frame: Rc<RefCell<Option<Frame>>> = Rc::new(RefCell::new(None));
+    let callback: Rc<RefCell<Option<FrameCallback>>> = Rc::new(RefCell::new(None));
     let last = Rc::new(Cell::new(None::<f64>));
-    let (again, is_running, before) = (frame.clone(), running.clone(), last.clone());
-    let (page, page_too) = (window(), window());
-    *frame.borrow_mut() = Some(Closure::new(move |time: f64| {
+    let (next_frame, is_running, last_time) = (callback.clone(), running.clone(), last.clone());
+    let (win, effect_window) = (window(), window());
+    *callback.borrow_mut() = Some(Closure::new(move |time: f64| {
         if !is_running.get() {
             return;
         }
-        if let Some(then) = before.replace(Some(time)) {
-            let delta = within(time - then, 0.0, LONGEST_FRAME);
-            in_frame(time, || session.advance((delta * 1_000.0) as Micros));
+        if let Some(previous) = last_time.replace(Some(time)) {
+            let delta = clamp(time - previous, 0.0, MAX_FRAME_MS);
+            with_frame_time(time, || session.advance((delta * 1_000.0) as Micros));
         }
-        request(&page, &again);
+        request_frame(&win, &next_frame);
     }));
     keep(move || {
-        let should = session.playing.get() && visible.get() && on_screen.get();
-        if should && !running.replace(true) {
+        let should_run = session.playing.get() && visible.get() && on_screen.get();
+        if should_run && !running.replace(true) {
             last.set(None);
-            request(&page_too, &frame);
-        } else if !should {
+            request_frame(&effect_window, &callback);
+        } else if !should_run {
             running.set(false);
         }
     });
 }
 
-fn request(page: &Window, frame: &Rc<RefCell<Option<Frame>>>) {
-    if let Some(frame) = frame.borrow().as_ref() {
-        let _ = page.request_animation_frame(frame.as_ref().unchecked_ref());
+fn request_frame(win: &Window, callback: &Rc<RefCell<Option<FrameCallback>>>) {
+    if let Some(callback) = callback.borrow().as_ref() {
+        let _ = win.request_animation_frame(callback.as_ref().unchecked_ref());
     }
 }
 
 fn watch_visibility(visible: Fact<bool>) {
-    let changed = Closure::<dyn FnMut()>::new(move || visible.set(!document().hidden()));
-    let _ = document().add_event_listener_with_callback("visibilitychange", changed.as_ref().unchecked_ref());
-    changed.forget();
+    let on_change = Closure::<dyn FnMut()>::new(move || visible.set(!document().hidden()));
+    let _ = document().add_event_listener_with_callback("visibilitychange", on_change.as_ref().unchecked_ref());
+    on_change.forget();
 }
 
-/// The part is found once the page stands, which may have to be fetched first.
-fn watch_screen(session: Session, shown: &'static str, on_screen: Fact<bool>) {
+/// Tracks whether the element is on screen. Retries until the element exists, because its page may still be loading.
+fn watch_intersection(session: Session, element_id: &'static str, on_screen: Fact<bool>) {
     let is_watched = StoredValue::new(false);
     keep(move || {
-        session.pulse.track();
+        session.panel_tick.track();
         if is_watched.get_value() {
             return;
         }
-        let Some(part) = document().get_element_by_id(shown) else { return };
+        let Some(element) = document().get_element_by_id(element_id) else { return };
         is_watched.set_value(true);
-        let seen = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        let on_intersect = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let last = entries.get(entries.length().saturating_sub(1));
             if let Ok(entry) = last.dyn_into::<IntersectionObserverEntry>() {
                 on_screen.set(entry.is_intersecting());
             }
         });
-        if let Ok(observer) = IntersectionObserver::new(seen.as_ref().unchecked_ref()) {
-            observer.observe(&part);
+        if let Ok(observer) = IntersectionObserver::new(on_intersect.as_ref().unchecked_ref()) {
+            observer.observe(&element);
         }
-        seen.forget();
+        on_intersect.forget();
     });
 }

@@ -1,6 +1,6 @@
 //! Glossary tooltips. Terms in elements marked `data-words` are underlined and show their definition when clicked.
 
-use crate::picture::phrases::escape;
+use crate::picture::phrases::escape_xml;
 use crate::ui::piece::{Piece, html, keep};
 use crate::words::glossary::{Entry, Glossary};
 use leptos::prelude::*;
@@ -13,79 +13,79 @@ use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 const MAX_TERMS: usize = 2;
 
 /// Underlines terms now and whenever a signal that `changes` reads is updated. Returns the tooltip element.
-pub fn explain_words(changes: impl Fn() + 'static) -> Piece {
+pub fn glossary_tooltips(changes: impl Fn() + 'static) -> Piece {
     keep(move || {
         changes();
         // Wait until the new text has been rendered.
-        request_animation_frame(mark_all);
+        request_animation_frame(underline_all);
     });
-    let note = html("div", "word-note").with("role", "note").with("hidden", "");
-    let shown = note.element().clone();
+    let popup = html("div", "word-note").with("role", "note").with("hidden", "");
+    let popup_element = popup.element().clone();
     let hide = move || {
-        if shown.has_attribute("hidden") {
+        if popup_element.has_attribute("hidden") {
             return false;
         }
-        let _ = shown.set_attribute("hidden", "");
+        let _ = popup_element.set_attribute("hidden", "");
         true
     };
-    let (element, hide_first) = (note.element().clone(), hide.clone());
-    let clicked = Closure::<dyn FnMut(MouseEvent)>::new(move |event: MouseEvent| {
+    let (element, hide_first) = (popup.element().clone(), hide.clone());
+    let on_click = Closure::<dyn FnMut(MouseEvent)>::new(move |event: MouseEvent| {
         let _ = hide_first();
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         // Read the attribute, because `className` is not a string on SVG elements.
-        let is_word = |target: &Element| target.get_attribute("class").as_deref() == Some("word");
-        let Some(word) = target.filter(is_word) else { return };
-        let form = word.text_content().unwrap_or_default();
+        let is_term = |target: &Element| target.get_attribute("class").as_deref() == Some("word");
+        let Some(term) = target.filter(is_term) else { return };
+        let form = term.text_content().unwrap_or_default();
         let Some(entry) = glossary().and_then(|glossary| glossary.find(&form)) else { return };
-        let room = word.get_bounding_client_rect();
+        let bounds = term.get_bounding_client_rect();
         let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(360.0);
-        let left = room.left().min(width - 320.0).max(8.0) as i32;
-        element.set_inner_html(&tooltip(entry));
+        let left = bounds.left().min(width - 320.0).max(8.0) as i32;
+        element.set_inner_html(&tooltip_html(entry));
         let _ = element.remove_attribute("hidden");
         // Open upward if the tooltip would run off the bottom of the window.
         let window_height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(640.0);
         let height = element.get_bounding_client_rect().height();
-        let below = room.bottom() + 6.0;
-        let top = if below + height > window_height { (room.top() - 6.0 - height).max(8.0) } else { below } as i32;
+        let below = bounds.bottom() + 6.0;
+        let top = if below + height > window_height { (bounds.top() - 6.0 - height).max(8.0) } else { below } as i32;
         let _ = element.set_attribute("style", &format!("left:{left}px;top:{top}px"));
     });
-    let pressed = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+    let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
         if event.key() == "Escape" && hide() {
             event.stop_propagation();
         }
     });
-    let _ = document().add_event_listener_with_callback("click", clicked.as_ref().unchecked_ref());
-    let _ = window().add_event_listener_with_callback_and_bool("keydown", pressed.as_ref().unchecked_ref(), true);
-    clicked.forget();
-    pressed.forget();
-    note
+    let _ = document().add_event_listener_with_callback("click", on_click.as_ref().unchecked_ref());
+    let _ = window().add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
+    on_click.forget();
+    on_keydown.forget();
+    popup
 }
 
-fn mark_all() {
-    let Ok(places) = document().query_selector_all("[data-words]") else { return };
-    for index in 0..places.length() {
-        let place = places.get(index).and_then(|place| place.dyn_into::<HtmlElement>().ok());
-        if let Some(place) = place.filter(|place| place.child_element_count() == 0) {
-            let text = place.text_content().unwrap_or_default();
+fn underline_all() {
+    let Ok(elements) = document().query_selector_all("[data-words]") else { return };
+    for index in 0..elements.length() {
+        let element = elements.get(index).and_then(|element| element.dyn_into::<HtmlElement>().ok());
+        if let Some(element) = element.filter(|element| element.child_element_count() == 0) {
+            let text = element.text_content().unwrap_or_default();
             // A visual copy of screen-reader text must not add a second tab stop.
-            let is_visual_copy = place.closest("[aria-hidden]").ok().flatten().is_some();
-            if let Some(marked) = marked(&text, if is_visual_copy { " tabindex=\"-1\"" } else { "" }) {
-                place.set_inner_html(&marked);
+            let is_visual_copy = element.closest("[aria-hidden]").ok().flatten().is_some();
+            if let Some(markup) = underline_terms(&text, if is_visual_copy { " tabindex=\"-1\"" } else { "" }) {
+                element.set_inner_html(&markup);
             }
         }
     }
 }
 
 /// The text as HTML, with its first glossary terms as buttons that have these extra attributes. `None` if it has no terms.
-fn marked(text: &str, attributes: &str) -> Option<String> {
+fn underline_terms(text: &str, attributes: &str) -> Option<String> {
     let mut done = 0;
     let mut markup = String::new();
     for (range, _) in glossary()?.mentions(text).into_iter().take(MAX_TERMS) {
-        markup += &escape(&text[done..range.start]);
+        markup += &escape_xml(&text[done..range.start]);
         done = range.end;
-        markup += &format!("<button class=\"word\"{attributes}>{}</button>", escape(&text[range]));
+        markup += &format!("<button class=\"word\"{attributes}>{}</button>", escape_xml(&text[range]));
     }
-    (done > 0).then(|| markup + &escape(&text[done..]))
+    (done > 0).then(|| markup + &escape_xml(&text[done..]))
 }
 
 /// The glossary, which is built once, as soon as its catalog is installed.
@@ -98,10 +98,10 @@ fn glossary() -> Option<&'static Glossary> {
 }
 
 /// The contents of an entry's tooltip.
-fn tooltip(entry: &Entry) -> String {
-    let mut markup = format!("<strong>{}</strong>{}", escape(entry.name), escape(entry.definition));
+fn tooltip_html(entry: &Entry) -> String {
+    let mut markup = format!("<strong>{}</strong>{}", escape_xml(entry.name), escape_xml(entry.definition));
     if let Some(equivalents) = &entry.equivalents {
-        markup += &format!("<small>{}</small>", escape(equivalents));
+        markup += &format!("<small>{}</small>", escape_xml(equivalents));
     }
     markup
 }

@@ -19,7 +19,7 @@ pub struct Language {
 }
 
 /// Every language of the site except the one being shown.
-pub fn others() -> Vec<Language> {
+pub fn alternatives() -> Vec<Language> {
     let Ok(links) = document().query_selector_all("link[rel=alternate][hreflang]") else { return Vec::new() };
     let language = |index| {
         let link: Element = links.get(index)?.unchecked_into();
@@ -32,17 +32,17 @@ pub fn others() -> Vec<Language> {
 /// Whether the site has been translated into the language with this tag.
 pub fn is_available(code: &str) -> bool {
     let current = document().document_element().and_then(|root| root.get_attribute("lang"));
-    current.as_deref() == Some(code) || others().iter().any(|language| language.code == code)
+    current.as_deref() == Some(code) || alternatives().iter().any(|language| language.code == code)
 }
 
 /// Continues the current run in another language.
 pub fn switch_to(language: &Language, session: Session) {
-    let _ = window().location().set_href(&format!("{}{}", language.folder, bookmark::fragment(session)));
+    let _ = window().location().set_href(&format!("{}{}", language.folder, bookmark::url_fragment(session)));
 }
 
 /// Redirects to the language that `lang=` asks for. Replaces the history entry, so that Back does not redirect again.
 pub fn redirect_to(code: &str) {
-    let Some(language) = others().into_iter().find(|language| language.code == code) else { return };
+    let Some(language) = alternatives().into_iter().find(|language| language.code == code) else { return };
     let location = window().location();
     let _ =
         location.replace(&format!("{}{}{}", language.folder, location.search().unwrap_or_default(), address::hash()));

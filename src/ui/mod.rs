@@ -1,8 +1,5 @@
-//! The page: the only folder that knows Leptos and the browser.
-//!
-//! [`session`] holds the run and is the only module that touches the player; [`frame`] lets time pass;
-//! components receive a [`session::Session`] and call its verbs. What is on the page at first is built of `piece`s, what
-//! comes with later `parts` of views. What needs no browser is built and tested without.
+//! The web app, and the only code that uses Leptos and browser APIs. Components receive a `Session`, which owns the
+//! current run, and act through its methods.
 
 pub mod embed;
 pub mod selection;

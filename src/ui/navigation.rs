@@ -1,127 +1,127 @@
-//! Opening the run that an address names, again whenever another address is put in; and what there is to complain of.
+//! Opens the run that the URL names, on load and whenever the URL changes, and collects errors to show.
 
-use crate::playback::arrival::Arrival;
-use crate::share::address::{Address, Page, Problem, Run, View};
+use crate::playback::arrival::SeekTarget;
+use crate::share::address::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
 use crate::sim::time::Micros;
 use crate::ui::address;
-use crate::ui::anew::load_anew;
+use crate::ui::anew::reload_if_online;
 use crate::ui::bookmark;
 use crate::ui::fact::Fact;
 use crate::ui::parts::part;
 use crate::ui::piece::keep;
 use crate::ui::session::Session;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
 
-/// What is wrong, a line each.
+/// Error messages to show to the user, one per line.
 #[derive(Clone, Copy)]
-pub struct Complaints {
-    /// With the address, a link or a dropped file: shown above the page until it is put away.
+pub struct Alerts {
+    /// Errors in the URL, a link or a dropped file. They stay in the alert bar until dismissed.
     pub page: Fact<Vec<String>>,
-    /// With a file chosen in the dialog: shown there.
-    pub file: Fact<Vec<String>>,
+    /// Errors in a file chosen in the import dialog, which shows them.
+    pub file_dialog: Fact<Vec<String>>,
 }
 
-impl Complaints {
+impl Alerts {
     #[allow(clippy::new_without_default)]
-    pub fn new() -> Complaints {
-        Complaints { page: Fact::new(Vec::new()), file: Fact::new(Vec::new()) }
+    pub fn new() -> Alerts {
+        Alerts { page: Fact::new(Vec::new()), file_dialog: Fact::new(Vec::new()) }
     }
 
-    /// Those of this page.
-    pub fn here() -> Complaints {
-        use_context().expect("a page that may complain")
+    pub fn from_context() -> Alerts {
+        use_context().expect("the page provides alerts")
     }
 }
 
-/// Opens what the address asks for, in a session that has its set-up. Answers with the complaints.
-pub fn open(session: Session, address: &Address) -> Vec<String> {
-    let mut complaints: Vec<String> = address.problems.iter().map(Problem::with_remedy).collect();
-    let view = &address.view;
-    let (Page::Play(run) | Page::Embed(run)) = &address.page else {
-        // A comparison moves both sides itself.
-        return complaints;
+/// Applies a route's shared run, start time, speed and stop time to a session that already has its setup. Returns error
+/// messages.
+pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
+    let mut errors: Vec<String> = route.errors.iter().map(RouteError::message_with_fallback).collect();
+    let view = &route.view;
+    let (Page::Play(run) | Page::Embed(run)) = &route.page else {
+        // The Compare page positions both of its sides.
+        return errors;
     };
-    match (run, view.at) {
-        (Run::Shared(link), at) => match session.open_link(link, at) {
-            Ok(remarks) => complaints.extend(remarks),
-            Err(error) => complaints.push(format!(
+    match (run, view.start) {
+        (RunSpec::Shared(link), at) => match session.open_link(link, at) {
+            Ok(warnings) => errors.extend(warnings),
+            Err(error) => errors.push(format!(
                 "{} {}",
-                t!("url-invalid-run", reason = cannot_open(&error)),
+                t!("url-invalid-run", reason = describe_scenario_error(&error)),
                 t!("url-showing-default")
             )),
         },
-        (_, Some(at)) if !session.arrive(at) => complaints.push(t!("url-seek-too-far").into()),
+        (_, Some(at)) if !session.seek_bounded(at) => errors.push(t!("url-seek-too-far").into()),
         _ => {}
     }
     if let Some(speed) = view.speed {
-        session.set_speed_near(speed);
+        session.set_nearest_speed(speed);
     }
-    // An embed keeps to its stop each time it is played.
-    if let Some(stop) = view.stop.filter(|_| matches!(address.page, Page::Play(_))) {
+    // Embeds enforce their stop time separately, on every playback.
+    if let Some(stop) = view.stop.filter(|_| matches!(route.page, Page::Play(_))) {
         pause_at(session, stop);
     }
-    complaints
+    errors
 }
 
-/// What an address says of looks, to be kept in it: `&theme=dark`.
-pub fn looks(view: &View) -> String {
-    let looks = View { theme: view.theme, present: view.present, ..View::default() };
-    looks.parameters().iter().map(|(key, value)| format!("&{key}={value}")).collect()
+/// The appearance parameters that autosave keeps in the URL, such as `&theme=dark`.
+pub fn appearance_query(view: &ViewOptions) -> String {
+    let appearance = ViewOptions { theme: view.theme, presentation: view.presentation, ..ViewOptions::default() };
+    appearance.parameters().iter().map(|(key, value)| format!("&{key}={value}")).collect()
 }
 
-/// Pauses the first time that the run plays past this moment.
+/// Pauses the first time that playback passes `stop`.
 pub fn pause_at(session: Session, stop: Micros) {
-    let run = session.run.get_untracked();
-    let is_over = StoredValue::new(session.now.get_untracked() >= stop);
+    let generation = session.generation.get_untracked();
+    let is_done = StoredValue::new(session.now.get_untracked() >= stop);
     keep(move || {
         let now = session.now.get();
-        let is_passing = session.playing.get_untracked() && session.run.get_untracked() == run;
-        if is_passing && now >= stop && !is_over.get_value() {
-            is_over.set_value(true);
+        let is_playing_same_run = session.playing.get_untracked() && session.generation.get_untracked() == generation;
+        if is_playing_same_run && now >= stop && !is_done.get_value() {
+            is_done.set_value(true);
             session.pause();
-            session.arrive(Arrival::At(stop));
+            session.seek_bounded(SeekTarget::At(stop));
         }
     });
 }
 
-/// Opens what is put into the address bar while the page stands.
-pub fn listen(session: Session, complaints: Complaints, is_play: bool) {
-    let changed = Closure::<dyn FnMut()>::new(move || {
+/// Opens the new route whenever the URL fragment changes.
+pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
+    let on_hashchange = Closure::<dyn FnMut()>::new(move || {
         spawn_local(async move {
-            if address::engines().await.is_err() || go(session, complaints, is_play).await.is_err() {
-                address::put_back();
-                session.remark(t!("notice-load-failed").into());
+            if address::load_engines().await.is_err() || navigate(session, alerts, is_play).await.is_err() {
+                address::revert();
+                session.show_notice(t!("notice-load-failed").into());
             }
         });
     });
-    let _ = window().add_event_listener_with_callback("hashchange", changed.as_ref().unchecked_ref());
-    changed.forget();
+    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
+    on_hashchange.forget();
 }
 
 part! { address:
-    fn go(session: Session, complaints: Complaints, is_play: bool) -> () {
-        go_to_address(session, complaints, is_play);
+    fn navigate(session: Session, alerts: Alerts, is_play: bool) -> () {
+        open_current_url(session, alerts, is_play);
     }
 }
 
-fn go_to_address(session: Session, complaints: Complaints, is_play: bool) {
-    let address = address::read();
-    let run = match &address.page {
-        // An embed and a comparison are made anew: their addresses say much that is not the run.
-        Page::Play(run) if is_play && !matches!(run, Run::Trial(..)) => run,
-        _ => return load_anew(),
+fn open_current_url(session: Session, alerts: Alerts, is_play: bool) {
+    let route = address::current_route();
+    let run = match &route.page {
+        // Embeds and comparisons reload, because their URLs configure much more than the run.
+        Page::Play(run) if is_play && !matches!(run, RunSpec::Trial(..)) => run,
+        _ => return reload_if_online(),
     };
-    bookmark::store(session);
-    address::note_open();
-    if bookmark::return_here(session) {
-        return complaints.page.set(Vec::new());
+    bookmark::save_to_storage(session);
+    address::mark_active();
+    if bookmark::restore_from_history(session) {
+        return alerts.page.set(Vec::new());
     }
-    address::claim();
-    if let Run::New(setup) = run {
-        session.begin(setup.clone());
+    address::claim_entry();
+    if let RunSpec::New(setup) = run {
+        session.start_run(setup.clone());
     }
-    complaints.page.set(open(session, &address));
+    alerts.page.set(apply_route(session, &route));
 }

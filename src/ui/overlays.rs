@@ -1,135 +1,141 @@
-//! What is open on the page besides the page itself.
+//! Tracks which dialogs, menus and other overlays are open.
 
-use crate::ui::closer::Closer;
+use crate::ui::closer::OpenPanels;
 use crate::ui::fact::Fact;
 use crate::ui::selection::Selection;
 use crate::words::why::Question;
 use leptos::prelude::*;
 use std::ops::Deref;
 
-/// The part of the page that a narrow screen shows below the stage.
+/// The section that a narrow screen shows below the stage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tab {
+pub enum MobileTab {
     Node,
     Events,
-    Promises,
+    Invariants,
     Timeline,
 }
 
-impl Tab {
-    pub const ALL: [Tab; 4] = [Tab::Node, Tab::Events, Tab::Promises, Tab::Timeline];
+impl MobileTab {
+    pub const ALL: [MobileTab; 4] = [MobileTab::Node, MobileTab::Events, MobileTab::Invariants, MobileTab::Timeline];
 
-    pub fn name(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
-            Tab::Node => t!("panel-column-node"),
-            Tab::Events => t!("menu-events"),
-            Tab::Promises => t!("menu-safety-properties"),
-            Tab::Timeline => t!("timeline-title"),
+            MobileTab::Node => t!("panel-column-node"),
+            MobileTab::Events => t!("menu-events"),
+            MobileTab::Invariants => t!("menu-safety-properties"),
+            MobileTab::Timeline => t!("timeline-title"),
         }
     }
 
     pub fn id(self) -> &'static str {
         match self {
-            Tab::Node => "node",
-            Tab::Events => "events",
-            Tab::Promises => "promises",
-            Tab::Timeline => "timeline",
+            MobileTab::Node => "node",
+            MobileTab::Events => "events",
+            MobileTab::Invariants => "promises",
+            MobileTab::Timeline => "timeline",
         }
     }
 }
 
-/// Whose menu, and where it opens, in pixels of the window.
-pub type OpenedMenu = (Selection, Option<(i32, i32)>);
+/// The subject of a context menu, and the menu's position in viewport pixels.
+pub type ContextMenuState = (Selection, Option<(i32, i32)>);
 
-/// The handle; the overlays are there as long as the page.
+/// A copyable handle to the overlay state, which lives as long as the page.
 #[derive(Clone, Copy)]
-pub struct Overlays(&'static All);
+pub struct Overlays(&'static OverlayState);
 
 impl Deref for Overlays {
-    type Target = All;
+    type Target = OverlayState;
 
-    fn deref(&self) -> &All {
+    fn deref(&self) -> &OverlayState {
         self.0
     }
 }
 
-/// Each is open while its signal is true.
-pub struct All {
-    pub keys: Fact<bool>,
-    pub log: Fact<bool>,
-    /// Links and messages as lists.
-    pub wires: Fact<bool>,
+/// One signal per overlay. A `bool` signal is true while its overlay is open.
+pub struct OverlayState {
+    pub shortcuts: Fact<bool>,
+    pub event_log: Fact<bool>,
+    /// The dialog that lists links and messages.
+    pub network: Fact<bool>,
     pub partition: Fact<bool>,
-    /// The visitor draws a line across the stage.
-    pub drawing: Fact<bool>,
+    /// Whether the user is drawing a partition across the stage.
+    pub drawing_partition: Fact<bool>,
     pub rules: Fact<bool>,
     pub share: Fact<bool>,
-    /// The set-up of a narrow screen.
+    /// The setup dialog, used on narrow screens.
     pub setup: Fact<bool>,
-    /// The nodes as a table.
-    pub table: Fact<bool>,
-    /// The logs of all nodes side by side.
-    pub logs: Fact<bool>,
-    /// What can be looked at more closely, as a list.
-    pub closer: Fact<bool>,
-    /// The menu of the page.
-    pub more: Fact<bool>,
-    /// Which panels are open.
-    pub panels: Closer,
-    /// Files, history and the runs of this session.
+    pub node_table: Fact<bool>,
+    /// The side-by-side view of all node logs.
+    pub node_logs: Fact<bool>,
+    /// The menu of inspection panels.
+    pub inspect_menu: Fact<bool>,
+    pub main_menu: Fact<bool>,
+    pub panels: OpenPanels,
+    /// The import and export dialog.
     pub files: Fact<bool>,
-    /// The run as a document.
-    pub text: Fact<bool>,
-    /// The menu of a node or a link, and where it opens, in pixels of the window.
-    pub menu: Fact<Option<OpenedMenu>>,
-    pub tab: Fact<Tab>,
-    /// What was asked last, while its answer is open.
-    pub why: Fact<Option<Question>>,
+    /// The scenario text editor.
+    pub editor: Fact<bool>,
+    /// The context menu of a node or link.
+    pub context_menu: Fact<Option<ContextMenuState>>,
+    pub tab: Fact<MobileTab>,
+    /// The question whose explanation is open.
+    pub question: Fact<Option<Question>>,
 }
 
 impl Overlays {
     #[allow(clippy::new_without_default)]
     pub fn new() -> Overlays {
-        let shut = || Fact::new(false);
-        Overlays(Box::leak(Box::new(All {
-            keys: shut(),
-            log: shut(),
-            wires: shut(),
-            partition: shut(),
-            drawing: shut(),
-            rules: shut(),
-            share: shut(),
-            setup: shut(),
-            table: shut(),
-            logs: shut(),
-            closer: shut(),
-            more: shut(),
-            panels: Closer::open(),
-            files: shut(),
-            text: shut(),
-            menu: Fact::new(None),
-            tab: Fact::new(Tab::Node),
-            why: Fact::new(None),
+        let closed = || Fact::new(false);
+        Overlays(Box::leak(Box::new(OverlayState {
+            shortcuts: closed(),
+            event_log: closed(),
+            network: closed(),
+            partition: closed(),
+            drawing_partition: closed(),
+            rules: closed(),
+            share: closed(),
+            setup: closed(),
+            node_table: closed(),
+            node_logs: closed(),
+            inspect_menu: closed(),
+            main_menu: closed(),
+            panels: OpenPanels::load(),
+            files: closed(),
+            editor: closed(),
+            context_menu: Fact::new(None),
+            tab: Fact::new(MobileTab::Node),
+            question: Fact::new(None),
         })))
     }
 
-    /// Those of this page.
-    pub fn here() -> Overlays {
-        use_context().expect("a page with doors")
+    pub fn from_context() -> Overlays {
+        use_context().expect("the page provides overlays")
     }
 
-    /// Opens a menu beside whatever has the focus.
-    pub fn menu_at(&self, what: Selection) {
+    /// Opens a context menu below the focused element.
+    pub fn open_context_menu(&self, selection: Selection) {
         let focused = document().active_element().map(|element| element.get_bounding_client_rect());
-        let at = focused.map(|room| (room.left() as i32, room.bottom() as i32 + 4));
-        self.menu.set(Some((what, at)));
+        let at = focused.map(|bounds| (bounds.left() as i32, bounds.bottom() as i32 + 4));
+        self.context_menu.set(Some((selection, at)));
     }
 
-    /// Something is open that wants the keys for itself.
-    pub fn any_dialog(&self) -> bool {
-        [self.keys, self.log, self.wires, self.partition, self.rules, self.setup, self.files, self.text, self.share]
-            .iter()
-            .any(|overlay| overlay.get_untracked())
+    /// Whether a dialog is open, which suspends the global shortcuts.
+    pub fn is_dialog_open(&self) -> bool {
+        [
+            self.shortcuts,
+            self.event_log,
+            self.network,
+            self.partition,
+            self.rules,
+            self.setup,
+            self.files,
+            self.editor,
+            self.share,
+        ]
+        .iter()
+        .any(|overlay| overlay.get_untracked())
             || document().query_selector("dialog[open]").ok().flatten().is_some()
     }
 }

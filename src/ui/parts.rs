@@ -1,7 +1,6 @@
-//! Parts of the page that are fetched when they are first wanted, so that the first picture does not wait for them.
+//! Loads protocols, UI and style sheets on demand, so that the first render doesn't wait for them.
 //!
-//! Whatever is used only by functions of parts goes with them, so a part is worth making where little of it is needed
-//! elsewhere.
+//! Code moves into a chunk only if nothing outside the chunk uses it, so a chunk pays off when it shares little code.
 
 use crate::picture::layout::rows;
 use crate::playback::recording::Recording;
@@ -9,7 +8,7 @@ use crate::scenarios::algorithm::{self, Algorithm};
 use crate::scenarios::scenario::Scenario;
 use crate::share::url::Url;
 use crate::ui::fact::Fact;
-pub use crate::ui::part::Missing;
+pub use crate::ui::part::ChunkLoadError;
 pub(crate) use crate::ui::part::part;
 use crate::ui::piece::{Piece, html, keep};
 use crate::ui::session::Session;
@@ -26,48 +25,48 @@ macro_rules! engines {
      $($id:ident $key:literal $module:ident::$process:ident;)*) => {
         $(part! { $id:
             fn $id() -> () {
-                algorithm::bring::<crate::protocols::$module::$process>(stringify!($id));
-                rows::bring();
-                asides::bring(&asides::ASIDES);
+                algorithm::register::<crate::protocols::$module::$process>(stringify!($id));
+                rows::register();
+                asides::install(&asides::NOTES);
             }
         })*
 
         part! { rules:
-            /// The whole engine of the first family: rules can be taken out of it, and members come and go.
+            /// Loads the default protocol's full engine, which can disable rules and change membership.
             pub fn rules() -> () {
-                algorithm::bring_with_switches::<crate::protocols::first_with_switches::$first_process>();
-                asides::bring(&asides::ASIDES);
+                algorithm::register_with_switches::<crate::protocols::first_with_switches::$first_process>();
+                asides::install(&asides::NOTES);
             }
         }
 
-        /// The engine and the words of a family.
-        pub async fn family(algorithm: Algorithm) -> Result<(), Missing> {
+        /// Loads a protocol's engine and text.
+        pub async fn family(algorithm: Algorithm) -> Result<(), ChunkLoadError> {
             match algorithm.id() {
-                _ if algorithm.is_here() => Ok(()),
+                _ if algorithm.is_loaded() => Ok(()),
                 $(stringify!($id) => $id().await,)*
-                _ => Err(Missing),
+                _ => Err(ChunkLoadError),
             }
         }
     };
 }
 crate::protocols::families!(engines);
 
-/// Does this once the engine of the family is here; says so on the page if it does not arrive.
-pub fn with_family(session: Session, algorithm: Algorithm, then: impl FnOnce() + 'static) {
-    if algorithm.is_here() {
-        return then();
+/// Calls `on_ready` once the protocol has loaded. Shows a notice if loading fails.
+pub fn with_protocol(session: Session, algorithm: Algorithm, on_ready: impl FnOnce() + 'static) {
+    if algorithm.is_loaded() {
+        return on_ready();
     }
     spawn_local(async move {
         match family(algorithm).await {
-            Ok(()) => then(),
-            Err(Missing) => session.remark(t!("notice-load-failed").into()),
+            Ok(()) => on_ready(),
+            Err(ChunkLoadError) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
 }
 
-/// All families, for what may name any.
-pub async fn all_families() -> Result<(), Missing> {
-    // All are on their way before the first is waited for. Workers have no executor but the browser's.
+/// Loads every protocol, for input that may name any of them.
+pub async fn load_all_protocols() -> Result<(), ChunkLoadError> {
+    // Start all downloads before awaiting any. Use the browser's executor, because workers have no other.
     Algorithm::all()
         .for_each(|algorithm| wasm_bindgen_futures::spawn_local(async move { drop(family(algorithm).await) }));
     for algorithm in Algorithm::all() {
@@ -76,115 +75,120 @@ pub async fn all_families() -> Result<(), Missing> {
     Ok(())
 }
 
-/// Every engine there is, to read what a visitor brings.
-pub async fn all_engines() -> Result<(), Missing> {
+/// Loads every protocol and the full engine, as needed to parse an arbitrary import.
+pub async fn load_all_engines() -> Result<(), ChunkLoadError> {
     rules().await?;
-    all_families().await
+    load_all_protocols().await
 }
 
-/// Every engine that is needed to read an experiment: the one that is here first knows nothing of what these words are about.
-pub async fn engines_for(experiment: &str) -> Result<(), Missing> {
-    let later =
+/// Loads every protocol, plus the full engine if the experiment's text mentions a feature that needs it.
+pub async fn load_engines_for(experiment: &str) -> Result<(), ChunkLoadError> {
+    let full_engine_keywords =
         ["without", "read", "priority", "member", "learner", "\"add\"", "promote", "remove", "voters", "snapshot"];
-    if later.iter().any(|word| experiment.contains(word)) || Url::is_like(experiment) {
+    if full_engine_keywords.iter().any(|keyword| experiment.contains(keyword)) || Url::looks_like_url(experiment) {
         rules().await?;
     }
-    all_families().await
+    load_all_protocols().await
 }
 
-/// Whether the engine that is here can play this.
+/// Whether the engines loaded so far can run this scenario.
 pub fn can_play(scenario: &Scenario) -> bool {
-    Recording::new(scenario.clone()).can_be_played().is_ok() && scenario.open().is_ok()
+    Recording::new(scenario.clone()).validate().is_ok() && scenario.open().is_ok()
 }
 
-/// Does this once the engine is here that can play this run; says so on the page if it does not arrive.
-pub fn with_engine(session: Session, scenario: &Scenario, then: impl FnOnce() + 'static) {
+/// Calls `on_ready` once an engine that can run the scenario has loaded. Shows a notice if loading fails.
+pub fn with_engine(session: Session, scenario: &Scenario, on_ready: impl FnOnce() + 'static) {
     if can_play(scenario) {
-        return then();
+        return on_ready();
     }
     spawn_local(async move {
         match rules().await {
-            Ok(()) => then(),
-            Err(Missing) => session.remark(t!("notice-load-failed").into()),
+            Ok(()) => on_ready(),
+            Err(ChunkLoadError) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
 }
 
-/// A piece of the page, once its part has arrived.
-pub type Made = Pin<Box<dyn Future<Output = Result<Piece, Missing>>>>;
+/// Resolves to an element once its chunk has loaded.
+pub type ElementFuture = Pin<Box<dyn Future<Output = Result<Piece, ChunkLoadError>>>>;
 
-/// Asks for the part of a piece.
-pub type Make = Box<dyn Fn(Session) -> Made>;
+/// Starts loading an element's chunk.
+pub type ElementLoader = Box<dyn Fn(Session) -> ElementFuture>;
 
-/// A piece whose style sheet is fetched with its part: unseen until both are here.
-pub fn styled(sheet: &'static str, making: Made) -> Made {
-    let styled = load_style(sheet);
+/// Loads a style sheet in parallel with an element, and resolves when both are ready.
+pub fn with_style(sheet: &'static str, future: ElementFuture) -> ElementFuture {
+    let style_loaded = load_style(sheet);
     Box::pin(async move {
-        let piece = making.await?;
-        styled.await;
-        Ok(piece)
+        let element = future.await?;
+        style_loaded.await;
+        Ok(element)
     })
 }
 
-/// Puts a style sheet on that the page names for later (LATER in scripts/parts.mjs). Done when it is there; a page without its
-/// style is better than none.
+/// Activates a deferred style sheet (`LATER` in scripts/parts.mjs). Also resolves if loading fails, because an unstyled
+/// page is better than none.
 pub fn load_style(sheet: &str) -> Pin<Box<dyn Future<Output = ()>>> {
     let link = document().query_selector(&format!("link[href^='./{sheet}-']")).ok().flatten();
-    // Where nothing is fetched later, it is on already.
-    let missing = link.filter(|link| Reflect::get(link, &"sheet".into()).is_ok_and(|sheet| sheet.is_null()));
-    let come = missing.map(|link| {
-        let come = Promise::new(&mut |done, _| {
-            let _ = link.add_event_listener_with_callback("load", &done);
-            let _ = link.add_event_listener_with_callback("error", &done);
+    // In a build without code splitting, the sheet is already active.
+    let pending_link = link.filter(|link| Reflect::get(link, &"sheet".into()).is_ok_and(|sheet| sheet.is_null()));
+    let loaded = pending_link.map(|link| {
+        let loaded = Promise::new(&mut |resolve, _| {
+            let _ = link.add_event_listener_with_callback("load", &resolve);
+            let _ = link.add_event_listener_with_callback("error", &resolve);
         });
         let _ = link.set_attribute("rel", "stylesheet");
-        come
+        loaded
     });
     Box::pin(async move {
-        if let Some(come) = come {
-            let _ = JsFuture::from(come).await;
+        if let Some(loaded) = loaded {
+            let _ = JsFuture::from(loaded).await;
         }
     })
 }
 
-/// Makes a piece when `wanted` is first true, and keeps it. `unwant` is called if its part does not arrive.
-pub fn later(session: Session, wanted: Box<dyn Fn() -> bool>, unwant: Box<dyn Fn()>, make: Make) -> Piece {
-    later_in(html("div", "held"), session, wanted, unwant, make)
+/// Loads an element when `should_load` first returns true, and leaves it mounted. Calls `on_failure` if loading fails.
+pub fn lazy(
+    session: Session,
+    should_load: Box<dyn Fn() -> bool>,
+    on_failure: Box<dyn Fn()>,
+    load: ElementLoader,
+) -> Piece {
+    lazy_in(html("div", "held"), session, should_load, on_failure, load)
 }
 
-/// The same within this piece.
-pub fn later_in(
-    place: Piece,
+/// Like `lazy`, but mounts the element in `container`.
+pub fn lazy_in(
+    container: Piece,
     session: Session,
-    wanted: Box<dyn Fn() -> bool>,
-    unwant: Box<dyn Fn()>,
-    make: Make,
+    should_load: Box<dyn Fn() -> bool>,
+    on_failure: Box<dyn Fn()>,
+    load: ElementLoader,
 ) -> Piece {
-    let (holder, owner) = (place.clone(), Owner::current().unwrap_or_default());
-    let unwant = StoredValue::new_local(unwant);
-    let asked = StoredValue::new_local(false);
+    let (parent, owner) = (container.clone(), Owner::current().unwrap_or_default());
+    let on_failure = StoredValue::new_local(on_failure);
+    let is_requested = StoredValue::new_local(false);
     keep(move || {
-        if !wanted() || asked.get_value() {
+        if !should_load() || is_requested.get_value() {
             return;
         }
-        asked.set_value(true);
-        let making = owner.with(|| ScopedFuture::new(make(session)));
-        let holder = holder.clone();
+        is_requested.set_value(true);
+        let future = owner.with(|| ScopedFuture::new(load(session)));
+        let parent = parent.clone();
         spawn_local(async move {
-            match making.await {
-                Ok(piece) => drop(holder.put(piece)),
-                Err(Missing) => {
-                    asked.set_value(false);
-                    unwant.with_value(|unwant| unwant());
-                    session.remark(t!("notice-load-failed").into());
+            match future.await {
+                Ok(element) => drop(parent.put(element)),
+                Err(ChunkLoadError) => {
+                    is_requested.set_value(false);
+                    on_failure.with_value(|on_failure| on_failure());
+                    session.show_notice(t!("notice-load-failed").into());
                 }
             }
         });
     });
-    place
+    container
 }
 
-/// The same for what a overlay opens.
-pub fn behind(session: Session, overlay: Fact<bool>, make: fn(Session) -> Made) -> Piece {
-    later(session, Box::new(move || overlay.get()), Box::new(move || overlay.set(false)), Box::new(make))
+/// Loads an overlay when it first opens, and closes it again if loading fails.
+pub fn lazy_overlay(session: Session, overlay: Fact<bool>, load: fn(Session) -> ElementFuture) -> Piece {
+    lazy(session, Box::new(move || overlay.get()), Box::new(move || overlay.set(false)), Box::new(load))
 }

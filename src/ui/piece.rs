@@ -1,8 +1,8 @@
 //! Pieces of the page: elements made by plain calls, for whatever is in the first load.
 //!
 //! A view of Leptos is a type of its own, with code of its own to build, change and drop it; on the first picture those
-//! weighed more than the engine. A [`Piece`] is one type. What changes is a [fact](super::fact), and what comes later
-//! with its part of the program is written as views: [`held`] puts a view into a piece, and [`Piece::view`] a piece into a view.
+//! weighed more than the engine. A `Piece` is one type. What changes is a [fact](super::fact), and what comes later
+//! with its part of the program is written as views: `held` puts a view into a piece, and `Piece::view` a piece into a view.
 //!
 //! What keeps a piece up to date, and what listens to it, ends with the owner under which it was made.
 

@@ -1,4 +1,4 @@
-//! What the visitor prefers, and what the system says.
+//! User preferences, and media queries for system settings and screen size.
 
 use super::piece::keep;
 use crate::share::theme::Theme;
@@ -8,68 +8,66 @@ use leptos::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Preferences {
     pub theme: Fact<Theme>,
-    /// Single letters are shortcuts.
-    pub letters: Fact<bool>,
-    /// The picture alone, large, for a room.
-    pub projector: Fact<bool>,
-    /// What the system wants, which may change during a visit.
+    pub single_key_shortcuts: Fact<bool>,
+    /// Presentation mode, which shows only the stage, enlarged.
+    pub presentation: Fact<bool>,
+    /// The system color scheme, which can change during a visit.
     system_is_dark: Fact<bool>,
 }
 
-const THEME: &str = "conclave.theme";
-const LETTERS: &str = "conclave.letters";
+const THEME_KEY: &str = "conclave.theme";
+const SHORTCUTS_KEY: &str = "conclave.letters";
 
 impl Preferences {
-    /// `theme` and `projector` as the address wants them.
-    pub fn open(theme: Option<Theme>, projector: bool, letters: bool) -> Preferences {
-        let stored = read(THEME).and_then(|name| Theme::from_name(&name));
+    /// Loads the saved preferences. `theme` and `presentation` come from the URL and take precedence.
+    pub fn load(theme: Option<Theme>, presentation: bool, single_key_shortcuts: bool) -> Preferences {
+        let stored = read_setting(THEME_KEY).and_then(|name| Theme::from_name(&name));
         let preferences = Preferences {
             theme: Fact::new(theme.or(stored).unwrap_or(Theme::Auto)),
-            letters: Fact::new(false),
-            projector: Fact::new(projector),
-            system_is_dark: Fact::new(system_is_dark()),
+            single_key_shortcuts: Fact::new(false),
+            presentation: Fact::new(presentation),
+            system_is_dark: Fact::new(prefers_dark()),
         };
-        if letters {
-            preferences.allow_letters();
+        if single_key_shortcuts {
+            preferences.enable_shortcuts();
         }
-        preferences.apply();
+        preferences.sync_theme();
         preferences
     }
 
-    /// Those of this page.
-    pub fn here() -> Preferences {
-        use_context().expect("a page with preferences")
+    pub fn from_context() -> Preferences {
+        use_context().expect("the page provides preferences")
     }
 
-    /// Single letters are shortcuts from now on, unless the visitor wants none.
-    pub fn allow_letters(&self) {
-        self.letters.set(read(LETTERS).as_deref() != Some("off"));
+    /// Enables single-key shortcuts, unless the user has turned them off.
+    pub fn enable_shortcuts(&self) {
+        self.single_key_shortcuts.set(read_setting(SHORTCUTS_KEY).as_deref() != Some("off"));
     }
 
-    pub fn next_theme(&self) {
+    pub fn cycle_theme(&self) {
         self.theme.update(|theme| *theme = theme.next());
-        write(THEME, self.theme.get_untracked().name());
+        write_setting(THEME_KEY, self.theme.get_untracked().name());
     }
 
-    pub fn use_letters(&self, on: bool) {
-        self.letters.set(on);
-        write(LETTERS, if on { "on" } else { "off" });
+    pub fn set_single_key_shortcuts(&self, enabled: bool) {
+        self.single_key_shortcuts.set(enabled);
+        write_setting(SHORTCUTS_KEY, if enabled { "on" } else { "off" });
     }
 
-    /// Whoever paints with the page's colours is asked again when they change.
-    pub fn track_colours(&self) {
+    /// Subscribes the current effect to color changes, for code that paints on a canvas.
+    pub fn track_colors(&self) {
         self.theme.track();
         self.system_is_dark.track();
     }
 
-    /// Keeps the document's theme true, also when the system changes its mind.
-    fn apply(self) {
+    /// Keeps the document's `data-theme` in sync with the preference and the system color scheme.
+    fn sync_theme(self) {
         let system = self.system_is_dark;
         if let Ok(Some(query)) = window().match_media("(prefers-color-scheme: dark)") {
             use wasm_bindgen::prelude::*;
-            let changed = Closure::<dyn FnMut()>::new(move || system.set(system_is_dark()));
-            let _ = query.add_event_listener_with_callback("change", changed.as_ref().unchecked_ref());
-            changed.forget();
+            let on_change = Closure::<dyn FnMut()>::new(move || system.set(prefers_dark()));
+            let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
+            on_change.forget();
         }
         keep(move || {
             let dark = match self.theme.get() {
@@ -83,34 +81,34 @@ impl Preferences {
     }
 }
 
-pub fn wants_less_motion() -> bool {
-    matches("(prefers-reduced-motion: reduce)")
+pub fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
-/// Panels are a sheet below the picture: see `narrow.css`.
+/// Whether the narrow layout applies, with panels in a sheet below the stage. See `narrow.css`.
 pub fn is_narrow() -> bool {
-    matches("(max-width:63.9em)")
+    matches_media("(max-width:63.9em)")
 }
 
-/// Its stage has the page's buttons at the upper right: see `narrow.css`.
-pub fn is_phone_on_its_side() -> bool {
-    matches("(max-height:35em) and (max-width:70em)")
+/// Whether the landscape phone layout applies, with buttons at the top right of the stage. See `narrow.css`.
+pub fn is_landscape_phone() -> bool {
+    matches_media("(max-height:35em) and (max-width:70em)")
 }
 
-fn system_is_dark() -> bool {
-    matches("(prefers-color-scheme: dark)")
+fn prefers_dark() -> bool {
+    matches_media("(prefers-color-scheme: dark)")
 }
 
-fn matches(query: &str) -> bool {
+fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// Storage may be forbidden or full: then nothing is kept.
-pub(super) fn read(key: &str) -> Option<String> {
+/// Reads from local storage. If the storage is blocked or full, settings aren't remembered.
+pub(super) fn read_setting(key: &str) -> Option<String> {
     window().local_storage().ok()??.get_item(key).ok()?
 }
 
-pub(super) fn write(key: &str, value: &str) {
+pub(super) fn write_setting(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.set_item(key, value);
     }

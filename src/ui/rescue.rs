@@ -1,4 +1,4 @@
-//! When the engine fails: what it said goes to a script of the page that needs no engine.
+//! Reports panics to `assets/rescue.js`, which shows the crash screen without using WebAssembly.
 
 use crate::ui::piece::keep;
 use crate::ui::session::Session;
@@ -6,16 +6,16 @@ use leptos::prelude::*;
 use std::cell::RefCell;
 
 thread_local! {
-    /// What the report should say about the run, kept up to date while all is well.
-    static CIRCUMSTANCES: RefCell<String> = const { RefCell::new(String::new()) };
+    /// A description of the run for the crash report.
+    static RUN_CONTEXT: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Hands every panic to the page, as an event that `rescue.js` listens for. The words are set down before, because
-/// after a panic nothing of the run can be asked any more.
-pub fn install() {
+/// Installs a hook that passes panics to `rescue.js` as a DOM event. The run's description is prepared in advance,
+/// because the session is unusable after a panic.
+pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|panic| {
-        let circumstances = CIRCUMSTANCES.with(|text| text.try_borrow().map(|text| text.clone()).unwrap_or_default());
-        let report = format!("{panic}\n{circumstances}");
+        let context = RUN_CONTEXT.with(|text| text.try_borrow().map(|text| text.clone()).unwrap_or_default());
+        let report = format!("{panic}\n{context}");
         if let Some(root) = document().document_element() {
             let _ = root.set_attribute("data-failure", &report);
         }
@@ -25,10 +25,10 @@ pub fn install() {
     }));
 }
 
-/// Notes where the run is, at every pulse.
-pub fn note(session: Session) {
+/// Keeps the crash report's description of the run up to date.
+pub fn track_run(session: Session) {
     keep(move || {
-        let at = session.pulse.get() / 1_000;
+        let time_ms = session.panel_tick.get() / 1_000;
         let text = session.setup.with(|setup| {
             let scenario = &setup.scenario;
             t!(
@@ -37,12 +37,12 @@ pub fn note(session: Session) {
                 nodes = scenario.nodes,
                 seed = scenario.seed,
                 preset = scenario.preset,
-                ms = at
+                ms = time_ms
             )
         });
         if let Some(root) = document().document_element() {
-            let _ = root.set_attribute("data-at", &at.to_string());
+            let _ = root.set_attribute("data-at", &time_ms.to_string());
         }
-        CIRCUMSTANCES.with(|kept| *kept.borrow_mut() = text);
+        RUN_CONTEXT.with(|context| *context.borrow_mut() = text);
     });
 }

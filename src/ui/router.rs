@@ -1,11 +1,11 @@
-//! Which page is open, which one the address names, and going to another one.
+//! Chooses the page from the URL, and reloads when the URL names a different page.
 
 use super::address;
-use super::anew::load_anew;
+use super::anew::reload_if_online;
 use super::files::logs;
 use super::languages;
-use super::parts::{Missing, part};
-use crate::share::address::PageName;
+use super::parts::{ChunkLoadError, part};
+use crate::share::address::PageKind;
 use crate::share::url::Url;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -13,52 +13,52 @@ use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 
 thread_local! {
-    static OPEN: Cell<PageName> = const { Cell::new(PageName::Play) };
+    static CURRENT_PAGE: Cell<PageKind> = const { Cell::new(PageKind::Play) };
 }
 
-/// The page that is open.
-pub fn open() -> PageName {
-    OPEN.get()
+pub fn current_page() -> PageKind {
+    CURRENT_PAGE.get()
 }
 
-/// The page that the address names.
-pub fn named() -> PageName {
-    PageName::of(&Url::read(&address::hash()))
+/// The page that the URL names.
+pub fn requested_page() -> PageKind {
+    PageKind::from_url(&Url::parse(&address::hash()))
 }
 
 part! { address:
-    /// The same, for those who can wait until addresses can be read. If another page is open, this one is loaded.
-    fn reading(open: Option<PageName>) -> PageName {
-        // What is loaded again may have been left as another page than its address says.
-        if open.is_none() {
-            address::catch_up();
+    /// Returns the page that the URL names, and reloads if that differs from `current`.
+    fn resolve_page(current: Option<PageKind>) -> PageKind {
+        // After a reload, deferred history state may point to a different page than the URL does.
+        if current.is_none() {
+            address::apply_deferred_state();
         }
-        let page = named();
-        if let Some(code) = address::read().view.language {
+        let page = requested_page();
+        if let Some(code) = address::current_route().view.language {
             languages::redirect_to(&code);
         }
-        match open {
-            Some(open) if open != page => load_anew(),
-            // The other pages listen for themselves.
-            None if matches!(page, PageName::Learn | PageName::Lab) => logs::hear(),
+        match current {
+            Some(current) if current != page => reload_if_online(),
+            // The other pages have their own drop handlers.
+            None if matches!(page, PageKind::Learn | PageKind::Lab) => logs::listen_for_dropped_logs(),
             _ => {}
         }
         page
     }
 }
 
-/// Opens the page that the address names. It is loaded anew when the address names another one: each begins with a clean table.
-pub async fn begin() -> Result<PageName, Missing> {
-    let page = if address::asks_for_nothing() { PageName::Play } else { reading(None).await? };
-    OPEN.set(page);
-    let changed = Closure::<dyn FnMut()>::new(move || {
+/// Returns the page to mount and starts watching the URL. Switching pages reloads the app, so each starts with clean
+/// state.
+pub async fn start() -> Result<PageKind, ChunkLoadError> {
+    let page = if address::is_default_route() { PageKind::Play } else { resolve_page(None).await? };
+    CURRENT_PAGE.set(page);
+    let on_hashchange = Closure::<dyn FnMut()>::new(move || {
         spawn_local(async move {
-            if page != PageName::Play || !address::asks_for_nothing() {
-                drop(reading(Some(page)).await);
+            if page != PageKind::Play || !address::is_default_route() {
+                drop(resolve_page(Some(page)).await);
             }
         });
     });
-    let _ = window().add_event_listener_with_callback("hashchange", changed.as_ref().unchecked_ref());
-    changed.forget();
+    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
+    on_hashchange.forget();
     Ok(page)
 }

@@ -1,20 +1,20 @@
-//! What the visitor has chosen on the page: one thing at a time, named as the engine names it.
+//! The user's selection: one process, link or message at a time.
 
-use crate::sim::fault::MessageName;
-use crate::sim::place::Place;
+use crate::sim::fault::MessageId;
+use crate::sim::place::ProcessId;
 
-/// The chosen thing. Stage, rail, lists and menus share it.
+/// The selected object, shared by the stage, sidebar, lists and menus.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Selection {
-    Place(Place),
-    /// Both directions between two places, the lower place first.
-    Link(Place, Place),
-    Message(MessageName),
+    Process(ProcessId),
+    /// Both directions between two processes, with the lower ID first.
+    Link(ProcessId, ProcessId),
+    Message(MessageId),
 }
 
 impl Selection {
-    /// The link between two places, whichever is named first.
-    pub fn link(one: Place, other: Place) -> Selection {
-        Selection::Link(one.min(other), one.max(other))
+    /// Selects the link between two processes, given in either order.
+    pub fn link(a: ProcessId, b: ProcessId) -> Selection {
+        Selection::Link(a.min(b), a.max(b))
     }
 }

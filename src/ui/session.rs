@@ -1,374 +1,376 @@
-//! The run on the page, and everything that can be done to it. The only module that touches the player.
+//! Owns the current run and every operation on it. This is the only module that uses the `Player`.
 //!
-//! A [`Session`] is a handle: copy it into every component. Facts go out by signal, acts come in by verb.
-//! [`time`] holds the verbs that play, step and jump; [`sharing`] those that open runs, share them, and return to those
-//! that were left.
+//! Components copy the `Session` handle, read its signals and call its methods.
 
 mod sharing;
 mod time;
 
-pub use sharing::{Kept, Left, Restored};
+pub use sharing::{RunSummary, SavedRun, SavedSession};
 
 use crate::playback::milestones::Milestone;
 use crate::playback::player::Player;
-use crate::playback::recording::{Intervention, Recording};
-use crate::playback::walk::Stop;
+use crate::playback::recording::{Recording, UserAction};
+use crate::playback::walk::MilestoneFilter;
 pub use crate::share::setup::SPEEDS;
 use crate::share::setup::Setup;
-use crate::share::spacetime::draw::Scene;
-use crate::share::spacetime::frame::Frame;
+use crate::share::spacetime::draw::TimelineScene;
+use crate::share::spacetime::frame::TimelineLayout;
 use crate::sim::event::EventId;
-use crate::sim::fault::{Fault, Scope, Who};
-use crate::sim::place::Place;
+use crate::sim::fault::{Fault, SettingScope, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
-use crate::ui::clock::{Due, Throttle};
+use crate::sim::touched::Changes;
+use crate::ui::clock::{FrameThrottle, Refresh};
 use crate::ui::fact::Fact;
 use crate::ui::panels::announcer::Announcer;
 use crate::ui::selection::Selection;
-use crate::words::act_line::deed;
-use crate::words::headline::{Gravity, Headline, headline};
+use crate::words::act_line::describe_fault;
+use crate::words::headline::{Headline, Severity, headline};
 use crate::words::lookup::Words;
 use crate::words::messages::run as say;
 use leptos::prelude::*;
 use std::ops::Deref;
 
-/// Changes the whole run.
-type Turn = fn(Session);
+/// An undo or redo step that replaces the whole run.
+type UndoHook = fn(Session);
 
-/// Called with the world after every change, and with what changed.
-type Watcher = Box<dyn Fn(&dyn Simulation, Touched)>;
+/// Called after every update with the simulation and what changed.
+type Subscriber = Box<dyn Fn(&dyn Simulation, Changes)>;
 
-/// The handle. It is as large as one address, for a hundred pieces of the page hold one; the run lives as long as the page.
+/// A handle to the current run, which lives as long as the page. It is pointer-sized because so many closures capture
+/// it.
 #[derive(Clone, Copy)]
-pub struct Session(&'static Run);
+pub struct Session(&'static SessionState);
 
 impl Deref for Session {
-    type Target = Run;
+    type Target = SessionState;
 
-    fn deref(&self) -> &Run {
+    fn deref(&self) -> &SessionState {
         self.0
     }
 }
 
-pub struct Run {
+pub struct SessionState {
     player: StoredValue<Player, LocalStorage>,
-    watchers: StoredValue<Vec<Watcher>, LocalStorage>,
-    /// Makes a player read its run for the timeline; none while there is no timeline.
-    reader: StoredValue<Option<fn(&mut Player)>>,
+    subscribers: StoredValue<Vec<Subscriber>, LocalStorage>,
+    /// Makes a player index its run for the timeline. `None` until a timeline is shown.
+    timeline_indexer: StoredValue<Option<fn(&mut Player)>>,
     /// Milestones before this event have been announced.
-    told: StoredValue<EventId>,
-    throttle: StoredValue<Throttle, LocalStorage>,
+    announced_until: StoredValue<EventId>,
+    throttle: StoredValue<FrameThrottle, LocalStorage>,
     pub announcer: Announcer,
     pub setup: Fact<Setup>,
     pub playing: Fact<bool>,
-    /// Changes every frame while playing.
+    /// The simulated time, updated on every frame during playback.
     pub now: Fact<Micros>,
-    /// The same for what creeps or is read: the timeline, the printed clock.
-    pub tenths: Fact<Micros>,
-    /// The same for panels.
-    pub pulse: Fact<Micros>,
-    /// Changes when a new run begins.
-    pub run: Fact<u32>,
-    pub newest: Fact<Micros>,
-    /// Index into [`SPEEDS`].
+    /// The simulated time, updated ten times a second for the timeline and the clock.
+    pub coarse_now: Fact<Micros>,
+    /// The simulated time, updated for panels twice a second and after important changes.
+    pub panel_tick: Fact<Micros>,
+    /// Incremented whenever the run is replaced.
+    pub generation: Fact<u32>,
+    /// The furthest simulated time that playback has reached.
+    pub latest_time: Fact<Micros>,
+    /// Index into `SPEEDS`.
     pub speed: Fact<usize>,
-    /// Time passes so many times faster than that: quiet time after an act.
-    pub haste: Fact<u32>,
+    /// An extra speed multiplier that skips the quiet time after an action.
+    pub fast_forward: Fact<u32>,
     pub selected: Fact<Option<Selection>>,
-    /// What the milestone buttons stop at; anything of note if nothing is chosen.
-    pub walks_by: Fact<Option<Stop>>,
+    /// Where the milestone buttons stop. `None` means at any milestone.
+    pub milestone_filter: Fact<Option<MilestoneFilter>>,
     pub headline: Fact<Headline>,
-    /// What undo would take back, and redo bring back.
-    pub undoable: Fact<Option<Fault>>,
-    pub redoable: Fact<bool>,
-    /// How undo, and redo, change the whole run, where it was no act that changed it last.
-    pub turns: Fact<[Option<Turn>; 2]>,
-    /// A remark that goes away by itself.
+    /// The action that undo would remove.
+    pub undoable_action: Fact<Option<Fault>>,
+    pub can_redo: Fact<bool>,
+    /// Overrides for undo and redo, set when the latest change was a text edit rather than an action.
+    pub undo_hooks: Fact<[Option<UndoHook>; 2]>,
+    /// A message that disappears automatically.
     pub notice: Fact<Option<String>>,
 }
 
 impl Session {
-    /// Opens a run: running, or under reduced motion paused at a moment that shows something.
-    pub fn open(setup: Setup, running: bool) -> Session {
-        let player = player_of(&setup);
-        let session = Session(Box::leak(Box::new(Run {
+    /// Starts a session. If not `playing`, as with reduced motion, it opens paused at a representative moment.
+    pub fn new(setup: Setup, playing: bool) -> Session {
+        let player = new_player(&setup);
+        let session = Session(Box::leak(Box::new(SessionState {
             player: StoredValue::new_local(player),
-            watchers: StoredValue::new_local(Vec::new()),
-            reader: StoredValue::new(None),
-            told: StoredValue::new(0),
-            throttle: StoredValue::new_local(Throttle::default()),
+            subscribers: StoredValue::new_local(Vec::new()),
+            timeline_indexer: StoredValue::new(None),
+            announced_until: StoredValue::new(0),
+            throttle: StoredValue::new_local(FrameThrottle::default()),
             announcer: Announcer::new(),
             speed: Fact::new(setup.default_speed()),
             setup: Fact::new(setup),
-            playing: Fact::new(running),
+            playing: Fact::new(playing),
             now: Fact::new(0),
-            tenths: Fact::new(0),
-            pulse: Fact::new(0),
-            run: Fact::new(0),
-            newest: Fact::new(0),
-            haste: Fact::new(1),
+            coarse_now: Fact::new(0),
+            panel_tick: Fact::new(0),
+            generation: Fact::new(0),
+            latest_time: Fact::new(0),
+            fast_forward: Fact::new(1),
             selected: Fact::new(None),
-            walks_by: Fact::new(None),
+            milestone_filter: Fact::new(None),
             headline: Fact::new(Headline::default()),
-            undoable: Fact::new(None),
-            redoable: Fact::new(false),
-            turns: Fact::new([None; 2]),
+            undoable_action: Fact::new(None),
+            can_redo: Fact::new(false),
+            undo_hooks: Fact::new([None; 2]),
             notice: Fact::new(None),
         })));
-        if running {
-            session.publish(Touched::everything());
+        if playing {
+            session.publish(Changes::all());
         } else {
-            session.go_to_telling_moment();
+            session.seek_to_preview();
         }
         session
     }
 
-    // ---- looking ------------------------------------------------------------------------------------------
-
-    /// Looks at the world. Do not keep what it shows.
-    pub fn look<R>(&self, at: impl FnOnce(&dyn Simulation) -> R) -> R {
-        self.player.with_value(|player| at(player.sim()))
+    /// Reads the simulation without subscribing to changes.
+    pub fn with_sim<R>(&self, f: impl FnOnce(&dyn Simulation) -> R) -> R {
+        self.player.with_value(|player| f(player.sim()))
     }
 
-    /// Looks at the world as of the last pulse: the caller runs again with the next one.
-    pub fn look_now_and_then<R>(&self, at: impl FnOnce(&dyn Simulation) -> R) -> R {
-        self.pulse.track();
-        self.look(at)
+    /// Reads the simulation and subscribes the caller to `panel_tick`.
+    pub fn with_sim_tracked<R>(&self, f: impl FnOnce(&dyn Simulation) -> R) -> R {
+        self.panel_tick.track();
+        self.with_sim(f)
     }
 
     pub fn words(&self) -> Words {
-        Words::of(self.setup.with_untracked(|setup| setup.algorithm().id()))
+        Words::for_algorithm(self.setup.with_untracked(|setup| setup.algorithm().id()))
     }
 
-    /// Looks at what the timeline shows, in this frame.
-    pub fn scene<R>(&self, frame: &Frame, look: impl FnOnce(&Scene<'_>) -> R) -> R {
-        let (words, chosen) = (self.words(), self.target());
+    /// Reads the timeline's scene for the given viewport.
+    pub fn with_timeline_scene<R>(&self, frame: &TimelineLayout, f: impl FnOnce(&TimelineScene<'_>) -> R) -> R {
+        let (words, selected) = (self.words(), self.target());
         self.player.with_value(|player| {
             let (sim, now) = (player.sim(), player.now());
-            let (index, marks) = (player.spacetime(), player.milestones());
-            look(&Scene { words: &words, sim, index, marks, frame, now, newest: player.newest().max(now), chosen })
+            let (index, marks) = (player.timeline(), player.milestones());
+            f(&TimelineScene {
+                words: &words,
+                sim,
+                index,
+                milestones: marks,
+                layout: frame,
+                now,
+                latest: player.furthest_time().max(now),
+                selected,
+            })
         })
     }
 
-    /// Whether any client asked anything in this run.
-    pub fn has_been_asked(&self) -> bool {
-        self.player.with_value(|player| player.spacetime().clients.count() > 0)
+    pub fn has_client_requests(&self) -> bool {
+        self.player.with_value(|player| player.timeline().clients.count() > 0)
     }
 
-    /// There is a timeline: from now on every run is read for it.
-    pub fn draw_time(&self) {
-        self.reader.set_value(Some(Player::read_spacetime));
-        self.player.update_value(Player::read_spacetime);
+    /// Starts indexing this run and all later ones for the timeline.
+    pub fn enable_timeline(&self) {
+        self.timeline_indexer.set_value(Some(Player::enable_timeline));
+        self.player.update_value(Player::enable_timeline);
     }
 
-    /// From now on this is told of every change; at once it is told of everything.
-    pub fn watch(&self, watcher: impl Fn(&dyn Simulation, Touched) + 'static) {
-        self.look(|sim| watcher(sim, Touched::everything()));
-        self.watchers.update_value(|watchers| watchers.push(Box::new(watcher)));
+    /// Calls `subscriber` after every update, and once now with everything marked as changed.
+    pub fn subscribe(&self, subscriber: impl Fn(&dyn Simulation, Changes) + 'static) {
+        self.with_sim(|sim| subscriber(sim, Changes::all()));
+        self.subscribers.update_value(|subscribers| subscribers.push(Box::new(subscriber)));
     }
 
-    /// The leader of the newest reign, if anybody leads.
-    pub fn leader(&self) -> Option<Place> {
-        self.look(|sim| sim.kernel().resolve(Who::Leader))
+    /// The leader with the highest term, if any.
+    pub fn leader(&self) -> Option<ProcessId> {
+        self.with_sim(|sim| sim.kernel().resolve(Target::Leader))
     }
 
-    /// Whom the buttons act on: the chosen node, else the leader.
-    pub fn target(&self) -> Option<Place> {
+    /// The target of the action buttons: the selected process, or else the leader.
+    pub fn target(&self) -> Option<ProcessId> {
         match self.selected.get_untracked() {
-            Some(Selection::Place(place)) if place != Place::Store => Some(place),
+            Some(Selection::Process(process)) if process != ProcessId::Store => Some(process),
             _ => self.leader(),
         }
     }
 
-    /// What was done by hand is still to come.
-    pub fn will_act(&self) -> bool {
-        self.player.with_value(Player::will_act)
+    /// Whether the recording has user actions after the current moment.
+    pub fn has_future_actions(&self) -> bool {
+        self.player.with_value(Player::has_pending_actions)
     }
 
     pub fn is_live(&self) -> bool {
-        self.now.get_untracked() >= self.newest.get_untracked()
+        self.now.get_untracked() >= self.latest_time.get_untracked()
     }
 
-    // ---- acts ---------------------------------------------------------------------------------------------
-
-    /// Acts on the world, now. In the past this starts a new future.
-    pub fn act(&self, fault: Fault) {
+    /// Applies a user action now. Acting in the past starts a new branch.
+    pub fn apply_action(&self, fault: Fault) {
         let words = self.words();
-        let said = self.look(|sim| {
-            let target = fault.aimed_at().and_then(|who| sim.kernel().resolve(who)).map(Who::At);
-            t!("announce-user-action", action = deed(&words, sim, &fault, target))
+        let announcement = self.with_sim(|sim| {
+            let target = fault.target().and_then(|target| sim.kernel().resolve(target)).map(Target::Process);
+            t!("announce-user-action", action = describe_fault(&words, sim, &fault, target))
         });
-        self.tell_anew();
-        let outcome = self.player.try_update_value(|player| player.intervene(fault));
-        self.publish(Touched::everything());
+        self.rewind_announcements();
+        let outcome = self.player.try_update_value(|player| player.apply_action(fault));
+        self.publish(Changes::all());
         let Some(outcome) = outcome else { return };
-        match outcome.refused {
-            Some(reason) => self.remark(t!("notice-no-effect", reason = words.name("reason", reason.0))),
-            None => self.announcer.say(&said),
+        match outcome.rejection {
+            Some(reason) => self.show_notice(t!("notice-no-effect", reason = words.name("reason", reason.0))),
+            None => self.announcer.announce(&announcement),
         }
-        if outcome.left.is_some() {
-            // The one that was left last.
+        if outcome.previous_branch.is_some() {
+            // Name the branch that was just left.
             let name = self
                 .player
-                .with_value(|player| player.forks().last().map(|fork| say::run_name(&fork.called, fork.number)))
+                .with_value(|player| player.branches().last().map(|fork| say::run_name(&fork.name, fork.number)))
                 .unwrap_or_default();
-            self.remark(t!("notice-run-branched", name));
+            self.show_notice(t!("notice-run-branched", name));
         }
     }
 
     pub fn undo(&self) {
-        if let [Some(turn), _] = self.turns.get_untracked() {
-            return turn(*self);
+        if let [Some(hook), _] = self.undo_hooks.get_untracked() {
+            return hook(*self);
         }
-        if self.undoable.get_untracked().is_none() {
+        if self.undoable_action.get_untracked().is_none() {
             return;
         }
-        self.change(|player| {
+        self.update_player(|player| {
             player.undo();
         });
-        self.tell_anew();
-        self.announcer.say(t!("announce-undone"));
+        self.rewind_announcements();
+        self.announcer.announce(t!("announce-undone"));
     }
 
     pub fn redo(&self) {
-        if let [_, Some(turn)] = self.turns.get_untracked() {
-            return turn(*self);
+        if let [_, Some(hook)] = self.undo_hooks.get_untracked() {
+            return hook(*self);
         }
-        if !self.redoable.get_untracked() {
+        if !self.can_redo.get_untracked() {
             return;
         }
-        self.change(|player| {
+        self.update_player(|player| {
             player.redo();
         });
-        self.tell_anew();
-        self.announcer.say(t!("announce-redone"));
+        self.rewind_announcements();
+        self.announcer.announce(t!("announce-redone"));
     }
 
-    /// A remark that goes away by itself.
-    pub fn remark(&self, text: String) {
-        self.announcer.say(&text);
+    /// Shows a temporary message and announces it to screen readers.
+    pub fn show_notice(&self, text: String) {
+        self.announcer.announce(&text);
         self.notice.set(Some(text));
     }
 
-    pub fn select(&self, what: Option<Selection>) {
-        self.selected.renew(what);
+    pub fn select(&self, selection: Option<Selection>) {
+        self.selected.renew(selection);
     }
 
-    // ---- set-up -------------------------------------------------------------------------------------------
-
-    /// Begins a new run with this set-up.
-    pub fn begin(&self, setup: Setup) {
-        let speed_matters = self
+    pub fn start_run(&self, setup: Setup) {
+        let reset_speed = self
             .setup
             .with_untracked(|old| old.algorithm() != setup.algorithm() || old.scenario.preset != setup.scenario.preset);
-        if speed_matters {
+        if reset_speed {
             self.speed.set(setup.default_speed());
         }
-        self.put_on(player_of(&setup), setup);
+        self.replace_run(new_player(&setup), setup);
     }
 
-    /// Another run takes the place of the one on the page.
-    fn put_on(&self, mut player: Player, setup: Setup) {
-        if let Some(read) = self.reader.get_value() {
-            read(&mut player);
+    fn replace_run(&self, mut player: Player, setup: Setup) {
+        if let Some(index) = self.timeline_indexer.get_value() {
+            index(&mut player);
         }
         self.player.set_value(player);
-        self.told.set_value(0);
+        self.announced_until.set_value(0);
         self.selected.set(None);
         self.setup.set(setup);
-        self.run.update(|run| *run += 1);
-        self.publish(Touched::everything());
+        self.generation.update(|generation| *generation += 1);
+        self.publish(Changes::all());
     }
 
-    /// The same run in another scenario, from this time on: what the visitor did is kept, but for his changes of the store.
-    pub fn replay(&self, setup: Setup, from: Micros) {
-        let is_kept = |act: &Intervention| !matches!(act.fault, Fault::Tune(Scope::Store, ..));
-        let acts = self.player.with_value(|player| player.recording().interventions.clone());
+    /// Replays the user's actions, except changes to the store, in another scenario, and plays from time `from`.
+    pub fn replay_with_setup(&self, setup: Setup, from: Micros) {
+        let is_preserved = |action: &UserAction| !matches!(action.fault, Fault::ChangeSetting(SettingScope::Store, ..));
+        let actions = self.player.with_value(|player| player.recording().actions.clone());
         let recording =
-            Recording { scenario: setup.scenario.clone(), interventions: acts.into_iter().filter(is_kept).collect() };
+            Recording { scenario: setup.scenario.clone(), actions: actions.into_iter().filter(is_preserved).collect() };
         let Ok(player) = Player::new(recording) else { return };
-        self.put_on(player, setup);
+        self.replace_run(player, setup);
         self.seek(from);
         self.play();
     }
 
-    /// The same run from its start, without the visitor's acts.
+    /// Restarts the run without the user's actions.
     pub fn reset(&self) {
-        self.begin(self.setup.get_untracked());
-        self.announcer.say(t!("announce-new-run"));
+        self.start_run(self.setup.get_untracked());
+        self.announcer.announce(t!("announce-new-run"));
     }
 
-    // ---- inside -------------------------------------------------------------------------------------------
-
-    fn change(&self, verb: impl FnOnce(&mut Player)) {
-        self.player.update_value(verb);
-        self.publish(Touched::everything());
+    fn update_player(&self, f: impl FnOnce(&mut Player)) {
+        self.player.update_value(f);
+        self.publish(Changes::all());
     }
 
-    /// Tells everybody what changed.
-    fn publish(&self, touched: Touched) {
+    /// Notifies subscribers and updates the signals that are due.
+    fn publish(&self, changes: Changes) {
         self.player.with_value(|player| {
             let sim = player.sim();
             self.now.renew(sim.now());
-            self.watchers.with_value(|watchers| watchers.iter().for_each(|watcher| watcher(sim, touched)));
-            if touched.steps > 0 || touched.standings {
-                self.announce(player);
+            self.subscribers
+                .with_value(|subscribers| subscribers.iter().for_each(|subscriber| subscriber(sim, changes)));
+            if changes.steps > 0 || changes.role_states {
+                self.announce_milestones(player);
             }
-            let urgent = touched.standings || touched.promises || !self.playing.get_untracked();
-            let due = self.throttle.try_update_value(|throttle| throttle.due(urgent)).unwrap_or(Due::Pulse);
-            if due == Due::Pulse {
-                self.publish_slowly(player);
+            let urgent = changes.role_states || changes.verdicts || !self.playing.get_untracked();
+            let refresh =
+                self.throttle.try_update_value(|throttle| throttle.next_refresh(urgent)).unwrap_or(Refresh::All);
+            if refresh == Refresh::All {
+                self.update_panels(player);
             }
-            if due >= Due::Tenth {
-                self.tenths.renew(sim.now());
+            if refresh >= Refresh::Readouts {
+                self.coarse_now.renew(sim.now());
             }
         });
     }
 
-    fn publish_slowly(&self, player: &Player) {
+    fn update_panels(&self, player: &Player) {
         let sim = player.sim();
-        let before = self.headline.with_untracked(|before| before.gravity);
+        let before = self.headline.with_untracked(|before| before.severity);
         let next = headline(&self.words(), sim);
-        if next.gravity > before {
-            self.announcer.warn(&t!("announce-warning", title = next.title, detail = next.why));
-            if next.gravity == Gravity::Broken {
+        if next.severity > before {
+            self.announcer.alert(&t!("announce-warning", title = next.title, detail = next.details));
+            if next.severity == Severity::Violation {
                 self.playing.set(false);
             }
         }
         self.headline.renew(next);
-        self.newest.renew(player.newest().max(sim.now()));
-        self.undoable.renew(player.last_act().cloned());
-        self.redoable.renew(player.can_redo());
-        self.pulse.set(sim.now());
+        self.latest_time.renew(player.furthest_time().max(sim.now()));
+        self.undoable_action.renew(player.last_action().cloned());
+        self.can_redo.renew(player.can_redo());
+        self.panel_tick.set(sim.now());
     }
 
-    /// Speaks of elections and new leaders, once.
-    fn announce(&self, player: &Player) {
-        let (told, events) = (self.told.get_value(), player.sim().events());
-        if events <= told {
+    /// Announces each new election and leader to screen readers once.
+    fn announce_milestones(&self, player: &Player) {
+        let (announced_until, events) = (self.announced_until.get_value(), player.sim().event_count());
+        if events <= announced_until {
             return;
         }
-        self.told.set_value(events);
+        self.announced_until.set_value(events);
         let marks = player.milestones();
-        let news = marks.partition_point(|mark| mark.event < told)..marks.partition_point(|mark| mark.event < events);
-        let news: &[Milestone] = marks.get(news).unwrap_or_default();
-        self.announcer.tell(&self.words(), news);
+        let range = marks.partition_point(|mark| mark.event < announced_until)
+            ..marks.partition_point(|mark| mark.event < events);
+        let unannounced: &[Milestone] = marks.get(range).unwrap_or_default();
+        self.announcer.announce_milestones(&self.words(), unannounced);
     }
 
-    /// The run changes here: what follows has not been told.
-    fn tell_anew(&self) {
-        let events = self.look(|sim| sim.events());
-        self.told.update_value(|told| *told = events.min(*told));
+    /// Marks later events as unannounced, because the run diverges at this point.
+    fn rewind_announcements(&self) {
+        let events = self.with_sim(|sim| sim.event_count());
+        self.announced_until.update_value(|announced_until| *announced_until = events.min(*announced_until));
     }
 }
 
-/// A set-up that comes from this page's own controls can always be opened; should one not, the plain one is.
-fn player_of(setup: &Setup) -> Player {
-    let plain = || Player::without_spacetime(Setup::opening(setup.algorithm()).recording());
-    let Ok(player) = Player::without_spacetime(setup.recording()).or_else(|_| plain()) else {
-        panic!("the opening view does not open")
+/// Creates a player. Setups from the app's own controls are always valid, but this falls back to the default just in
+/// case.
+fn new_player(setup: &Setup) -> Player {
+    let fallback = || Player::without_timeline(Setup::default_for(setup.algorithm()).recording());
+    let Ok(player) = Player::without_timeline(setup.recording()).or_else(|_| fallback()) else {
+        panic!("the default setup is invalid")
     };
     player
 }

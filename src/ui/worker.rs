@@ -1,29 +1,30 @@
-//! What a worker calls, on an instance of the page's module of its own: see `assets/lab-worker.js`.
+//! The entry point for web workers, each of which runs its own instance of the app's module. See
+//! `assets/lab-worker.js`.
 
 use super::catalogs;
-use super::lab::entry::portion;
-use super::logs::entry::read_files;
-use super::parts::{all_families, rules};
-use super::search::entry::search;
+use super::lab::entry::run_lab_job;
+use super::logs::entry::run_log_task;
+use super::parts::{load_all_protocols, rules};
+use super::search::entry::run_search_round;
 use js_sys::{Function, Reflect};
 use wasm_bindgen::prelude::*;
 
-/// Does a portion of an experiment, a round of a search, or reads logs; `tell` is told how far it is.
+/// Runs a batch of experiment trials, a search round or a log parse, and reports progress to `tell`.
 ///
 /// # Errors
-/// A sentence: what is wrong with the task.
+/// Returns a one-sentence explanation if the task is invalid.
 #[wasm_bindgen]
 pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
     catalogs::load_startup().await.map_err(|_| "the text catalogs could not be loaded")?;
-    let done = if Reflect::has(&task, &"logs".into())? {
-        read_files(task, tell).await
+    let result = if Reflect::has(&task, &"logs".into())? {
+        run_log_task(task, tell).await
     } else {
-        // Whatever the document may name: to look for that would be more to load for every visitor.
-        match rules().await.and(all_families().await) {
-            Ok(()) if Reflect::has(&task, &"search".into())? => search(task, tell).await,
-            Ok(()) => portion(task).await,
-            Err(missing) => Err(missing),
+        // Load every engine. Working out which ones the task needs would add code to the initial download.
+        match rules().await.and(load_all_protocols().await) {
+            Ok(()) if Reflect::has(&task, &"search".into())? => run_search_round(task, tell).await,
+            Ok(()) => run_lab_job(task).await,
+            Err(error) => Err(error),
         }
     };
-    done.unwrap_or_else(|_| Err(t!("notice-load-failed").into()))
+    result.unwrap_or_else(|_| Err(t!("notice-load-failed").into()))
 }

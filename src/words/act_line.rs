@@ -1,42 +1,43 @@
-//! One act in a sentence: what the visitor, or the scenario, did.
+//! Describes actions taken by the user or a scenario script, and formats setting values.
 
-use super::event_line::kind_of;
+use super::event_line::message_kind;
 use super::lookup::Words;
-use super::numbers::{listed, percent, span};
-use crate::sim::acts::Slot;
-use crate::sim::disk::OwnDisk;
-use crate::sim::duty::Work;
-use crate::sim::fault::{By, Fault, LinkWires, Scope, Which, Who};
-use crate::sim::history::Act;
-use crate::sim::members::Step;
-use crate::sim::network::Wires;
-use crate::sim::pauses::Pauses;
-use crate::sim::settings::{Field, FieldKind, Settings, Value, WITHOUT, taken_out};
+use super::numbers::{format_duration, format_nodes, format_percent};
+use crate::sim::acts::FieldRef;
+use crate::sim::disk::DiskConfig;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::{Fault, Initiator, LinkConfig, MessageSelector, SettingScope, Target};
+use crate::sim::history::Action;
+use crate::sim::members::MembershipChange;
+use crate::sim::network::NetworkConfig;
+use crate::sim::pauses::PauseConfig;
+use crate::sim::settings::{DISABLED_RULES_KEY, Field, FieldKind, Settings, Value, disabled_rule_ids};
 use crate::sim::simulation::Simulation;
-use crate::sim::store::Guard;
+use crate::sim::store::StoreConfig;
 
-/// `You crashed N1.`
-pub fn act_line(words: &Words, sim: &dyn Simulation, act: &Act) -> String {
-    let named = act.target.map(Who::At);
-    let did = deed(words, sim, &act.fault, named);
-    match act.by {
-        By::Visitor => t!("action-by-user", action = did),
-        By::Script => t!("action-by-scenario", action = did),
+/// Describes an action in one sentence: `You crashed N1.`
+pub fn describe_action(words: &Words, sim: &dyn Simulation, action: &Action) -> String {
+    let target = action.target.map(Target::Process);
+    let description = describe_fault(words, sim, &action.fault, target);
+    match action.initiator {
+        Initiator::User => t!("action-by-user", action = description),
+        Initiator::Script => t!("action-by-scenario", action = description),
     }
 }
 
-/// `crashed N1`: the act in the past tense, as it follows "You". `target` is whom it hit, if that is known.
-pub fn deed(words: &Words, sim: &dyn Simulation, fault: &Fault, target: Option<Who>) -> String {
-    if let Fault::Tune(_, WITHOUT, Value::Count(bits)) = *fault {
-        return disabled_rules(words, &taken_out(sim.switches(), bits).collect::<Vec<_>>());
+/// Describes a fault as a past-tense verb phrase: `crashed N1`. `target` is the affected process, if known.
+pub fn describe_fault(words: &Words, sim: &dyn Simulation, fault: &Fault, target: Option<Target>) -> String {
+    if let Fault::ChangeSetting(_, DISABLED_RULES_KEY, Value::Count(bits)) = *fault {
+        return describe_disabled_rules(words, &disabled_rule_ids(sim.switches(), bits).collect::<Vec<_>>());
     }
-    let value = |key: &str| part(words, sim, fault, target, key);
+    let value = |key: &str| format_argument(words, sim, fault, target, key);
     let message = words.message(&format!("action.{}", fault.id()));
     message.map_or_else(|| t!("action-unnamed").into(), |message| message.format(value))
 }
 
-/// `disabled a rule, so votes are not written to disk`. `rules` are all the rules that are disabled from now on.
-pub fn disabled_rules(words: &Words, rules: &[&str]) -> String {
+/// Describes a change of disabled rules: `disabled a rule, so votes are not written to disk`. `rules` is the full new
+/// set.
+pub fn describe_disabled_rules(words: &Words, rules: &[&str]) -> String {
     match (rules.len(), rule_effects(words, rules)) {
         (0, _) => t!("action-enabled-all-rules").into(),
         (count, Some(effects)) => t!("action-disabled-rules-named", count, effects = effects.join("; ")),
@@ -52,145 +53,159 @@ pub fn rule_effects(words: &Words, rules: &[&str]) -> Option<Vec<String>> {
 /// Drops the final period and, if the language asks for it, the initial capital. Names like `PreVote` keep theirs.
 fn as_clause(sentence: &str) -> String {
     let mut clause = sentence.trim_end_matches('.').to_owned();
-    let is_name = clause.bytes().skip(1).take_while(u8::is_ascii_alphabetic).any(|letter| letter.is_ascii_uppercase());
+    let is_name = clause.bytes().skip(1).take_while(u8::is_ascii_alphabetic).any(|byte| byte.is_ascii_uppercase());
     if let Some(first) = clause.get_mut(..1).filter(|_| !is_name && t!("picture-lowercase-embedded") == "yes") {
         first.make_ascii_lowercase();
     }
     clause
 }
 
-/// What the act says under this name.
-fn part(words: &Words, sim: &dyn Simulation, fault: &Fault, target: Option<Who>, key: &str) -> Option<String> {
+/// The value of the catalog variable `key` in the description of a fault.
+fn format_argument(
+    words: &Words,
+    sim: &dyn Simulation,
+    fault: &Fault,
+    target: Option<Target>,
+    key: &str,
+) -> Option<String> {
     let mut fault = fault.clone();
-    let mut slots = fault.describe().fields.into_iter().map(|field| field.slot);
+    let mut slots = fault.describe().fields.into_iter().map(|field| field.value);
     slots.find_map(|slot| {
         Some(match (key, slot) {
-            ("who", Slot::Who(who)) => whom(target.unwrap_or(*who)),
-            ("to", Slot::Successor(to)) => to.map_or(t!("action-target-best-successor").into(), whom),
-            ("ends", Slot::Ends(from, to, both)) => ends_line(words, *from, *to, *both),
-            ("groups", Slot::Groups(groups)) => groups_line(groups),
-            ("wires", Slot::Wires(wires)) => wires_line(*wires),
-            ("message", Slot::Messages(which, _)) => which_line(words, sim, *which),
-            ("span", Slot::Late(by)) => span(*by),
-            ("drift", Slot::Rate(parts)) => drift_line(*parts),
-            ("disk", Slot::Disk(disk)) => disk_line(words, *disk),
-            ("value", Slot::Word(word)) => word.to_string(),
-            ("times", Slot::Times(times)) => times.to_string(),
-            ("nodes", Slot::Nodes(nodes)) => listed(&nodes.nodes().collect::<Vec<_>>()),
-            ("how", Slot::Instead(Step::Learn, _)) => t!("action-as-learner").into(),
-            ("how", Slot::Instead(Step::Force, _)) => t!("action-forced").into(),
-            ("setting", Slot::Setting(scope, key, _)) => {
-                field(sim, *scope, *key).map(|field| words.name("setting", field.id))?
+            ("who", FieldRef::Target(selector)) => format_target(target.unwrap_or(*selector)),
+            ("to", FieldRef::Successor(to)) => to.map_or(t!("action-target-best-successor").into(), format_target),
+            ("ends", FieldRef::Endpoints(from, to, both)) => format_link(words, *from, *to, *both),
+            ("groups", FieldRef::Groups(groups)) => format_groups(groups),
+            ("wires", FieldRef::LinkConfig(config)) => format_link_config(*config),
+            ("message", FieldRef::Messages(filter, _)) => format_message_filter(words, sim, *filter),
+            ("span", FieldRef::Delay(delay)) => format_duration(*delay),
+            ("drift", FieldRef::DriftRate(ppm)) => format_drift(*ppm),
+            ("disk", FieldRef::Disk(disk)) => format_disk(words, *disk),
+            ("value", FieldRef::Text(text)) => text.to_string(),
+            ("times", FieldRef::Count(times)) => times.to_string(),
+            ("nodes", FieldRef::Nodes(nodes)) => format_nodes(&nodes.nodes().collect::<Vec<_>>()),
+            ("how", FieldRef::Alternative(MembershipChange::AddLearner, _)) => t!("action-as-learner").into(),
+            ("how", FieldRef::Alternative(MembershipChange::ForceReplace, _)) => t!("action-forced").into(),
+            ("setting", FieldRef::Setting(scope, key, _)) => {
+                find_field(sim, *scope, *key).map(|field| words.name("setting", field.id))?
             }
-            ("value", Slot::Setting(scope, key, value)) => value_line(words, field(sim, *scope, *key), *value),
-            ("where", Slot::Setting(Scope::Node(place), ..)) => t!("action-on-node", node = *place),
+            ("value", FieldRef::Setting(scope, key, value)) => {
+                format_setting(words, find_field(sim, *scope, *key), *value)
+            }
+            ("where", FieldRef::Setting(SettingScope::Node(node), ..)) => t!("action-on-node", node = *node),
             _ => return None,
         })
     })
 }
 
-fn ends_line(words: &Words, from: Who, to: Who, both: bool) -> String {
-    let ends = |key: &str| Some(whom(if key == "from" { from } else { to }));
+fn format_link(words: &Words, from: Target, to: Target, both: bool) -> String {
+    let ends = |key: &str| Some(format_target(if key == "from" { from } else { to }));
     words.sentence("link", if both { "both_ways" } else { "one_way" }, ends)
 }
 
-fn whom(who: Who) -> String {
-    match who {
-        Who::At(place) => place.to_string(),
-        Who::Leader => t!("action-target-leader").into(),
-        Who::OldLeader => t!("action-target-old-leader").into(),
-        Who::Candidate => t!("action-target-candidate").into(),
-        Who::Follower => t!("action-target-follower").into(),
-        Who::Followed => t!("action-target-most-followed").into(),
+fn format_target(target: Target) -> String {
+    match target {
+        Target::Process(process) => process.to_string(),
+        Target::Leader => t!("action-target-leader").into(),
+        Target::OldLeader => t!("action-target-old-leader").into(),
+        Target::Candidate => t!("action-target-candidate").into(),
+        Target::Follower => t!("action-target-follower").into(),
+        Target::MostFollowed => t!("action-target-most-followed").into(),
     }
 }
 
-fn groups_line(groups: &[Vec<Who>]) -> String {
-    let side = |group: &Vec<Who>| match group.as_slice() {
+fn format_groups(groups: &[Vec<Target>]) -> String {
+    let format_group = |group: &Vec<Target>| match group.as_slice() {
         [] => t!("action-target-others").into(),
-        group => group.iter().map(|&who| whom(who)).collect::<Vec<_>>().join(" "),
+        group => group.iter().map(|&target| format_target(target)).collect::<Vec<_>>().join(" "),
     };
-    groups.iter().map(side).collect::<Vec<_>>().join(" | ")
+    groups.iter().map(format_group).collect::<Vec<_>>().join(" | ")
 }
 
-fn wires_line(wires: LinkWires) -> String {
-    match (wires.latency, wires.loss) {
+fn format_link_config(config: LinkConfig) -> String {
+    match (config.latency, config.loss) {
         (None, None) => t!("action-link-defaults").into(),
-        (Some((low, _)), None) => t!("action-link-latency", latency = span(low)),
-        (None, Some(loss)) => t!("action-link-loss", loss = percent(loss)),
-        (Some((low, _)), Some(loss)) => t!("action-link-latency-and-loss", latency = span(low), loss = percent(loss)),
+        (Some((low, _)), None) => t!("action-link-latency", latency = format_duration(low)),
+        (None, Some(loss)) => t!("action-link-loss", loss = format_percent(loss)),
+        (Some((low, _)), Some(loss)) => {
+            t!("action-link-latency-and-loss", latency = format_duration(low), loss = format_percent(loss))
+        }
     }
 }
 
-fn which_line(words: &Words, sim: &dyn Simulation, which: Which) -> String {
-    let named = |kind: u8| kind_of(sim, kind).map(|kind| words.name("message", kind.id));
-    let (every, kind, from, to) = match which {
-        Which::One(name) => {
+fn format_message_filter(words: &Words, sim: &dyn Simulation, filter: MessageSelector) -> String {
+    let kind_name = |kind: u8| message_kind(sim, kind).map(|kind| words.name("message", kind.id));
+    let (every, kind, from, to) = match filter {
+        MessageSelector::One(name) => {
             return t!("action-one-message", from = name.from, to = name.to);
         }
-        Which::Like { kind, from, to } => (false, kind, from, to),
-        Which::Every { kind, from, to } => (true, kind, from, to),
+        MessageSelector::Matching { kind, from, to } => (false, kind, from, to),
+        MessageSelector::All { kind, from, to } => (true, kind, from, to),
     };
-    let mut messages = match kind.and_then(named) {
+    let mut messages = match kind.and_then(kind_name) {
         Some(name) => t!("action-named-messages", every, name),
         None => t!("action-any-messages", every),
     };
     if let Some(from) = from {
-        messages = t!("action-messages-from", messages, node = whom(from));
+        messages = t!("action-messages-from", messages, node = format_target(from));
     }
     if let Some(to) = to {
-        messages = t!("action-messages-to", messages, node = whom(to));
+        messages = t!("action-messages-to", messages, node = format_target(to));
     }
     messages
 }
 
-/// `writes take 100 ms`, `writes take 2 to 9 ms, and 1% of them 500 ms to 2 s`.
-pub fn disk_line(words: &Words, disk: OwnDisk) -> String {
+/// Describes a disk's latency: `writes take 100 ms`, or `writes take 2 to 9 ms, and 1% of them 500 ms to 2 s`.
+pub fn format_disk(words: &Words, disk: DiskConfig) -> String {
     let value = |key: &str| match key {
-        "time" => disk.time.map(range_line),
-        "chance" => Some(percent(disk.stall_chance)),
-        "stall" => disk.stall_time.map(range_line),
+        "time" => disk.latency.map(format_range),
+        "chance" => Some(format_percent(disk.stall_probability)),
+        "stall" => disk.stall_latency.map(format_range),
         _ => None,
     };
-    let usual = words.sentence("disk", if disk.time.is_some() { "own" } else { "as_everywhere" }, value);
-    match (disk.stall_chance, disk.stall_time) {
-        (0, _) => usual,
-        (_, None) => usual + &words.sentence("disk", "stalls", value),
-        (_, Some(_)) => usual + &words.sentence("disk", "stalls_for", value),
+    let base = words.sentence("disk", if disk.latency.is_some() { "own" } else { "as_everywhere" }, value);
+    match (disk.stall_probability, disk.stall_latency) {
+        (0, _) => base,
+        (_, None) => base + &words.sentence("disk", "stalls", value),
+        (_, Some(_)) => base + &words.sentence("disk", "stalls_for", value),
     }
 }
 
-fn range_line((low, high): (u64, u64)) -> String {
-    if low == high { span(low) } else { t!("action-value-range", low = span(low), high = span(high)) }
+fn format_range((low, high): (u64, u64)) -> String {
+    if low == high {
+        format_duration(low)
+    } else {
+        t!("action-value-range", low = format_duration(low), high = format_duration(high))
+    }
 }
 
-/// `20% fast`.
-pub fn drift_line(parts: i32) -> String {
-    match parts {
+/// Formats a clock drift given in parts per million: `20% fast`.
+pub fn format_drift(ppm: i32) -> String {
+    match ppm {
         0 => t!("action-clock-normal").into(),
-        _ => t!("action-clock-drift", percent = percent(parts.unsigned_abs()), fast = parts > 0),
+        _ => t!("action-clock-drift", percent = format_percent(ppm.unsigned_abs()), fast = ppm > 0),
     }
 }
 
-fn field(sim: &dyn Simulation, scope: Scope, key: u8) -> Option<&'static Field> {
+fn find_field(sim: &dyn Simulation, scope: SettingScope, key: u8) -> Option<&'static Field> {
     let fields = match scope {
-        Scope::Protocol | Scope::Node(_) => sim.fields(),
-        Scope::Wires => Wires::FIELDS,
-        Scope::Pauses => Pauses::FIELDS,
-        Scope::Work => Work::FIELDS,
-        Scope::Store => Guard::FIELDS,
+        SettingScope::Protocol | SettingScope::Node(_) => sim.setting_fields(),
+        SettingScope::Network => NetworkConfig::FIELDS,
+        SettingScope::Pauses => PauseConfig::FIELDS,
+        SettingScope::Workload => WorkloadConfig::FIELDS,
+        SettingScope::Store => StoreConfig::FIELDS,
     };
     fields.iter().find(|field| field.key == key)
 }
 
-/// A setting's value: `on`, `150 to 300 ms`, `30%`.
-pub fn value_line(words: &Words, field: Option<&Field>, value: Value) -> String {
+/// Formats a setting's value: `on`, `150 to 300 ms`, `30%`.
+pub fn format_setting(words: &Words, field: Option<&Field>, value: Value) -> String {
     match value {
-        Value::Switch(on) => (if on { t!("action-value-on") } else { t!("action-value-off") }).into(),
-        Value::Span(time) => span(time),
-        Value::Range(low, high) => range_line((low, high)),
+        Value::Bool(on) => (if on { t!("action-value-on") } else { t!("action-value-off") }).into(),
+        Value::Duration(time) => format_duration(time),
+        Value::Range(low, high) => format_range((low, high)),
         Value::Count(count) => count.to_string(),
-        Value::Chance(chance) => percent(chance),
+        Value::Probability(probability) => format_percent(probability),
         Value::Choice(index) => match field.map(|field| field.kind) {
             Some(FieldKind::Choice(choices)) => {
                 choices.get(usize::from(index)).map_or_else(String::new, |id| words.name("choice", id))

@@ -1,71 +1,73 @@
-//! What a headline adds where not every node votes, where two majorities are needed, where somebody loads a snapshot, and where a
-//! read found what cannot be right.
-//! Only whole engines know of it: in the page it comes with them ([`bring`]).
+//! Notes appended to a headline: disabled rules, membership, joint consensus, snapshot installation and read results.
+//! The web app loads this code lazily with the full engines and then calls `install`.
 
-use super::headline::append;
+use super::headline::append_sentence;
 use super::lookup::Words;
-use super::numbers::listed;
-use super::reads::{found, stale_read};
-use crate::sim::event::What;
-use crate::sim::inspection::{Inspection, Seat};
-use crate::sim::linearizability::judge;
+use super::numbers::format_nodes;
+use super::reads::{describe_stale_read, read_value};
+use crate::sim::event::EventKind;
+use crate::sim::inspection::{Inspection, VoterStatus};
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
-use crate::sim::request::Answer;
-use crate::sim::settings::{Value, WITHOUT, taken_out};
+use crate::sim::place::ProcessId;
+use crate::sim::request::Response;
+use crate::sim::settings::{DISABLED_RULES_KEY, Value, disabled_rule_ids};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{Micros, SECOND};
 use std::sync::OnceLock;
 
-pub struct Asides {
-    /// What is the case in place of the rules that are or were taken out; nothing where none was.
-    pub without: fn(&Words, &dyn Simulation) -> String,
-    /// How far a node is that needs two majorities; `None` for every other.
-    pub majorities: fn(&Inspection) -> Option<String>,
-    /// Nothing where every node votes, nobody loads a snapshot, and every answer was right.
-    pub aside: fn(&Words, &dyn Simulation, &[Inspection]) -> String,
+/// The note generators, as function pointers so that they can live in a lazily loaded chunk.
+pub struct HeadlineNotes {
+    /// Describes the rules that are or were disabled. Empty if none ever was.
+    pub disabled_rules: fn(&Words, &dyn Simulation) -> String,
+    /// A node's vote counts in the old and new configurations. `None` outside joint consensus.
+    pub joint_tally: fn(&Inspection) -> Option<String>,
+    /// Describes membership, snapshot installation, and a stale or recent read. Empty if there is nothing to report.
+    pub cluster_notes: fn(&Words, &dyn Simulation, &[Inspection]) -> String,
 }
 
-pub static ASIDES: Asides = Asides { without, majorities, aside };
+pub static NOTES: HeadlineNotes = HeadlineNotes { disabled_rules, joint_tally, cluster_notes };
 
-static BROUGHT: OnceLock<&'static Asides> = OnceLock::new();
+static INSTALLED: OnceLock<&'static HeadlineNotes> = OnceLock::new();
 
-/// Whatever calls this contains them.
-pub fn bring(asides: &'static Asides) {
-    BROUGHT.get_or_init(|| asides);
+/// Makes the notes available. The code is linked into the chunk that calls this.
+pub fn install(notes: &'static HeadlineNotes) {
+    INSTALLED.get_or_init(|| notes);
 }
 
-pub fn brought() -> Option<&'static Asides> {
-    if cfg!(feature = "split") { BROUGHT.get().copied() } else { Some(&ASIDES) }
+pub fn installed() -> Option<&'static HeadlineNotes> {
+    if cfg!(feature = "split") { INSTALLED.get().copied() } else { Some(&NOTES) }
 }
 
-/// So long the answer to a read is news.
-const NEWS: Micros = SECOND;
+/// How long the result of a read stays in the headline.
+const RECENT_READ_WINDOW: Micros = SECOND;
 
-/// More requests than a visitor makes are judged by the timeline alone: it does so once, a headline again and again.
-const MOST_JUDGED: u32 = 200;
+/// Above this many requests, the headline skips the linearizability check, which it would repeat on every update. The
+/// timeline still runs the check, once.
+const MAX_CHECKED_REQUESTS: u32 = 200;
 
-fn majorities(page: &Inspection) -> Option<String> {
-    let (bench, voters) = (page.bench.as_ref()?, page.majorities()?);
+fn joint_tally(inspection: &Inspection) -> Option<String> {
+    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
     let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
         let needed = voters.len() / 2 + 1;
-        let taken = bench.seats.iter().filter(|(voter, seat)| *seat == Seat::Taken && voters.contains(voter));
-        (taken.count().min(needed), needed)
+        let granted =
+            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(voter));
+        (granted.count().min(needed), needed)
     });
     Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
 }
 
-fn without(words: &Words, sim: &dyn Simulation) -> String {
+fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     let kernel = sim.kernel();
-    if kernel.taken_out == 0 {
+    if kernel.disabled_rules == 0 {
         return String::new();
     }
-    let of = |node: Place| match sim.setting(node, WITHOUT) {
+    let disabled_on = |node: ProcessId| match sim.setting(node, DISABLED_RULES_KEY) {
         Value::Count(bits) => bits,
         _ => 0,
     };
-    let now = kernel.census.nodes().map(of).fold(0, |all, bits| all | bits);
-    match taken_out(sim.switches(), now).collect::<Vec<_>>().as_slice() {
+    let disabled = kernel.topology.nodes().map(disabled_on).fold(0, |all, bits| all | bits);
+    match disabled_rule_ids(sim.switches(), disabled).collect::<Vec<_>>().as_slice() {
         [] => t!("headline-rule-was-disabled").into(),
         [rule] => {
             let effect = words.find(&format!("without.{rule}")).unwrap_or_default();
@@ -75,44 +77,54 @@ fn without(words: &Words, sim: &dyn Simulation) -> String {
     }
 }
 
-fn aside(words: &Words, sim: &dyn Simulation, pages: &[Inspection]) -> String {
+fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;
-    let named = |nodes: NodeSet| listed(&nodes.nodes().collect::<Vec<Place>>());
-    let mut said = String::new();
-    if !members.before.is_empty() {
+    let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());
+    let mut text = String::new();
+    if !members.outgoing_voters.is_empty() {
         let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
-            [members.before, members.voters].map(|all| (all.len() / 2 + 1, named(all)));
-        append(&mut said, &t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes));
+            [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_set(all)));
+        append_sentence(&mut text, &t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes));
     }
     let learners = members.learners;
     if !learners.is_empty() {
-        append(&mut said, &t!("headline-non-voting", nodes = named(learners), count = learners.len()));
+        append_sentence(&mut text, &t!("headline-non-voting", nodes = format_set(learners), count = learners.len()));
     }
-    let others = NodeSet::up_to(kernel.census.nodes) - members.everybody();
-    if !others.is_empty() {
-        append(&mut said, &t!("headline-non-members", nodes = named(others), count = others.len()));
+    let non_members = NodeSet::up_to(kernel.topology.nodes) - members.all_nodes();
+    if !non_members.is_empty() {
+        append_sentence(
+            &mut text,
+            &t!("headline-non-members", nodes = format_set(non_members), count = non_members.len()),
+        );
     }
-    let loads = |node: &Place| pages[kernel.census.slot(*node)].rows.iter().any(|row| row.id == "loading");
-    let loading: Vec<Place> = kernel.census.nodes().filter(loads).collect();
+    let is_loading =
+        |node: &ProcessId| inspections[kernel.topology.slot(*node)].rows.iter().any(|row| row.id == "loading");
+    let loading: Vec<ProcessId> = kernel.topology.nodes().filter(is_loading).collect();
     if !loading.is_empty() {
-        append(&mut said, &t!("headline-installing-snapshot", nodes = listed(&loading), count = loading.len()));
+        append_sentence(
+            &mut text,
+            &t!("headline-installing-snapshot", nodes = format_nodes(&loading), count = loading.len()),
+        );
     }
-    if kernel.clients.count() > MOST_JUDGED {
-        return said;
+    if kernel.clients.count() > MAX_CHECKED_REQUESTS {
+        return text;
     }
-    if let Some(stale) = judge(&kernel.clients).stale.first() {
-        append(&mut said, &stale_read(&kernel.clients, stale));
-    } else if let Some((_, read)) = kernel.clients.all().filter(|(_, asked)| asked.is_read).last()
-        && let Some((at, event)) = read.answered
-        && at + NEWS >= kernel.now
+    if let Some(stale) = check_linearizability(&kernel.clients).stale_reads.first() {
+        append_sentence(&mut text, &describe_stale_read(&kernel.clients, stale));
+    } else if let Some((_, read)) = kernel.clients.all().filter(|(_, request)| request.is_read).last()
+        && let Some((at, event)) = read.completed
+        && at + RECENT_READ_WINDOW >= kernel.now
     {
-        let answer = sim.history().event(event).map(|event| event.what);
-        if let Some(found) = found(read) {
-            append(&mut said, &t!("headline-read-returned", node = read.place, value = found));
-        } else if let Some(What::Answered { answer: Answer::Refused(why), .. }) = answer {
-            append(&mut said, &t!("headline-read-rejected", node = read.place, reason = words.name("reason", why.0)));
+        let kind = sim.history().event(event).map(|event| event.kind);
+        if let Some(value) = read_value(read) {
+            append_sentence(&mut text, &t!("headline-read-returned", node = read.process, value));
+        } else if let Some(EventKind::ClientResponse { response: Response::Rejected(reason), .. }) = kind {
+            append_sentence(
+                &mut text,
+                &t!("headline-read-rejected", node = read.process, reason = words.name("reason", reason.0)),
+            );
         }
     }
-    said
+    text
 }

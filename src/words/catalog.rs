@@ -1,6 +1,6 @@
 //! Looks up user-visible text in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
 //!
-//! Native builds embed the English catalogs. The web app starts with none and [`install`]s each catalog after fetching it
+//! Native builds embed the English catalogs. The web app starts with none and `install`s each catalog after fetching it
 //! (`ui::catalogs`), so one WebAssembly build serves every language. Catalogs are never unloaded, which is why text can be
 //! handed out as `&'static str`.
 
@@ -34,9 +34,9 @@ macro_rules! t {
 
 /// One message of an installed catalog.
 #[derive(Clone, Copy)]
-pub struct Message(&'static Installed);
+pub struct Message(&'static CompiledMessage);
 
-struct Installed {
+struct CompiledMessage {
     bundle: &'static FluentBundle<&'static FluentResource>,
     pattern: &'static Pattern<&'static str>,
     text: OnceLock<Cow<'static, str>>,
@@ -89,18 +89,18 @@ fn add(messages: &mut Messages, language: &str, source: String) {
         if let Entry::Message(message) = entry
             && let Some(pattern) = &message.value
         {
-            let installed = Box::leak(Box::new(Installed { bundle, pattern, text: OnceLock::new() }));
-            messages.insert(message.id.name, Message(installed));
+            let compiled = Box::leak(Box::new(CompiledMessage { bundle, pattern, text: OnceLock::new() }));
+            messages.insert(message.id.name, Message(compiled));
         }
     }
 }
 
-/// Sets the function that is told when [`t!`] names a message that is not installed.
+/// Sets the callback for when `t!` names a message that is not installed.
 pub fn on_missing(report: fn(&str)) {
     ON_MISSING.get_or_init(|| report);
 }
 
-/// The message with an id that is computed at run time.
+/// Looks up a message whose id is computed at run time.
 pub fn find(id: &str) -> Option<Message> {
     MESSAGES.read().unwrap_or_else(PoisonError::into_inner).get(id).copied()
 }
@@ -111,7 +111,7 @@ pub fn ids(prefix: &str) -> Vec<&'static str> {
     messages.keys().copied().filter(|id| id.starts_with(prefix)).collect()
 }
 
-fn expect(id: &str) -> Option<Message> {
+fn find_or_report(id: &str) -> Option<Message> {
     let message = find(id);
     if let (None, Some(report)) = (message, ON_MISSING.get()) {
         report(id);
@@ -119,21 +119,21 @@ fn expect(id: &str) -> Option<Message> {
     message
 }
 
-/// Implements [`t!`] without arguments. A missing message is shown as its id.
+/// Implements `t!` without arguments. A missing message is shown as its id.
 pub fn text(id: &'static str) -> &'static str {
-    expect(id).map_or(id, Message::text)
+    find_or_report(id).map_or(id, Message::text)
 }
 
-/// Implements [`t!`] with arguments. A missing message is shown as its id.
+/// Implements `t!` with arguments. A missing message is shown as its id.
 pub fn format(id: &str, arguments: &[(&str, &dyn Display)]) -> String {
-    let Some(message) = expect(id) else { return id.to_owned() };
-    message.format(|name| arguments.iter().find(|(known, _)| *known == name).map(|(_, value)| value.to_string()))
+    let Some(message) = find_or_report(id) else { return id.to_owned() };
+    message.format(|name| arguments.iter().find(|(key, _)| *key == name).map(|(_, value)| value.to_string()))
 }
 
 impl Message {
     /// The text of a message that has no variables.
     pub fn text(self) -> &'static str {
-        let Installed { bundle, pattern, text } = self.0;
+        let CompiledMessage { bundle, pattern, text } = self.0;
         text.get_or_init(|| bundle.format_pattern(pattern, None, &mut Vec::new()))
     }
 
@@ -147,8 +147,8 @@ impl Message {
         for name in self.variables() {
             // Fluent names cannot start with a digit, so positional values are written `$n0`, `$n1`.
             let position = name.strip_prefix('n').filter(|digits| digits.parse::<u8>().is_ok());
-            let given = position.and_then(value).or_else(|| value(name));
-            arguments.set(name, argument(given.unwrap_or_default()));
+            let text = position.and_then(value).or_else(|| value(name));
+            arguments.set(name, to_fluent_value(text.unwrap_or_default()));
         }
         self.0.bundle.format_pattern(self.0.pattern, Some(&arguments), &mut Vec::new()).into_owned()
     }
@@ -183,7 +183,7 @@ fn collect_variables<'a>(pattern: &Pattern<&'a str>, names: &mut Vec<&'a str>) {
 
 /// Counts become Fluent numbers, so that plural selectors work. Anything that a float would print differently stays text:
 /// `007`, `+1`, a 64-bit seed.
-fn argument(text: String) -> FluentValue<'static> {
+fn to_fluent_value(text: String) -> FluentValue<'static> {
     let is_canonical = text == "0" || !text.starts_with(['0', '+']);
     match text.parse::<u32>() {
         Ok(number) if is_canonical => number.into(),
@@ -197,7 +197,7 @@ mod tests {
 
     fn message(language: &str, id: &str, value: &str) -> Message {
         install(language, format!("{id} = {value}\n"));
-        find(id).expect("it was just installed")
+        find(id).expect("the message was just installed")
     }
 
     #[test]

@@ -1,58 +1,58 @@
 //! Measurements and a short summary for two runs shown side by side.
 
 use super::lookup::Words;
-use super::messages::compare::{at_the_store, leaderless, overlap};
+use super::messages::compare::{compare_leaderless, compare_split_brain, describe_store};
 use crate::sim::message::Purpose;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Fencing, Job};
+use crate::sim::store::{FencingMode, Job};
 use crate::sim::time::Micros;
 
 /// The measurements of a run so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Measured {
+pub struct ComparisonStats {
     /// Time without a leader that a majority follows. For clients of a coordination service, time without any leader.
     pub leaderless: Micros,
     pub election_messages: u64,
     pub election_messages_lost: u64,
     pub two_leaders: Micros,
     /// Stale writes that the store rejected.
-    pub refused: u64,
+    pub rejected: u64,
     /// All writes that arrived after the store had seen a newer token.
-    pub late: u64,
+    pub stale_writes: u64,
     /// Accepted writes that were stale or overwrote another leader's data.
     pub conflicting: u64,
     pub accepted: u64,
     /// Whether there is currently a leader.
-    pub is_led: bool,
-    pub several_lead: bool,
-    pub compares: bool,
+    pub has_leader: bool,
+    pub has_multiple_leaders: bool,
+    pub has_tokens: bool,
     pub fenced: bool,
 }
 
-impl Measured {
-    pub fn of(sim: &dyn Simulation) -> Measured {
+impl ComparisonStats {
+    pub fn from_simulation(sim: &dyn Simulation) -> ComparisonStats {
         let kernel = sim.kernel();
-        let damage = kernel.store.damage;
-        let kinds = sim.kinds().iter().enumerate().filter(|(_, kind)| kind.is_for(Purpose::Election));
+        let damage = kernel.store.stats;
+        let kinds = sim.message_kinds().iter().enumerate().filter(|(_, kind)| kind.has_purpose(Purpose::Election));
         let (sent, lost) = kinds.fold((0, 0), |(sent, lost), (index, _)| {
-            let tally = kernel.tally_of(index as u8);
+            let tally = kernel.message_counts(index as u8);
             (sent + tally.sent, lost + tally.lost)
         });
-        let compares = kernel.has_tokens || kernel.store.guard.grants_tokens;
-        Measured {
-            leaderless: kernel.measures.majority_leaderless,
+        let has_tokens = kernel.has_fencing_tokens || kernel.store.config.grants_tokens;
+        ComparisonStats {
+            leaderless: kernel.metrics.majority_leaderless,
             election_messages: sent,
             election_messages_lost: lost,
-            two_leaders: kernel.measures.multi_leader,
-            refused: damage.refused,
-            late: damage.refused + damage.stale,
+            two_leaders: kernel.metrics.multi_leader,
+            rejected: damage.rejected,
+            stale_writes: damage.rejected + damage.stale,
             conflicting: damage.corrupted,
             accepted: damage.accepted,
-            is_led: kernel.standings.iter().any(|standing| standing.role == Role::Leader),
-            several_lead: kernel.measures.several_lead(),
-            compares,
-            fenced: compares && kernel.store.guard.fencing != Fencing::Off && kernel.work.job != Job::None,
+            has_leader: kernel.role_states.iter().any(|role_state| role_state.role == Role::Leader),
+            has_multiple_leaders: kernel.metrics.has_multiple_leaders(),
+            has_tokens,
+            fenced: has_tokens && kernel.store.config.fencing != FencingMode::Off && kernel.workload.job != Job::None,
         }
     }
 }
@@ -61,55 +61,57 @@ impl Measured {
 pub struct Side<'a> {
     pub name: &'a str,
     pub words: Words,
-    pub measured: Measured,
+    pub stats: ComparisonStats,
 }
 
 /// A summary that a teacher can read aloud: the measurements, then the assumptions of each algorithm.
-pub fn one_minute(left: &Side<'_>, right: &Side<'_>) -> Vec<String> {
-    let mut said = vec![leaderless(left, right)];
-    said.push(overlap(left, right));
-    said.extend([left, right].map(at_the_store));
-    let mut assumed: Vec<&'static str> = Vec::new();
+pub fn summarize_comparison(left: &Side<'_>, right: &Side<'_>) -> Vec<String> {
+    let mut sentences = vec![compare_leaderless(left, right)];
+    sentences.push(compare_split_brain(left, right));
+    sentences.extend([left, right].map(describe_store));
+    let mut assumptions: Vec<&'static str> = Vec::new();
     for side in [left, right] {
-        if let Some(assumes) = side.words.find("algorithm.assumes").filter(|assumes| !assumed.contains(assumes)) {
-            assumed.push(assumes);
-            said.push(assumes.to_owned());
+        if let Some(assumption) =
+            side.words.find("algorithm.assumes").filter(|assumption| !assumptions.contains(assumption))
+        {
+            assumptions.push(assumption);
+            sentences.push(assumption.to_owned());
         }
     }
-    said
+    sentences
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::messages::compare::lines;
+    use crate::words::messages::compare::table_rows;
 
-    fn side(name: &str, measured: Measured) -> Side<'_> {
-        Side { name, words: Words::of("none"), measured }
+    fn side(name: &str, stats: ComparisonStats) -> Side<'_> {
+        Side { name, words: Words::for_algorithm("none"), stats }
     }
 
     #[test]
-    fn sentences_say_what_was_measured() {
-        let fenced = Measured {
+    fn summary_reports_the_measurements() {
+        let fenced = ComparisonStats {
             leaderless: 393_000,
-            refused: 1,
-            late: 1,
+            rejected: 1,
+            stale_writes: 1,
             accepted: 4,
-            compares: true,
+            has_tokens: true,
             fenced: true,
-            ..Measured::default()
+            ..ComparisonStats::default()
         };
-        let open = Measured {
+        let unfenced = ComparisonStats {
             leaderless: 390_000,
             two_leaders: 505_000,
-            several_lead: true,
+            has_multiple_leaders: true,
             conflicting: 2,
             accepted: 7,
-            ..Measured::default()
+            ..ComparisonStats::default()
         };
-        let said = one_minute(&side("Raft", fenced), &side("Bully", open));
+        let sentences = summarize_comparison(&side("Raft", fenced), &side("Bully", unfenced));
         assert_eq!(
-            said,
+            sentences,
             [
                 "Both clusters spent about the same time without a working leader: 393 ms and 390 ms.",
                 "Raft never had two leaders at once. Bully has had two leaders for 505 ms and still does.",
@@ -120,11 +122,17 @@ mod tests {
     }
 
     #[test]
-    fn the_table_says_so_far_only_while_it_goes_on() {
-        let open = Measured { two_leaders: 505_000, several_lead: true, refused: 1, late: 3, ..Measured::default() };
-        let table = lines(&open);
+    fn table_marks_only_an_ongoing_split_brain_as_so_far() {
+        let unfenced = ComparisonStats {
+            two_leaders: 505_000,
+            has_multiple_leaders: true,
+            rejected: 1,
+            stale_writes: 3,
+            ..ComparisonStats::default()
+        };
+        let table = table_rows(&unfenced);
         assert_eq!(table[2].1, "505 ms so far");
         assert_eq!(table[3].1, "1 of 3");
-        assert_eq!(lines(&Measured { several_lead: false, ..open })[2].1, "505 ms");
+        assert_eq!(table_rows(&ComparisonStats { has_multiple_leaders: false, ..unfenced })[2].1, "505 ms");
     }
 }

@@ -1,7 +1,7 @@
-//! The glossary (`locales/*/glossary.ftl`), and where a text mentions its terms.
+//! Loads the glossary (`locales/*/glossary.ftl`) and finds its terms in a text.
 
 use super::catalog::{self, Message};
-use crate::sim::order::put_in_order;
+use crate::sim::order::insertion_sort_by_key;
 use std::ops::Range;
 
 /// One term and its definition.
@@ -39,7 +39,7 @@ impl Glossary {
 
     /// The entry that this word or phrase is a form of.
     pub fn find(&self, form: &str) -> Option<&Entry> {
-        self.entries.iter().find(|entry| entry.forms.iter().any(|known| known.eq_ignore_ascii_case(form)))
+        self.entries.iter().find(|entry| entry.forms.iter().any(|candidate| candidate.eq_ignore_ascii_case(form)))
     }
 
     /// The first mention of each entry, as byte ranges in reading order. Where phrases overlap, the earlier one wins,
@@ -54,7 +54,7 @@ impl Glossary {
                 matches.extend(whole.map(|(start, end)| (start, end, index)));
             }
         }
-        put_in_order(&mut matches, |&(start, end, _)| (start, text.len() - end));
+        insertion_sort_by_key(&mut matches, |&(start, end, _)| (start, text.len() - end));
 
         let mut mentions = Vec::new();
         let mut mentioned = vec![false; self.entries.len()];
@@ -74,6 +74,6 @@ impl Glossary {
 
 fn is_whole_word(text: &str, start: usize, end: usize) -> bool {
     // Latin, Greek and Cyrillic letters. `char::is_alphanumeric` would add Unicode tables to the initial download.
-    let is_letter = |letter: char| letter.is_ascii_alphanumeric() || ('\u{c0}'..='\u{52f}').contains(&letter);
+    let is_letter = |ch: char| ch.is_ascii_alphanumeric() || ('\u{c0}'..='\u{52f}').contains(&ch);
     !text[..start].ends_with(is_letter) && !text[end..].starts_with(is_letter)
 }

@@ -1,46 +1,47 @@
-//! Values of an inspector in words.
+//! Formats values for the node inspector.
 
 use super::lookup::Words;
-use super::numbers::{grouped, listed};
-use crate::sim::inspection::{Bench, Seat, Shown};
+use super::numbers::{format_nodes, format_number};
+use crate::sim::inspection::{DisplayValue, QuorumCount, VoterStatus};
 
-/// What a node has counted: `5 of 5 nodes responding, 3 needed`.
-pub fn counted(words: &Words, bench: &Bench) -> String {
-    let taken = bench.seats.iter().filter(|(_, seat)| *seat == Seat::Taken).count();
+/// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
+pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
+    let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
     t!(
         "inspect-value-tally",
-        count = taken,
-        total = bench.seats.len(),
-        unit = words.name("bench", bench.counts),
-        needed = bench.needed
+        count = granted,
+        total = tally.voters.len(),
+        unit = words.name("bench", tally.label_id),
+        needed = tally.needed
     )
 }
 
-/// A value as the inspector prints it.
-pub fn shown(words: &Words, value: &Shown) -> String {
+pub fn format_value(words: &Words, value: &DisplayValue) -> String {
     match value {
-        Shown::Number(number) => grouped(*number),
-        Shown::Numbers(numbers) if numbers.is_empty() => t!("inspect-value-none").into(),
-        Shown::Numbers(numbers) => numbers.iter().map(|&n| grouped(n)).collect::<Vec<_>>().join(" "),
-        Shown::Place(place) => place.to_string(),
-        Shown::Places(places) => listed(places),
-        Shown::Reign(reign) => reign.to_string(),
-        Shown::Flag(flag) => (if *flag { t!("inspect-value-yes") } else { t!("inspect-value-no") }).into(),
-        Shown::Id(id) => words.name("value", id),
-        Shown::Text(text) => text.clone(),
-        Shown::Nothing => t!("inspect-value-none").into(),
+        DisplayValue::Number(number) => format_number(*number),
+        DisplayValue::Numbers(numbers) if numbers.is_empty() => t!("inspect-value-none").into(),
+        DisplayValue::Numbers(numbers) => numbers.iter().map(|&n| format_number(n)).collect::<Vec<_>>().join(" "),
+        DisplayValue::Process(process) => process.to_string(),
+        DisplayValue::Processes(processes) => format_nodes(processes),
+        DisplayValue::Term(term) => term.to_string(),
+        DisplayValue::Bool(flag) => (if *flag { t!("inspect-value-yes") } else { t!("inspect-value-no") }).into(),
+        DisplayValue::CatalogId(id) => words.name("value", id),
+        DisplayValue::Text(text) => text.clone(),
+        DisplayValue::Empty => t!("inspect-value-none").into(),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::place::Place;
+    use crate::sim::place::ProcessId;
 
     #[test]
-    fn what_is_counted_is_told_of_all_and_beside_what_is_needed() {
-        let seats = (1..=5).map(|node| (Place::Node(node), if node < 5 { Seat::Taken } else { Seat::Empty })).collect();
-        let bench = Bench { counts: "heard", seats, needed: 3, binding: true };
-        assert_eq!(counted(&Words::of("raft"), &bench), "4 of 5 nodes responding, 3 needed");
+    fn tally_shows_count_total_and_quorum() {
+        let votes = (1..=5)
+            .map(|node| (ProcessId::Node(node), if node < 5 { VoterStatus::Counted } else { VoterStatus::Pending }))
+            .collect();
+        let tally = QuorumCount { label_id: "heard", voters: votes, needed: 3, binding: true };
+        assert_eq!(format_tally(&Words::for_algorithm("raft"), &tally), "4 of 5 nodes responding, 3 needed");
     }
 }

@@ -1,59 +1,59 @@
-//! What became of a write to the store, and the words for it.
+//! Classifies writes to the store by outcome.
 
 pub use super::messages::ledger::*;
 use crate::sim::kernel::Kernel;
-use crate::sim::store::{Job, Outcome, Row};
+use crate::sim::store::{Job, LedgerEntry, WriteOutcome};
 use crate::sim::time::SECOND;
 
-/// How a row is drawn.
+/// The outcome of a write as the store panel displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Mark {
+pub enum WriteStatus {
     Accepted,
-    /// Accepted, though a newer leader had its token already: the store had not seen it (F-5).
-    Unseen,
-    /// A retry of something done before.
-    Repeated,
-    Refused,
+    /// Accepted because the store had not yet seen a newer leader's token (F-5).
+    AcceptedBeforeFence,
+    /// A retry of a write that was already applied.
+    Retry,
+    Rejected,
     Stale,
     Conflict,
 }
 
-impl Mark {
-    pub fn of(row: &Row) -> Mark {
+impl WriteStatus {
+    pub fn from_row(row: &LedgerEntry) -> WriteStatus {
         match row.outcome {
-            Outcome::Accepted if row.newer.is_some() => Mark::Unseen,
-            Outcome::Accepted => Mark::Accepted,
-            Outcome::Repeated => Mark::Repeated,
-            Outcome::Refused => Mark::Refused,
-            Outcome::Stale => Mark::Stale,
-            Outcome::Overwrote => Mark::Conflict,
+            WriteOutcome::Accepted if row.newer_token.is_some() => WriteStatus::AcceptedBeforeFence,
+            WriteOutcome::Accepted => WriteStatus::Accepted,
+            WriteOutcome::Duplicate => WriteStatus::Retry,
+            WriteOutcome::Rejected => WriteStatus::Rejected,
+            WriteOutcome::Stale => WriteStatus::Stale,
+            WriteOutcome::Overwrote => WriteStatus::Conflict,
         }
     }
 
-    /// Stable id, a class of the page.
+    /// A stable id, used as a CSS class.
     pub fn id(self) -> &'static str {
         match self {
-            Mark::Accepted => "accepted",
-            Mark::Unseen => "unseen",
-            Mark::Repeated => "repeated",
-            Mark::Refused => "refused",
-            Mark::Stale => "stale",
-            Mark::Conflict => "conflict",
+            WriteStatus::Accepted => "accepted",
+            WriteStatus::AcceptedBeforeFence => "unseen",
+            WriteStatus::Retry => "repeated",
+            WriteStatus::Rejected => "refused",
+            WriteStatus::Stale => "stale",
+            WriteStatus::Conflict => "conflict",
         }
     }
 
-    pub fn is_damage(self) -> bool {
-        matches!(self, Mark::Stale | Mark::Conflict)
+    pub fn is_corrupting(self) -> bool {
+        matches!(self, WriteStatus::Stale | WriteStatus::Conflict)
     }
 }
 
-/// The number that people know the row by: the seat, the job, the offset.
-pub fn number(job: Job, row_number: u64) -> u64 {
-    // An update goes by the version it was based on, and makes the next.
-    if job == Job::Database { row_number + 1 } else { row_number }
+/// The seat, job or offset number to display for a write.
+pub fn display_number(workload: Job, row_number: u64) -> u64 {
+    // A database update carries the version that it read and produces the next one.
+    if workload == Job::Database { row_number + 1 } else { row_number }
 }
 
-/// The last write that did harm, for a second after it.
-pub fn news_of_damage(kernel: &Kernel) -> Option<Row> {
-    kernel.store.worst.filter(|worst| worst.at + SECOND >= kernel.now)
+/// The last corrupting write, if it happened within the past second.
+pub fn recent_corruption(kernel: &Kernel) -> Option<LedgerEntry> {
+    kernel.store.last_corruption.filter(|worst| worst.at + SECOND >= kernel.now)
 }

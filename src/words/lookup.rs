@@ -7,9 +7,9 @@ use super::catalog::{self, Message};
 use super::messages;
 use super::rule_text::RuleText;
 use crate::scenarios::algorithm::Algorithm;
-use crate::sim::place::Place;
-use crate::sim::reign::Reign;
-use crate::sim::request::ONLY_ELECTS;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::Term;
+use crate::sim::request::ELECTION_ONLY_REASONS;
 use crate::sim::rule::Rule;
 
 /// The vocabulary of one algorithm.
@@ -20,14 +20,14 @@ pub struct Words {
 
 impl Words {
     /// The vocabulary of the algorithm with this id. An unknown id gets only the common vocabulary.
-    pub fn of(algorithm: &str) -> Words {
+    pub fn for_algorithm(algorithm: &str) -> Words {
         Words { algorithm: Algorithm::all().map(Algorithm::id).find(|id| *id == algorithm) }
     }
 
     pub fn message(&self, id: &str) -> Option<Message> {
         let id = id.replace('.', "-");
-        let within = |catalog: &str| catalog::find(&[catalog, "-", &id].concat());
-        self.algorithm.and_then(within).or_else(|| within("common"))
+        let find_in = |catalog: &str| catalog::find(&[catalog, "-", &id].concat());
+        self.algorithm.and_then(find_in).or_else(|| find_in("common"))
     }
 
     /// The text of a message that has no variables.
@@ -35,100 +35,100 @@ impl Words {
         self.message(id).map(Message::text)
     }
 
-    /// Why a run can be opened, but will hardly do what it is for.
-    pub fn doubt(&self, id: &str) -> String {
+    /// The warning for a scenario that is valid but unlikely to behave as intended.
+    pub fn warning(&self, id: &str) -> String {
         self.sentence("doubt", id, |_| None)
     }
 
-    /// The word `group.id`; where there is none, the id itself in plain letters.
+    /// The message `group.id`, or else a name derived from the id.
     pub fn name(&self, group: &str, id: &str) -> String {
-        self.find(&format!("{group}.{id}")).map_or_else(|| plain(id), Into::into)
+        self.find(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), Into::into)
     }
 
-    /// The sentence `group.id` with its places filled in.
+    /// Formats the message `group.id`, asking `value` for each variable.
     pub fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
         match self.message(&format!("{group}.{id}")) {
             Some(message) => message.format(value),
-            None => plain(id),
+            None => fallback_name(id),
         }
     }
 
     pub fn rule(&self, rule: Rule) -> Option<RuleText> {
-        RuleText::of(rule)
+        RuleText::find(rule)
     }
 
-    /// What a reign is called here: `term`, `epoch`, `ballot`.
-    pub fn reign_word(&self) -> &'static str {
+    /// The algorithm's word for a term: `term`, `epoch` or `ballot`.
+    pub fn term_word(&self) -> &'static str {
         self.find("term").unwrap_or("term")
     }
 
-    /// `term 8`.
-    pub fn reign(&self, reign: Reign) -> String {
-        format!("{} {reign}", self.reign_word())
+    /// Formats a term with the algorithm's word for it: `term 8`.
+    pub fn term(&self, term: Term) -> String {
+        format!("{} {term}", self.term_word())
     }
 
-    /// ` in term 8`, or ` with token 8`; empty where there is none.
-    pub fn in_reign(&self, reign: Option<Reign>) -> String {
-        let held = self.find("term.held");
-        reign.map_or_else(String::new, |reign| messages::common::in_term(held, &self.reign(reign)))
+    /// A suffix that names a term: ` in term 8` or ` with token 8`. Empty for `None`.
+    pub fn in_term(&self, term: Option<Term>) -> String {
+        let preposition = self.find("term.held");
+        term.map_or_else(String::new, |term| messages::common::in_term(preposition, &self.term(term)))
     }
 
-    /// `N1 leads term 8`, or `N1 leads with token 8`.
-    pub fn leads(&self, leader: Place, reign: Option<Reign>) -> String {
-        match reign {
+    /// Names the leader and its term: `N1 leads term 8` or `N1 leads with token 8`.
+    pub fn describe_leader(&self, leader: ProcessId, term: Option<Term>) -> String {
+        match term {
             None => t!("tenure-leader", leader),
             Some(_) if self.find("term.held").is_some() => {
-                format!("{}{}", t!("tenure-leader", leader), self.in_reign(reign))
+                format!("{}{}", t!("tenure-leader", leader), self.in_term(term))
             }
-            Some(reign) => t!("tenure-leader-in-term", leader, term = self.reign(reign)),
+            Some(term) => t!("tenure-leader-in-term", leader, term = self.term(term)),
         }
     }
 
-    /// What a family is called, whether or not its own words have arrived.
-    pub fn family_name(&self, id: &str) -> String {
-        self.find(&format!("algorithm.{id}")).map_or_else(|| sentence_case(&plain(id)), Into::into)
+    /// The display name of any algorithm, even one whose own catalog is not loaded.
+    pub fn algorithm_name(&self, id: &str) -> String {
+        self.find(&format!("algorithm.{id}")).map_or_else(|| sentence_case(&fallback_name(id)), Into::into)
     }
 
-    /// Why the family has no use for writes and reads, if it only elects and keeps nothing.
-    pub fn only_elects(&self) -> Option<&'static str> {
-        ONLY_ELECTS.iter().find_map(|why| self.find(&format!("reason.{}", why.0)))
+    /// Why the algorithm does not support reads and writes, if it only elects a leader and stores no data.
+    pub fn election_only_reason(&self) -> Option<&'static str> {
+        ELECTION_ONLY_REASONS.iter().find_map(|reason| self.find(&format!("reason.{}", reason.0)))
     }
 
-    /// Why a promise is not given for now.
-    pub fn risk(&self, why: &str) -> String {
-        self.find(&format!("risk.{why}")).map_or_else(|| self.name("reason", why), Into::into)
+    /// Explains why an invariant is currently not guaranteed.
+    pub fn suspension_reason(&self, reason: &str) -> String {
+        self.find(&format!("risk.{reason}")).map_or_else(|| self.name("reason", reason), Into::into)
     }
 
-    /// False where leadership does not rest on a majority.
-    pub fn majority_counts(&self) -> bool {
+    /// Whether a leader needs the support of a majority.
+    pub fn requires_majority(&self) -> bool {
         self.find("algorithm.no_majority").is_none()
     }
 }
 
 /// The display name of an id that has no more specific message: `name-ID`, or else the id with spaces for underscores.
-pub fn plain(id: &str) -> String {
+pub fn fallback_name(id: &str) -> String {
     catalog::find(&format!("name-{id}")).map_or_else(|| id.replace('_', " "), |name| name.text().into())
 }
 
-/// Puts values into the braces of a template. An unknown place stays empty.
-pub fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
+/// Replaces each `{key}` in a template with its value. Unknown keys are left empty.
+pub fn fill_template(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
     let mut out = String::with_capacity(template.len() + 16);
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
         out.push_str(before);
-        let Some((place, behind)) = after.split_once('}') else {
+        let Some((key, tail)) = after.split_once('}') else {
             out.push('{');
             rest = after;
             break;
         };
-        out.extend(value(place));
-        rest = behind;
+        out.extend(value(key));
+        rest = tail;
     }
     out.push_str(rest);
     out
 }
 
-/// The first letter made a capital. Of the plain ones: the table of all others is large.
+/// Capitalizes the first letter if it is ASCII. Full Unicode case tables would enlarge the download.
 pub fn sentence_case(text: &str) -> String {
     let mut text = text.to_owned();
     if let Some(first) = text.get_mut(..1) {
@@ -142,15 +142,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn braces_are_filled_and_unknown_ones_vanish() {
+    fn fill_template_substitutes_known_keys_and_drops_unknown_ones() {
         let value = |key: &str| (key == "at").then(|| "N1".to_owned());
-        assert_eq!(fill("{at} starts{odd}.", value), "N1 starts.");
-        assert_eq!(fill("half {open", value), "half {open");
+        assert_eq!(fill_template("{at} starts{odd}.", value), "N1 starts.");
+        assert_eq!(fill_template("half {open", value), "half {open");
     }
 
     #[test]
-    fn an_unknown_word_is_read_plainly() {
-        let words = Words::of("no such family");
+    fn unknown_id_falls_back_to_a_readable_name() {
+        let words = Words::for_algorithm("no such family");
         assert_eq!(words.name("reason", "never_heard_of"), "never heard of");
         assert_eq!(words.name("loss", "cut"), "the link is down");
     }

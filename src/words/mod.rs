@@ -1,8 +1,8 @@
 //! User-visible text for the web app, the command line and exported pictures.
 //!
-//! The text itself is in the Fluent catalogs under `locales/`, which [`catalog`] reads. This module chooses and combines
-//! messages: [`lookup`] names the ids that the engine emits, [`event_line`] and [`act_line`] describe one event or action,
-//! [`headline`] sums up the state of a run, and [`why`] explains its causes.
+//! The text itself is in the Fluent catalogs under `locales/`, which `catalog` reads. This crate chooses and combines
+//! messages: it names the ids that the engine emits, describes events and actions, summarizes the state of a run
+//! (`headline`) and explains its causes (`why`).
 
 #[macro_use]
 pub mod catalog;

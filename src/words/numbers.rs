@@ -1,11 +1,11 @@
-//! Times, chances and lists as people write them.
+//! Formats numbers, durations, percentages and lists of nodes in the current language.
 
 use super::catalog;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 
-/// A whole number with the language's thousands separator: `1,046`.
-pub fn grouped(number: u64) -> String {
+/// Formats an integer with the language's thousands separator: `1,046`.
+pub fn format_number(number: u64) -> String {
     let digits = number.to_string();
     if digits.len() <= 3 {
         return digits;
@@ -21,60 +21,59 @@ pub fn grouped(number: u64) -> String {
     out
 }
 
-/// The decimal separator of the language.
-pub fn point() -> &'static str {
+pub fn decimal_separator() -> &'static str {
     t!("number-decimal-point")
 }
 
-/// An instant of a run, in whole milliseconds: `1,046`.
-pub fn instant(at: Micros) -> String {
-    grouped(at / MILLISECOND)
+/// Formats a simulated time in whole milliseconds, without the unit: `1,046`.
+pub fn format_instant(at: Micros) -> String {
+    format_number(at / MILLISECOND)
 }
 
-/// A span with its unit: `96 ms`, `1.5 s`, `250 µs`.
-pub fn span(span: Micros) -> String {
-    if span == 0 {
+/// Formats a duration with its unit: `96 ms`, `12.5 s`, `250 µs`.
+pub fn format_duration(duration: Micros) -> String {
+    if duration == 0 {
         return "0 ms".into();
     }
-    if span < MILLISECOND {
-        return format!("{span} µs");
+    if duration < MILLISECOND {
+        return format!("{duration} µs");
     }
-    if span < 10 * SECOND {
-        let tenths = span % MILLISECOND / 100;
+    if duration < 10 * SECOND {
+        let tenths = duration % MILLISECOND / 100;
         return match tenths {
-            0 => format!("{} ms", grouped(span / MILLISECOND)),
-            _ if span < 10 * MILLISECOND => format!("{}{}{tenths} ms", span / MILLISECOND, point()),
-            _ => format!("{} ms", grouped(span / MILLISECOND)),
+            0 => format!("{} ms", format_number(duration / MILLISECOND)),
+            _ if duration < 10 * MILLISECOND => format!("{}{}{tenths} ms", duration / MILLISECOND, decimal_separator()),
+            _ => format!("{} ms", format_number(duration / MILLISECOND)),
         };
     }
-    match span % SECOND / (100 * MILLISECOND) {
-        0 => format!("{} s", grouped(span / SECOND)),
-        tenths => format!("{}{}{tenths} s", grouped(span / SECOND), point()),
+    match duration % SECOND / (100 * MILLISECOND) {
+        0 => format!("{} s", format_number(duration / SECOND)),
+        tenths => format!("{}{}{tenths} s", format_number(duration / SECOND), decimal_separator()),
     }
 }
 
-/// Parts per million as a percentage: `30%`, `0.1%`.
-pub fn percent(per_million: u32) -> String {
-    let whole = per_million / 10_000;
-    let number = match per_million % 10_000 {
+/// Formats parts per million as a percentage: `30%`, `0.1%`.
+pub fn format_percent(ppm: u32) -> String {
+    let whole = ppm / 10_000;
+    let number = match ppm % 10_000 {
         0 => whole.to_string(),
-        rest => format!("{whole}{}{}", point(), format!("{rest:04}").trim_end_matches('0')),
+        rest => format!("{whole}{}{}", decimal_separator(), format!("{rest:04}").trim_end_matches('0')),
     };
     t!("number-percent", number)
 }
 
-/// `N1`, `N1 and N4`, `N1, N2 and N4`.
-pub fn listed(places: &[Place]) -> String {
-    let names: Vec<String> = places.iter().map(Place::to_string).collect();
+/// Formats a list of processes: `N1`, `N1 and N4`, `N1, N2 and N4`.
+pub fn format_nodes(processes: &[ProcessId]) -> String {
+    let names: Vec<String> = processes.iter().map(ProcessId::to_string).collect();
     match names.as_slice() {
         [] => t!("number-no-nodes").into(),
         [one] => one.clone(),
-        [all @ .., last] => t!("number-list-and", first = all.join(", "), last),
+        [rest @ .., last] => t!("number-list-and", first = rest.join(", "), last),
     }
 }
 
-/// Small counts in words, as a sentence starts with them.
-pub fn counted(count: usize) -> String {
+/// Spells out a small count for the start of a sentence. Larger counts stay digits.
+pub fn spell_count(count: usize) -> String {
     catalog::find(&format!("number-word-{count}")).map_or_else(|| count.to_string(), |word| word.text().into())
 }
 
@@ -83,19 +82,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_read_as_people_write_them() {
-        assert_eq!(instant(1_046_300), "1,046");
-        assert_eq!(span(96_000), "96 ms");
-        assert_eq!(span(1_500), "1.5 ms");
-        assert_eq!(span(12_500_000), "12.5 s");
-        assert_eq!(span(250), "250 µs");
-        assert_eq!(percent(300_000), "30%");
-        assert_eq!(percent(1_000), "0.1%");
+    fn formats_times_and_percentages() {
+        assert_eq!(format_instant(1_046_300), "1,046");
+        assert_eq!(format_duration(96_000), "96 ms");
+        assert_eq!(format_duration(1_500), "1.5 ms");
+        assert_eq!(format_duration(12_500_000), "12.5 s");
+        assert_eq!(format_duration(250), "250 µs");
+        assert_eq!(format_percent(300_000), "30%");
+        assert_eq!(format_percent(1_000), "0.1%");
     }
 
     #[test]
     fn lists_end_with_and() {
-        assert_eq!(listed(&[Place::Node(1), Place::Node(2), Place::Node(4)]), "N1, N2 and N4");
-        assert_eq!(listed(&[]), "no node");
+        assert_eq!(format_nodes(&[ProcessId::Node(1), ProcessId::Node(2), ProcessId::Node(4)]), "N1, N2 and N4");
+        assert_eq!(format_nodes(&[]), "no node");
     }
 }

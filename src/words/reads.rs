@@ -1,31 +1,31 @@
-//! What reads found, in words.
+//! Describes the results of client reads, including stale reads.
 
-use super::numbers::span;
-use crate::sim::clients::{Asked, Clients, Outcome};
+use super::numbers::format_duration;
+use crate::sim::clients::{ClientHistory, ClientRequest, RequestOutcome};
 use crate::sim::linearizability::StaleRead;
-use crate::sim::request::Word;
+use crate::sim::request::ShortText;
 
-/// The word that was found, as people see it; absent where nobody knows it.
-pub fn found(asked: &Asked) -> Option<String> {
-    match asked.outcome {
-        Outcome::Read { found: Some(0) } => Some(t!("read-no-value").into()),
-        Outcome::Read { found: Some(word) } => Some(Word::from_number(word).to_string()),
+/// The value that a read returned, formatted for display. `None` if the value is unknown.
+pub fn read_value(request: &ClientRequest) -> Option<String> {
+    match request.outcome {
+        RequestOutcome::Read { found: Some(0) } => Some(t!("read-no-value").into()),
+        RequestOutcome::Read { found: Some(value) } => Some(ShortText::from_u64(value).to_string()),
         _ => None,
     }
 }
 
 /// Describes a read that is not linearizable, and the earlier write or read that it contradicts.
-pub fn stale_read(clients: &Clients, stale: &StaleRead) -> String {
-    let at = |asked: &Asked| span(asked.answered.map_or(0, |(at, _)| at));
+pub fn describe_stale_read(clients: &ClientHistory, stale: &StaleRead) -> String {
+    let at = |request: &ClientRequest| format_duration(request.completed.map_or(0, |(at, _)| at));
     let Some(read) = clients.request(stale.read) else { return String::new() };
-    let (node, time, value) = (read.place, at(read), found(read).unwrap_or_default());
-    match stale.against.and_then(|id| clients.request(id)) {
+    let (node, time, value) = (read.process, at(read), read_value(read).unwrap_or_default());
+    match stale.witness.and_then(|id| clients.request(id)) {
         Some(write) if !write.is_read => {
-            let other = Word::from_number(write.value);
+            let other = ShortText::from_u64(write.value);
             t!("read-stale-after-write", node, time, value, other, other_time = at(write))
         }
         Some(earlier) => {
-            let other = found(earlier).unwrap_or_default();
+            let other = read_value(earlier).unwrap_or_default();
             t!("read-stale-after-read", node, time, value, other, other_time = at(earlier))
         }
         None => t!("read-not-linearizable", node, time, value),

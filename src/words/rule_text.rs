@@ -12,15 +12,15 @@ pub struct RuleText {
 }
 
 impl RuleText {
-    /// Reads the messages `rule-r5` and `rule-r5-source`.
-    pub fn of(rule: Rule) -> Option<RuleText> {
+    /// Looks up a rule's text and source, such as the messages `rule-r5` and `rule-r5-source`.
+    pub fn find(rule: Rule) -> Option<RuleText> {
         let id = format!("rule-{}", rule.to_string().replace('-', "").to_ascii_lowercase());
         let (text, source) = (catalog::find(&id)?.text(), catalog::find(&format!("{id}-source"))?.text());
         Some(RuleText { rule, text, source })
     }
 
     /// The rule's URL in the rule reference, which scripts/rules.mjs builds from docs/protocols.
-    pub fn address(&self) -> String {
+    pub fn url(&self) -> String {
         format!("rules.html#{}", self.rule).to_ascii_lowercase()
     }
 }

@@ -1,54 +1,55 @@
-//! Sentences made fit for the ear.
+//! Prepares announcements for screen readers.
 
-/// `N3 waits 96 ms` as `N 3 waits 96 milliseconds`.
-pub fn spoken(text: &str) -> String {
+/// Rewrites node names and units so that they are pronounced correctly: `N3 waits 96 ms` becomes `N 3 waits 96
+/// milliseconds`.
+pub fn to_speech(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 24);
-    let letters: Vec<char> = text.chars().collect();
+    let chars: Vec<char> = text.chars().collect();
     let mut index = 0;
-    while index < letters.len() {
-        let letter = letters[index];
-        let after = letters.get(index + 1).copied();
-        let starts_word = index == 0 || !is_in_word(letters[index - 1]);
-        match letter {
+    while index < chars.len() {
+        let ch = chars[index];
+        let after = chars.get(index + 1).copied();
+        let starts_word = index == 0 || !is_word_char(chars[index - 1]);
+        match ch {
             'N' | 'S' if starts_word && after.is_some_and(|next| next.is_ascii_digit()) => {
-                out.push(letter);
+                out.push(ch);
                 out.push(' ');
             }
             '\u{202f}' => {}
-            'm' if starts_word && ends_word(&letters, index, "ms") => {
+            'm' if starts_word && ends_word(&chars, index, "ms") => {
                 out.push_str(t!("spoken-milliseconds"));
                 index += 1;
             }
-            'µ' if starts_word && ends_word(&letters, index, "µs") => {
+            'µ' if starts_word && ends_word(&chars, index, "µs") => {
                 out.push_str(t!("spoken-microseconds"));
                 index += 1;
             }
             '|' => out.push_str(t!("spoken-partition-separator")),
-            _ => out.push(letter),
+            _ => out.push(ch),
         }
         index += 1;
     }
     out
 }
 
-fn ends_word(letters: &[char], start: usize, unit: &str) -> bool {
-    let matches = unit.chars().enumerate().all(|(offset, letter)| letters.get(start + offset) == Some(&letter));
-    matches && letters.get(start + unit.chars().count()).is_none_or(|&next| !is_in_word(next))
+fn ends_word(chars: &[char], start: usize, unit: &str) -> bool {
+    let matches = unit.chars().enumerate().all(|(offset, ch)| chars.get(start + offset) == Some(&ch));
+    matches && chars.get(start + unit.chars().count()).is_none_or(|&next| !is_word_char(next))
 }
 
-/// The marks of numbers and ranges end a word.
-fn is_in_word(letter: char) -> bool {
-    let is_mark = matches!(letter, '\u{202f}' | '–' | '—' | '·' | '×' | '−' | '…' | '“' | '”' | '‘' | '’');
-    letter.is_ascii_alphanumeric() || !letter.is_ascii() && !is_mark
+/// ASCII letters and digits, and any non-ASCII character other than typographic punctuation.
+fn is_word_char(ch: char) -> bool {
+    let is_punctuation = matches!(ch, '\u{202f}' | '–' | '—' | '·' | '×' | '−' | '…' | '“' | '”' | '‘' | '’');
+    ch.is_ascii_alphanumeric() || !ch.is_ascii() && !is_punctuation
 }
 
-/// Sentences that came in close together: the last one, and how many went before.
-pub fn merged(waiting: &[String]) -> Option<String> {
-    let last = waiting.last()?;
-    match waiting.len() {
+/// Merges queued announcements. Two are joined; more become a count followed by the latest one.
+pub fn merge_announcements(pending: &[String]) -> Option<String> {
+    let last = pending.last()?;
+    match pending.len() {
         1 => Some(last.clone()),
-        2 => Some(format!("{} {last}", waiting[0])),
-        more => Some(t!("spoken-more-events", count = more - 1, latest = last)),
+        2 => Some(format!("{} {last}", pending[0])),
+        count => Some(t!("spoken-more-events", count = count - 1, latest = last)),
     }
 }
 
@@ -57,14 +58,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_and_units_are_spelt_out() {
-        assert_eq!(spoken("N3 waits 1\u{202f}046 ms for S2."), "N 3 waits 1046 milliseconds for S 2.");
-        assert_eq!(spoken("Terms and NAMES stay."), "Terms and NAMES stay.");
+    fn names_and_units_are_spelled_out() {
+        assert_eq!(to_speech("N3 waits 1\u{202f}046 ms for S2."), "N 3 waits 1046 milliseconds for S 2.");
+        assert_eq!(to_speech("Terms and NAMES stay."), "Terms and NAMES stay.");
     }
 
     #[test]
-    fn many_sentences_become_one() {
-        assert_eq!(merged(&[]), None);
-        assert_eq!(merged(&["a.".into(), "b.".into(), "c.".into()]).as_deref(), Some("2 more events. c."));
+    fn queued_announcements_are_merged() {
+        assert_eq!(merge_announcements(&[]), None);
+        assert_eq!(merge_announcements(&["a.".into(), "b.".into(), "c.".into()]).as_deref(), Some("2 more events. c."));
     }
 }

@@ -1,7 +1,7 @@
 //! Titles and summaries of the built-in scenarios (`locales/*/scenarios.ftl`).
 
 use super::catalog::{self, Message};
-use crate::scenarios::catalogue::Story;
+use crate::scenarios::catalogue::BuiltinScenario;
 use crate::scenarios::scenario::Scenario;
 
 /// The title and summary of the built-in scenario with this id.
@@ -11,10 +11,10 @@ pub fn title_and_summary(id: &str) -> Option<(&'static str, &'static str)> {
 }
 
 /// A built-in scenario with its title and summary filled in.
-pub fn told(story: &Story) -> Scenario {
-    let mut scenario = story.scenario();
-    if let Some((title, summary)) = title_and_summary(story.id) {
-        (scenario.title, scenario.about) = (title.into(), summary.into());
+pub fn localized_scenario(builtin: &BuiltinScenario) -> Scenario {
+    let mut scenario = builtin.scenario();
+    if let Some((title, summary)) = title_and_summary(builtin.id) {
+        (scenario.title, scenario.description) = (title.into(), summary.into());
     }
     scenario
 }

@@ -1,40 +1,42 @@
-//! Addresses: one grammar for the page, its frames and the command line, and for links as they arrive.
+//! URL parsing, as shared by the web app, embeds and the CLI, including URLs that were mangled in transit.
 
-use conclave::playback::arrival::Arrival;
+use conclave::playback::arrival::SeekTarget;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
-use conclave::scenarios::pair::ORDEALS;
+use conclave::scenarios::catalogue::BuiltinScenario;
+use conclave::scenarios::pair::FAULT_SCHEDULES;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::address::{Address, Comparison, Controls, LabAddress, Page, Place, Problem, Run, Trial, View};
-use conclave::share::link::{Link, LinkError};
+use conclave::share::address::{
+    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, TrialId, ViewOptions,
+};
+use conclave::share::link::{LinkError, ShareLink};
 use conclave::share::setup::Setup;
 use conclave::share::theme::Theme;
 use conclave::share::url::Url;
-use conclave::sim::store::{Fencing, Job};
+use conclave::sim::store::{FencingMode, Job};
 use conclave::sim::time::SECOND;
 use proptest::prelude::*;
 
-fn setup(text: &str) -> Setup {
-    let address = Address::read(text);
-    assert_eq!(address.problems, [], "{text}");
-    match address.page {
+fn parse_setup(text: &str) -> Setup {
+    let route = AppRoute::parse(text);
+    assert_eq!(route.errors, [], "{text}");
+    match route.page {
         Page::Play(run) | Page::Embed(run) => run.setup(),
         page => panic!("{text}: {page:?}"),
     }
 }
 
-fn golden() -> Vec<&'static str> {
+fn golden_links() -> Vec<&'static str> {
     include_str!("../golden/links.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect()
 }
 
-fn said(text: &str) -> Vec<String> {
-    Address::read(text).problems.iter().map(Problem::with_remedy).collect()
+fn error_messages(text: &str) -> Vec<String> {
+    AppRoute::parse(text).errors.iter().map(RouteError::message_with_fallback).collect()
 }
 
 #[test]
-fn a_teacher_writes_by_hand_which_run_it_is() {
-    let split_vote = Story::by_id("raft-split-vote").expect("the story");
+fn handwritten_urls_select_a_run() {
+    let split_vote = BuiltinScenario::by_id("raft-split-vote").expect("a built-in scenario");
     for text in [
         "?alg=raft&scenario=split-vote",
         "#/play/raft?scene=raft-split-vote",
@@ -46,47 +48,49 @@ fn a_teacher_writes_by_hand_which_run_it_is() {
         "https://example.org/conclave/#/play/raft-split-vote?t=2s",
         "scene=raft-split-vote",
     ] {
-        assert_eq!(setup(text), Setup::of_story(split_vote), "{text}");
+        assert_eq!(parse_setup(text), Setup::from_builtin(split_vote), "{text}");
     }
-    let own = setup("#/play/zk?n=3&seed=7&timing=herd&job=scheduler&fencing=off");
-    let Scenario { algorithm, nodes, seed, preset, work, guard, .. } = own.scenario;
+    let custom = parse_setup("#/play/zk?n=3&seed=7&timing=herd&job=scheduler&fencing=off");
+    let Scenario { algorithm, nodes, seed, preset, workload: work, store: guard, .. } = custom.scenario;
     assert_eq!((algorithm.id(), nodes, seed, preset), ("zookeeper", 3, 7, "herd"));
-    assert_eq!((work.job, guard.fencing), (Job::Scheduler, Fencing::Off));
-    // A story has the nodes it was written for; what comes before the fragment counts too, and yields to it.
-    assert_eq!(setup("?n=4&seed=9#/play/bully?seed=3").scenario.nodes, 4);
-    assert_eq!(setup("?n=4&seed=9#/play/bully?seed=3").scenario.seed, 3);
+    assert_eq!((work.job, guard.fencing), (Job::Scheduler, FencingMode::Off));
+    // Query parameters before the fragment apply too, but those in the fragment take precedence.
+    assert_eq!(parse_setup("?n=4&seed=9#/play/bully?seed=3").scenario.nodes, 4);
+    assert_eq!(parse_setup("?n=4&seed=9#/play/bully?seed=3").scenario.seed, 3);
 }
 
 #[test]
-fn every_page_takes_the_same_parameters() {
+fn every_page_accepts_the_same_view_parameters() {
     for page in ["play/raft", "embed/raft", "compare/raft+bully", "learn/heartbeats/2", "lab/figure-16"] {
-        let view = Address::read(&format!("#/{page}?t=2.5s&speed=0.05&theme=dark&lang=en&lock=1&present=1&x=y")).view;
-        let at = Some(Arrival::At(2_500_000));
-        let wanted = View {
-            at,
+        let view = AppRoute::parse(&format!("#/{page}?t=2.5s&speed=0.05&theme=dark&lang=en&lock=1&present=1&x=y")).view;
+        let at = Some(SeekTarget::At(2_500_000));
+        let expected = ViewOptions {
+            start: at,
             speed: Some((5, 100)),
             theme: Some(Theme::Dark),
-            present: true,
+            presentation: true,
             locked: true,
             language: Some("en".into()),
-            ..View::default()
+            ..ViewOptions::default()
         };
-        assert_eq!(view, wanted, "{page}");
+        assert_eq!(view, expected, "{page}");
     }
-    let frame = Address::read(
+    let embed = AppRoute::parse(
         "?caption=first#/embed/raft?stop=1400&loop=1&controls=play&caption=A%20split+vote:%201%2B1.&show=store%2C+say&autoplay=1",
     );
-    assert_eq!(frame.problems, []);
-    assert_eq!((frame.view.stop, frame.view.repeats, frame.view.controls), (Some(1_400_000), true, Controls::Minimal));
-    assert_eq!(frame.view.caption.as_deref(), Some("A split vote: 1+1."));
-    assert!(frame.view.shows("store", false) && !frame.view.shows("log", true) && View::default().shows("log", true));
+    assert_eq!(embed.errors, []);
+    assert_eq!((embed.view.stop, embed.view.looping, embed.view.controls), (Some(1_400_000), true, Controls::Minimal));
+    assert_eq!(embed.view.caption.as_deref(), Some("A split vote: 1+1."));
+    assert!(
+        embed.view.shows("store", false) && !embed.view.shows("log", true) && ViewOptions::default().shows("log", true)
+    );
 }
 
 #[test]
-fn what_is_asked_wrongly_is_named_and_the_usual_is_taken() {
-    let seed = Setup::opening(Algorithm::by_id("raft").expect("raft")).scenario.seed;
+fn invalid_parameters_are_reported_and_fall_back_to_defaults() {
+    let seed = Setup::default_for(Algorithm::by_id("raft").expect("raft")).scenario.seed;
     assert_eq!(
-        said("?alg=raft&n=77&seed=x&t=soon&speed=fast&theme=pink&lang=x&timing=fastest&scene=none&what=ever"),
+        error_messages("?alg=raft&n=77&seed=x&t=soon&speed=fast&theme=pink&lang=x&timing=fastest&scene=none&what=ever"),
         [
             "scene=none is not valid; using no value instead.",
             "n=77 is not valid; using 5 instead.",
@@ -98,73 +102,77 @@ fn what_is_asked_wrongly_is_named_and_the_usual_is_taken() {
             "lang=x is not valid; using en instead.",
         ]
     );
-    assert_eq!(said("#/play/craft"), ["algorithm=craft is not valid; using raft instead."]);
-    assert_eq!(said("#/play/raft/split-vet"), ["scenario=split-vet is not valid; using no value instead."]);
-    assert_eq!(said("#/plya/raft"), ["There is no page named \"plya\". Showing the Play page instead."]);
-    assert_eq!(said("#/embed/raft?controls=all&show=everything&loop=1").len(), 3);
+    assert_eq!(error_messages("#/play/craft"), ["algorithm=craft is not valid; using raft instead."]);
+    assert_eq!(error_messages("#/play/raft/split-vet"), ["scenario=split-vet is not valid; using no value instead."]);
+    assert_eq!(error_messages("#/plya/raft"), ["There is no page named \"plya\". Showing the Play page instead."]);
+    assert_eq!(error_messages("#/embed/raft?controls=all&show=everything&loop=1").len(), 3);
     assert_eq!(
-        said("#/compare/raft+paxso/crsh"),
+        error_messages("#/compare/raft+paxso/crsh"),
         ["algorithm=paxso is not valid; using bully instead.", "faults=crsh is not valid; using minority instead."]
     );
     assert_eq!(
-        said("#/lab/wide-area?seeds=9..1"),
+        error_messages("#/lab/wide-area?seeds=9..1"),
         ["seeds=9..1 is not a valid seed range. Use a range such as 1..1000."]
     );
-    assert_eq!(said("#/play/raft?lab=figure-16&case=1"), ["The URL does not identify a run in this experiment."]);
-    assert_eq!(Address::read("#s=1.AAAA").problems, [Problem::Link(LinkError::Damaged)]);
+    assert_eq!(
+        error_messages("#/play/raft?lab=figure-16&case=1"),
+        ["The URL does not identify a run in this experiment."]
+    );
+    assert_eq!(AppRoute::parse("#s=1.AAAA").errors, [RouteError::Link(LinkError::Corrupted)]);
     let hostile =
         format!("#/embed/raft?caption={}&stop={}&speed={}", "%00%0a<b>".repeat(400), "9".repeat(400), "1/".repeat(99));
-    let address = Address::read(&hostile);
-    assert!(address.view.caption.is_some_and(|caption| caption.chars().count() <= 120 && !caption.contains('\0')));
-    assert!(address.problems.iter().all(|problem| problem.with_remedy().len() < 120));
+    let route = AppRoute::parse(&hostile);
+    assert!(route.view.caption.is_some_and(|caption| caption.chars().count() <= 120 && !caption.contains('\0')));
+    assert!(route.errors.iter().all(|problem| problem.message_with_fallback().len() < 120));
 }
 
 #[test]
-fn a_run_is_shown_on_the_page_that_can_show_it() {
-    let [one, two] =
-        [Algorithm::by_id("raft"), Algorithm::by_id("zab")].map(|family| Scenario::opening_view(family.expect("it")));
-    let link = Link::of_recording(Recording::new(one.clone()), SECOND);
-    let pair = Link { shared: conclave::share::link::Shared::Pair(Box::new([one, two]), Vec::new()), ..link.clone() };
-    let (link, pair) = (link.write(), pair.write());
-    assert!(matches!(Address::read(&format!("#s={pair}")).page, Page::Compare(_, Some(_))));
-    assert_eq!(Address::read(&format!("#/compare/raft+zab/none?s={link}")).problems, [Problem::NotAPair]);
-    let framed = Address::read(&format!("#/embed/raft?s={pair}"));
-    assert!(matches!(framed.page, Page::Embed(Run::Shared(_))) && framed.problems == [Problem::FirstOfTwo]);
+fn shared_runs_open_on_a_page_that_supports_them() {
+    let [raft, zab] = [Algorithm::by_id("raft"), Algorithm::by_id("zab")]
+        .map(|algorithm| Scenario::default_view(algorithm.expect("a known algorithm")));
+    let link = ShareLink::from_recording(Recording::new(raft.clone()), SECOND);
+    let pair =
+        ShareLink { shared: conclave::share::link::SharedRun::Pair(Box::new([raft, zab]), Vec::new()), ..link.clone() };
+    let (link, pair) = (link.encode(), pair.encode());
+    assert!(matches!(AppRoute::parse(&format!("#s={pair}")).page, Page::Compare(_, Some(_))));
+    assert_eq!(AppRoute::parse(&format!("#/compare/raft+zab/none?s={link}")).errors, [RouteError::NotAPair]);
+    let embedded = AppRoute::parse(&format!("#/embed/raft?s={pair}"));
+    assert!(matches!(embedded.page, Page::Embed(RunSpec::Shared(_))) && embedded.errors == [RouteError::PairInEmbed]);
 }
 
-/// What mail, chat tools, documents and desktops make of an address.
-fn as_it_arrives(clean: &str) -> Vec<String> {
-    let once = percent_encoding::utf8_percent_encode(clean, percent_encoding::NON_ALPHANUMERIC).to_string();
+/// Variants of a URL as altered by email, chat tools, documents and desktop shortcuts.
+fn mangled_variants(clean: &str) -> Vec<String> {
+    let encoded = percent_encoding::utf8_percent_encode(clean, percent_encoding::NON_ALPHANUMERIC).to_string();
     let fragment = clean.split_once('#').map_or(clean, |(_, fragment)| fragment);
-    let structure = fragment.replace('/', "%2F").replace('?', "%3F").replace('=', "%3D").replace('&', "%26");
+    let encoded_delimiters = fragment.replace('/', "%2F").replace('?', "%3F").replace('=', "%3D").replace('&', "%26");
     let middle = clean.len() * 2 / 3;
-    let mut all = vec![
-        once.clone(),
-        percent_encoding::utf8_percent_encode(&once, percent_encoding::NON_ALPHANUMERIC).to_string(),
-        format!("https://example.org/#{structure}"),
-        format!("https://example.org/#{}", structure.replace('%', "%25")),
+    let mut variants = vec![
+        encoded.clone(),
+        percent_encoding::utf8_percent_encode(&encoded, percent_encoding::NON_ALPHANUMERIC).to_string(),
+        format!("https://example.org/#{encoded_delimiters}"),
+        format!("https://example.org/#{}", encoded_delimiters.replace('%', "%25")),
         clean.replace('&', "&amp;"),
         format!("<{clean}>"),
         format!("\u{feff}  {clean}\r\n"),
         format!("{}\n{}", &clean[..middle], &clean[middle..]),
         format!("> {}\r\n> {}", &clean[..middle], &clean[middle..]),
         format!("[InternetShortcut]\r\nIconIndex=0\r\nURL={clean}\r\n"),
-        format!("https://redirect.example/?q={once}"),
+        format!("https://redirect.example/?q={encoded}"),
         clean.replace('#', "#\u{200b}"),
         format!("{}=\r\n{}", &clean[..12], clean[12..].replace('=', "=3D")),
         format!("https://guard.example/v3/__{}__;Iw!!x!y$", clean.replacen('#', "*", 1)),
     ];
-    let behind =
+    let suffixes =
         [".", ",", ")", ").", ">", "\"", "”", "'", "\u{200b}", "%E2%80%8B", "%3E", "%22", "\n", "%20", "…", "!"];
-    all.extend(behind.map(|sign| format!("{clean}{sign}")));
-    all
+    variants.extend(suffixes.map(|suffix| format!("{clean}{suffix}")));
+    variants
 }
 
 #[test]
-fn a_link_opens_whatever_has_been_done_to_it_on_its_way() {
+fn urls_survive_mangling_in_transit() {
     let mut clean: Vec<String> =
-        golden().iter().map(|link| format!("https://example.org/a/#/play/raft?s={link}")).collect();
-    clean.extend(golden().iter().map(|link| format!("https://example.org/#s={link}")));
+        golden_links().iter().map(|link| format!("https://example.org/a/#/play/raft?s={link}")).collect();
+    clean.extend(golden_links().iter().map(|link| format!("https://example.org/#s={link}")));
     clean.extend(
         [
             "#/play/raft?scene=raft-split-vote&t=2.5s",
@@ -177,49 +185,49 @@ fn a_link_opens_whatever_has_been_done_to_it_on_its_way() {
         .map(|fragment| format!("https://example.org/conclave/{fragment}")),
     );
     for clean in clean {
-        let wanted = Address::read(&clean);
-        assert_eq!(wanted.problems, [], "{clean}");
-        for text in as_it_arrives(&clean) {
-            assert!(Url::is_like(&text), "{text}");
-            assert_eq!(Address::read(&text), wanted, "{text}");
+        let expected = AppRoute::parse(&clean);
+        assert_eq!(expected.errors, [], "{clean}");
+        for text in mangled_variants(&clean) {
+            assert!(Url::looks_like_url(&text), "{text}");
+            assert_eq!(AppRoute::parse(&text), expected, "{text}");
         }
     }
-    let Page::Compare(comparison, None) = Address::read("#/compare/raft%2Bbully").page else { panic!("two runs") };
-    assert_eq!(comparison.sides.map(|(family, _)| family.id()), ["raft", "bully"]);
+    let Page::Compare(comparison, None) = AppRoute::parse("#/compare/raft%2Bbully").page else { panic!("two runs") };
+    assert_eq!(comparison.sides.map(|(algorithm, _)| algorithm.id()), ["raft", "bully"]);
 }
 
 #[test]
-fn an_address_is_found_in_what_is_written_around_it() {
+fn urls_are_extracted_from_surrounding_text() {
     let clean = "https://example.org/conclave/#/play/zab?n=3&seed=4";
-    let source = clean.replace('&', "&amp;");
+    let escaped = clean.replace('&', "&amp;");
     for text in [
         format!("Hi,\n\nlook at this: {clean}.\n\nBest, Ada"),
         format!("[the run]({clean})"),
-        format!("<a href=\"{source}\">{source}</a>"),
-        format!("<plist version=\"1.0\"><dict><key>URL</key><string>{source}</string></dict></plist>"),
+        format!("<a href=\"{escaped}\">{escaped}</a>"),
+        format!("<plist version=\"1.0\"><dict><key>URL</key><string>{escaped}</string></dict></plist>"),
     ] {
-        assert_eq!(Url::within(&text).as_deref(), Some(clean), "{text}");
+        assert_eq!(Url::find_in_text(&text).as_deref(), Some(clean), "{text}");
     }
-    for none in [
+    for text in [
         "algorithm: raft\n# from https://example.org/#/play/raft",
         "https://a.example/#/play/raft https://a.example/#/play/zab",
     ] {
-        assert_eq!(Url::within(none), None, "{none}");
+        assert_eq!(Url::find_in_text(text), None, "{text}");
     }
 }
 
 #[test]
-fn a_whole_run_may_stand_alone() {
-    for link in golden() {
-        let wanted = Link::read(link).expect("a golden link");
+fn bare_link_payloads_are_accepted() {
+    for link in golden_links() {
+        let expected = ShareLink::parse(link).expect("a golden link");
         for text in
             [link.to_owned(), format!("{link}."), format!("\"{link}\""), format!(" {link}\n"), format!("s={link}")]
         {
-            assert!(Url::is_like(&text), "{text}");
-            assert_eq!(Link::read(&text).as_ref(), Ok(&wanted), "{text}");
+            assert!(Url::looks_like_url(&text), "{text}");
+            assert_eq!(ShareLink::parse(&text).as_ref(), Ok(&expected), "{text}");
         }
-        let cut = &link[..link.len() - 3];
-        assert_eq!(Link::read(cut), Err(LinkError::Damaged));
+        let truncated = &link[..link.len() - 3];
+        assert_eq!(ShareLink::parse(truncated), Err(LinkError::Corrupted));
     }
     for document in [
         "{\"algorithm\": \"raft\"}",
@@ -228,45 +236,53 @@ fn a_whole_run_may_stand_alone() {
         "raft-split-vote",
         "See #/play for more",
     ] {
-        assert!(!Url::is_like(document), "{document}");
+        assert!(!Url::looks_like_url(document), "{document}");
     }
 }
 
-fn pages() -> impl Strategy<Value = Page> {
-    let family = || prop::sample::select(Algorithm::all().collect::<Vec<_>>());
-    let story = 0..Story::all().count();
-    let own = (family(), 1..=25u8, any::<u64>()).prop_map(|(family, nodes, seed)| {
-        let preset = family.presets()[0];
-        Setup { scenario: Scenario::new(family), story: None }.with_preset(preset).with_nodes(nodes).with_seed(seed)
+fn any_page() -> impl Strategy<Value = Page> {
+    let algorithm = || prop::sample::select(Algorithm::all().collect::<Vec<_>>());
+    let builtin_index = 0..BuiltinScenario::all().count();
+    let custom = (algorithm(), 1..=25u8, any::<u64>()).prop_map(|(algorithm, nodes, seed)| {
+        let preset = algorithm.presets()[0];
+        Setup { scenario: Scenario::new(algorithm), builtin: None }
+            .with_preset(preset)
+            .with_nodes(nodes)
+            .with_seed(seed)
     });
-    let told = (story, any::<u64>()).prop_map(|(story, seed)| {
-        let story = Story::all().nth(story).expect("one of them");
-        Setup::of_story(story).with_seed(seed)
+    let builtins = (builtin_index, any::<u64>()).prop_map(|(index, seed)| {
+        let builtin = BuiltinScenario::all().nth(index).expect("a valid index");
+        Setup::from_builtin(builtin).with_seed(seed)
     });
-    let run = prop_oneof![own, told].prop_map(Run::New).boxed();
-    let sides = [(family(), any::<bool>()), (family(), any::<bool>())];
-    let comparison =
-        (sides, prop::sample::select(ORDEALS.to_vec()), prop::option::of(1..=25u8), prop::option::of(1..u64::MAX))
-            .prop_map(|(sides, ordeal, nodes, seed)| {
-                Page::Compare(Comparison { sides, ordeal: Some(ordeal), nodes, seed }, None)
-            });
+    let run = prop_oneof![custom, builtins].prop_map(RunSpec::New).boxed();
+    let sides = [(algorithm(), any::<bool>()), (algorithm(), any::<bool>())];
+    let comparison = (
+        sides,
+        prop::sample::select(FAULT_SCHEDULES.to_vec()),
+        prop::option::of(1..=25u8),
+        prop::option::of(1..u64::MAX),
+    )
+        .prop_map(|(sides, schedule, nodes, seed)| {
+            Page::Compare(Comparison { sides, schedule: Some(schedule), nodes, seed }, None)
+        });
     let lab = || {
-        let seeds = prop::option::of((0..1_000_000u64, 0..200_000u64).prop_map(|(first, more)| (first, first + more)));
-        let changes = prop::collection::vec(("[a-z]{1,8}[.][a-z_]{1,8}", any::<String>()), 0..3);
-        ("[a-z][a-z0-9-]{0,20}", seeds, changes, any::<bool>()).prop_map(|(experiment, seeds, changes, table)| {
-            LabAddress { experiment, seeds, changes, own: Default::default(), table }
+        let seeds =
+            prop::option::of((0..1_000_000u64, 0..200_000u64).prop_map(|(first, extra)| (first, first + extra)));
+        let overrides = prop::collection::vec(("[a-z]{1,8}[.][a-z_]{1,8}", any::<String>()), 0..3);
+        ("[a-z][a-z0-9-]{0,20}", seeds, overrides, any::<bool>()).prop_map(|(experiment, seeds, overrides, table)| {
+            LabRoute { experiment, seeds, overrides, custom: Default::default(), show_table: table }
         })
     };
     let trial = (lab(), 0..99usize, any::<u64>()).prop_map(|(lab, case, seed)| {
-        let lab = LabAddress { seeds: None, table: false, ..lab };
-        Run::Trial(Setup::opening(Algorithm::by_id("raft").expect("raft")), lab, Trial { case, seed })
+        let lab = LabRoute { seeds: None, show_table: false, ..lab };
+        RunSpec::Trial(Setup::default_for(Algorithm::by_id("raft").expect("raft")), lab, TrialId { case, seed })
     });
-    let place = prop_oneof![
-        Just(Place::Index),
-        Just(Place::Sheet),
-        Just(Place::Questions),
-        "[a-z]{4}-[a-z]{4}".prop_map(Place::Question),
-        ("[a-z]{3}-[a-z]{4}", 1..20usize).prop_map(|(id, _)| Place::Lesson(id)),
+    let learn_page = prop_oneof![
+        Just(LearnPage::Index),
+        Just(LearnPage::CheatSheet),
+        Just(LearnPage::Questions),
+        "[a-z]{4}-[a-z]{4}".prop_map(LearnPage::Question),
+        ("[a-z]{3}-[a-z]{4}", 1..20usize).prop_map(|(id, _)| LearnPage::Lesson(id)),
     ];
     prop_oneof![
         run.clone().prop_map(Page::Play),
@@ -274,39 +290,45 @@ fn pages() -> impl Strategy<Value = Page> {
         trial.prop_map(Page::Play),
         comparison,
         lab().prop_map(Page::Lab),
-        place.prop_map(|place| Page::Learn { step: if matches!(place, Place::Lesson(_)) { 7 } else { 1 }, place })
+        learn_page.prop_map(|learn_page| Page::Learn {
+            step: if matches!(learn_page, LearnPage::Lesson(_)) { 7 } else { 1 },
+            page: learn_page
+        })
     ]
 }
 
-fn views() -> impl Strategy<Value = View> {
-    let at =
-        prop_oneof![(0..9 * SECOND).prop_map(Arrival::At), any::<u64>().prop_map(Arrival::Event), Just(Arrival::End)];
+fn any_view_options() -> impl Strategy<Value = ViewOptions> {
+    let at = prop_oneof![
+        (0..9 * SECOND).prop_map(SeekTarget::At),
+        any::<u64>().prop_map(SeekTarget::Event),
+        Just(SeekTarget::End)
+    ];
     let time = (prop::option::of(at), 0..9 * SECOND, prop::option::of((1..99u64, 1..99u64)));
-    let looks = (
+    let appearance = (
         prop::option::of(prop::sample::select(vec![Theme::Auto, Theme::Light, Theme::Dark])),
         "[^\\pC\\pZ](\\PC{0,60}[^\\pC\\pZ])?",
     );
     let controls = prop::sample::select(vec![Controls::Full, Controls::Minimal, Controls::None]);
-    (time, looks, controls, prop::option::of(any::<[bool; 5]>()), any::<[bool; 6]>()).prop_map(
+    (time, appearance, controls, prop::option::of(any::<[bool; 5]>()), any::<[bool; 6]>()).prop_map(
         |(
             (at, stop, speed),
             (theme, caption),
             controls,
-            parts,
+            panels,
             [repeats, autoplay, present, locked, unasked, in_other_language],
-        )| View {
-            at,
+        )| ViewOptions {
+            start: at,
             stop: Some(stop),
-            repeats,
+            looping: repeats,
             speed,
             autoplay,
             theme,
-            present,
+            presentation: present,
             locked,
             controls,
             caption: Some(caption),
-            parts,
-            unasked,
+            panels,
+            skip_questions: unasked,
             language: in_other_language.then(|| "de".into()),
         },
     )
@@ -316,15 +338,15 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_written_is_read_again(page in pages(), view in views()) {
-        let address = Address { page, view, problems: Vec::new() };
-        prop_assert_eq!(Address::read(&address.to_string()), address.clone(), "{}", address);
+    fn urls_round_trip(page in any_page(), view in any_view_options()) {
+        let route = AppRoute { page, view, errors: Vec::new() };
+        prop_assert_eq!(AppRoute::parse(&route.to_string()), route.clone(), "{}", route);
     }
 
     #[test]
-    fn no_text_does_harm(text in "(https://a/)?([?#/&=%.0-9a-z,]|play|embed|compare|learn|lab|%2[35F]|s=1|\\PC){0,40}") {
-        let address = Address::read(&text);
-        prop_assert!(address.problems.iter().all(|problem| problem.with_remedy().len() < 300));
-        let _ = (Url::is_like(&text), address.to_string());
+    fn arbitrary_text_never_panics(text in "(https://a/)?([?#/&=%.0-9a-z,]|play|embed|compare|learn|lab|%2[35F]|s=1|\\PC){0,40}") {
+        let route = AppRoute::parse(&text);
+        prop_assert!(route.errors.iter().all(|problem| problem.message_with_fallback().len() < 300));
+        let _ = (Url::looks_like_url(&text), route.to_string());
     }
 }

@@ -1,23 +1,23 @@
-//! Documents as people write, copy and save them: the same run as the clean form, or the cause and a way on.
+//! Handwritten and pasted scenario files either parse like the canonical form, or get an error that suggests a fix.
 
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::document::{check, read_document, read_experiment};
+use conclave::share::document::{parse_experiment, parse_scenario, validate};
 
-const CLEAN: &str = r#"{ "algorithm": "raft", "nodes": 3, "title": "A split",
+const CANONICAL: &str = r#"{ "algorithm": "raft", "nodes": 3, "title": "A split",
   "settings": { "preset": "etcd", "pre_vote": false }, "store": { "fencing": "off" }, "initial": { "2": { "term": 4 } },
   "script": [ { "at": ["1s", "1.5s"], "crash": "leader" }, { "after": "20ms", "drop": { "kind": "vote" } } ] }"#;
 
-fn read(text: &str) -> Recording {
-    read_document(text).unwrap_or_else(|problems| panic!("{text}\n{problems:?}"))
+fn parse(text: &str) -> Recording {
+    parse_scenario(text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"))
 }
 
-fn problems(text: &str) -> Vec<String> {
-    read_document(text).expect_err(text).iter().map(ToString::to_string).collect()
+fn error_messages(text: &str) -> Vec<String> {
+    parse_scenario(text).expect_err(text).iter().map(ToString::to_string).collect()
 }
 
 #[test]
-fn every_way_to_write_a_document_is_the_same_run() {
+fn all_syntax_variants_parse_to_the_same_run() {
     let yaml = "
 # As people who run clusters write.
 algorithm: raft
@@ -35,8 +35,8 @@ script:
   - after: 20ms
     drop: { kind: vote }
 ";
-    let commented = CLEAN.replace("\"nodes\"", "// why\n /* three */ \"nodes\"").replace(" } ] }", " }, ], }");
-    let printed = CLEAN.replacen("\"raft\"", "“raft”", 1).replacen("\"title\"", "‘title’", 1);
+    let commented = CANONICAL.replace("\"nodes\"", "// why\n /* three */ \"nodes\"").replace(" } ] }", " }, ], }");
+    let curly_quotes = CANONICAL.replacen("\"raft\"", "“raft”", 1).replacen("\"title\"", "‘title’", 1);
     for text in [
         yaml.to_owned(),
         yaml.replace('\n', "\r\n"),
@@ -44,25 +44,25 @@ script:
         yaml.replace(": ", ":\u{a0}"),
         format!("\u{feff}{yaml}"),
         format!("```yaml\n{yaml}```\n"),
-        format!("~~~~\n{CLEAN}\n~~~~"),
+        format!("~~~~\n{CANONICAL}\n~~~~"),
         format!("Here it is:\n\n```yaml\n{yaml}```\n\nIt shows a fail-over."),
         yaml.trim_start().lines().map(|line| format!("> {line}\n")).collect(),
         format!("---\n{yaml}---\n"),
         commented,
-        printed,
-        CLEAN.replace('"', "'"),
-        CLEAN.replace("\"nodes\": 3", "\"nodes\": \"3\""),
-        CLEAN.replace("\"nodes\": 3", "\"nodes\": 3.0"),
-        CLEAN.replace(": false", ": \"false\""),
-        CLEAN.replace("\"off\"", "false"),
+        curly_quotes,
+        CANONICAL.replace('"', "'"),
+        CANONICAL.replace("\"nodes\": 3", "\"nodes\": \"3\""),
+        CANONICAL.replace("\"nodes\": 3", "\"nodes\": 3.0"),
+        CANONICAL.replace(": false", ": \"false\""),
+        CANONICAL.replace("\"off\"", "false"),
     ] {
-        assert_eq!(read(&text), read(CLEAN), "{text}");
+        assert_eq!(parse(&text), parse(CANONICAL), "{text}");
     }
 }
 
 #[test]
-fn the_name_of_a_system_leads_to_its_family_and_preset() {
-    for (name, family, preset) in [
+fn system_names_suggest_an_algorithm_and_preset() {
+    for (name, algorithm, preset) in [
         ("etcd", "raft", "etcd"),
         ("Kubernetes", "lease", "kubernetes"),
         ("consul", "lease", "consul"),
@@ -70,20 +70,22 @@ fn the_name_of_a_system_leads_to_its_family_and_preset() {
         ("CockroachDB", "raft", "cockroachdb"),
         ("patroni", "lease", "patroni"),
     ] {
-        let meant = format!("\"algorithm\": \"{family}\", \"settings\": {{ \"preset\": \"{preset}\" }}");
-        let found = problems(&format!("algorithm: {name}"));
-        assert!(found.len() == 1 && found[0].contains(&meant), "{found:?}");
-        read(&format!("{{ {meant} }}"));
+        let suggestion = format!("\"algorithm\": \"{algorithm}\", \"settings\": {{ \"preset\": \"{preset}\" }}");
+        let messages = error_messages(&format!("algorithm: {name}"));
+        assert!(messages.len() == 1 && messages[0].contains(&suggestion), "{messages:?}");
+        parse(&format!("{{ {suggestion} }}"));
     }
-    assert!(problems("{algorithm: raft, settings: {preset: patroni}}")[0].contains("\"lease\""));
-    assert!(problems("algorithm: ring election")[0].contains("did you mean \"ring\"?"));
-    assert!(problems("algorithm: Redis Sentinel")[0].contains("does not simulate leader election in Redis Sentinel"));
-    assert!(problems("algorithm:raft")[0].contains("add a space after the colon"));
+    assert!(error_messages("{algorithm: raft, settings: {preset: patroni}}")[0].contains("\"lease\""));
+    assert!(error_messages("algorithm: ring election")[0].contains("did you mean \"ring\"?"));
+    assert!(
+        error_messages("algorithm: Redis Sentinel")[0].contains("does not simulate leader election in Redis Sentinel")
+    );
+    assert!(error_messages("algorithm:raft")[0].contains("add a space after the colon"));
 }
 
 #[test]
-fn the_settings_of_real_systems_lead_to_ours() {
-    for (family, name, ours) in [
+fn real_system_settings_suggest_the_equivalent_setting() {
+    for (algorithm, name, suggestion) in [
         ("raft", "--heartbeat-interval", "\"heartbeat\""),
         ("raft", "ETCD_ELECTION_TIMEOUT", "\"election_timeout\""),
         ("raft", "election-timeout", "\"election_timeout\""),
@@ -103,15 +105,18 @@ fn the_settings_of_real_systems_lead_to_ours() {
         ("raft", "broker.session.timeout.ms", "\"session_timeout\" requires \"algorithm\": \"appointed\""),
         ("zookeeper", "min-session-timeout", "\"min_session_timeout\""),
     ] {
-        let inside = problems(&format!("algorithm: {family}\nsettings:\n  {name}: 3"));
-        assert!(inside.len() == 1 && inside[0].contains(ours) && inside[0].ends_with("(line 3)"), "{inside:?}");
+        let messages = error_messages(&format!("algorithm: {algorithm}\nsettings:\n  {name}: 3"));
+        assert!(
+            messages.len() == 1 && messages[0].contains(suggestion) && messages[0].ends_with("(line 3)"),
+            "{messages:?}"
+        );
     }
-    assert!(problems("algorithm: raft\nheartbeat-interval: 3")[0].contains("\"settings.heartbeat\""));
+    assert!(error_messages("algorithm: raft\nheartbeat-interval: 3")[0].contains("\"settings.heartbeat\""));
 }
 
 #[test]
-fn values_written_otherwise_are_answered_with_how_they_are_written() {
-    for (fields, way) in [
+fn malformed_values_suggest_the_correct_syntax() {
+    for (fields, suggestion) in [
         ("wires: { latency: 10ms-20ms }", r#"["10ms", "20ms"]"#),
         ("wires: { latency: 10 to 20 ms }", r#"["10ms", "20ms"]"#),
         ("wires: { latency: 150–300 }", r#"["150ms", "300ms"]"#),
@@ -151,32 +156,31 @@ fn values_written_otherwise_are_answered_with_how_they_are_written() {
         ("replicas: 3", "\"nodes\""),
         ("duration: 10s", "--until"),
     ] {
-        let found = problems(&format!("{{ algorithm: raft, {fields} }}"));
-        assert!(found.iter().any(|found| found.contains(way)), "{fields}: {found:?}");
+        let messages = error_messages(&format!("{{ algorithm: raft, {fields} }}"));
+        assert!(messages.iter().any(|message| message.contains(suggestion)), "{fields}: {messages:?}");
     }
 }
 
-/// The lines of what is wrong with a text.
-fn lines(text: &str) -> Vec<u32> {
-    read_document(text).expect_err(text).iter().map(|problem| problem.line).collect()
+fn error_lines(text: &str) -> Vec<u32> {
+    parse_scenario(text).expect_err(text).iter().map(|error| error.line).collect()
 }
 
 #[test]
-fn several_mistakes_are_told_at_once_of_whatever_kind_they_are() {
-    for (text, wrong) in [
+fn syntax_and_validation_errors_are_reported_together() {
+    for (text, expected) in [
         ("{\n\"algorithm\": \"raft\"\n\"nods\": 3,\n\"seed\" 7,,\n\"title\": [] }", vec![2, 3, 4, 4, 5]),
         ("{ algorithm: raft,\n script: [{ at: 1s, crash: 1 }\n { at: 2s, restart: 9 }] }", vec![2, 3]),
         ("algorithm: raft\nnodes:3\nseed: 1 // why\nseed: 2\nscript:\n\t- { at:1s, crash: 9 }", vec![2, 3, 4, 6, 6, 6]),
         ("algorithm: raft\nnodes: 3\n---\nalgorithm: zab", vec![3]),
     ] {
-        assert_eq!(lines(text), wrong, "{text}: {:?}", problems(text));
+        assert_eq!(error_lines(text), expected, "{text}: {:?}", error_messages(text));
     }
-    // An open bracket may hide anything: nothing behind it is judged.
-    assert_eq!(lines("{\n\"algorithm\": \"raft\",\n\"script\": [\n{ \"crash\": 1 }\n").len(), 1);
+    // An unclosed bracket makes the rest ambiguous, so no further errors are reported.
+    assert_eq!(error_lines("{\n\"algorithm\": \"raft\",\n\"script\": [\n{ \"crash\": 1 }\n").len(), 1);
 }
 
 #[test]
-fn what_is_no_document_is_called_by_its_name_in_one_sentence() {
+fn other_file_types_are_identified_in_a_single_error() {
     for (text, name) in [
         ("2024-05-01 10:00:00 INFO became leader\n2024-05-01 10:00:01 INFO x: y", "a log"),
         ("<!doctype html>\n<title>x</title>", "a web page"),
@@ -187,49 +191,56 @@ fn what_is_no_document_is_called_by_its_name_in_one_sentence() {
         ("{\"kind\":\"summary\",\"algorithm\":\"raft\"}", "output from conclave-cli"),
         ("", "empty"),
     ] {
-        let found = problems(text);
-        assert!(found.len() == 1 && found[0].contains(name), "{text}: {found:?}");
+        let messages = error_messages(text);
+        assert!(messages.len() == 1 && messages[0].contains(name), "{text}: {messages:?}");
     }
-    let found = read_experiment("base: { algorithm: raft }\nnodes: 3").expect_err("a field of the scenario");
-    assert!(found[0].message.contains("\"base.nodes\""), "{found:?}");
-    let found = read_experiment(CLEAN).expect_err("a scenario");
-    assert!(found.len() == 1 && found[0].message.contains("a scenario"), "{found:?}");
+    let errors =
+        parse_experiment("base: { algorithm: raft }\nnodes: 3").expect_err("a scenario field at the top level");
+    assert!(errors[0].message.contains("\"base.nodes\""), "{errors:?}");
+    let errors = parse_experiment(CANONICAL).expect_err("a scenario");
+    assert!(errors.len() == 1 && errors[0].message.contains("a scenario"), "{errors:?}");
 }
 
 #[test]
-fn timings_under_which_no_leader_lasts_are_doubted_in_every_family() {
-    for (family, settings, doubt) in [
+fn timings_that_prevent_stable_leadership_get_a_warning() {
+    for (algorithm, settings, warning) in [
         ("paxos", "heartbeat: 600ms", "late_heartbeat"),
         ("ring", "heartbeat: 3s", "late_heartbeat"),
         ("appointed", "beat: 2s", "late_heartbeat"),
         ("lease", "retry_period: 2500ms", "late_renewal"),
     ] {
-        let with = |settings: &str| read(&format!("{{ algorithm: {family}, settings: {{ {settings} }} }}")).scenario;
-        assert_eq!((with(settings).doubt(), with("").doubt()), (Some(doubt), None), "{family}");
+        let with =
+            |settings: &str| parse(&format!("{{ algorithm: {algorithm}, settings: {{ {settings} }} }}")).scenario;
+        assert_eq!((with(settings).config_warning(), with("").config_warning()), (Some(warning), None), "{algorithm}");
         for preset in with("").algorithm.presets() {
-            assert_eq!(with(&format!("preset: {preset}")).doubt(), None, "{family}, {preset}");
+            assert_eq!(with(&format!("preset: {preset}")).config_warning(), None, "{algorithm}, {preset}");
         }
     }
-    let doubts = |text: &str| -> Vec<String> {
-        let (_, doubts) = check(text).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
-        doubts.iter().map(ToString::to_string).collect()
+    let warnings_for = |text: &str| -> Vec<String> {
+        let (_, warnings) = validate(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+        warnings.iter().map(ToString::to_string).collect()
     };
     for text in [
         "algorithm: zab\nwires: { latency: 60s }",
         "algorithm: raft\nwires: { loss: 100% }",
         "algorithm: raft\nwires: { disk: 1s }",
     ] {
-        assert!(doubts(text).iter().any(|doubt| doubt.contains("no leader is elected")), "{text}");
+        assert!(warnings_for(text).iter().any(|warning| warning.contains("no leader is elected")), "{text}");
     }
-    for family in Algorithm::all() {
-        for preset in family.presets() {
-            let text = format!("algorithm: {}\nsettings: {{ preset: {preset} }}", family.id());
-            assert_eq!(doubts(&text), Vec::<String>::new(), "{text}");
+    for algorithm in Algorithm::all() {
+        for preset in algorithm.presets() {
+            let text = format!("algorithm: {}\nsettings: {{ preset: {preset} }}", algorithm.id());
+            assert_eq!(warnings_for(&text), Vec::<String>::new(), "{text}");
         }
     }
-    let idle =
-        doubts("algorithm: raft\nscript:\n  - { at: 1s, heal: true }\n  - { at: 2s, partition: [[leader], []] }");
-    assert!(idle.len() == 1 && idle[0].starts_with("script[1].partition: has no effect"), "{idle:?}");
-    let slow = |family: &str| read(&format!("{{ algorithm: {family}, wires: {{ latency: 200ms }} }}")).scenario.doubt();
-    assert_eq!((slow("raft"), slow("paxos"), slow("zab")), (Some("slow_wires"), Some("slow_wires"), None));
+    let no_effect =
+        warnings_for("algorithm: raft\nscript:\n  - { at: 1s, heal: true }\n  - { at: 2s, partition: [[leader], []] }");
+    assert!(no_effect.len() == 1 && no_effect[0].starts_with("script[1].partition: has no effect"), "{no_effect:?}");
+    let slow_network_warning = |algorithm: &str| {
+        parse(&format!("{{ algorithm: {algorithm}, wires: {{ latency: 200ms }} }}")).scenario.config_warning()
+    };
+    assert_eq!(
+        (slow_network_warning("raft"), slow_network_warning("paxos"), slow_network_warning("zab")),
+        (Some("slow_wires"), Some("slow_wires"), None)
+    );
 }

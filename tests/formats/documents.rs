@@ -1,190 +1,212 @@
-//! Documents: everything in them is read, and what is written reads the same.
+//! Scenario files: every field is parsed, serialization round-trips, and the format reference is complete.
 
-use conclave::playback::director::Director;
+use conclave::playback::director::Scheduler;
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::playback::runner;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
-use conclave::scenarios::cue::Cue;
+use conclave::scenarios::catalogue::BuiltinScenario;
+use conclave::scenarios::cue::Condition;
 use conclave::scenarios::script::Trigger;
-use conclave::share::document::{read_document, write_document};
-use conclave::sim::acts::ACTS;
-use conclave::sim::disk::OwnDisk;
-use conclave::sim::fault::{Fault, LinkWires, MessageName, Scope, Waking, Which, Who};
-use conclave::sim::place::Place;
-use conclave::sim::request::Word;
+use conclave::share::document::{format_scenario_json, parse_scenario};
+use conclave::sim::acts::ACTIONS;
+use conclave::sim::disk::DiskConfig;
+use conclave::sim::fault::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
+use conclave::sim::place::ProcessId;
+use conclave::sim::request::ShortText;
 use conclave::sim::settings::Value;
 use conclave::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 use conclave::words::lookup::Words;
-use conclave::words::stories::told;
+use conclave::words::stories::localized_scenario;
 use proptest::prelude::*;
 
-const LANGUAGE: &str = include_str!("../../docs/documents.md");
-const EVERYTHING: &str = include_str!("../../docs/examples/everything.json");
+const FORMAT_REFERENCE: &str = include_str!("../../docs/documents.md");
+const FULL_EXAMPLE: &str = include_str!("../../docs/examples/everything.json");
 
 fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-fn node(number: u8) -> Who {
-    Who::At(Place::Node(number))
+fn node(number: u8) -> Target {
+    Target::Process(ProcessId::Node(number))
 }
 
-fn read(text: &str) -> Recording {
-    match read_document(text) {
+fn parse(text: &str) -> Recording {
+    match parse_scenario(text) {
         Ok(recording) => recording,
-        Err(problems) => panic!("{text}\n{problems:?}"),
+        Err(errors) => panic!("{text}\n{errors:?}"),
     }
 }
 
-/// The one act of a script of one entry.
-fn act(text: &str) -> Fault {
-    let recording = read(&format!("{{ \"algorithm\": \"raft\", \"script\": [ {{ \"at\": \"1s\", {text} }} ] }}"));
+/// Parses a script with a single entry and returns its action.
+fn parse_action(text: &str) -> Fault {
+    let recording = parse(&format!("{{ \"algorithm\": \"raft\", \"script\": [ {{ \"at\": \"1s\", {text} }} ] }}"));
     let [entry] = recording.scenario.script.as_slice() else { panic!("one entry") };
-    entry.act.clone()
+    entry.action.clone()
 }
 
 fn digest(recording: &Recording, until: Micros) -> u64 {
     let mut simulation = recording.scenario.open_with_history(1 << 20).unwrap();
-    runner::run(simulation.as_mut(), &mut Director::new(recording), &recording.interventions, until, |_| true);
+    runner::run(simulation.as_mut(), &mut Scheduler::new(recording), &recording.actions, until, |_| true);
     simulation.history().digest()
 }
 
 #[test]
-fn the_example_in_the_guide_is_the_one_that_is_tested() {
-    assert!(LANGUAGE.contains(EVERYTHING.trim_end()));
+fn format_reference_contains_the_full_example() {
+    assert!(FORMAT_REFERENCE.contains(FULL_EXAMPLE.trim_end()));
 }
 
 #[test]
-fn everything_in_the_example_is_read() {
-    let recording = read(EVERYTHING);
+fn full_example_is_parsed_completely() {
+    let recording = parse(FULL_EXAMPLE);
     let scenario = &recording.scenario;
     assert_eq!((scenario.algorithm.id(), scenario.nodes, scenario.seed, scenario.preset), ("raft", 5, 7, "paper"));
     assert_eq!(scenario.setting(0), Some(Value::Range(ms(150), ms(300))));
-    assert_eq!((scenario.wires.latency, scenario.wires.disk), ((ms(10), ms(20)), (0, 0)));
-    assert_eq!((scenario.wires.tail_chance, scenario.wires.tail_latency), (1_000, (ms(200), ms(400))));
-    assert_eq!((scenario.pauses.every, scenario.pauses.length), (30 * SECOND, (ms(50), ms(400))));
+    assert_eq!((scenario.network.latency, scenario.network.disk_latency), ((ms(10), ms(20)), (0, 0)));
+    assert_eq!((scenario.network.tail_probability, scenario.network.tail_latency), (1_000, (ms(200), ms(400))));
+    assert_eq!((scenario.pauses.interval, scenario.pauses.duration), (30 * SECOND, (ms(50), ms(400))));
     assert_eq!(scenario.initial[0].settings, [(0, Value::Range(HOUR, HOUR))]);
     assert_eq!(scenario.initial[0].disk.len(), 3);
     let triggers: Vec<Trigger> = scenario.script.iter().map(|entry| entry.trigger).collect();
     assert_eq!(
         triggers[..3],
-        [Trigger::At(SECOND, ms(1_075)), Trigger::After(ms(500), ms(500)), Trigger::When(Cue::Elected)]
+        [Trigger::At(SECOND, ms(1_075)), Trigger::After(ms(500), ms(500)), Trigger::When(Condition::Elected)]
     );
-    let acts: Vec<Fault> = scenario.script.iter().map(|entry| entry.act.clone()).collect();
-    let x = Word::new("x").unwrap();
+    let actions: Vec<Fault> = scenario.script.iter().map(|entry| entry.action.clone()).collect();
+    let x = ShortText::new("x").unwrap();
     assert_eq!(
-        acts,
+        actions,
         [
-            Fault::Crash(Who::Leader),
+            Fault::Crash(Target::Leader),
             Fault::Restart(node(1)),
-            Fault::Pause(Who::Leader),
-            Fault::Cut { from: node(1), to: node(3), both: false },
+            Fault::Pause(Target::Leader),
+            Fault::CutLink { from: node(1), to: node(3), both: false },
             Fault::Partition(vec![vec![node(1), node(2)], vec![node(3), node(4), node(5)]]),
             Fault::Heal,
-            Fault::TimeOutNow(node(2)),
-            Fault::Request(x, Who::Leader),
+            Fault::TimeoutNow(node(2)),
+            Fault::Write(x, Target::Leader),
             Fault::Read(x, node(1)),
-            Fault::Transfer { from: Who::Leader, to: Some(node(3)) },
-            Fault::Drop(Which::Like { kind: Some(1), from: Some(node(2)), to: None }),
+            Fault::Transfer { from: Target::Leader, to: Some(node(3)) },
+            Fault::Drop(MessageSelector::Matching { kind: Some(1), from: Some(node(2)), to: None }),
         ]
     );
 }
 
 #[test]
-fn an_algorithm_is_enough() {
-    let scenario = read("{\"algorithm\": \"raft\"}").scenario;
+fn only_the_algorithm_is_required() {
+    let scenario = parse("{\"algorithm\": \"raft\"}").scenario;
     assert_eq!((scenario.nodes, scenario.seed, scenario.preset), (5, 1, "paper"));
     assert!(scenario.script.is_empty());
 }
 
 #[test]
-fn every_act_can_be_written() {
+fn every_action_parses_and_round_trips() {
     let (two, three) = (node(2), node(3));
     for (text, fault) in [
         (r#""crash": "N2""#, Fault::Crash(two)),
-        (r#""crash": "store""#, Fault::Crash(Who::At(Place::Store))),
-        (r#""restart": "old leader""#, Fault::Restart(Who::OldLeader)),
-        (r#""restart": "old_leader""#, Fault::Restart(Who::OldLeader)),
-        (r#""wipe": "follower""#, Fault::Wipe(Who::Follower)),
-        (r#""pause": "candidate""#, Fault::Pause(Who::Candidate)),
-        (r#""resume": 2"#, Fault::Resume(two, Waking::Either)),
-        (r#""resume": 2, "order": "inbox-first""#, Fault::Resume(two, Waking::InboxFirst)),
-        (r#""resume": 2, "order": "timers first""#, Fault::Resume(two, Waking::TimersFirst)),
-        (r#""cut": {"from": 2, "to": "store"}"#, Fault::Cut { from: two, to: Who::At(Place::Store), both: true }),
-        (r#""mend": {"from": 2, "to": 3, "one_way": true}"#, Fault::Mend { from: two, to: three, both: false }),
-        (r#""isolate": "followed""#, Fault::Isolate(Who::Followed)),
+        (r#""crash": "store""#, Fault::Crash(Target::Process(ProcessId::Store))),
+        (r#""restart": "old leader""#, Fault::Restart(Target::OldLeader)),
+        (r#""restart": "old_leader""#, Fault::Restart(Target::OldLeader)),
+        (r#""wipe": "follower""#, Fault::Wipe(Target::Follower)),
+        (r#""pause": "candidate""#, Fault::Pause(Target::Candidate)),
+        (r#""resume": 2"#, Fault::Resume(two, ResumeOrder::Random)),
+        (r#""resume": 2, "order": "inbox-first""#, Fault::Resume(two, ResumeOrder::InboxFirst)),
+        (r#""resume": 2, "order": "timers first""#, Fault::Resume(two, ResumeOrder::TimersFirst)),
+        (
+            r#""cut": {"from": 2, "to": "store"}"#,
+            Fault::CutLink { from: two, to: Target::Process(ProcessId::Store), both: true },
+        ),
+        (r#""mend": {"from": 2, "to": 3, "one_way": true}"#, Fault::HealLink { from: two, to: three, both: false }),
+        (r#""isolate": "followed""#, Fault::Isolate(Target::MostFollowed)),
         (r#""rejoin": 3"#, Fault::Rejoin(three)),
-        (r#""partition": [["leader"], [2, 3]]"#, Fault::Partition(vec![vec![Who::Leader], vec![two, three]])),
+        (r#""partition": [["leader"], [2, 3]]"#, Fault::Partition(vec![vec![Target::Leader], vec![two, three]])),
         (r#""heal": true"#, Fault::Heal),
         (
             r#""link": {"from": 2, "to": 3, "latency": "50ms", "loss": "5%"}"#,
-            Fault::Rewire {
+            Fault::ConfigureLink {
                 from: two,
                 to: three,
                 both: true,
-                wires: LinkWires { latency: Some((ms(50), ms(50))), loss: Some(50_000) },
+                config: LinkConfig { latency: Some((ms(50), ms(50))), loss: Some(50_000) },
             },
         ),
         (
             r#""rewire": {"from": 2, "to": 3, "one_way": true}"#,
-            Fault::Rewire { from: two, to: three, both: false, wires: LinkWires::default() },
+            Fault::ConfigureLink { from: two, to: three, both: false, config: LinkConfig::default() },
         ),
-        (r#""drop": {}"#, Fault::Drop(Which::Like { kind: None, from: None, to: None })),
+        (r#""drop": {}"#, Fault::Drop(MessageSelector::Matching { kind: None, from: None, to: None })),
         (
             r#""drop": {"kind": "append_rep", "to": "leader", "every": true}"#,
-            Fault::Drop(Which::Every { kind: Some(6), from: None, to: Some(Who::Leader) }),
+            Fault::Drop(MessageSelector::All { kind: Some(6), from: None, to: Some(Target::Leader) }),
         ),
-        (r#""drop": {"kind": "store write"}"#, Fault::Drop(Which::Like { kind: Some(202), from: None, to: None })),
+        (
+            r#""drop": {"kind": "store write"}"#,
+            Fault::Drop(MessageSelector::Matching { kind: Some(202), from: None, to: None }),
+        ),
         (
             r#""duplicate": {"from": 2, "to": 3, "nth": 7}"#,
-            Fault::Duplicate(Which::One(MessageName { from: Place::Node(2), to: Place::Node(3), nth: 7 })),
+            Fault::Duplicate(MessageSelector::One(MessageId {
+                from: ProcessId::Node(2),
+                to: ProcessId::Node(3),
+                nth: 7,
+            })),
         ),
         (
             r#""delay": {"kind": "heartbeat", "by": "100ms"}"#,
-            Fault::Delay(Which::Like { kind: Some(5), from: None, to: None }, ms(100)),
+            Fault::Delay(MessageSelector::Matching { kind: Some(5), from: None, to: None }, ms(100)),
         ),
-        (r#""deliver": {"to": 3}"#, Fault::Deliver(Which::Like { kind: None, from: None, to: Some(three) })),
+        (
+            r#""deliver": {"to": 3}"#,
+            Fault::Deliver(MessageSelector::Matching { kind: None, from: None, to: Some(three) }),
+        ),
         (r#""drift": 2, "rate": "-300ppm""#, Fault::Drift(two, -300)),
         (r#""drift": 2, "rate": "+20%""#, Fault::Drift(two, 200_000)),
-        (r#""slow_disk": 2"#, Fault::SlowDisk(two, OwnDisk::default())),
+        (r#""slow_disk": 2"#, Fault::SlowDisk(two, DiskConfig::default())),
         (
             r#""slow_disk": 2, "time": ["2ms", "9ms"], "stall_chance": "1%", "stall_time": "1s""#,
             Fault::SlowDisk(
                 two,
-                OwnDisk { time: Some((ms(2), ms(9))), stall_chance: 10_000, stall_time: Some((SECOND, SECOND)) },
+                DiskConfig {
+                    latency: Some((ms(2), ms(9))),
+                    stall_probability: 10_000,
+                    stall_latency: Some((SECOND, SECOND)),
+                },
             ),
         ),
         (
             r#""delay": {"to": 3, "by": "1s", "every": true}"#,
-            Fault::Delay(Which::Every { kind: None, from: None, to: Some(three) }, SECOND),
+            Fault::Delay(MessageSelector::All { kind: None, from: None, to: Some(three) }, SECOND),
         ),
-        (r#""request": "a word", "to": 3"#, Fault::Request(Word::new("a word").unwrap(), three)),
-        (r#""read": "x""#, Fault::Read(Word::new("x").unwrap(), Who::Leader)),
-        (r#""timeout_now": 3"#, Fault::TimeOutNow(three)),
-        (r#""transfer": "best""#, Fault::Transfer { from: Who::Leader, to: None }),
+        (r#""request": "a word", "to": 3"#, Fault::Write(ShortText::new("a word").unwrap(), three)),
+        (r#""read": "x""#, Fault::Read(ShortText::new("x").unwrap(), Target::Leader)),
+        (r#""timeout_now": 3"#, Fault::TimeoutNow(three)),
+        (r#""transfer": "best""#, Fault::Transfer { from: Target::Leader, to: None }),
         (r#""transfer": 3, "from": 2"#, Fault::Transfer { from: two, to: Some(three) }),
-        (r#""resign": "leader""#, Fault::Resign(Who::Leader)),
+        (r#""resign": "leader""#, Fault::Resign(Target::Leader)),
         (r#""forget_leader": 2"#, Fault::ForgetLeader(two)),
-        (r#""tune": {"pre_vote": true}"#, Fault::Tune(Scope::Protocol, 3, Value::Switch(true))),
-        (r#""tune": {"heartbeat": "50ms"}, "of": 2"#, Fault::Tune(Scope::Node(Place::Node(2)), 1, Value::Span(ms(50)))),
-        (r#""tune": {"wires.loss": "3%"}"#, Fault::Tune(Scope::Wires, 3, Value::Chance(30_000))),
-        (r#""tune": {"pauses.every": "2s"}"#, Fault::Tune(Scope::Pauses, 0, Value::Span(2 * SECOND))),
-        (r#""tune": {"work.job": "scheduler"}"#, Fault::Tune(Scope::Work, 0, Value::Choice(2))),
-        (r#""tune": {"store.fencing": "off"}"#, Fault::Tune(Scope::Store, 0, Value::Choice(0))),
+        (r#""tune": {"pre_vote": true}"#, Fault::ChangeSetting(SettingScope::Protocol, 3, Value::Bool(true))),
+        (
+            r#""tune": {"heartbeat": "50ms"}, "of": 2"#,
+            Fault::ChangeSetting(SettingScope::Node(ProcessId::Node(2)), 1, Value::Duration(ms(50))),
+        ),
+        (r#""tune": {"wires.loss": "3%"}"#, Fault::ChangeSetting(SettingScope::Network, 3, Value::Probability(30_000))),
+        (
+            r#""tune": {"pauses.every": "2s"}"#,
+            Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(2 * SECOND)),
+        ),
+        (r#""tune": {"work.job": "scheduler"}"#, Fault::ChangeSetting(SettingScope::Workload, 0, Value::Choice(2))),
+        (r#""tune": {"store.fencing": "off"}"#, Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(0))),
     ] {
-        assert_eq!(act(text), fault, "{text}");
-        // And what is written of it reads the same.
-        let mut recording = read("{\"algorithm\": \"raft\"}");
+        assert_eq!(parse_action(text), fault, "{text}");
+        let mut recording = parse("{\"algorithm\": \"raft\"}");
         recording.scenario.script = vec![conclave::scenarios::script::Entry::at(SECOND, fault)];
-        assert_eq!(read(&write_document(&recording)), recording, "{}", write_document(&recording));
+        assert_eq!(parse(&format_scenario_json(&recording)), recording, "{}", format_scenario_json(&recording));
     }
 }
 
 #[test]
-fn several_settings_are_tuned_at_one_instant() {
-    let script = read(
+fn tune_applies_several_settings_at_the_same_time() {
+    let script = parse(
         r#"{"algorithm": "raft", "script": [{"when": "leader", "tune": {"pre_vote": true, "check_quorum": true}}, {"after": "1s", "heal": true}]}"#,
     )
     .scenario
@@ -194,68 +216,68 @@ fn several_settings_are_tuned_at_one_instant() {
 }
 
 #[test]
-fn cues_are_spelled_freely() {
-    for (text, cue) in [
-        ("elected", Cue::Elected),
-        ("split vote", Cue::SplitVote),
-        ("split_vote", Cue::SplitVote),
-        ("Split-Vote", Cue::SplitVote),
-        ("two leaders", Cue::TwoLeaders),
-        ("two_leaders", Cue::TwoLeaders),
-        ("leaderless", Cue::Leaderless),
-        ("leader", Cue::Leader),
-        ("followed", Cue::Followed),
-        ("broken promise", Cue::Broken),
-        ("quiet for 500ms", Cue::Quiet(ms(500))),
-        ("at work", Cue::AtWork(0)),
-        ("at work after 3 writes", Cue::AtWork(3)),
-        ("quiet_for_1.5s", Cue::Quiet(ms(1_500))),
+fn conditions_accept_spelling_variants() {
+    for (text, condition) in [
+        ("elected", Condition::Elected),
+        ("split vote", Condition::SplitVote),
+        ("split_vote", Condition::SplitVote),
+        ("Split-Vote", Condition::SplitVote),
+        ("two leaders", Condition::TwoLeaders),
+        ("two_leaders", Condition::TwoLeaders),
+        ("leaderless", Condition::Leaderless),
+        ("leader", Condition::Leader),
+        ("followed", Condition::QuorumFollows),
+        ("broken promise", Condition::Violation),
+        ("quiet for 500ms", Condition::Quiet(ms(500))),
+        ("at work", Condition::Working(0)),
+        ("at work after 3 writes", Condition::Working(3)),
+        ("quiet_for_1.5s", Condition::Quiet(ms(1_500))),
     ] {
-        let script = read(&format!(r#"{{"algorithm": "raft", "script": [{{"when": "{text}", "heal": true}}]}}"#))
+        let script = parse(&format!(r#"{{"algorithm": "raft", "script": [{{"when": "{text}", "heal": true}}]}}"#))
             .scenario
             .script;
-        assert_eq!(script[0].trigger, Trigger::When(cue), "{text}");
+        assert_eq!(script[0].trigger, Trigger::When(condition), "{text}");
     }
 }
 
 #[test]
-fn presets_are_spelled_freely() {
-    for (algorithm, preset, known) in [("raft", "raft-rs", "raft_rs"), ("paxos", "Single decree", "single_decree")] {
+fn presets_accept_spelling_variants() {
+    for (algorithm, preset, expected) in [("raft", "raft-rs", "raft_rs"), ("paxos", "Single decree", "single_decree")] {
         let text = format!(r#"{{ "algorithm": "{algorithm}", "settings": {{ "preset": "{preset}" }} }}"#);
-        assert_eq!(read(&text).scenario.preset, known);
+        assert_eq!(parse(&text).scenario.preset, expected);
     }
 }
 
 #[test]
-fn every_story_reads_back_as_it_was_written() {
-    for story in Story::all() {
-        let recording = Recording::new(told(story));
-        let text = write_document(&recording);
-        let again = read(&text);
-        assert_eq!(again, recording, "{text}");
-        assert_eq!(digest(&again, 3 * SECOND), digest(&recording, 3 * SECOND));
+fn every_builtin_scenario_round_trips() {
+    for builtin in BuiltinScenario::all() {
+        let recording = Recording::new(localized_scenario(builtin));
+        let text = format_scenario_json(&recording);
+        let reparsed = parse(&text);
+        assert_eq!(reparsed, recording, "{text}");
+        assert_eq!(digest(&reparsed, 3 * SECOND), digest(&recording, 3 * SECOND));
     }
 }
 
 #[test]
-fn a_run_with_interventions_reads_back_as_the_same_run() {
-    let mut player = Player::new(read(EVERYTHING)).unwrap();
+fn run_with_user_actions_round_trips() {
+    let mut player = Player::new(parse(FULL_EXAMPLE)).unwrap();
     player.advance(ms(1_300));
-    player.intervene(Fault::Pause(node(2)));
+    player.apply_action(Fault::Pause(node(2)));
     for _ in 0..9 {
         player.step();
     }
-    player.intervene(Fault::Resume(node(2), Waking::TimersFirst));
-    player.intervene(Fault::Tune(Scope::Wires, 3, Value::Chance(50_000)));
+    player.apply_action(Fault::Resume(node(2), ResumeOrder::TimersFirst));
+    player.apply_action(Fault::ChangeSetting(SettingScope::Network, 3, Value::Probability(50_000)));
     player.advance(ms(5_000));
-    assert_eq!(player.recording().interventions.len(), 3);
-    let again = read(&write_document(player.recording()));
-    assert_eq!(&again, player.recording());
-    assert_eq!(digest(&again, player.now()), player.sim().history().digest());
+    assert_eq!(player.recording().actions.len(), 3);
+    let reparsed = parse(&format_scenario_json(player.recording()));
+    assert_eq!(&reparsed, player.recording());
+    assert_eq!(digest(&reparsed, player.now()), player.sim().history().digest());
 }
 
 #[test]
-fn every_family_runs_from_a_document() {
+fn every_algorithm_runs_from_a_scenario_file() {
     for algorithm in Algorithm::all() {
         let text = format!(
             r#"{{ "algorithm": "{}", "wires": {{ "loss": "1%", "disk": ["0ms", "2ms"] }}, "script": [
@@ -264,11 +286,11 @@ fn every_family_runs_from_a_document() {
                 {{ "at": "30s", "heal": true }}, {{ "at": "31s", "pause": "leader" }}, {{ "at": "33s", "heal": true }} ] }}"#,
             algorithm.id()
         );
-        let recording = read(&text);
-        assert_eq!(read(&write_document(&recording)), recording);
+        let recording = parse(&text);
+        assert_eq!(parse(&format_scenario_json(&recording)), recording);
         let mut simulation = recording.scenario.open_with_history(1 << 20).unwrap();
-        runner::run(simulation.as_mut(), &mut Director::new(&recording), &[], 60 * SECOND, |_| true);
-        assert!(!simulation.kernel().measures.tenures.is_empty(), "{algorithm:?} elects nobody");
+        runner::run(simulation.as_mut(), &mut Scheduler::new(&recording), &[], 60 * SECOND, |_| true);
+        assert!(!simulation.kernel().metrics.tenures.is_empty(), "{algorithm:?} elected no leader");
         assert_eq!(simulation.history().digest(), digest(&recording, 60 * SECOND));
     }
 }
@@ -276,55 +298,55 @@ fn every_family_runs_from_a_document() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(256))]
 
-    /// Mutilated documents are refused, or mean something; they never break the reader.
+    /// A mutated file either parses or yields single-line errors.
     #[test]
-    fn no_text_breaks_the_reader(cuts in prop::collection::vec((0usize..1_400, 0usize..20, "[\\PC\\n\\\\\"{}\\[\\]]{0,4}"), 1..5)) {
-        let mut text: Vec<char> = EVERYTHING.chars().collect();
-        for (at, length, instead) in cuts {
+    fn mutated_files_never_panic_the_parser(cuts in prop::collection::vec((0usize..1_400, 0usize..20, "[\\PC\\n\\\\\"{}\\[\\]]{0,4}"), 1..5)) {
+        let mut text: Vec<char> = FULL_EXAMPLE.chars().collect();
+        for (at, length, replacement) in cuts {
             let at = at.min(text.len());
             let end = (at + length).min(text.len());
-            text.splice(at..end, instead.chars());
+            text.splice(at..end, replacement.chars());
         }
         let text: String = text.into_iter().collect();
-        if let Err(problems) = read_document(&text) {
-            prop_assert!(!problems.is_empty());
-            for problem in problems {
-                prop_assert!(!problem.to_string().contains('\n'));
+        if let Err(errors) = parse_scenario(&text) {
+            prop_assert!(!errors.is_empty());
+            for error in errors {
+                prop_assert!(!error.to_string().contains('\n'));
             }
         }
     }
 
     #[test]
-    fn any_text_is_answered(text in "\\PC{0,200}") {
-        let _ = read_document(&text);
+    fn arbitrary_text_never_panics_the_parser(text in "\\PC{0,200}") {
+        let _ = parse_scenario(&text);
     }
 }
 
 #[test]
-fn the_language_names_every_message() {
+fn format_reference_lists_every_message_kind() {
     for algorithm in Algorithm::all() {
-        for id in algorithm.kinds().iter().map(|kind| kind.id) {
-            assert!(LANGUAGE.contains(&format!("`{id}`")), "{}: {id}", algorithm.id());
+        for id in algorithm.message_kinds().iter().map(|kind| kind.id) {
+            assert!(FORMAT_REFERENCE.contains(&format!("`{id}`")), "{}: {id}", algorithm.id());
         }
     }
 }
 
 #[test]
-fn the_language_names_every_fact_that_a_summary_has() {
+fn format_reference_lists_every_inspector_row() {
     for algorithm in Algorithm::all() {
         let document = format!(
             r#"{{ "algorithm": "{}", "nodes": 3, "script": [ {{ "at": "2s", "crash": "leader" }} ] }}"#,
             algorithm.id()
         );
-        let recording = read(&document);
-        let mut world = recording.scenario.open().expect("opens");
-        let mut director = Director::new(&recording);
+        let recording = parse(&document);
+        let mut world = recording.scenario.open().expect("a valid scenario");
+        let mut scheduler = Scheduler::new(&recording);
         for until in [5, 100, 250, 1_500, 2_500, 9_000] {
-            runner::run(world.as_mut(), &mut director, &[], ms(until), |_| true);
-            let census = world.kernel().census;
-            for place in census.nodes().chain((1..=census.servers).map(Place::Server)) {
-                for row in world.inspect(place).rows {
-                    assert!(LANGUAGE.contains(&format!("`{}`", row.id)), "{}: {}", algorithm.id(), row.id);
+            runner::run(world.as_mut(), &mut scheduler, &[], ms(until), |_| true);
+            let topology = world.kernel().topology;
+            for process in topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)) {
+                for row in world.inspect(process).rows {
+                    assert!(FORMAT_REFERENCE.contains(&format!("`{}`", row.id)), "{}: {}", algorithm.id(), row.id);
                 }
             }
         }
@@ -332,16 +354,16 @@ fn the_language_names_every_fact_that_a_summary_has() {
 }
 
 #[test]
-fn every_act_has_a_number_a_name_and_words_of_its_own() {
-    let words = Words::of("raft");
+fn every_action_has_a_unique_number_and_catalog_text() {
+    let words = Words::for_algorithm("raft");
     let mut known: Vec<(u8, &str)> = Vec::new();
-    for act in ACTS {
-        let mut fault = act.fault.clone();
-        let described = fault.describe();
-        known.push((described.number, described.id));
-        assert!(words.find(&format!("action.{}", described.id)).is_some(), "{}", described.id);
-        if let Some(button) = act.button {
-            assert!(words.find(&format!("button.{}", button.says)).is_some(), "{}", button.says);
+    for action in ACTIONS {
+        let mut fault = action.fault.clone();
+        let description = fault.describe();
+        known.push((description.number, description.id));
+        assert!(words.find(&format!("action.{}", description.id)).is_some(), "{}", description.id);
+        if let Some(button) = action.button {
+            assert!(words.find(&format!("button.{}", button.label_id)).is_some(), "{}", button.label_id);
         }
     }
     known.sort_unstable();
@@ -351,11 +373,11 @@ fn every_act_has_a_number_a_name_and_words_of_its_own() {
 }
 
 #[test]
-fn a_member_starts_with_a_disk_of_its_own_speed_and_is_written_so() {
-    let recording = read(
+fn initial_disk_timing_parses_and_round_trips() {
+    let recording = parse(
         r#"{"algorithm": "raft", "initial": {"2": {"disk_time": ["2ms", "9ms"], "disk_stall_chance": "0.5%", "term": 3}}}"#,
     );
-    let disk = recording.scenario.initial[0].own_disk;
-    assert_eq!(disk, OwnDisk { time: Some((ms(2), ms(9))), stall_chance: 5_000, stall_time: None });
-    assert_eq!(read(&write_document(&recording)), recording);
+    let disk = recording.scenario.initial[0].disk_override;
+    assert_eq!(disk, DiskConfig { latency: Some((ms(2), ms(9))), stall_probability: 5_000, stall_latency: None });
+    assert_eq!(parse(&format_scenario_json(&recording)), recording);
 }

@@ -1,69 +1,69 @@
-//! Marking a class: tables of names and links, however they were saved, and why an answer does not count.
-#![allow(clippy::disallowed_methods, reason = "runs the command line on files")]
+//! The `grade` subcommand: reading tables of names and links in many formats, and explaining failed answers.
+#![allow(clippy::disallowed_methods, reason = "runs the CLI on files")]
 
 use super::cli::cli;
-use conclave::playback::recording::{Intervention, Recording};
+use conclave::playback::recording::{Recording, UserAction};
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::{read_document, read_exercise, write_document};
+use conclave::share::document::{format_scenario_json, parse_exercise, parse_scenario};
 use conclave::share::exercise::Exercise;
-use conclave::share::link::Link;
-use conclave::sim::fault::{Fault, Who};
+use conclave::share::link::ShareLink;
+use conclave::sim::fault::{Fault, Target};
 use conclave::sim::time::SECOND;
 use std::fs;
 
-const FILE: &str = "assets/exercises/two-leaders.en.json";
-const HEAD: &str = "name,solved,faults,problem,same_as";
+const EXERCISE_FILE: &str = "assets/exercises/two-leaders.en.json";
+const HEADER: &str = "name,solved,faults,problem,same_as";
 
 fn exercise() -> Exercise {
-    read_exercise(&fs::read_to_string(FILE).expect("an exercise")).expect("it can be read")
+    parse_exercise(&fs::read_to_string(EXERCISE_FILE).expect("an exercise")).expect("a valid exercise")
 }
 
-fn link(run: &Recording) -> String {
-    let payload = Link::of_recording(run.clone(), 0).write();
+fn url_for(run: &Recording) -> String {
+    let payload = ShareLink::from_recording(run.clone(), 0).encode();
     format!("https://conclave.example/#/play/{}?s={payload}", run.scenario.algorithm.id())
 }
 
-/// The exercise's run with these acts, at three seconds.
-fn run(acts: &[Fault]) -> Recording {
-    let act = |fault: &Fault| Intervention { at: 3 * SECOND, after: 0, fault: fault.clone() };
-    Recording { scenario: exercise().base, interventions: acts.iter().map(act).collect() }
+/// The exercise's scenario with these actions applied at 3 s.
+fn run_with(actions: &[Fault]) -> Recording {
+    let user_action = |fault: &Fault| UserAction { at: 3 * SECOND, after_steps: 0, fault: fault.clone() };
+    Recording { scenario: exercise().base, actions: actions.iter().map(user_action).collect() }
 }
 
 fn solution() -> String {
-    link(&run(&[Fault::Isolate(Who::Leader)]))
+    url_for(&run_with(&[Fault::Isolate(Target::Leader)]))
 }
 
-/// What is printed for a table, line by line.
-fn graded(table: impl AsRef<[u8]>) -> Vec<String> {
-    let folder = std::env::temp_dir().join(format!("conclave-grade-{}", std::process::id()));
-    fs::create_dir_all(&folder).expect("a folder");
+/// Grades a table of submissions and returns the output lines.
+fn grade(table: impl AsRef<[u8]>) -> Vec<String> {
+    let directory = std::env::temp_dir().join(format!("conclave-grade-{}", std::process::id()));
+    fs::create_dir_all(&directory).expect("a temporary directory");
     let name = table.as_ref().iter().fold(7u64, |hash, &byte| hash.wrapping_mul(31).wrapping_add(u64::from(byte)));
-    let file = folder.join(format!("{name}.csv"));
+    let file = directory.join(format!("{name}.csv"));
     fs::write(&file, table).expect("a file");
-    let output = cli(&["grade", FILE, file.to_str().expect("a path")], "");
+    let output = cli(&["grade", EXERCISE_FILE, file.to_str().expect("a path")], "");
     let _ = fs::remove_file(&file);
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("text").lines().map(str::to_owned).collect()
+    String::from_utf8(output.stdout).expect("UTF-8").lines().map(str::to_owned).collect()
 }
 
 #[test]
 fn every_answer_gets_a_row_and_a_reason() {
-    let crash = link(&run(&[Fault::Crash(Who::Leader)]));
-    let twice = link(&run(&[Fault::Isolate(Who::Leader), Fault::Isolate(Who::Leader)]));
-    let lesser = link(&run(&[Fault::Isolate(Who::Follower)]));
-    let mut other = run(&[]);
-    other.scenario.nodes = 3;
-    let mut seeded = run(&[Fault::Isolate(Who::Leader)]);
-    seeded.scenario.seed = 77;
+    let crash = url_for(&run_with(&[Fault::Crash(Target::Leader)]));
+    let over_limit = url_for(&run_with(&[Fault::Isolate(Target::Leader), Fault::Isolate(Target::Leader)]));
+    let goal_not_met = url_for(&run_with(&[Fault::Isolate(Target::Follower)]));
+    let mut resized = run_with(&[]);
+    resized.scenario.nodes = 3;
+    let mut reseeded = run_with(&[Fault::Isolate(Target::Leader)]);
+    reseeded.scenario.seed = 77;
     let rows = [
         ("Ann", solution(), "Ann,yes,1,,"),
         ("Ben", solution(), "Ben,yes,1,,Ann"),
-        ("Cleo", link(&seeded), "Cleo,yes,1,,"),
+        ("Cleo", url_for(&reseeded), "Cleo,yes,1,,"),
         ("Dan", crash, "Dan,no,1,\"The answer uses the action “crash nodes”, which isn't allowed.\","),
-        ("Eva", twice, "Eva,no,2,\"The answer uses the action “isolate nodes” 2 times, but the limit is 1.\","),
-        ("Fay", lesser, "Fay,no,1,Goal not met: two nodes act as leader at once.,"),
-        ("Gus", link(&other), "Gus,no,0,\"The answer has 3 nodes, but the exercise has 5.\","),
-        ("Hal", link(&run(&[])), "Hal,no,0,\"The answer is the original exercise, with no actions added.\","),
+        ("Eva", over_limit, "Eva,no,2,\"The answer uses the action “isolate nodes” 2 times, but the limit is 1.\","),
+        ("Fay", goal_not_met, "Fay,no,1,Goal not met: two nodes act as leader at once.,"),
+        ("Gus", url_for(&resized), "Gus,no,0,\"The answer has 3 nodes, but the exercise has 5.\","),
+        ("Hal", url_for(&run_with(&[])), "Hal,no,0,\"The answer is the original exercise, with no actions added.\","),
         ("Ida", "no idea".into(), "Ida,no,,The answer isn't a link to a run.,"),
         ("Jon", "https://example.org/home".into(), "Jon,no,,The answer isn't a link to a run.,"),
         ("Kim", String::new(), "Kim,no,,No answer was submitted.,"),
@@ -74,27 +74,27 @@ fn every_answer_gets_a_row_and_a_reason() {
         ),
     ];
     let table: String = rows.iter().map(|(name, link, _)| format!("{name},{link}\n")).collect();
-    let expected: Vec<&str> = std::iter::once(HEAD).chain(rows.iter().map(|(.., row)| *row)).collect();
-    assert_eq!(graded(table), expected);
+    let expected: Vec<&str> = std::iter::once(HEADER).chain(rows.iter().map(|(.., row)| *row)).collect();
+    assert_eq!(grade(table), expected);
 }
 
 #[test]
-fn a_table_is_read_however_it_was_saved() {
+fn tables_are_parsed_in_many_formats_and_encodings() {
     let link = solution();
-    let expected = [HEAD, "Zoë,yes,1,,", "\"Doe, Jane\",yes,1,,Zoë"];
-    let wide = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+    let expected = [HEADER, "Zoë,yes,1,,", "\"Doe, Jane\",yes,1,,Zoë"];
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     let plain = format!("Zoë,{link}\n\"Doe, Jane\",{link}\n");
     let semicolons = format!("Name;Link\r\nZoë;{link}\r\nDoe, Jane;{link}\r\n");
-    for (how, table) in [
+    for (variant, table) in [
         ("without a header", plain.clone().into_bytes()),
         ("with a byte-order mark", format!("\u{feff}name,link\n{plain}").into_bytes()),
         ("semicolons and Windows' ends of lines", semicolons.clone().into_bytes()),
         ("the delimiter named first", format!("sep=;\r\n{semicolons}").into_bytes()),
         (
             "UTF-16 with tabs",
-            [vec![0xff, 0xfe], wide(&format!("Name\tLink\r\nZoë\t{link}\r\nDoe, Jane\t{link}\r\n"))].concat(),
+            [vec![0xff, 0xfe], utf16(&format!("Name\tLink\r\nZoë\t{link}\r\nDoe, Jane\t{link}\r\n"))].concat(),
         ),
-        ("Latin-1", semicolons.chars().map(|letter| letter as u8).collect()),
+        ("Latin-1", semicolons.chars().map(|c| c as u8).collect()),
         ("empty rows, a title, and more columns", {
             format!("Week 3,,,\n,,,\nNo,Class,Name,Your answer\n1,4b,Zoë,{link}\n,,,\n2,4b,\"Doe, Jane\",{link}\n,,,\n")
                 .into_bytes()
@@ -109,28 +109,28 @@ fn a_table_is_read_however_it_was_saved() {
             format!("| Name | Link |\n|---|:---:|\n| Zoë | {link} |\n| Doe, Jane | {link} |\n").into_bytes()
         }),
         ("all in quotes, with line breaks in links", {
-            let torn = format!("{}\n{}", &link[..70], &link[70..]);
-            format!("\"Zoë\",\"{torn}\"\r\n\"Doe, Jane\",\"My answer: {link}.\"\r\n").into_bytes()
+            let wrapped = format!("{}\n{}", &link[..70], &link[70..]);
+            format!("\"Zoë\",\"{wrapped}\"\r\n\"Doe, Jane\",\"My answer: {link}.\"\r\n").into_bytes()
         }),
         ("links before names", format!("{link},Zoë\n{link},\"Doe, Jane\"\n").into_bytes()),
         ("a comma that nobody put in quotes", format!("name,link\nZoë,{link}\nDoe, Jane,{link}\n").into_bytes()),
         ("old ends of lines", format!("Zoë,{link}\r\"Doe, Jane\",{link}\r").into_bytes()),
     ] {
-        assert_eq!(graded(table), expected, "{how}");
+        assert_eq!(grade(table), expected, "{variant}");
     }
 }
 
 #[test]
-fn a_link_counts_however_it_arrived() {
-    let run = run(&[Fault::Isolate(Who::Leader)]);
+fn mangled_links_are_accepted() {
+    let run = run_with(&[Fault::Isolate(Target::Leader)]);
     let link = solution();
     let payload = link.split_once("s=").expect("a run").1;
     let encoded: String = link
         .bytes()
         .map(|byte| if byte.is_ascii_alphanumeric() { char::from(byte).to_string() } else { format!("%{byte:02X}") })
         .collect();
-    let document = write_document(&run).replace('"', "\"\"");
-    for (how, cell) in [
+    let document = format_scenario_json(&run).replace('"', "\"\"");
+    for (variant, cell) in [
         ("with a full stop", format!("{link}.")),
         ("in pointed brackets", format!("<{link}>")),
         ("its fragment", link.split_once("example/").expect("a host").1.to_owned()),
@@ -142,67 +142,67 @@ fn a_link_counts_however_it_arrived() {
         ("in a sentence", format!("Here it is: {link} (took me an hour)")),
         ("as a document", format!("\"{document}\"")),
     ] {
-        assert_eq!(graded(format!("name;link\nAnn;{cell}\n"))[1..], ["Ann,yes,1,,"], "{how}: {cell}");
+        assert_eq!(grade(format!("name;link\nAnn;{cell}\n"))[1..], ["Ann,yes,1,,"], "{variant}: {cell}");
     }
 }
 
 #[test]
 fn an_answer_may_not_disable_rules() {
-    let mut run = run(&[Fault::Isolate(Who::Leader)]);
-    run.scenario.take_out(1);
-    let rows = graded(format!("Ann,{}\n", link(&run)));
+    let mut run = run_with(&[Fault::Isolate(Target::Leader)]);
+    run.scenario.set_disabled_rules(1);
+    let rows = grade(format!("Ann,{}\n", url_for(&run)));
     assert!(rows[1].contains("the action “disable rules”, which isn't allowed"), "{rows:?}");
 }
 
 #[test]
-fn an_exercise_that_allows_nothing_by_name_allows_every_fault_and_no_setting() {
-    let exercise = read_exercise("base: { algorithm: raft }\ngoal: fail-over under 5s\n").expect("an exercise");
-    let problem = |acts: &str| {
-        let answer = read_document(&format!("{{ algorithm: raft, interventions: [{acts}] }}")).expect("a run");
-        exercise.mark(&answer).problem.unwrap_or_default()
+fn exercise_without_allow_permits_all_faults_but_no_settings() {
+    let exercise = parse_exercise("base: { algorithm: raft }\ngoal: fail-over under 5s\n").expect("an exercise");
+    let failure_reason = |actions: &str| {
+        let answer = parse_scenario(&format!("{{ algorithm: raft, interventions: [{actions}] }}")).expect("a run");
+        exercise.grade(&answer).failure.unwrap_or_default()
     };
-    assert_eq!(problem("{ at: 3s, crash: leader }"), "");
-    let tuned = problem("{ at: 2s, tune: { pre_vote: true } }, { at: 3s, crash: leader }");
+    assert_eq!(failure_reason("{ at: 3s, crash: leader }"), "");
+    let tuned = failure_reason("{ at: 2s, tune: { pre_vote: true } }, { at: 3s, crash: leader }");
     assert!(tuned.contains("changes the setting “PreVote”, which isn't allowed"), "{tuned}");
 }
 
 #[test]
-fn names_stay_text() {
+fn names_are_escaped_against_formula_injection() {
     let link = solution();
-    let rows = graded(format!("name,link\n=1+1,{link}\n@home,{link}\n-x,\n+y,\n"));
+    let rows = grade(format!("name,link\n=1+1,{link}\n@home,{link}\n-x,\n+y,\n"));
     assert_eq!(rows[1..3], ["'=1+1,yes,1,,", "'@home,yes,1,,'=1+1"]);
     assert!(rows[3].starts_with("'-x,no,") && rows[4].starts_with("'+y,no,"));
 }
 
 #[test]
-fn a_file_that_cannot_be_read_ends_with_2() {
-    for (arguments, input, why) in [
-        (["grade", FILE, "no-such-file.csv"], "", "no-such-file.csv"),
+fn unreadable_files_exit_with_code_2() {
+    for (arguments, input, expected) in [
+        (["grade", EXERCISE_FILE, "no-such-file.csv"], "", "no-such-file.csv"),
         (["grade", "no-such-file.json", "-"], "", "no-such-file.json"),
         (["grade", "docs/examples/everything.json", "-"], "", "base"),
-        (["grade", FILE, "-"], "PK\u{3}\u{4}", "workbook"),
-        (["grade", FILE, "-"], "Ann,\"x\nBen,#/play/raft?s=1.a.b\n", "\"Ann\""),
+        (["grade", EXERCISE_FILE, "-"], "PK\u{3}\u{4}", "workbook"),
+        (["grade", EXERCISE_FILE, "-"], "Ann,\"x\nBen,#/play/raft?s=1.a.b\n", "\"Ann\""),
     ] {
         let output = cli(&arguments, input);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert!(said.contains(why), "{why}: {said}");
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        assert!(stderr.contains(expected), "{expected}: {stderr}");
     }
 }
 
 #[test]
-fn an_exercise_may_be_written_in_yaml_around_a_link() {
-    let base = link(&Recording::new(Scenario { seed: 3, ..exercise().base }));
-    let written = format!("base: \"{base}\"\nallow: [isolate, crash: 2]\ngoal: two leaders\n");
-    let read = read_exercise(&written).unwrap_or_else(|problems| panic!("{problems:?}"));
-    assert!(read.mark(&run(&[Fault::Isolate(Who::Leader)])).problem.is_none());
-    for (text, why) in [
+fn yaml_exercise_accepts_a_link_as_its_base() {
+    let base = url_for(&Recording::new(Scenario { seed: 3, ..exercise().base }));
+    let yaml = format!("base: \"{base}\"\nallow: [isolate, crash: 2]\ngoal: two leaders\n");
+    let parsed = parse_exercise(&yaml).unwrap_or_else(|errors| panic!("{errors:?}"));
+    assert!(parsed.grade(&run_with(&[Fault::Isolate(Target::Leader)])).failure.is_none());
+    for (text, expected) in [
         ("base: { algorithm: raft }\n", "needs a \"goal\""),
         ("base: { algorithm: raft }\ngoal: three leaders\n", "failover under 5s"),
         ("base: { algorithm: raft }\ngoal: lost_wites >= 1\n", "is not a field in the run summary"),
         ("base: { algorithm: raft }\ngoal: two leaders\nallow: krash\n", "unknown fault or setting"),
     ] {
-        let problems = read_exercise(text).expect_err(text);
-        assert!(problems[0].to_string().contains(why), "{text}: {problems:?}");
+        let errors = parse_exercise(text).expect_err(text);
+        assert!(errors[0].to_string().contains(expected), "{text}: {errors:?}");
     }
 }

@@ -1,73 +1,73 @@
-//! Links: what is shared is what is seen, links of the past stay readable, and no link does harm.
+//! Share links reproduce the run, links from earlier versions still open, and damaged links are rejected.
 
-use conclave::playback::arrival::Arrival;
+use conclave::playback::arrival::SeekTarget;
 use conclave::playback::player::{Moment, Player};
-use conclave::playback::recording::{Intervention, Recording};
-use conclave::playback::trail::{ENGINE, Mark};
+use conclave::playback::recording::{Recording, UserAction};
+use conclave::playback::trail::{DigestSample, ENGINE_REVISION};
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
-use conclave::scenarios::cue::Cue;
-use conclave::scenarios::scenario::{Initial, Scenario};
+use conclave::scenarios::catalogue::BuiltinScenario;
+use conclave::scenarios::cue::Condition;
+use conclave::scenarios::scenario::{InitialState, Scenario};
 use conclave::scenarios::script::{Entry, Trigger};
-use conclave::share::document::read_document;
-use conclave::share::link::{Chosen, LONGEST, Link, LinkError, Shared, payload_of};
+use conclave::share::document::parse_scenario;
+use conclave::share::link::{LinkError, MAX_LINK_CHARS, ShareLink, SharedRun, SharedSelection, link_payload};
 use conclave::share::url::Url;
-use conclave::sim::disk::OwnDisk;
-use conclave::sim::fault::{Fault, LinkWires, MessageName, Scope, Waking, Which, Who};
-use conclave::sim::members::Step;
-use conclave::sim::place::Place;
-use conclave::sim::request::Word;
+use conclave::sim::disk::DiskConfig;
+use conclave::sim::fault::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
+use conclave::sim::members::MembershipChange;
+use conclave::sim::place::ProcessId;
+use conclave::sim::request::ShortText;
 use conclave::sim::rng::Pcg;
 use conclave::sim::settings::Value;
 use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::stories::told;
+use conclave::words::stories::localized_scenario;
 
-const EVERYTHING: &str = include_str!("../../docs/examples/everything.json");
+const FULL_EXAMPLE: &str = include_str!("../../docs/examples/everything.json");
 
 fn raft() -> Algorithm {
     Algorithm::by_id("raft").expect("raft")
 }
 
-fn node(number: u8) -> Who {
-    Who::At(Place::Node(number))
+fn node(number: u8) -> Target {
+    Target::Process(ProcessId::Node(number))
 }
 
-/// A visitor who plays with a wide-area cluster for half a minute: twenty faults, at times as they come.
+/// A user session of about 30 s on a lossy network, with 20 actions at random times.
 fn session() -> Player {
-    let mut scenario = Scenario::opening_view(raft());
+    let mut scenario = Scenario::default_view(raft());
     scenario.seed = 4_127;
-    scenario.wires.loss = 20_000;
-    let mut player = Player::new(Recording::new(scenario)).expect("it opens");
-    let acts = [
-        Fault::Crash(Who::Leader),
+    scenario.network.loss = 20_000;
+    let mut player = Player::new(Recording::new(scenario)).expect("a valid scenario");
+    let actions = [
+        Fault::Crash(Target::Leader),
         Fault::Restart(node(1)),
         Fault::Pause(node(2)),
-        Fault::Request(Word::new("x").expect("short"), Who::Leader),
-        Fault::Resume(node(2), Waking::Either),
+        Fault::Write(ShortText::new("x").expect("within the size limit"), Target::Leader),
+        Fault::Resume(node(2), ResumeOrder::Random),
         Fault::Partition(vec![vec![node(1), node(2)], vec![node(3), node(4), node(5)]]),
-        Fault::Request(Word::new("y").expect("short"), Who::Leader),
+        Fault::Write(ShortText::new("y").expect("within the size limit"), Target::Leader),
         Fault::Heal,
-        Fault::Isolate(Who::Leader),
-        Fault::TimeOutNow(node(4)),
+        Fault::Isolate(Target::Leader),
+        Fault::TimeoutNow(node(4)),
         Fault::Rejoin(node(3)),
-        Fault::Cut { from: node(1), to: node(3), both: false },
+        Fault::CutLink { from: node(1), to: node(3), both: false },
         Fault::Drift(node(5), 200_000),
-        Fault::Drop(Which::Like { kind: Some(1), from: Some(node(2)), to: None }),
-        Fault::Tune(Scope::Wires, 3, Value::Chance(50_000)),
-        Fault::Tune(Scope::Protocol, 0, Value::Range(300_000, 600_000)),
+        Fault::Drop(MessageSelector::Matching { kind: Some(1), from: Some(node(2)), to: None }),
+        Fault::ChangeSetting(SettingScope::Network, 3, Value::Probability(50_000)),
+        Fault::ChangeSetting(SettingScope::Protocol, 0, Value::Range(300_000, 600_000)),
         Fault::Crash(node(5)),
         Fault::Heal,
         Fault::Restart(node(5)),
-        Fault::Transfer { from: Who::Leader, to: None },
+        Fault::Transfer { from: Target::Leader, to: None },
     ];
-    let mut chance = Pcg::new(7, 7);
-    let mut done = 0;
-    for act in acts.iter().cycle() {
-        player.advance(chance.between(700_003, 2_100_001));
-        if player.intervene(act.clone()).refused.is_none() {
-            done += 1;
+    let mut rng = Pcg::new(7, 7);
+    let mut applied = 0;
+    for action in actions.iter().cycle() {
+        player.advance(rng.between(700_003, 2_100_001));
+        if player.apply_action(action.clone()).rejection.is_none() {
+            applied += 1;
         }
-        if done == acts.len() {
+        if applied == actions.len() {
             break;
         }
     }
@@ -75,344 +75,383 @@ fn session() -> Player {
     player
 }
 
-fn reopened(text: &str) -> (Player, Link) {
-    let link = Link::read(text).unwrap_or_else(|error| panic!("{text}: {error}"));
-    let Shared::One(recording) = link.shared.clone() else { panic!("one run") };
-    let mut player = Player::new(recording).expect("it opens");
-    assert!(player.arrive(Arrival::Moment(link.newest)) && player.arrive(Arrival::Moment(link.moment)));
+fn open_link(text: &str) -> (Player, ShareLink) {
+    let link = ShareLink::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
+    let SharedRun::Single(recording) = link.shared.clone() else { panic!("one run") };
+    let mut player = Player::new(recording).expect("a valid scenario");
+    assert!(
+        player.seek_bounded(SeekTarget::Moment(link.furthest)) && player.seek_bounded(SeekTarget::Moment(link.moment))
+    );
     (player, link)
 }
 
 #[test]
-fn a_session_of_twenty_faults_fits_into_600_characters_and_shows_the_same_elsewhere() {
+fn session_with_20_actions_fits_in_600_characters_and_replays() {
     let player = session();
-    let text = Link::of(&player, Some(Chosen::Place(Place::Node(3)))).write();
-    assert_eq!(player.recording().interventions.len(), 20);
+    let text = ShareLink::from_player(&player, Some(SharedSelection::Process(ProcessId::Node(3)))).encode();
+    assert_eq!(player.recording().actions.len(), 20);
     assert!(text.len() < 600 - "https://conclave.example.org/#s=".len(), "{} characters: {text}", text.len());
-    let (other, link) = reopened(&format!("https://conclave.example.org/some/path/#s={text}"));
-    assert_eq!(other.recording(), player.recording());
-    assert_eq!(other.moment(), player.moment());
-    assert_eq!(other.sim().history().digest(), player.sim().history().digest());
-    assert_eq!(link.chosen, Some(Chosen::Place(Place::Node(3))));
-    assert_eq!(link.difference(0, other.recording(), other.sim()), None);
+    let (reopened, link) = open_link(&format!("https://conclave.example.org/some/path/#s={text}"));
+    assert_eq!(reopened.recording(), player.recording());
+    assert_eq!(reopened.moment(), player.moment());
+    assert_eq!(reopened.sim().history().digest(), player.sim().history().digest());
+    assert_eq!(link.selection, Some(SharedSelection::Process(ProcessId::Node(3))));
+    assert_eq!(link.divergence_message(0, reopened.recording(), reopened.sim()), None);
 }
 
 #[test]
-fn a_moment_in_the_past_is_shared_with_the_future_that_was_seen() {
+fn link_to_a_past_moment_includes_the_rest_of_the_run() {
     let mut player = session();
-    let newest = player.newest_moment();
+    let newest = player.furthest_moment();
     player.seek(9 * SECOND);
     player.step();
-    let (other, _) = reopened(&Link::of(&player, None).write());
-    assert_eq!((other.moment(), other.newest_moment()), (player.moment(), newest));
-    assert_eq!(other.sim().history().digest(), player.sim().history().digest());
-    assert!(!other.is_live());
+    let (reopened, _) = open_link(&ShareLink::from_player(&player, None).encode());
+    assert_eq!((reopened.moment(), reopened.furthest_moment()), (player.moment(), newest));
+    assert_eq!(reopened.sim().history().digest(), player.sim().history().digest());
+    assert!(!reopened.is_live());
 }
 
 #[test]
-fn every_story_and_document_travels_whole() {
-    let documents = [EVERYTHING].map(|text| read_document(text).expect("the example"));
-    let stories = Story::all().map(|story| Recording::new(told(story)));
-    let openings = Algorithm::all().map(|algorithm| Recording::new(Scenario::opening_view(algorithm)));
-    for recording in documents.into_iter().chain(stories).chain(openings) {
-        let text = Link::of_recording(recording.clone(), SECOND).write();
+fn builtin_default_and_example_scenarios_round_trip() {
+    let documents = [FULL_EXAMPLE].map(|text| parse_scenario(text).expect("the example"));
+    let builtins = BuiltinScenario::all().map(|builtin| Recording::new(localized_scenario(builtin)));
+    let defaults = Algorithm::all().map(|algorithm| Recording::new(Scenario::default_view(algorithm)));
+    for recording in documents.into_iter().chain(builtins).chain(defaults) {
+        let text = ShareLink::from_recording(recording.clone(), SECOND).encode();
         assert!(text.len() < 600, "{} characters: {}", text.len(), recording.scenario.title);
-        let link = Link::read(&text).expect("it reads");
-        assert_eq!(link.shared, Shared::One(recording));
-        assert_eq!(link.moment, Moment { at: SECOND, done: u64::MAX });
-        assert_eq!(link.write(), text);
+        let link = ShareLink::parse(&text).expect("valid input");
+        assert_eq!(link.shared, SharedRun::Single(recording));
+        assert_eq!(link.moment, Moment { at: SECOND, steps: u64::MAX });
+        assert_eq!(link.encode(), text);
     }
 }
 
-fn slow_disk() -> OwnDisk {
-    OwnDisk { time: Some((2_000, 9_000)), stall_chance: 10_000, stall_time: Some((SECOND, 2 * SECOND)) }
+fn slow_disk() -> DiskConfig {
+    DiskConfig { latency: Some((2_000, 9_000)), stall_probability: 10_000, stall_latency: Some((SECOND, 2 * SECOND)) }
 }
 
-/// One of each, with every branch.
-fn every_act() -> Vec<Fault> {
-    let x = Word::new("x").expect("short");
-    let wires = LinkWires { latency: Some((1_000, 2_000)), loss: Some(500_000) };
-    let name = MessageName { from: Place::Node(1), to: Place::Store, nth: 70_000 };
-    let like = Which::Like { kind: None, from: Some(Who::Followed), to: Some(node(2)) };
+/// Actions that cover every branch of the link encoding.
+fn every_action() -> Vec<Fault> {
+    let x = ShortText::new("x").expect("within the size limit");
+    let link_config = LinkConfig { latency: Some((1_000, 2_000)), loss: Some(500_000) };
+    let name = MessageId { from: ProcessId::Node(1), to: ProcessId::Store, nth: 70_000 };
+    let selector = MessageSelector::Matching { kind: None, from: Some(Target::MostFollowed), to: Some(node(2)) };
     vec![
-        Fault::Crash(Who::OldLeader),
-        Fault::Restart(Who::At(Place::Store)),
+        Fault::Crash(Target::OldLeader),
+        Fault::Restart(Target::Process(ProcessId::Store)),
         Fault::Wipe(node(25)),
-        Fault::Pause(Who::At(Place::Server(3))),
-        Fault::Resume(Who::Candidate, Waking::TimersFirst),
-        Fault::Resume(Who::Follower, Waking::InboxFirst),
-        Fault::Cut { from: node(1), to: node(2), both: true },
-        Fault::Mend { from: node(1), to: node(2), both: false },
+        Fault::Pause(Target::Process(ProcessId::Server(3))),
+        Fault::Resume(Target::Candidate, ResumeOrder::TimersFirst),
+        Fault::Resume(Target::Follower, ResumeOrder::InboxFirst),
+        Fault::CutLink { from: node(1), to: node(2), both: true },
+        Fault::HealLink { from: node(1), to: node(2), both: false },
         Fault::Isolate(node(1)),
         Fault::Rejoin(node(1)),
-        Fault::Partition(vec![vec![node(1)], vec![Who::Leader, node(2)]]),
+        Fault::Partition(vec![vec![node(1)], vec![Target::Leader, node(2)]]),
         Fault::Heal,
-        Fault::Rewire { from: node(1), to: node(2), both: true, wires },
-        Fault::Rewire { from: node(1), to: node(2), both: false, wires: LinkWires::default() },
-        Fault::Drop(Which::One(name)),
-        Fault::Drop(Which::Every { kind: Some(200), from: None, to: None }),
-        Fault::Duplicate(like),
-        Fault::Delay(like, 90 * SECOND),
-        Fault::Deliver(Which::One(name)),
+        Fault::ConfigureLink { from: node(1), to: node(2), both: true, config: link_config },
+        Fault::ConfigureLink { from: node(1), to: node(2), both: false, config: LinkConfig::default() },
+        Fault::Drop(MessageSelector::One(name)),
+        Fault::Drop(MessageSelector::All { kind: Some(200), from: None, to: None }),
+        Fault::Duplicate(selector),
+        Fault::Delay(selector, 90 * SECOND),
+        Fault::Deliver(MessageSelector::One(name)),
         Fault::Drift(node(1), -900_000),
-        Fault::SlowDisk(node(1), OwnDisk::default()),
+        Fault::SlowDisk(node(1), DiskConfig::default()),
         Fault::SlowDisk(node(1), slow_disk()),
-        Fault::Request(x, Who::Leader),
+        Fault::Write(x, Target::Leader),
         Fault::Read(x, node(3)),
-        Fault::TimeOutNow(node(1)),
-        Fault::Transfer { from: Who::Leader, to: Some(node(2)) },
-        Fault::Resign(Who::Leader),
+        Fault::TimeoutNow(node(1)),
+        Fault::Transfer { from: Target::Leader, to: Some(node(2)) },
+        Fault::Resign(Target::Leader),
         Fault::ForgetLeader(node(1)),
-        Fault::Tune(Scope::Protocol, 1, Value::Span(5)),
-        Fault::Tune(Scope::Node(Place::Node(2)), 1, Value::Count(u64::MAX)),
-        Fault::Tune(Scope::Wires, 1, Value::Chance(1)),
-        Fault::Tune(Scope::Pauses, 0, Value::Span(0)),
-        Fault::Tune(Scope::Work, 0, Value::Choice(2)),
-        Fault::Tune(Scope::Store, 1, Value::Switch(true)),
-        Fault::Member(Step::Add, node(4), Who::Leader),
-        Fault::Member(Step::Learn, node(4), node(1)),
-        Fault::Member(Step::Promote, node(25), Who::Leader),
-        Fault::Member(Step::Remove, Who::Leader, Who::Leader),
-        Fault::Voters(Step::Replace, [1, 4, 25].map(Place::Node).into_iter().collect(), Who::Leader),
-        Fault::Voters(Step::Force, [2].map(Place::Node).into_iter().collect(), node(2)),
+        Fault::ChangeSetting(SettingScope::Protocol, 1, Value::Duration(5)),
+        Fault::ChangeSetting(SettingScope::Node(ProcessId::Node(2)), 1, Value::Count(u64::MAX)),
+        Fault::ChangeSetting(SettingScope::Network, 1, Value::Probability(1)),
+        Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(0)),
+        Fault::ChangeSetting(SettingScope::Workload, 0, Value::Choice(2)),
+        Fault::ChangeSetting(SettingScope::Store, 1, Value::Bool(true)),
+        Fault::ChangeMember(MembershipChange::Add, node(4), Target::Leader),
+        Fault::ChangeMember(MembershipChange::AddLearner, node(4), node(1)),
+        Fault::ChangeMember(MembershipChange::Promote, node(25), Target::Leader),
+        Fault::ChangeMember(MembershipChange::Remove, Target::Leader, Target::Leader),
+        Fault::SetVoters(
+            MembershipChange::Replace,
+            [1, 4, 25].map(ProcessId::Node).into_iter().collect(),
+            Target::Leader,
+        ),
+        Fault::SetVoters(MembershipChange::ForceReplace, [2].map(ProcessId::Node).into_iter().collect(), node(2)),
     ]
 }
 
-fn busy_recording() -> Recording {
-    let mut recording = Recording::new(Scenario::opening_view(raft()));
-    let act = |(index, fault)| Intervention { at: SECOND + index as u64 * 123_457, after: index as u32 % 3, fault };
-    recording.interventions = every_act().into_iter().enumerate().map(act).collect();
+fn recording_with_every_action() -> Recording {
+    let mut recording = Recording::new(Scenario::default_view(raft()));
+    let action =
+        |(index, fault)| UserAction { at: SECOND + index as u64 * 123_457, after_steps: index as u32 % 3, fault };
+    recording.actions = every_action().into_iter().enumerate().map(action).collect();
     recording.scenario.title = "A title".into();
-    recording.scenario.about = "A remark".into();
+    recording.scenario.description = "A remark".into();
     recording
 }
 
 #[test]
-fn every_cue_travels() {
-    let cues =
-        [Cue::Elected, Cue::Leader, Cue::Leaderless, Cue::TwoLeaders, Cue::Followed, Cue::SplitVote, Cue::Broken];
+fn every_trigger_round_trips() {
+    let conditions = [
+        Condition::Elected,
+        Condition::Leader,
+        Condition::Leaderless,
+        Condition::TwoLeaders,
+        Condition::QuorumFollows,
+        Condition::SplitVote,
+        Condition::Violation,
+    ];
     let mut recording = Recording::new(Scenario::new(raft()));
-    let cues = cues.into_iter().chain([Cue::Quiet(SECOND), Cue::AtWork(7)]);
-    recording.scenario.script = cues.map(|cue| Entry::when(cue, Fault::Heal)).collect();
-    recording.scenario.script.push(Entry { trigger: Trigger::At(5, 9), act: Fault::Heal });
-    recording.scenario.script.push(Entry { trigger: Trigger::After(0, 70_000), act: Fault::Heal });
-    let link = Link::read(&Link::of_recording(recording.clone(), 0).write()).expect("it reads");
-    assert_eq!(link.shared, Shared::One(recording));
+    let conditions = conditions.into_iter().chain([Condition::Quiet(SECOND), Condition::Working(7)]);
+    recording.scenario.script = conditions.map(|condition| Entry::when(condition, Fault::Heal)).collect();
+    recording.scenario.script.push(Entry { trigger: Trigger::At(5, 9), action: Fault::Heal });
+    recording.scenario.script.push(Entry { trigger: Trigger::After(0, 70_000), action: Fault::Heal });
+    let link = ShareLink::parse(&ShareLink::from_recording(recording.clone(), 0).encode()).expect("valid input");
+    assert_eq!(link.shared, SharedRun::Single(recording));
 }
 
 #[test]
-fn every_act_travels() {
-    let recording = busy_recording();
-    let link = Link::read(&Link::of_recording(recording.clone(), 0).write()).expect("it reads");
-    assert_eq!(link.shared, Shared::One(recording));
+fn every_action_round_trips() {
+    let recording = recording_with_every_action();
+    let link = ShareLink::parse(&ShareLink::from_recording(recording.clone(), 0).encode()).expect("valid input");
+    assert_eq!(link.shared, SharedRun::Single(recording));
 }
 
 #[test]
-fn a_member_with_a_slow_disk_travels() {
+fn initial_disk_timing_round_trips() {
     let mut recording = Recording::new(Scenario::new(raft()));
     for (number, down) in [(1, false), (2, true)] {
-        let place = Place::Node(number);
-        recording.scenario.initial.push(Initial { down, own_disk: slow_disk(), ..Initial::new(place) });
+        let process = ProcessId::Node(number);
+        recording.scenario.initial.push(InitialState {
+            down,
+            disk_override: slow_disk(),
+            ..InitialState::new(process)
+        });
     }
-    let link = Link::read(&Link::of_recording(recording.clone(), 0).write()).expect("it reads");
-    assert_eq!(link.shared, Shared::One(recording));
+    let link = ShareLink::parse(&ShareLink::from_recording(recording.clone(), 0).encode()).expect("valid input");
+    assert_eq!(link.shared, SharedRun::Single(recording));
 }
 
 #[test]
-fn a_pair_of_scenarios_travels_with_what_befalls_both() {
-    let sides = ["bully", "zab"].map(|id| Scenario::opening_view(Algorithm::by_id(id).expect("known")));
-    let acts = vec![Intervention { at: SECOND, after: 2, fault: Fault::Crash(Who::Leader) }];
-    let pair = Shared::Pair(Box::new(sides), acts);
-    let link = Link { shared: pair.clone(), ..Link::of_recording(Recording::new(Scenario::new(raft())), 2 * SECOND) };
-    let read = Link::read(&link.write()).expect("it reads");
-    assert_eq!((read.shared, read.moment), (pair, link.moment));
+fn scenario_pair_round_trips_with_its_shared_actions() {
+    let sides = ["bully", "zab"].map(|id| Scenario::default_view(Algorithm::by_id(id).expect("a known algorithm")));
+    let actions = vec![UserAction { at: SECOND, after_steps: 2, fault: Fault::Crash(Target::Leader) }];
+    let pair = SharedRun::Pair(Box::new(sides), actions);
+    let link = ShareLink {
+        shared: pair.clone(),
+        ..ShareLink::from_recording(Recording::new(Scenario::new(raft())), 2 * SECOND)
+    };
+    let parsed = ShareLink::parse(&link.encode()).expect("valid input");
+    assert_eq!((parsed.shared, parsed.moment), (pair, link.moment));
 }
 
 #[test]
-fn two_runs_side_by_side_become_one_link_that_plays_both() {
+fn comparison_link_replays_both_runs() {
     let side = |id: &str| {
-        let scenario = Scenario::opening_view(Algorithm::by_id(id).expect("known"));
-        Player::new(Recording::new(scenario)).expect("it opens")
+        let scenario = Scenario::default_view(Algorithm::by_id(id).expect("a known algorithm"));
+        Player::new(Recording::new(scenario)).expect("a valid scenario")
     };
     let mut sides = [side("raft"), side("bully")];
     for (index, player) in sides.iter_mut().enumerate() {
         player.advance(SECOND);
-        player.intervene(Fault::Crash(Who::Leader));
+        player.apply_action(Fault::Crash(Target::Leader));
         player.advance(SECOND);
-        // An act that the right side skips.
+        // Only the left side gets this action.
         if index == 0 {
-            player.intervene(Fault::Pause(Who::Leader));
+            player.apply_action(Fault::Pause(Target::Leader));
         }
         player.advance(SECOND);
     }
-    let [left, right] = sides.each_ref().map(|player| Link::of(player, None));
-    let link = Link::of_pair(left, right, true).expect("two runs");
-    let link = Link::read(&link.write()).expect("it reads");
+    let [left, right] = sides.each_ref().map(|player| ShareLink::from_player(player, None));
+    let link = ShareLink::from_pair(left, right, true).expect("two runs");
+    let link = ShareLink::parse(&link.encode()).expect("valid input");
     let [left, right] = <[Recording; 2]>::try_from(link.recordings()).expect("two");
-    let told = |recording: &Recording| -> Vec<_> {
-        recording.interventions.iter().map(|act| (act.at, act.fault.clone())).collect()
+    let timed_faults = |recording: &Recording| -> Vec<_> {
+        recording.actions.iter().map(|action| (action.at, action.fault.clone())).collect()
     };
-    assert_eq!((&left.scenario, told(&left)), (&sides[0].recording().scenario, told(sides[0].recording())));
-    assert_eq!(left.interventions.len(), 2);
-    assert_eq!(left.interventions, right.interventions, "one list for both");
-    assert!(link.witnesses.is_empty(), "one side skipped an act: its history reads a little differently");
-    // With the same acts on both sides, both histories are vouched for.
-    let same = Link::of_pair(Link::of(&sides[0], None), Link::of(&sides[0], None), true).expect("two runs");
-    assert_eq!(same.witnesses.len(), 2);
+    assert_eq!(
+        (&left.scenario, timed_faults(&left)),
+        (&sides[0].recording().scenario, timed_faults(sides[0].recording()))
+    );
+    assert_eq!(left.actions.len(), 2);
+    assert_eq!(left.actions, right.actions, "both sides share one action list");
+    assert!(link.replay_checks.is_empty(), "one side skipped an action, so its replay would differ");
+    // If both sides have the same actions, the link has a replay check for each.
+    let same =
+        ShareLink::from_pair(ShareLink::from_player(&sides[0], None), ShareLink::from_player(&sides[0], None), true)
+            .expect("two runs");
+    assert_eq!(same.replay_checks.len(), 2);
     for (index, recording) in same.recordings().into_iter().enumerate() {
-        let mut player = Player::new(recording.clone()).expect("it opens");
+        let mut player = Player::new(recording.clone()).expect("a valid scenario");
         player.seek(same.moment.at);
-        assert_eq!(same.difference(index, &recording, player.sim()), None);
+        assert_eq!(same.divergence_message(index, &recording, player.sim()), None);
     }
 }
 
 #[test]
-fn what_was_done_to_one_message_of_a_pair_is_left_out() {
-    let mut player = Player::new(Recording::new(Scenario::new(raft()))).expect("it opens");
+fn comparison_link_omits_actions_on_a_single_message() {
+    let mut player = Player::new(Recording::new(Scenario::new(raft()))).expect("a valid scenario");
     while player.sim().kernel().flights.is_empty() {
         player.step();
     }
     let flight = player.sim().kernel().flights[0].message;
-    let one = MessageName { from: flight.from, to: flight.to, nth: flight.nth };
-    player.intervene(Fault::Drop(Which::One(one)));
-    let other = Player::new(Recording::new(Scenario::new(raft()))).expect("it opens");
-    let link = Link::of_pair(Link::of(&player, None), Link::of(&other, None), true).expect("two runs");
-    assert!(matches!(link.shared, Shared::Pair(_, acts) if acts.is_empty()));
+    let message_id = MessageId { from: flight.from, to: flight.to, nth: flight.nth };
+    player.apply_action(Fault::Drop(MessageSelector::One(message_id)));
+    let other = Player::new(Recording::new(Scenario::new(raft()))).expect("a valid scenario");
+    let link = ShareLink::from_pair(ShareLink::from_player(&player, None), ShareLink::from_player(&other, None), true)
+        .expect("two runs");
+    assert!(matches!(link.shared, SharedRun::Pair(_, actions) if actions.is_empty()));
 }
 
-/// Links as earlier copies wrote them. Never change a line; add one when something new can be written.
+/// The golden links come from earlier releases. Never change one; add a line when the format gains a feature.
 #[test]
-fn links_of_every_past_version_open_and_show_what_they_showed() {
+fn links_from_earlier_versions_replay_the_same_run() {
     let golden = include_str!("../golden/links.txt");
     let lines: Vec<&str> = golden.lines().filter(|line| !line.starts_with('#')).collect();
     assert!(lines.len() >= 3);
     for (index, line) in lines.into_iter().enumerate() {
-        let (player, link) = reopened(line);
-        let difference = link.difference(0, player.recording(), player.sim());
+        let (player, link) = open_link(line);
+        let difference = link.divergence_message(0, player.recording(), player.sim());
         match index {
-            // It gives leaders a job during the run, which engine 1 did not let them take up.
+            // This link assigns a workload mid-run, which existing leaders ignored in engine revision 1.
             2 => assert!(
                 difference.is_some_and(|text| text.contains("diverges from the original at 4,540 ms")),
                 "{line}"
             ),
             _ => assert_eq!(difference, None, "{line}"),
         }
-        assert_eq!(link.write(), line);
+        assert_eq!(link.encode(), line);
     }
 }
 
-/// What a preset says to a link of this revision of the engine.
-fn preset_as_of(engine: u32, algorithm: Algorithm, preset: &'static str) -> Scenario {
+/// The scenario that a preset yields in a link from the given engine revision.
+fn preset_at_revision(revision: u32, algorithm: Algorithm, preset: &'static str) -> Scenario {
     let scenario = Scenario { preset, ..Scenario::new(algorithm) };
-    let link = Link { engine, ..Link::of_recording(Recording::new(scenario), 0) };
-    let link = Link::read(&link.write()).expect("it reads");
+    let link = ShareLink { engine_revision: revision, ..ShareLink::from_recording(Recording::new(scenario), 0) };
+    let link = ShareLink::parse(&link.encode()).expect("valid input");
     link.scenarios()[0].clone()
 }
 
-/// What links leave out, and the numbers they use, may grow but not change: or old links would say something else. A
-/// preset's value that had to be corrected is listed in src/scenarios/corrections.rs.
+/// Links omit default values and refer to items by number, so both may only be extended, or old links would change
+/// meaning. Corrected preset values are listed in `scenarios/legacy_presets.rs`.
 #[test]
 fn presets_keys_and_numbers_are_frozen() {
-    let mut now = Vec::new();
+    let mut current = Vec::new();
     for algorithm in Algorithm::all() {
         let (key, id) = (algorithm.key(), algorithm.id());
-        now.push(format!("{key} {id}"));
+        current.push(format!("{key} {id}"));
         for (index, preset) in algorithm.presets().iter().enumerate() {
-            let scenario = preset_as_of(6, algorithm, preset);
+            let scenario = preset_at_revision(6, algorithm, preset);
             let value = |field: &conclave::sim::settings::Field| {
                 let value = scenario.setting(field.key).expect("a preset");
                 format!("{}.{}={value:?}", field.key, field.id)
             };
             let values: Vec<String> = algorithm.fields().iter().map(value).collect();
-            now.push(format!("{id} preset {index} {preset}: {}", values.join(" ")));
+            current.push(format!("{id} preset {index} {preset}: {}", values.join(" ")));
         }
-        let kinds: Vec<&str> = algorithm.kinds().iter().map(|kind| kind.id).collect();
-        now.push(format!("{id} messages: {}", kinds.join(" ")));
-        let rules: Vec<&str> = algorithm.switches().iter().map(|switch| switch.id).collect();
-        now.push(format!("{id} without: {}", rules.join(" ")));
+        let kinds: Vec<&str> = algorithm.message_kinds().iter().map(|kind| kind.id).collect();
+        current.push(format!("{id} messages: {}", kinds.join(" ")));
+        let rules: Vec<&str> = algorithm.switches().iter().map(|rule| rule.id).collect();
+        current.push(format!("{id} without: {}", rules.join(" ")));
     }
-    let Scenario { wires, pauses, work, guard, .. } = Scenario::new(raft());
-    now.extend([format!("{wires:?}"), format!("{pauses:?}"), format!("{work:?}"), format!("{guard:?}")]);
+    let Scenario { network, pauses, workload: work, store: guard, .. } = Scenario::new(raft());
+    current.extend([format!("{network:?}"), format!("{pauses:?}"), format!("{work:?}"), format!("{guard:?}")]);
     for frozen in include_str!("../golden/link_numbers.txt").lines() {
-        let stands =
-            |line: &String| line.strip_prefix(frozen).is_some_and(|new| new.is_empty() || new.starts_with([' ', ',']));
-        assert!(now.iter().any(stands), "links rely on this:\n{frozen}\nof what is now:\n{}", now.join("\n"));
+        let extends_frozen = |line: &String| {
+            line.strip_prefix(frozen).is_some_and(|suffix| suffix.is_empty() || suffix.starts_with([' ', ',']))
+        };
+        assert!(
+            current.iter().any(extends_frozen),
+            "links rely on this:\n{frozen}\ncurrent values:\n{}",
+            current.join("\n")
+        );
     }
 }
 
-/// A lease of Kubernetes was released on resigning until engine 6.
+/// Through engine revision 6, the Kubernetes preset released the lease when the leader stepped down.
 #[test]
-fn a_link_is_read_with_the_values_that_its_preset_had_then() {
+fn old_link_uses_the_preset_values_of_its_revision() {
     let lease = Algorithm::by_id("lease").expect("lease");
     let release = conclave::sim::settings::field_by_id(lease.fields(), "release").expect("a setting").key;
-    assert_eq!(lease.preset_value("kubernetes", release), Some(Value::Switch(false)));
-    let old = preset_as_of(6, lease, "kubernetes");
-    assert_eq!(old.setting(release), Some(Value::Switch(true)));
-    assert_eq!(preset_as_of(ENGINE, lease, "kubernetes").setting(release), Some(Value::Switch(false)));
-    // What the link says itself stays, and what is read of an old link is shared again as it was read.
-    let mut own = old.clone();
-    own.settings.iter_mut().filter(|(key, _)| *key == release).for_each(|(_, value)| *value = Value::Switch(false));
-    let link = |scenario: &Scenario, engine| Link { engine, ..Link::of_recording(Recording::new(scenario.clone()), 0) };
-    assert_eq!(Link::read(&link(&own, 6).write()).expect("it reads").scenarios(), [own]);
-    assert_eq!(Link::read(&link(&old, ENGINE).write()).expect("it reads").scenarios(), [old]);
+    assert_eq!(lease.preset_value("kubernetes", release), Some(Value::Bool(false)));
+    let old = preset_at_revision(6, lease, "kubernetes");
+    assert_eq!(old.setting(release), Some(Value::Bool(true)));
+    assert_eq!(preset_at_revision(ENGINE_REVISION, lease, "kubernetes").setting(release), Some(Value::Bool(false)));
+    // Explicit values in an old link are kept, and sharing an old link again preserves its preset values.
+    let mut overridden = old.clone();
+    overridden
+        .settings
+        .iter_mut()
+        .filter(|(key, _)| *key == release)
+        .for_each(|(_, value)| *value = Value::Bool(false));
+    let link = |scenario: &Scenario, revision| ShareLink {
+        engine_revision: revision,
+        ..ShareLink::from_recording(Recording::new(scenario.clone()), 0)
+    };
+    assert_eq!(ShareLink::parse(&link(&overridden, 6).encode()).expect("valid input").scenarios(), [overridden]);
+    assert_eq!(ShareLink::parse(&link(&old, ENGINE_REVISION).encode()).expect("valid input").scenarios(), [old]);
 }
 
 /// The notice about a link from an older engine, up to the time at which the run diverges.
 fn older_engine_notice(revision: u32) -> String {
     format!(
-        "This link was created with an older simulation engine (revision {revision}; this is revision {ENGINE}). \
+        "This link was created with an older simulation engine (revision {revision}; this is revision {ENGINE_REVISION}). \
          The run diverges from the original at "
     )
 }
 
-/// A link to a run of every preset, as engine 6 wrote it: a leader crashed after 20 s, seen after a minute.
+/// Each golden link is from engine revision 6. It crashes the leader at 20 s and opens at 60 s.
 #[test]
-fn links_of_every_preset_open_and_say_from_when_on_corrected_rules_differ() {
-    let begins = older_engine_notice(6);
+fn old_preset_links_open_and_report_any_divergence() {
+    let prefix = older_engine_notice(6);
     let golden = include_str!("../golden/links_of_presets.txt");
     for line in golden.lines().filter(|line| !line.starts_with('#')) {
-        let (player, link) = reopened(line);
-        let difference = link.difference(0, player.recording(), player.sim());
-        assert!(difference.as_ref().is_none_or(|said| said.starts_with(&begins)), "{difference:?}: {line}");
+        let (player, link) = open_link(line);
+        let difference = link.divergence_message(0, player.recording(), player.sim());
+        assert!(difference.as_ref().is_none_or(|notice| notice.starts_with(&prefix)), "{difference:?}: {line}");
     }
     assert_eq!(golden.lines().filter(|line| !line.starts_with('#')).count(), 24);
 }
 
 #[test]
-fn damage_is_told_from_a_newer_version() {
-    let text = Link::of(&session(), None).write();
-    assert_eq!(Link::read(&text[..text.len() - 1]), Err(LinkError::Damaged));
-    assert_eq!(Link::read(""), Err(LinkError::Damaged));
-    assert_eq!(Link::read(&"x".repeat(LONGEST + 1)), Err(LinkError::TooLong));
-    let payload = |text: &str| payload_of(&Url::read(text));
+fn damaged_and_oversized_links_are_rejected() {
+    let text = ShareLink::from_player(&session(), None).encode();
+    assert_eq!(ShareLink::parse(&text[..text.len() - 1]), Err(LinkError::Corrupted));
+    assert_eq!(ShareLink::parse(""), Err(LinkError::Corrupted));
+    assert_eq!(ShareLink::parse(&"x".repeat(MAX_LINK_CHARS + 1)), Err(LinkError::TooLong));
+    let payload = |text: &str| link_payload(&Url::parse(text));
     assert_eq!(payload("https://a/b?x=1#/play/raft?theme=dark&s=1.A.B&t=3").as_deref(), Some("1.A.B"));
     assert_eq!(payload("#s=1.A.B").as_deref(), Some("1.A.B"));
     assert_eq!(payload("#/play/raft?scene=x"), None);
 }
 
 #[test]
-fn a_run_that_is_not_the_one_that_was_sent_says_from_when_on() {
+fn diverging_replay_reports_when_it_diverged() {
     let player = session();
-    let mut link = Link::of(&player, None);
-    let witness = &mut link.witnesses[0];
-    assert!(witness.marks.len() >= 8, "marks on the way");
-    witness.digest ^= 1;
-    let half = witness.marks.len() / 2;
-    for Mark { digest, .. } in &mut witness.marks[half..] {
+    let mut link = ShareLink::from_player(&player, None);
+    let replay_check = &mut link.replay_checks[0];
+    assert!(replay_check.marks.len() >= 8, "too few digest samples");
+    replay_check.digest ^= 1;
+    let half = replay_check.marks.len() / 2;
+    for DigestSample { digest, .. } in &mut replay_check.marks[half..] {
         *digest ^= 0x55;
     }
-    link.engine = 0;
-    let (other, link) = reopened(&link.write());
-    let said = link.difference(0, other.recording(), other.sim()).expect("it differs");
-    let begins = older_engine_notice(0);
-    assert!(said.starts_with(&begins), "{said}");
-    let digits: String = said.split("from ").nth(1).unwrap_or("").chars().filter(char::is_ascii_digit).collect();
-    let since: u64 = digits.parse().expect("a time");
-    let events_by = |at: u64| {
-        let mut player = Player::new(session().recording().clone()).expect("it opens");
-        player.seek(at * MILLISECOND);
-        player.sim().events()
+    link.engine_revision = 0;
+    let (reopened, link) = open_link(&link.encode());
+    let notice = link.divergence_message(0, reopened.recording(), reopened.sim()).expect("the replay diverges");
+    let prefix = older_engine_notice(0);
+    assert!(notice.starts_with(&prefix), "{notice}");
+    let digits: String = notice.split("from ").nth(1).unwrap_or("").chars().filter(char::is_ascii_digit).collect();
+    let diverged_ms: u64 = digits.parse().expect("a time");
+    let event_count_at = |at_ms: u64| {
+        let mut player = Player::new(session().recording().clone()).expect("a valid scenario");
+        player.seek(at_ms * MILLISECOND);
+        player.sim().event_count()
     };
-    assert!(events_by(since) <= link.witnesses[0].marks[half].events);
-    assert!(events_by(since + 1) >= link.witnesses[0].marks[half - 1].events);
+    assert!(event_count_at(diverged_ms) <= link.replay_checks[0].marks[half].events);
+    assert!(event_count_at(diverged_ms + 1) >= link.replay_checks[0].marks[half - 1].events);
 }

@@ -1,24 +1,24 @@
-//! Logs of real clusters: excerpts of recorded ones in `tests/golden/logs`. The same in other clothes are in `log_clothes.rs`,
-//! clocks apart in `log_clocks.rs`, lines of single systems in `log_lines.rs`.
-#![allow(clippy::disallowed_methods, reason = "it reads the excerpts")]
+//! Analysis of log excerpts recorded from real clusters, and helpers for the other log tests.
+#![allow(clippy::disallowed_methods, reason = "reads the log excerpts")]
 
-use conclave::logs::observed::Observed;
-use conclave::logs::observed::run::lines_of;
-use conclave::logs::reading::{File, Unreadable, read};
-use conclave::logs::record::Record;
-use conclave::logs::reigns::{Reign, leaderless, reigns};
-use conclave::logs::story::story;
-use conclave::logs::trace::trace;
-use conclave::share::json::line::line;
+use conclave::logs::observed::ObservedRun;
+use conclave::logs::observed::run::render_trace;
+use conclave::logs::reading::{LogError, LogFile};
+use conclave::logs::record::ClusterLog;
+use conclave::logs::reigns::{Tenure, find_tenures, leaderless_time};
+use conclave::logs::story::build_report;
+use conclave::logs::trace::trace_lines;
+use conclave::share::json::line::to_json_line;
 use std::fs;
 
-/// 25 December 2026
-pub const NOW: i64 = 1_798_156_800_000_000;
+/// December 25, 2026, as Unix time.
+pub const NOW_US: i64 = 1_798_156_800_000_000;
 
+/// The name and contents of each log file.
 pub type Logs = Vec<(String, String)>;
 
-/// Folder, system, and who led: member, term, from, until.
-pub const RECORDED: &[(&str, &str, &[&str])] = &[
+/// The directory, system ID and expected `leaders` of each excerpt.
+pub const RECORDED_CASES: &[(&str, &str, &[&str])] = &[
     ("etcd", "etcd", &["n1 2 1797636940.576 1797636945.119", "n3 3 1797636946.425 -"]),
     (
         "etcd-majority-lost",
@@ -145,103 +145,109 @@ pub const RECORDED: &[(&str, &str, &[&str])] = &[
     ),
 ];
 
-pub fn owned(texts: &[&str]) -> Vec<String> {
+pub fn to_strings(texts: &[&str]) -> Vec<String> {
     texts.iter().map(|text| (*text).to_owned()).collect()
 }
 
-pub fn recorded(folder: &str) -> Logs {
-    let entries = fs::read_dir(format!("tests/golden/logs/{folder}")).expect("a folder of logs");
+pub fn load_fixture(directory: &str) -> Logs {
+    let entries = fs::read_dir(format!("tests/golden/logs/{directory}")).expect("a log directory");
     let mut logs: Logs = entries
         .flatten()
         .map(|entry| {
             let name = entry.file_name().into_string().expect("a name");
-            (name, fs::read_to_string(entry.path()).expect("text"))
+            (name, fs::read_to_string(entry.path()).expect("UTF-8"))
         })
         .collect();
     logs.sort();
     logs
 }
 
-pub fn record_of(files: &[(&str, &[u8])]) -> Result<Record, Unreadable> {
-    let files: Vec<File> = files.iter().map(|(name, bytes)| File { name, bytes }).collect();
-    read(&files, NOW)
+pub fn parse_files(files: &[(&str, &[u8])]) -> Result<ClusterLog, LogError> {
+    let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
+    conclave::logs::reading::parse_logs(&files, NOW_US)
 }
 
-pub fn read_logs(logs: &Logs) -> Record {
+pub fn parse_logs(logs: &Logs) -> ClusterLog {
     let files: Vec<(&str, &[u8])> = logs.iter().map(|(name, text)| (name.as_str(), text.as_bytes())).collect();
-    record_of(&files).expect("logs of a known system")
+    parse_files(&files).expect("logs from a supported system")
 }
 
-fn told(record: &Record, reign: &Reign) -> String {
+fn format_tenure(record: &ClusterLog, tenure: &Tenure) -> String {
     let seconds = |at: Option<i64>| at.map_or("-".into(), |at| format!("{}.{:03}", at / 1_000_000, at / 1000 % 1000));
-    let term = reign.term.map_or("-".into(), |term| term.to_string());
-    format!("{} {term} {} {}", record.name(reign.leader), seconds(reign.from), seconds(reign.until))
+    let term = tenure.term.map_or("-".into(), |term| term.to_string());
+    format!("{} {term} {} {}", record.name(tenure.leader), seconds(tenure.from), seconds(tenure.until))
 }
 
-pub fn leaders(record: &Record) -> Vec<String> {
-    reigns(record).iter().map(|reign| told(record, reign)).collect()
+/// One string per tenure: member, term, start and end, with `-` for a missing value.
+pub fn leaders(record: &ClusterLog) -> Vec<String> {
+    find_tenures(record).iter().map(|tenure| format_tenure(record, tenure)).collect()
 }
 
-/// Whoever led according to one text, in short: member and term.
-pub fn led(name: &str, text: &str) -> String {
-    let record = read_logs(&vec![(name.into(), text.into())]);
-    let reigns = reigns(&record);
-    let told = reigns.iter().map(|reign| format!("{} {:?}", record.name(reign.leader), reign.term));
-    format!("{}: {}", record.system.id, told.collect::<Vec<_>>().join(", "))
+/// Parses one log and returns its system ID, followed by each leader and its term.
+pub fn summarize_leaders(name: &str, text: &str) -> String {
+    let record = parse_logs(&vec![(name.into(), text.into())]);
+    let tenures = find_tenures(&record);
+    let leaders = tenures.iter().map(|tenure| format!("{} {:?}", record.name(tenure.leader), tenure.term));
+    format!("{}: {}", record.system.id, leaders.collect::<Vec<_>>().join(", "))
 }
 
 #[test]
-fn recorded_logs_tell_who_led() {
-    for (folder, system, wanted) in RECORDED {
-        let record = read_logs(&recorded(folder));
-        assert_eq!((record.system.id, leaders(&record).as_slice()), (*system, owned(wanted).as_slice()), "{folder}");
+fn recorded_logs_yield_the_expected_leaders() {
+    for (directory, system, expected) in RECORDED_CASES {
+        let record = parse_logs(&load_fixture(directory));
+        assert_eq!(
+            (record.system.id, leaders(&record).as_slice()),
+            (*system, to_strings(expected).as_slice()),
+            "{directory}"
+        );
     }
 }
 
-/// The leader was frozen at 00:16:49.5: its followers write how they lost it ten seconds later.
+/// The leader was paused at 00:16:49.5, and its followers logged the timeout 10 s later.
 #[test]
-fn a_follower_that_timed_out_heard_nothing_for_as_long() {
-    let record = read_logs(&recorded("zookeeper-timed-out"));
-    let wanted = ["zk2 2 - 1798071409.191", "zk3 3 1798071419.985 -", "zk2 2 1798071423.520 1798071424.527"];
-    assert_eq!(leaders(&record), wanted);
+fn follower_timeout_backdates_the_loss_of_the_leader() {
+    let record = parse_logs(&load_fixture("zookeeper-timed-out"));
+    let expected = ["zk2 2 - 1798071409.191", "zk3 3 1798071419.985 -", "zk2 2 1798071423.520 1798071424.527"];
+    assert_eq!(leaders(&record), expected);
 }
 
-/// In one log of all, what others say of a leader is no sign that it lives.
+/// In a merged log, a line that mentions the leader doesn't show that the leader is alive.
 #[test]
-fn whoever_waits_for_a_lease_is_not_its_holder() {
-    let waits = "2026-12-18 23:52:54,095 INFO leaderelection: yet to finish lease_duration, lease held by pod-3 and has not expired";
-    let logs = recorded("kubernetes-two-leaders");
-    let mut lines: Vec<&str> = logs.iter().flat_map(|(_, text)| text.lines()).chain([waits]).collect();
+fn line_from_a_waiting_candidate_is_not_attributed_to_the_lease_holder() {
+    let waiting_line = "2026-12-18 23:52:54,095 INFO leaderelection: yet to finish lease_duration, lease held by pod-3 and has not expired";
+    let logs = load_fixture("kubernetes-two-leaders");
+    let mut lines: Vec<&str> = logs.iter().flat_map(|(_, text)| text.lines()).chain([waiting_line]).collect();
     lines.sort_unstable();
-    let record = read_logs(&vec![("all.log".into(), lines.join("\n"))]);
+    let record = parse_logs(&vec![("all.log".into(), lines.join("\n"))]);
     assert_eq!(leaders(&record)[0], "pod-3 - 1797637962.078 1797637969.553");
     assert_eq!(record.members.len(), 2);
 }
 
 #[test]
-fn a_name_that_breaks_off_is_of_nobody() {
-    let mut logs = recorded("patroni");
+fn truncated_name_does_not_create_a_member() {
+    let mut logs = load_fixture("patroni");
     for (_, text) in &mut logs {
         text.push_str("\n2026-12-18 23:50:40,000 INFO: no action. I am (p");
     }
-    let record = read_logs(&logs);
+    let record = parse_logs(&logs);
     let members: Vec<&str> = record.members.iter().map(|&id| record.name(id)).collect();
     assert_eq!(members, ["pg1", "pg2", "pg3"]);
 }
 
 #[test]
-fn a_trace_tells_the_same_as_the_logs() {
-    for (folder, _, wanted) in RECORDED {
-        let record = read_logs(&recorded(folder));
-        let lines: Vec<String> = trace(&record, &reigns(&record)).map(|event| line(&event)).collect();
-        let again = read_logs(&vec![("-".into(), lines.join("\n"))]);
-        assert_eq!((again.system.id, leaders(&again)), ("conclave", owned(wanted)), "{folder}");
+fn exported_trace_yields_the_same_leaders() {
+    for (directory, _, expected) in RECORDED_CASES {
+        let record = parse_logs(&load_fixture(directory));
+        let lines: Vec<String> =
+            trace_lines(&record, &find_tenures(&record)).map(|event| to_json_line(&event)).collect();
+        let reparsed = parse_logs(&vec![("-".into(), lines.join("\n"))]);
+        assert_eq!((reparsed.system.id, leaders(&reparsed)), ("conclave", to_strings(expected)), "{directory}");
     }
 }
 
 #[test]
-fn causes_are_said_and_marked_where_they_are_inferred() {
-    for (folder, wanted) in [
+fn report_states_causes_and_marks_inferred_ones() {
+    for (directory, expected) in [
         ("etcd", "n1 went down. It restarted at 23:35:50.537 (inferred"),
         (
             "etcd-majority-lost",
@@ -291,51 +297,51 @@ fn causes_are_said_and_marked_where_they_are_inferred() {
         ("kubernetes-api-silent", "Requests to the Kubernetes API had been failing"),
         ("kubernetes-two-leaders", "without restarting, so the likely cause is a pause or a network partition"),
     ] {
-        let record = read_logs(&recorded(folder));
-        let story = story(&record, &reigns(&record));
-        assert!(story.cause.iter().any(|cause| cause.contains(wanted)), "{folder}: {:?}", story.cause);
-        assert!(story.lines.len() <= 11, "{folder}: {:?}", story.lines);
+        let record = parse_logs(&load_fixture(directory));
+        let report = build_report(&record, &find_tenures(&record));
+        assert!(report.causes.iter().any(|cause| cause.contains(expected)), "{directory}: {:?}", report.causes);
+        assert!(report.lines.len() <= 11, "{directory}: {:?}", report.lines);
     }
 }
 
 #[test]
-fn what_cannot_be_read_is_refused() {
-    let refused = |bytes: &[u8]| record_of(&[("a.log", bytes)]).err();
-    assert_eq!(refused(b""), Some(Unreadable::NothingRecognised));
-    assert_eq!(refused(b"the leader of the team became leader at term 3\n"), Some(Unreadable::NothingRecognised));
-    assert_eq!(refused(&[0x1f, 0x8b, 8, 0, 1, 2, 3]), Some(Unreadable::NothingRecognised));
-    assert_eq!(refused(&vec![0; 1 << 20]), Some(Unreadable::NothingRecognised));
-    let silent = b"[1] 2026/12/18 10:00:00.000000 [INF] Server is ready\n";
-    assert_eq!(refused(&silent.repeat(2)), Some(Unreadable::NoLeadership("nats-jetstream")));
+fn unrecognized_logs_are_rejected() {
+    let error_for = |bytes: &[u8]| parse_files(&[("a.log", bytes)]).err();
+    assert_eq!(error_for(b""), Some(LogError::UnknownFormat));
+    assert_eq!(error_for(b"the leader of the team became leader at term 3\n"), Some(LogError::UnknownFormat));
+    assert_eq!(error_for(&[0x1f, 0x8b, 8, 0, 1, 2, 3]), Some(LogError::UnknownFormat));
+    assert_eq!(error_for(&vec![0; 1 << 20]), Some(LogError::UnknownFormat));
+    let no_election = b"[1] 2026/12/18 10:00:00.000000 [INF] Server is ready\n";
+    assert_eq!(error_for(&no_election.repeat(2)), Some(LogError::NoLeadership("nats-jetstream")));
 }
 
-/// Its followers gave up on it a second before they write of it.
+/// The followers last heard from the leader 1 s before they logged the timeout.
 #[test]
-fn nobody_leads_either_before_the_first_line() {
-    let line = |clock: &str, text: &str| {
+fn leaderless_time_may_start_before_the_first_line() {
+    let line = |time: &str, text: &str| {
         format!(
-            "{{\"level\":\"info\",\"ts\":\"2026-12-18T10:00:{clock}Z\",\"caller\":\"raft/raft.go:1\",\"msg\":\"{text}\"}}\n"
+            "{{\"level\":\"info\",\"ts\":\"2026-12-18T10:00:{time}Z\",\"caller\":\"raft/raft.go:1\",\"msg\":\"{text}\"}}\n"
         )
     };
     let text = line("01.000", "aaaaaaaaaaaaaaa1 is starting a new election at term 2")
         + &line("01.001", "raft.node: aaaaaaaaaaaaaaa1 lost leader aaaaaaaaaaaaaaa2 at term 2")
         + &line("01.002", "aaaaaaaaaaaaaaa1 became candidate at term 3")
         + &line("01.101", "aaaaaaaaaaaaaaa1 became leader at term 3");
-    let record = read_logs(&vec![("a.log".into(), text)]);
-    assert_eq!(leaderless(&record, &reigns(&record)), 1_100_000);
+    let record = parse_logs(&vec![("a.log".into(), text)]);
+    assert_eq!(leaderless_time(&record, &find_tenures(&record)), 1_100_000);
 }
 
-/// Cuts, swaps and garbles what is there: nothing may panic, and no text may take long.
+/// Truncates, splices and corrupts the recorded logs. The analysis must not panic, and its output must stay bounded.
 #[test]
-fn garbled_logs_do_no_harm() {
+fn corrupted_logs_never_panic() {
     let mut state = 7_u64;
-    let mut random = |below: usize| {
+    let mut random = |bound: usize| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (state >> 33) as usize % below.max(1)
+        (state >> 33) as usize % bound.max(1)
     };
     let mut pool: Vec<u8> = Vec::new();
-    for (folder, ..) in RECORDED {
-        for (_, text) in recorded(folder) {
+    for (directory, ..) in RECORDED_CASES {
+        for (_, text) in load_fixture(directory) {
             pool.extend(text.as_bytes());
             for _ in 0..12 {
                 let mut bytes = text.clone().into_bytes();
@@ -350,21 +356,22 @@ fn garbled_logs_do_no_harm() {
                         _ => bytes.iter_mut().skip(at).take(1).for_each(|byte| *byte = pool[from] ^ 0x80),
                     }
                 }
-                // Some as programs that gather logs hand them out, and one of another time zone.
+                // Sometimes add a header from a log collector. The third file uses another time zone.
                 match random(6) {
                     0 => bytes.splice(..0, *b"date,message\n").for_each(drop),
                     1 => bytes.splice(..0, *b"{\"message\":\"7\"}\n").for_each(drop),
                     _ => {}
                 }
-                let elsewhere = text.replace("T23:", "T21:").replace(" 23:", " 21:");
-                let files = [("a.log", &*bytes), ("b.log", text.as_bytes()), ("c.log", elsewhere.as_bytes())];
-                if let Ok(record) = record_of(&files) {
-                    let reigns = reigns(&record);
-                    story(&record, &reigns);
-                    trace(&record, &reigns).for_each(drop);
-                    let run = Observed::read(&lines_of(&record)).expect("what was written is read");
-                    run.headline(&run.known(run.events.len()), run.length);
-                    let band = run.band(&run.lanes(), &run.frame(900.0, 16.0, run.first_window()));
+                let other_zone = text.replace("T23:", "T21:").replace(" 23:", " 21:");
+                let files = [("a.log", &*bytes), ("b.log", text.as_bytes()), ("c.log", other_zone.as_bytes())];
+                if let Ok(record) = parse_files(&files) {
+                    let tenures = find_tenures(&record);
+                    build_report(&record, &tenures);
+                    trace_lines(&record, &tenures).for_each(drop);
+                    let run = ObservedRun::parse(&render_trace(&record)).expect("the exported trace parses");
+                    run.headline(&run.member_states(run.events.len()), run.length);
+                    let band =
+                        run.render_timeline(&run.lanes(), &run.timeline_layout(900.0, 16.0, run.initial_range()));
                     assert!(format!("{band:?}").len() < 1 << 20);
                 }
             }

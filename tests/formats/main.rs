@@ -1,5 +1,5 @@
-//! Runs as text and as pictures: documents, links, exports and the command line. (Links changed by malice are in
-//! `tests/link_fuzz.rs`: it measures the memory of its whole process.)
+//! Tests for scenario files, share links, URLs and reports. The link fuzzer is a separate binary because it measures
+//! the memory use of its process.
 
 #[path = "../helpers/golden.rs"]
 mod golden;

@@ -1,95 +1,104 @@
-//! Runs that were observed: what the stage, the band and the headline show of recorded logs.
+//! Runs reconstructed from recorded logs: headlines, rendering, explanations and replay in the simulator.
 
-use crate::logs::{read_logs, recorded};
-use conclave::logs::observed::account::Moment;
-use conclave::logs::observed::band::Window;
-use conclave::logs::observed::run::lines_of;
-use conclave::logs::observed::what_if::{Outcome, WhatIf};
-use conclave::logs::observed::{Life, Observed};
+use crate::logs::{load_fixture, parse_logs};
+use conclave::logs::observed::account::ObservedStatus;
+use conclave::logs::observed::band::TimeRange;
+use conclave::logs::observed::run::render_trace;
+use conclave::logs::observed::what_if::{LeaderlessStats, WhatIf};
+use conclave::logs::observed::{Liveness, ObservedRun};
 use conclave::playback::recording::Recording;
-use conclave::share::address::{Address, Page};
-use conclave::share::document::read_experiment;
-use conclave::share::export::sheet::SHEETS;
-use conclave::share::spacetime::picture::{Pen, Shape};
+use conclave::share::address::{AppRoute, Page};
+use conclave::share::document::parse_experiment;
+use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
+use conclave::share::spacetime::picture::{Paint, Shape};
 use conclave::share::theme::Theme;
-use conclave::sim::fault::{Fault, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::reign::Role;
-use conclave::ui::embed::news::News;
+use conclave::ui::embed::news::EventTracker;
 use conclave::ui::embed::protocol::Event;
 use conclave::words::why::Question;
 use std::cmp::Ordering;
 
-pub fn observed(folder: &str) -> Observed {
-    Observed::read(&lines_of(&read_logs(&recorded(folder)))).expect("a run")
+pub fn load_observed(directory: &str) -> ObservedRun {
+    ObservedRun::parse(&render_trace(&parse_logs(&load_fixture(directory)))).expect("a run")
 }
 
-/// The headline at a clock time.
-fn at(run: &Observed, clock: &str) -> String {
-    let moment = (0..=run.length).step_by(1000).find(|&at| run.clock(at).as_str() >= clock).expect("within the logs");
-    run.headline(&run.known(run.events_until(moment)), moment).title
-}
-
-#[test]
-fn the_headline_follows_the_logs() {
-    let run = observed("etcd");
-    assert_eq!(run.recognised(), "etcd 3.5.1, 3 members, 23:35:40 to 23:35:50 UTC on December 18, 2026");
-    assert_eq!(at(&run, "23:35:41"), "n1 is leader in term 2");
-    assert_eq!(at(&run, "23:35:45.500"), "There is no leader");
-    assert_eq!(at(&run, "23:35:47"), "n3 is leader in term 3");
-    let run = observed("redis-sentinel");
-    assert_eq!(at(&run, "23:39:15"), "2 masters at once: redis1 and redis2");
+/// The headline at a time of day, such as `23:35:41`.
+fn headline_at(run: &ObservedRun, time: &str) -> String {
+    let moment =
+        (0..=run.length).step_by(1000).find(|&at| run.format_time(at).as_str() >= time).expect("within the logs");
+    run.headline(&run.member_states(run.events_until(moment)), moment).title
 }
 
 #[test]
-fn what_no_log_tells_is_unknown() {
-    let run = observed("etcd");
-    let known = run.known(0);
-    assert!(known.iter().all(|member| member.life == Life::Unknown && member.role.is_none() && member.reign.is_none()));
-    let scene = run.scene(&run.known(run.events.len()));
+fn headline_follows_the_logs() {
+    let run = load_observed("etcd");
+    assert_eq!(run.describe_cluster(), "etcd 3.5.1, 3 members, 23:35:40 to 23:35:50 UTC on December 18, 2026");
+    assert_eq!(headline_at(&run, "23:35:41"), "n1 is leader in term 2");
+    assert_eq!(headline_at(&run, "23:35:45.500"), "There is no leader");
+    assert_eq!(headline_at(&run, "23:35:47"), "n3 is leader in term 3");
+    let run = load_observed("redis-sentinel");
+    assert_eq!(headline_at(&run, "23:39:15"), "2 masters at once: redis1 and redis2");
+}
+
+#[test]
+fn state_missing_from_the_logs_is_unknown() {
+    let run = load_observed("etcd");
+    let states = run.member_states(0);
+    assert!(
+        states
+            .iter()
+            .all(|member| member.liveness == Liveness::Unknown && member.role.is_none() && member.term.is_none())
+    );
+    let scene = run.scene(&run.member_states(run.events.len()));
     assert!(scene.links.is_empty() && scene.rings.is_empty() && scene.tallies.is_none());
-    let nats = observed("kubernetes-two-leaders");
-    let known = nats.known(nats.events.len());
-    assert!(known.iter().all(|member| member.reign.is_none()), "there are no terms");
+    let kubernetes = load_observed("kubernetes-two-leaders");
+    let states = kubernetes.member_states(kubernetes.events.len());
+    assert!(states.iter().all(|member| member.term.is_none()), "there are no terms");
 }
 
-/// n2 is taken out of the cluster after it stopped, which does not wake it.
+/// n2 is removed from the cluster after it stopped, which must not mark it as up.
 #[test]
-fn what_others_say_of_a_member_does_not_show_that_it_is_awake() {
-    let run = observed("etcd-member-replaced");
-    let known = run.known(run.events.len());
+fn being_mentioned_by_others_does_not_mark_a_member_as_up() {
+    let run = load_observed("etcd-member-replaced");
+    let states = run.member_states(run.events.len());
     assert_eq!(run.members[1], "n2");
-    assert_eq!((known[1].life, known[3].life), (Life::Down, Life::Up));
+    assert_eq!((states[1].liveness, states[3].liveness), (Liveness::Down, Liveness::Up));
 }
 
 #[test]
-fn the_stage_and_the_band_show_members_by_their_names() {
-    let run = observed("etcd");
-    let scene = run.scene(&run.known(run.events.len()));
+fn cluster_view_and_timeline_show_member_names() {
+    let run = load_observed("etcd");
+    let scene = run.scene(&run.member_states(run.events.len()));
     let names: Vec<&str> =
-        scene.nodes.iter().flat_map(|node| &node.member).map(|member| member.name.as_str()).collect();
+        scene.nodes.iter().flat_map(|node| &node.observed).map(|member| member.name.as_str()).collect();
     assert_eq!(names, ["n1", "n2", "n3"]);
-    let band = run.band(&run.lanes(), &run.frame(900.0, 16.0, Window { from: 0, length: run.length }));
-    let says = |words: &str| band.shapes.iter().any(|shape| matches!(shape, Shape::Text(text) if text.text == words));
-    assert!(["n2", "leader, term 2", "23:35:46"].into_iter().all(says), "{band:?}");
-    let is_dotted = |shape: &Shape| matches!(shape, Shape::Path(path) if path.pen == Pen::Stroke(1.5, (1.0, 5.0)));
-    assert_eq!(band.shapes.iter().filter(|shape| is_dotted(shape)).count(), 1, "n1 is down");
+    let timeline =
+        run.render_timeline(&run.lanes(), &run.timeline_layout(900.0, 16.0, TimeRange { from: 0, length: run.length }));
+    let has_text = |expected: &str| {
+        timeline.shapes.iter().any(|shape| matches!(shape, Shape::Text(text) if text.text == expected))
+    };
+    assert!(["n2", "leader, term 2", "23:35:46"].into_iter().all(has_text), "{timeline:?}");
+    let is_dotted = |shape: &Shape| matches!(shape, Shape::Path(path) if path.paint == Paint::Stroke(1.5, (1.0, 5.0)));
+    assert_eq!(timeline.shapes.iter().filter(|shape| is_dotted(shape)).count(), 1, "n1 is down");
 }
 
 #[test]
-fn markup_in_names_stays_text() {
+fn markup_in_member_names_is_escaped() {
     let trace = r#"{"at_us":0,"kind":"became","node":1,"member":"<img src=x>","role":"leader","reign":1}
 {"at_us":9000,"kind":"crashed","node":1,"member":"<img src=x>"}
 "#;
-    let record = read_logs(&vec![("trace.jsonl".into(), trace.into())]);
-    let run = Observed::read(&lines_of(&record)).expect("a run");
-    let picture = run.picture((0, 1), Window { from: 0, length: run.length }, &SHEETS, Theme::Light);
-    assert!(picture.contains("&lt;img") && !picture.contains("<img"));
+    let record = parse_logs(&vec![("trace.jsonl".into(), trace.into())]);
+    let run = ObservedRun::parse(&render_trace(&record)).expect("a run");
+    let svg =
+        run.export_snapshot((0, 1), TimeRange { from: 0, length: run.length }, &BUNDLED_STYLESHEETS, Theme::Light);
+    assert!(svg.contains("&lt;img") && !svg.contains("<img"));
 }
 
 #[test]
-fn a_run_goes_on_in_the_simulator_with_the_same_leader_in_the_same_term() {
-    for (folder, term) in [
+fn simulator_continues_with_the_same_leader_and_term() {
+    for (directory, term) in [
         ("etcd", Some(2)),
         ("hashicorp-raft", Some(2)),
         ("nats", Some(1)),
@@ -97,118 +106,121 @@ fn a_run_goes_on_in_the_simulator_with_the_same_leader_in_the_same_term() {
         ("patroni", None),
         ("kubernetes-two-leaders", None),
     ] {
-        let run = observed(folder);
-        let first = run.known(run.events.len().min(1));
-        assert!(first.iter().any(|member| member.role == Some(Role::Leader)) || folder != "zookeeper");
-        let (recording, moment) = run.onward().expect("a family fits");
-        let Recording { scenario, interventions } = &recording;
-        let mut sim = scenario.open_with_history(100_000).expect("opens");
-        let mut acts = interventions.iter().peekable();
-        while let Some(act) = acts.next_if(|act| act.at <= moment) {
-            sim.run_until(act.at);
-            sim.inject(conclave::sim::fault::By::Visitor, &act.fault);
+        let run = load_observed(directory);
+        let first = run.member_states(run.events.len().min(1));
+        assert!(first.iter().any(|member| member.role == Some(Role::Leader)) || directory != "zookeeper");
+        let (recording, moment) = run.to_recording().expect("a matching algorithm");
+        let Recording { scenario, actions: interventions } = &recording;
+        let mut sim = scenario.open_with_history(100_000).expect("a valid scenario");
+        let mut actions = interventions.iter().peekable();
+        while let Some(action) = actions.next_if(|action| action.at <= moment) {
+            sim.run_until(action.at);
+            sim.inject(conclave::sim::fault::Initiator::User, &action.fault);
         }
         sim.run_until(moment);
-        let leader = sim.kernel().resolve(Who::Leader);
-        let led = run.events.iter().find(|event| matches!(event.tale, conclave::logs::observed::Tale::Leads { .. }));
-        let wanted = Place::Node(led.expect("a leader").node as u8 + 1);
-        let reign = sim.kernel().standings[sim.kernel().census.slot(wanted)].reign.map(|reign| reign.number);
-        assert_eq!(leader, Some(wanted), "{folder}");
-        assert!(term.is_none() || reign == term, "{folder}: {reign:?}");
-        assert!(acts.next().is_some(), "{folder}: its faults");
+        let leader = sim.kernel().resolve(Target::Leader);
+        let first_election = run
+            .events
+            .iter()
+            .find(|event| matches!(event.kind, conclave::logs::observed::ObservedKind::BecameLeader { .. }));
+        let expected = ProcessId::Node(first_election.expect("a leader").node as u8 + 1);
+        let actual_term =
+            sim.kernel().role_states[sim.kernel().topology.slot(expected)].term.map(|actual_term| actual_term.number);
+        assert_eq!(leader, Some(expected), "{directory}");
+        assert!(term.is_none() || actual_term == term, "{directory}: {actual_term:?}");
+        assert!(actions.next().is_some(), "{directory}: no faults left to replay");
     }
 }
 
-/// The others lost n3, and it lost them, while all of them stood for election: nobody was frozen.
+/// n3 and the others lost contact while all of them kept starting elections, which rules out a pause.
 #[test]
-fn whoever_was_out_of_reach_is_cut_off_again() {
-    for (folder, place) in [
-        ("hashicorp-raft-cut-off", Place::Node(3)),
-        // It looked for others in vain, or gave up by itself, while they had a leader.
-        ("zookeeper-cut-off", Place::Node(3)),
-        ("nats-cut-off", Place::Node(3)),
-        // Its holder and another got no answer.
-        ("kubernetes-api-silent", Place::Server(1)),
+fn unreachable_member_is_isolated_in_the_replay() {
+    for (directory, process) in [
+        ("hashicorp-raft-cut-off", ProcessId::Node(3)),
+        // Here the member kept looking for peers, or stepped down, while the others had a leader.
+        ("zookeeper-cut-off", ProcessId::Node(3)),
+        ("nats-cut-off", ProcessId::Node(3)),
+        // Requests from both the lease holder and another candidate went unanswered.
+        ("kubernetes-api-silent", ProcessId::Server(1)),
     ] {
-        let (recording, moment) = observed(folder).onward().expect("a family fits");
-        let faults = recording.interventions.iter().filter(|act| act.at > moment).map(|act| act.fault.clone());
-        let wanted = [Fault::Isolate(Who::At(place)), Fault::Rejoin(Who::At(place))];
-        assert_eq!(faults.collect::<Vec<Fault>>(), wanted, "{folder}");
+        let (recording, moment) = load_observed(directory).to_recording().expect("a matching algorithm");
+        let faults = recording.actions.iter().filter(|action| action.at > moment).map(|action| action.fault.clone());
+        let expected = [Fault::Isolate(Target::Process(process)), Fault::Rejoin(Target::Process(process))];
+        assert_eq!(faults.collect::<Vec<Fault>>(), expected, "{directory}");
     }
 }
 
-fn outcome(run: &Observed, what_if: WhatIf) -> Outcome {
-    let mut again = run.again(what_if).expect("can be played");
-    (0..60).for_each(|_| again.run());
-    again.outcome().expect("runs")
+fn outcome(run: &ObservedRun, what_if: WhatIf) -> LeaderlessStats {
+    let mut replay = run.what_if_runner(what_if).expect("a replayable run");
+    (0..60).for_each(|_| replay.run_once());
+    replay.stats().expect("an outcome")
 }
 
-/// Back again, it would not stand in newer terms if it had asked first.
+/// With PreVote, the rejoining member doesn't start an election in a higher term.
 #[test]
-fn pre_vote_keeps_the_leader_when_a_member_that_was_cut_off_comes_back() {
-    let run = observed("hashicorp-raft-cut-off");
-    let usual = outcome(&run, WhatIf::AsItWas);
-    let changed = outcome(&run, WhatIf::PreVote(true)).longer_than(usual);
-    assert!(changed.is_some_and(|apart| apart < 0), "{usual:?} {changed:?}");
+fn pre_vote_keeps_the_leader_when_a_partitioned_member_rejoins() {
+    let run = load_observed("hashicorp-raft-cut-off");
+    let baseline = outcome(&run, WhatIf::Baseline);
+    let difference = outcome(&run, WhatIf::PreVote(true)).significant_difference(baseline);
+    assert!(difference.is_some_and(|delta| delta < 0), "{baseline:?} {difference:?}");
 }
 
-/// The same faults take about as long in a simulated cluster as they took, and one thing otherwise changes it as it should.
+/// The simulated outage lasts about as long as the real one, and each change moves it in the expected direction.
 #[test]
-fn what_could_have_been_otherwise_is_compared_with_what_happened() {
-    for (folder, what_if, wanted) in [
-        ("etcd", WhatIf::HalfTheTimeouts, Some(Ordering::Less)),
+fn what_if_outcomes_are_compared_with_the_real_outage() {
+    for (directory, what_if, expected) in [
+        ("etcd", WhatIf::HalfTimeouts, Some(Ordering::Less)),
         ("etcd", WhatIf::PreVote(false), None),
         ("etcd-majority-lost", WhatIf::PreVote(true), None),
         ("etcd-majority-lost", WhatIf::Members(5), Some(Ordering::Less)),
         ("etcd-deposed-by-a-returning-follower", WhatIf::PreVote(true), Some(Ordering::Less)),
     ] {
-        let run = observed(folder);
-        let real = run.to_compare().expect("something failed");
-        let usual = outcome(&run, WhatIf::AsItWas);
-        assert!(usual.holds(real), "{folder}: {real} {usual:?}");
-        let changed = outcome(&run, what_if).longer_than(usual);
-        assert_eq!(changed.map(|apart| apart.cmp(&0)), wanted, "{folder}: {changed:?}");
+        let run = load_observed(directory);
+        let real = run.observed_leaderless().expect("an outage");
+        let baseline = outcome(&run, WhatIf::Baseline);
+        assert!(baseline.is_consistent_with(real), "{directory}: {real} {baseline:?}");
+        let difference = outcome(&run, what_if).significant_difference(baseline);
+        assert_eq!(difference.map(|delta| delta.cmp(&0)), expected, "{directory}: {difference:?}");
     }
 }
 
-/// Each of its questions is an experiment that the lab can run.
 #[test]
-fn what_could_have_been_otherwise_is_asked_of_the_lab() {
-    for folder in ["etcd", "hashicorp-raft", "nats", "zookeeper", "patroni", "kubernetes-two-leaders"] {
-        let all = observed(folder).what_if();
-        assert!(all.len() >= 2, "{folder}");
-        for (_, address) in all {
-            let read = Address::read(&address);
-            assert!(read.problems.is_empty(), "{address}");
-            let Page::Lab(lab) = read.page else { panic!("{address}") };
-            let document = lab.own.document().unwrap_or_else(|problem| panic!("{address}: {problem}"));
-            assert!(read_experiment(&document).is_ok(), "{folder}: {document}");
+fn what_if_links_open_valid_lab_experiments() {
+    for directory in ["etcd", "hashicorp-raft", "nats", "zookeeper", "patroni", "kubernetes-two-leaders"] {
+        let links = load_observed(directory).what_if_options();
+        assert!(links.len() >= 2, "{directory}");
+        for (_, url) in links {
+            let route = AppRoute::parse(&url);
+            assert!(route.errors.is_empty(), "{url}");
+            let Page::Lab(lab) = route.page else { panic!("{url}") };
+            let document = lab.custom.to_document().unwrap_or_else(|error| panic!("{url}: {error}"));
+            assert!(parse_experiment(&document).is_ok(), "{directory}: {document}");
         }
     }
 }
 
 #[test]
-fn answers_go_back_as_far_as_the_logs_tell() {
-    let run = observed("etcd-majority-lost");
+fn explanations_go_back_as_far_as_the_logs_allow() {
+    let run = load_observed("etcd-majority-lost");
     let last = run.events.len();
-    let answer = run.answer(Question::Headline, last);
-    assert_eq!(answer.question, "Why? n3 is leader in term 8");
-    let steps: Vec<&str> = answer.steps.iter().map(|step| step.text.as_str()).collect();
+    let explanation = run.explain(Question::Headline, last);
+    assert_eq!(explanation.question, "Why? n3 is leader in term 8");
+    let steps: Vec<&str> = explanation.steps.iter().map(|step| step.text.as_str()).collect();
     assert_eq!(steps.first(), Some(&"n3 becomes leader in term 8"));
     assert_eq!(steps.last(), Some(&"The logs don't show what caused this event."));
-    let kept = run.answer(Question::Promise(0), last);
-    assert_eq!(kept.question, "Does “Election Safety (at most one leader per term)” hold?");
-    assert!(kept.steps[0].text.contains("held"), "{kept:?}");
-    // Nobody leads before anything happened, and nobody knows why.
-    let first = run.answer(Question::Headline, 0);
+    let holds = run.explain(Question::Invariant(0), last);
+    assert_eq!(holds.question, "Does “Election Safety (at most one leader per term)” hold?");
+    assert!(holds.steps[0].text.contains("held"), "{holds:?}");
+    // Before the first event there is no leader and no known cause.
+    let first = run.explain(Question::Headline, 0);
     assert_eq!(first.steps.len(), 1, "{first:?}");
-    assert_eq!(run.answer(Question::Event(u64::MAX), last).steps.len(), 1);
+    assert_eq!(run.explain(Question::Event(u64::MAX), last).steps.len(), 1);
 }
 
 #[test]
-fn causes_lead_back_to_the_leader_that_was_lost() {
-    use conclave::logs::observed::Tale;
-    for (folder, wanted) in [
+fn causal_chain_leads_back_to_the_lost_leader() {
+    use conclave::logs::observed::ObservedKind;
+    for (directory, expected) in [
         (
             "redis-cluster",
             " < redis4 starts an election in epoch 7 < redis4 loses its leader, redis1 < redis1 goes down (inferred)",
@@ -221,70 +233,74 @@ fn causes_lead_back_to_the_leader_that_was_lost() {
         ("patroni", " < pg1 goes down (inferred)"),
         ("kubernetes-two-leaders", " < pod-3 stops responding (inferred)"),
     ] {
-        let run = observed(folder);
-        let leads = |tale: &Tale| matches!(tale, Tale::Leads { already: false, .. });
-        let last =
-            run.events.iter().rposition(|event| leads(&event.tale) && event.reign != Some(1)).expect("an election");
-        let told: Vec<String> = run.why(last).into_iter().map(|event| run.told(&run.events[event])).collect();
-        assert!(told.join(" < ").contains(wanted), "{folder}: {told:?}");
+        let run = load_observed(directory);
+        let is_election = |kind: &ObservedKind| matches!(kind, ObservedKind::BecameLeader { already: false, .. });
+        let last = run
+            .events
+            .iter()
+            .rposition(|event| is_election(&event.kind) && event.term != Some(1))
+            .expect("an election");
+        let chain: Vec<String> =
+            run.cause_chain(last).into_iter().map(|event| run.describe_event(&run.events[event])).collect();
+        assert!(chain.join(" < ").contains(expected), "{directory}: {chain:?}");
     }
 }
 
 #[test]
-fn a_stretch_of_time_moves_from_change_to_change_or_is_a_diagram_in_text() {
-    let run = observed("etcd");
-    let window = Window { from: 0, length: run.length };
-    let moving = run.moving_picture(window, &SHEETS, Theme::Light);
-    for wanted in [
+fn time_range_exports_as_an_animation_or_sequence_diagram() {
+    let run = load_observed("etcd");
+    let window = TimeRange { from: 0, length: run.length };
+    let animation = run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in [
         "n1 is leader in term 2",
         "There is no leader",
         "n3 is leader in term 3",
         "@keyframes",
         "prefers-reduced-motion",
     ] {
-        assert!(moving.contains(wanted), "{wanted}: {moving}");
+        assert!(animation.contains(expected), "{expected}: {animation}");
     }
-    // It ends where the stretch does.
-    let early = run.moving_picture(Window { from: 0, length: 1_000_000 }, &SHEETS, Theme::Light);
+    // The animation stops at the end of the range.
+    let early = run.export_animation(TimeRange { from: 0, length: 1_000_000 }, &BUNDLED_STYLESHEETS, Theme::Light);
     assert!(early.contains("n1 is leader in term 2") && !early.contains("n3 is leader in term 3"));
-    let rows = run.sequence(window, &SHEETS, Theme::Light);
-    for wanted in ["n3 votes for n1 in term 2", ">23:35:45.119<", "note lead", ">n2</text>"] {
-        assert!(rows.contains(wanted), "{wanted}: {rows}");
+    let diagram = run.export_sequence_diagram(window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in ["n3 votes for n1 in term 2", ">23:35:45.119<", "note lead", ">n2</text>"] {
+        assert!(diagram.contains(expected), "{expected}: {diagram}");
     }
-    let text = run.mermaid(window);
+    let text = run.export_mermaid(window);
     assert!(text.contains("participant N3 as n3"), "{text}");
     assert!(text.contains("N3->>N1: n3 votes for n1 in term 2 [23:35:40.576]"), "{text}");
 }
 
 #[test]
-fn the_page_around_a_frame_is_told_who_leads_and_that_two_do() {
-    let told = |folder: &str| {
-        let run = observed(folder);
-        let mut news = News::default();
-        let mut told = Vec::new();
-        for (events, event) in run.events.iter().enumerate() {
-            let known = run.known(events + 1);
-            told.extend(news.take(&Moment { run: &run, known: &known, now: event.at }));
+fn embed_notifies_its_host_page_of_leaders_and_split_brain() {
+    let messages_for = |directory: &str| {
+        let run = load_observed(directory);
+        let mut notifier = EventTracker::default();
+        let mut notifications = Vec::new();
+        for (index, event) in run.events.iter().enumerate() {
+            let states = run.member_states(index + 1);
+            notifications.extend(notifier.poll(&ObservedStatus { run: &run, states: &states, now: event.at }));
         }
-        told.iter().map(Event::message).collect::<Vec<String>>().join("\n")
+        notifications.iter().map(Event::to_json).collect::<Vec<String>>().join("\n")
     };
-    let etcd = told("etcd");
+    let etcd = messages_for("etcd");
     assert!(etcd.contains(r#""event":"leader","node":"n1","reign":"2","ms":"#), "{etcd}");
     assert!(etcd.contains(r#""event":"leader","node":"n3","reign":"3","ms":"#), "{etcd}");
     assert!(!etcd.contains("splitbrain"), "{etcd}");
-    let two = told("kubernetes-two-leaders");
-    assert!(two.contains(r#""event":"splitbrain","leaders":["#), "{two}");
-    // Whether a silent leader still leads nobody knows.
-    assert!(!told("hashicorp-raft-frozen").contains("splitbrain"));
+    let two_leaders = messages_for("kubernetes-two-leaders");
+    assert!(two_leaders.contains(r#""event":"splitbrain","leaders":["#), "{two_leaders}");
+    // The logs don't show whether a silent leader still considers itself the leader.
+    assert!(!messages_for("hashicorp-raft-frozen").contains("splitbrain"));
 }
 
 #[test]
-fn a_moment_is_a_picture_by_itself() {
-    let run = observed("etcd");
-    let window = Window { from: 0, length: run.length };
-    let picture = run.picture((run.length, run.events.len()), window, &SHEETS, Theme::Light);
-    for wanted in ["n3 is leader in term 3", ">n2</text>", "from logs: etcd 3.5.1, 3 members", ".fill-wax{fill:#"] {
-        assert!(picture.contains(wanted), "{wanted}: {picture}");
+fn snapshot_is_a_standalone_svg() {
+    let run = load_observed("etcd");
+    let window = TimeRange { from: 0, length: run.length };
+    let svg = run.export_snapshot((run.length, run.events.len()), window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in ["n3 is leader in term 3", ">n2</text>", "from logs: etcd 3.5.1, 3 members", ".fill-wax{fill:#"] {
+        assert!(svg.contains(expected), "{expected}: {svg}");
     }
-    assert!(!picture.contains("var(--"));
+    assert!(!svg.contains("var(--"));
 }

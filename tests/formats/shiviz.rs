@@ -1,17 +1,17 @@
-//! The log for ShiViz: as it wants it, and true to the causes.
+//! The ShiViz export has the format that ShiViz expects, and its vector clocks respect causality.
 
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::retelling::shiviz;
-use conclave::sim::event::What;
+use conclave::share::retelling::export_shiviz;
+use conclave::sim::event::EventKind;
 use conclave::sim::time::SECOND;
 use std::collections::BTreeMap;
 
-type Clock = BTreeMap<String, u32>;
+type VectorClock = BTreeMap<String, u32>;
 
-fn clock(text: &str) -> Clock {
+fn parse_clock(text: &str) -> VectorClock {
     let inside = text.trim_start_matches('{').trim_end_matches('}');
     let entry = |entry: &str| {
         let (name, count) = entry.split_once(':').expect("a pair");
@@ -21,32 +21,32 @@ fn clock(text: &str) -> Clock {
 }
 
 #[test]
-fn clocks_count_up_and_follow_every_message() {
+fn vector_clocks_increment_and_merge_on_delivery() {
     for algorithm in Algorithm::all() {
-        let mut player = Player::new(Recording::new(Scenario::opening_view(algorithm))).expect("it opens");
+        let mut player = Player::new(Recording::new(Scenario::default_view(algorithm))).expect("a valid scenario");
         player.seek(3 * SECOND);
-        let log = shiviz(player.recording(), player.moment()).expect("it opens");
-        assert!(log.whole);
+        let log = export_shiviz(player.recording(), player.moment()).expect("a valid scenario");
+        assert!(log.is_complete);
         let mut lines = log.text.lines();
         assert_eq!(lines.next(), Some("(?<host>\\S*) (?<clock>{.*})\\n(?<at>\\S+ ms) (?<event>.*)"));
         assert_eq!(lines.next(), Some(""));
-        let events: Vec<(String, Clock, String)> = std::iter::from_fn(|| {
+        let events: Vec<(String, VectorClock, String)> = std::iter::from_fn(|| {
             let (host, text) = lines.next()?.split_once(' ')?;
-            Some((host.to_owned(), clock(text), lines.next()?.to_owned()))
+            Some((host.to_owned(), parse_clock(text), lines.next()?.to_owned()))
         })
         .collect();
-        assert_eq!(events.len() as u64, player.sim().events());
-        let mut counts = Clock::new();
+        assert_eq!(events.len() as u64, player.sim().event_count());
+        let mut counts = VectorClock::new();
         let mut messages = 0;
         for (event, (host, clock, text)) in player.sim().history().events().zip(&events) {
             let count = counts.entry(host.clone()).or_default();
             *count += 1;
-            assert_eq!((clock[host], host), (*count, &event.place.to_string()), "{text}");
-            // Nobody knows more of another place than has happened there.
-            assert!(clock.iter().all(|(place, known)| *known <= counts.get(place).copied().unwrap_or(0)), "{text}");
-            if let What::Delivered { .. } = event.what {
-                let sent = &events[event.cause.expect("it was sent") as usize];
-                assert!(sent.1.iter().all(|(place, known)| clock[place] >= *known), "{text}");
+            assert_eq!((clock[host], host), (*count, &event.process.to_string()), "{text}");
+            // No clock entry exceeds the number of events on that process so far.
+            assert!(clock.iter().all(|(process, seen)| *seen <= counts.get(process).copied().unwrap_or(0)), "{text}");
+            if let EventKind::Delivered { .. } = event.kind {
+                let sent = &events[event.cause.expect("a send event") as usize];
+                assert!(sent.1.iter().all(|(process, seen)| clock[process] >= *seen), "{text}");
                 messages += 1;
             }
         }

@@ -1,7 +1,9 @@
 //! Input accepts the standard term wherever a format's original name is unusual, and both mean the same.
 
-use crate::cli::{cli, lines};
-use conclave::share::document::{Problem, read_document, read_exercise, read_experiment, write_document};
+use crate::cli::{cli, stdout_lines};
+use conclave::share::document::{
+    DocumentError, format_scenario_json, parse_exercise, parse_experiment, parse_scenario,
+};
 
 /// Expands every `<standard|original>` in a template, and returns the standard and the original text.
 fn spellings(template: &str) -> [String; 2] {
@@ -17,18 +19,18 @@ fn spellings(template: &str) -> [String; 2] {
     })
 }
 
-fn valid<T>(read: fn(&str) -> Result<T, Vec<Problem>>, text: &str) -> T {
-    read(text).unwrap_or_else(|problems| panic!("{text}: {problems:?}"))
+fn parse_valid<T>(parse: fn(&str) -> Result<T, Vec<DocumentError>>, text: &str) -> T {
+    parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
 }
 
-fn only_problem<T>(result: Result<T, Vec<Problem>>) -> Problem {
-    let mut problems = result.err().expect("an error");
-    assert_eq!(problems.len(), 1, "{problems:?}");
-    problems.remove(0)
+fn single_error<T>(result: Result<T, Vec<DocumentError>>) -> DocumentError {
+    let mut errors = result.err().expect("an error");
+    assert_eq!(errors.len(), 1, "{errors:?}");
+    errors.remove(0)
 }
 
 fn assert_same_scenario(template: &str) {
-    let [standard, original] = spellings(template).map(|text| valid(read_document, &text));
+    let [standard, original] = spellings(template).map(|text| parse_valid(parse_scenario, &text));
     assert_eq!(standard, original, "{template}");
 }
 
@@ -73,28 +75,29 @@ fn script_entries_accept_both_spellings() {
 
 #[test]
 fn an_alias_applies_only_to_algorithms_that_have_the_setting() {
-    assert_eq!(only_problem(read_document("{ algorithm: raft, settings: { timeout: 1s } }")).path, "settings.timeout");
-    assert_eq!(only_problem(read_document("{ algorithm: raft, settings: { beat: 50ms } }")).path, "settings.beat");
+    assert_eq!(single_error(parse_scenario("{ algorithm: raft, settings: { timeout: 1s } }")).path, "settings.timeout");
+    assert_eq!(single_error(parse_scenario("{ algorithm: raft, settings: { beat: 50ms } }")).path, "settings.beat");
 }
 
 #[test]
 fn output_keeps_the_original_names() {
-    let written = write_document(&valid(read_document, "{ algorithm: kafka, network: { tail_probability: 1% } }"));
+    let written =
+        format_scenario_json(&parse_valid(parse_scenario, "{ algorithm: kafka, network: { tail_probability: 1% } }"));
     assert!(["\"appointed\"", "\"wires\"", "\"tail_chance\""].iter().all(|name| written.contains(name)), "{written}");
 }
 
 #[test]
 fn errors_use_the_spelling_in_the_file() {
     let paths = spellings("{ algorithm: raft, <network|wires>: { tail: { <probability|chance>: 200% } } }")
-        .map(|text| only_problem(read_document(&text)).path);
+        .map(|text| single_error(parse_scenario(&text)).path);
     assert_eq!(paths, ["network.tail.probability", "wires.tail.chance"]);
-    assert!(only_problem(read_document("{ algorithm: raft, netwrok: {} }")).message.contains("\"network\""));
+    assert!(single_error(parse_scenario("{ algorithm: raft, netwrok: {} }")).message.contains("\"network\""));
 }
 
 #[test]
 fn giving_both_spellings_is_an_error_that_names_them() {
-    let assert_conflict = |problem: Problem, names: [&str; 2]| {
-        assert!(names.iter().all(|name| problem.message.contains(&format!("\"{name}\""))), "{problem}");
+    let assert_conflict = |error: DocumentError, names: [&str; 2]| {
+        assert!(names.iter().all(|name| error.message.contains(&format!("\"{name}\""))), "{error}");
     };
     for (fields, names) in [
         ("network: { loss: 1% }, wires: { loss: 2% }", ["network", "wires"]),
@@ -107,12 +110,12 @@ fn giving_both_spellings_is_an_error_that_names_them() {
             ["stall_chance", "stall_probability"],
         ),
     ] {
-        assert_conflict(only_problem(read_document(&format!("{{ algorithm: ring, {fields} }}"))), names);
+        assert_conflict(single_error(parse_scenario(&format!("{{ algorithm: ring, {fields} }}"))), names);
     }
     let experiment = "{ base: { algorithm: raft }, points: [{ name: a, set: { network.loss: 1%, wires.loss: 2% } }] }";
-    assert_conflict(only_problem(read_experiment(experiment)), ["network.loss", "wires.loss"]);
+    assert_conflict(single_error(parse_experiment(experiment)), ["network.loss", "wires.loss"]);
     let exercise = "{ base: { algorithm: raft }, goal: violation, allow: { step_down: 1, resign: 2 } }";
-    assert_conflict(only_problem(read_exercise(exercise)), ["step_down", "resign"]);
+    assert_conflict(single_error(parse_exercise(exercise)), ["step_down", "resign"]);
 }
 
 #[test]
@@ -123,7 +126,7 @@ fn experiment_paths_work_with_either_spelling_in_the_base() {
                     messages: [<RequestVote|vote_request>], trials: 3";
         for rest in spellings(rest) {
             let experiment = format!("{{ base: {{ algorithm: raft, {base} }}, {rest} }}");
-            outputs.push(lines(&cli(&["lab", "-", "--csv"], &experiment)));
+            outputs.push(stdout_lines(&cli(&["lab", "-", "--csv"], &experiment)));
         }
     }
     assert_eq!(outputs[0][0], "seed,series,point,reigns,messages");
@@ -136,7 +139,7 @@ fn exercises_accept_both_spellings() {
         allow: [<heal_link|mend>, <step_down|resign>, <network.loss|wires.loss>, <timeout|patience>], \
         goal: [never <violation|broken promise>, <unnecessary leader change|deposed for nothing>, \
                <no unnecessary leader change|nobody deposed for nothing>] }";
-    let [standard, original] = spellings(template).map(|text| valid(read_exercise, &text).document());
+    let [standard, original] = spellings(template).map(|text| parse_valid(parse_exercise, &text).to_json());
     assert_eq!(standard, original);
 }
 
@@ -148,15 +151,15 @@ fn goals_refer_to_summary_fields_by_their_standard_names() {
         ("nodes[0].term >= 1", true),
         ("nodes[0].term = 0", false),
     ] {
-        let exercise = valid(read_exercise, &format!("{{ base: {{ algorithm: zab }}, goal: \"{goal}\" }}"));
-        assert_eq!(exercise.judge(&exercise.untouched(1)).is_ok(), is_met, "{goal}");
+        let exercise = parse_valid(parse_exercise, &format!("{{ base: {{ algorithm: zab }}, goal: \"{goal}\" }}"));
+        assert_eq!(exercise.evaluate(&exercise.baseline_run(1)).is_ok(), is_met, "{goal}");
     }
 }
 
 #[test]
 fn search_accepts_violation() {
     let [standard, original] = spellings("<violation|broken promise>").map(|goal| {
-        lines(&cli(&["search", "-", "--for", &goal, "--without", "plurality"], "{ title: t, algorithm: raft }"))
+        stdout_lines(&cli(&["search", "-", "--for", &goal, "--without", "plurality"], "{ title: t, algorithm: raft }"))
     });
     assert_eq!(standard, original);
 }
@@ -167,7 +170,7 @@ fn traces_accept_both_spellings() {
 {"at_us":10,"kind":"became","node":1,"role":"leader","<term|reign>":7,"<own_term|own_reign>":true}
 {"at_us":20,"kind":<"committed"|"told","tale":"committed">,"node":1,"numbers":[4,7,"x=1"]}
 "#;
-    let [standard, original] = spellings(template).map(|trace| lines(&cli(&["log", "-", "--events"], &trace)));
+    let [standard, original] = spellings(template).map(|trace| stdout_lines(&cli(&["log", "-", "--events"], &trace)));
     assert_eq!(standard, original);
     assert!(standard.iter().any(|line| line.contains("\"reign\":7")), "{standard:?}");
 }

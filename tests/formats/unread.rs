@@ -1,11 +1,11 @@
-//! Whoever reads what a command prints may stop before its end: `conclave-cli run story --events | head`.
-#![allow(clippy::disallowed_methods, reason = "runs the command line")]
+//! The CLI handles a closed output pipe, as in `conclave-cli run raft-split-vote --events | head`.
+#![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
 use std::fs;
 use std::io::pipe;
 use std::process::{Command, Stdio};
 
-/// Every command, with something to print.
+/// Invocations that produce output. `ANSWERS` and `MISTAKES` stand for temporary files.
 const COMMANDS: &[&[&str]] = &[
     &["run", "raft-split-vote"],
     &["run", "raft-split-vote", "--events"],
@@ -25,42 +25,41 @@ const COMMANDS: &[&[&str]] = &[
     &["--help"],
 ];
 
-/// What it prints, and what it remarks, go to somebody who reads nothing.
 #[test]
-fn a_command_whose_reader_has_gone_ends_quietly() {
-    let folder = std::env::temp_dir().join(format!("conclave-unread-{}", std::process::id()));
-    fs::create_dir_all(&folder).expect("a folder");
+fn commands_exit_quietly_when_stdout_or_stderr_is_closed() {
+    let directory = std::env::temp_dir().join(format!("conclave-unread-{}", std::process::id()));
+    fs::create_dir_all(&directory).expect("a temporary directory");
     let file = |name: &str, text: String| {
-        let path = folder.join(name);
+        let path = directory.join(name);
         fs::write(&path, text).expect("a file");
         path.to_str().expect("a path").to_owned()
     };
     let answers = file("answers.csv", "Ann,no link\n".repeat(2_000));
-    let mistakes = file("mistakes.json", "{ \"algorithm\": \"raft\", \"nods\": 3 }".into());
-    let unread = || {
+    let invalid = file("mistakes.json", "{ \"algorithm\": \"raft\", \"nods\": 3 }".into());
+    let closed_pipe = || {
         let (reader, writer) = pipe().expect("a pipe");
         drop(reader);
         writer
     };
-    for words in COMMANDS {
-        let words = words.iter().map(|&word| match word {
+    for arguments in COMMANDS {
+        let arguments = arguments.iter().map(|&argument| match argument {
             "ANSWERS" => &answers,
-            "MISTAKES" => &mistakes,
-            word => word,
+            "MISTAKES" => &invalid,
+            argument => argument,
         });
         let command = || {
             let mut command = Command::new(env!("CARGO_BIN_EXE_conclave-cli"));
-            command.args(words.clone()).stdin(Stdio::null()).stdout(unread());
+            command.args(arguments.clone()).stdin(Stdio::null()).stdout(closed_pipe());
             command
         };
-        let output = command().output().expect("the command line starts");
-        let said = String::from_utf8_lossy(&output.stderr);
-        let line = words.clone().collect::<Vec<_>>().join(" ");
-        assert!(!said.contains("panicked") && !said.contains("cannot write"), "{line}: {said}");
-        let both = command().stderr(unread()).status().expect("the command line starts");
-        assert_eq!(both.code(), output.status.code(), "{line}");
-        let wanted = if line.starts_with("check") { 2 } else { 0 };
-        assert_eq!(both.code(), Some(wanted), "{line}: {said}");
+        let output = command().output().expect("the CLI starts");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        let command_line = arguments.clone().collect::<Vec<_>>().join(" ");
+        assert!(!stderr.contains("panicked") && !stderr.contains("cannot write"), "{command_line}: {stderr}");
+        let both_closed = command().stderr(closed_pipe()).status().expect("the CLI starts");
+        assert_eq!(both_closed.code(), output.status.code(), "{command_line}");
+        let expected = if command_line.starts_with("check") { 2 } else { 0 };
+        assert_eq!(both_closed.code(), Some(expected), "{command_line}: {stderr}");
     }
-    let _ = fs::remove_dir_all(&folder);
+    let _ = fs::remove_dir_all(&directory);
 }

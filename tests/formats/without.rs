@@ -1,90 +1,90 @@
-//! Runs with a rule taken out: documents and links carry it, and wherever the run is told or drawn it is marked.
+//! Disabled rules are preserved in scenario files and links, and labeled in every kind of output.
 
 use conclave::playback::player::{Moment, Player};
 use conclave::playback::recording::Recording;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::{read_document, write_document};
-use conclave::share::export::frame::Origin;
-use conclave::share::export::sheet::SHEETS;
-use conclave::share::json::line::line;
-use conclave::share::link::Link;
-use conclave::share::retelling::{json_lines, play, shiviz};
-use conclave::share::summary::Summary;
+use conclave::share::document::{format_scenario_json, parse_scenario};
+use conclave::share::export::frame::ExportContext;
+use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
+use conclave::share::json::line::to_json_line;
+use conclave::share::link::ShareLink;
+use conclave::share::retelling::{export_json_lines, export_shiviz, replay_to};
+use conclave::share::summary::RunSummary;
 use conclave::share::theme::Theme;
-use conclave::sim::fault::{Fault, Scope};
-use conclave::sim::settings::{Value, WITHOUT};
+use conclave::sim::fault::{Fault, SettingScope};
+use conclave::sim::settings::{DISABLED_RULES_KEY, Value};
 use conclave::sim::time::SECOND;
 
-const LAST: Moment = Moment { at: SECOND, done: u64::MAX };
+const END: Moment = Moment { at: SECOND, steps: u64::MAX };
 
-fn read(without: &str) -> Recording {
+fn parse_without(without: &str) -> Recording {
     let text = format!("{{ \"algorithm\": \"raft\", \"nodes\": 3, \"without\": {without} }}");
-    read_document(&text).unwrap_or_else(|problems| panic!("{text}\n{problems:?}"))
+    parse_scenario(&text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"))
 }
 
-fn refused(text: &str) -> String {
-    read_document(text).expect_err("it is refused")[0].to_string()
+fn first_error(text: &str) -> String {
+    parse_scenario(text).expect_err("invalid input")[0].to_string()
 }
 
 fn summary(recording: &Recording) -> String {
-    let played = play(recording, LAST, 0).expect("it opens");
-    line(&Summary::of(played.as_ref(), recording.scenario.algorithm, None))
+    let simulation = replay_to(recording, END, 0).expect("a valid scenario");
+    to_json_line(&RunSummary::new(simulation.as_ref(), recording.scenario.algorithm, None))
 }
 
 #[test]
-fn a_rule_goes_by_its_switch_or_as_a_whole() {
-    assert_eq!(read("[\"no_log_check\"]").taken_out(), ["no_log_check"]);
-    assert_eq!(read("\"No log check\"").taken_out(), ["no_log_check"]);
-    assert_eq!(read("[\"R-5\"]").taken_out(), ["no_log_check", "compare_length_only"]);
-    assert_eq!(read("[\"r-6b\", \"no_noop\"]").taken_out(), ["no_noop", "lead_before_writing"]);
-    assert!(read("[]").taken_out().is_empty());
+fn rules_are_disabled_by_option_name_or_rule_id() {
+    assert_eq!(parse_without("[\"no_log_check\"]").disabled_rules(), ["no_log_check"]);
+    assert_eq!(parse_without("\"No log check\"").disabled_rules(), ["no_log_check"]);
+    assert_eq!(parse_without("[\"R-5\"]").disabled_rules(), ["no_log_check", "compare_length_only"]);
+    assert_eq!(parse_without("[\"r-6b\", \"no_noop\"]").disabled_rules(), ["no_noop", "lead_before_writing"]);
+    assert!(parse_without("[]").disabled_rules().is_empty());
 }
 
 #[test]
-fn what_cannot_go_is_named() {
+fn unknown_rules_are_reported_with_a_hint() {
     let without = |algorithm: &str, name: &str| format!("algorithm: {algorithm}\nwithout: [{name}]\n");
-    let near = refused(&without("raft", "no_log_chek"));
-    assert!(near.contains("did you mean \"no_log_check\"?") && near.starts_with("without[0]"), "{near}");
-    assert!(refused(&without("paxos", "no_log_check")).contains("requires \"algorithm\": \"raft\""));
-    assert!(refused(&without("raft", "R-8")).contains("forget_vote, vote_before_writing"));
-    assert!(refused(&without("raft", "5")).contains("in quotes"));
+    let typo = first_error(&without("raft", "no_log_chek"));
+    assert!(typo.contains("did you mean \"no_log_check\"?") && typo.starts_with("without[0]"), "{typo}");
+    assert!(first_error(&without("paxos", "no_log_check")).contains("requires \"algorithm\": \"raft\""));
+    assert!(first_error(&without("raft", "R-8")).contains("forget_vote, vote_before_writing"));
+    assert!(first_error(&without("raft", "5")).contains("in quotes"));
 }
 
 #[test]
-fn documents_and_links_keep_it() {
-    let recording = read("[\"R-5\", \"forget_vote\"]");
-    let document = write_document(&recording);
+fn disabled_rules_round_trip_through_files_and_links() {
+    let recording = parse_without("[\"R-5\", \"forget_vote\"]");
+    let document = format_scenario_json(&recording);
     assert!(document.contains("\"without\":[\"forget_vote\",\"no_log_check\",\"compare_length_only\"]"), "{document}");
-    assert_eq!(read_document(&document).as_ref(), Ok(&recording));
-    let link = Link::read(&Link::of_recording(recording.clone(), 0).write()).expect("it reads");
+    assert_eq!(parse_scenario(&document).as_ref(), Ok(&recording));
+    let link = ShareLink::parse(&ShareLink::from_recording(recording.clone(), 0).encode()).expect("valid input");
     assert_eq!(link.recordings(), [recording]);
 }
 
 #[test]
-fn a_link_with_rules_of_a_later_version_is_refused() {
-    let mut recording = read("[]");
-    recording.scenario.take_out(1 << 40);
-    let error = Link::read(&Link::of_recording(recording, 0).write()).expect_err("it is refused");
+fn link_with_unknown_rules_is_rejected() {
+    let mut recording = parse_without("[]");
+    recording.scenario.set_disabled_rules(1 << 40);
+    let error = ShareLink::parse(&ShareLink::from_recording(recording, 0).encode()).expect_err("invalid input");
     assert!(error.to_string().contains("rules that this version of Conclave does not recognize"), "{error}");
 }
 
 #[test]
-fn the_run_is_marked_wherever_it_is_told_or_drawn() {
-    let (sound, modified) = (read("[]"), read("[\"no_log_check\"]"));
-    assert!(!summary(&sound).contains("without"));
+fn every_output_mentions_disabled_rules() {
+    let (baseline, modified) = (parse_without("[]"), parse_without("[\"no_log_check\"]"));
+    assert!(!summary(&baseline).contains("without"));
     assert!(summary(&modified).contains("\"without\":[\"no_log_check\"]"));
-    let events = |recording| json_lines(recording, LAST).expect("it opens").text;
-    assert!(!events(&sound).contains("modified"));
-    let head = "{\"kind\":\"modified\",\"algorithm\":\"raft\",\"without\":[\"no_log_check\"]}\n";
-    assert!(events(&modified).starts_with(head));
+    let events = |recording| export_json_lines(recording, END).expect("a valid scenario").text;
+    assert!(!events(&baseline).contains("modified"));
+    let header = "{\"kind\":\"modified\",\"algorithm\":\"raft\",\"without\":[\"no_log_check\"]}\n";
+    assert!(events(&modified).starts_with(header));
     assert!(
-        shiviz(&modified, LAST)
-            .expect("it opens")
+        export_shiviz(&modified, END)
+            .expect("a valid scenario")
             .text
             .contains("(disabled a rule, so servers vote without checking the candidate's log)")
     );
-    let signature = |recording| Origin::of(recording, "", SHEETS, Theme::Auto).signature();
-    assert_eq!(signature(&sound), "Conclave, Raft, seed 1");
+    let signature = |recording| ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto).signature();
+    assert_eq!(signature(&baseline), "Conclave, Raft, seed 1");
     assert_eq!(
         signature(&modified),
         "Conclave, Raft, seed 1 (one rule disabled, so servers vote without checking the candidate's log)"
@@ -92,19 +92,19 @@ fn the_run_is_marked_wherever_it_is_told_or_drawn() {
 }
 
 #[test]
-fn a_rule_taken_out_during_the_run_is_recorded_undone_and_marked() {
-    let scenario = Scenario::new(read("[]").scenario.algorithm);
-    let mut player = Player::new(Recording::new(scenario)).expect("it opens");
+fn disabling_a_rule_mid_run_is_recorded_and_can_be_undone() {
+    let scenario = Scenario::new(parse_without("[]").scenario.algorithm);
+    let mut player = Player::new(Recording::new(scenario)).expect("a valid scenario");
     player.advance(SECOND);
-    let takes_out = Fault::Tune(Scope::Protocol, WITHOUT, Value::Count(0b100));
-    assert_eq!(player.intervene(takes_out.clone()).refused, None);
-    assert_eq!(player.recording().taken_out(), ["no_log_check"]);
-    let document = write_document(player.recording());
+    let disable = Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(0b100));
+    assert_eq!(player.apply_action(disable.clone()).rejection, None);
+    assert_eq!(player.recording().disabled_rules(), ["no_log_check"]);
+    let document = format_scenario_json(player.recording());
     assert!(document.contains("\"tune\":{\"without\":[\"no_log_check\"]}"), "{document}");
-    assert_eq!(read_document(&document).expect("it reads").interventions[0].fault, takes_out);
-    assert_eq!(player.sim().kernel().taken_out, 0b100);
+    assert_eq!(parse_scenario(&document).expect("valid input").actions[0].fault, disable);
+    assert_eq!(player.sim().kernel().disabled_rules, 0b100);
     player.undo();
-    assert_eq!(player.sim().kernel().taken_out, 0);
-    let unknown = Fault::Tune(Scope::Protocol, WITHOUT, Value::Count(1 << 40));
-    assert!(player.intervene(unknown).refused.is_some());
+    assert_eq!(player.sim().kernel().disabled_rules, 0);
+    let unknown = Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(1 << 40));
+    assert!(player.apply_action(unknown).rejection.is_some());
 }

@@ -1,112 +1,122 @@
-//! Golden traces of Bully, Paxos, a lease and an appointed leader: short runs told line by line, for people to read and for machines to compare.
+//! Golden traces of short Bully, Paxos, lease and Kafka runs, with one sentence per event.
 
-use crate::files::same_as_file;
-use crate::story::{Story, ms, n};
-use conclave::protocols::appointed::{self, AppointedSettings};
+use crate::files::assert_golden;
+use crate::story::{TestCluster, ms, n};
+use conclave::protocols::appointed::{self, KafkaSettings};
 use conclave::protocols::bully::{Bully, BullySettings};
 use conclave::protocols::lease::{self, LeaseSettings};
 use conclave::protocols::paxos::{Mode, Paxos, PaxosSettings};
-use conclave::sim::event::What;
-use conclave::sim::place::Place;
+use conclave::sim::event::EventKind;
+use conclave::sim::place::ProcessId;
 use conclave::sim::protocol::Protocol;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::HOUR;
-use conclave::words::event_line::event_line;
+use conclave::words::event_line::describe_event;
 use conclave::words::lookup::Words;
 
-/// Everything but heartbeats, in sentences, with the rule or the reason.
-fn trace<P: Protocol>(family: &str, story: &Story<P>) -> String {
-    let words = Words::of(family);
+/// Describes every event except heartbeats, followed by its reason or rule.
+fn format_trace<P: Protocol>(protocol: &str, cluster: &TestCluster<P>) -> String {
+    let words = Words::for_algorithm(protocol);
     let mut lines = String::new();
-    for event in story.world.history().events() {
-        let kinds = story.world.kinds();
-        let kind = match event.what {
-            What::Sent { message, .. } | What::Delivered { message } | What::Lost { message, .. } => {
+    for event in cluster.world.history().events() {
+        let kinds = cluster.world.message_kinds();
+        let kind = match event.kind {
+            EventKind::Sent { message, .. } | EventKind::Delivered { message } | EventKind::Lost { message, .. } => {
                 kinds[usize::from(message.kind)].id
             }
-            What::TimerFired { timer } => story.world.timer_names()[usize::from(timer)],
+            EventKind::TimerFired { timer } => cluster.world.timer_names()[usize::from(timer)],
             _ => "",
         };
         if kind.starts_with("heartbeat") {
             continue;
         }
-        let text = event_line(&words, &story.world, event).text;
-        let why = match (event.rule, event.reason) {
+        let text = describe_event(&words, &cluster.world, event).text;
+        let annotation = match (event.rule, event.reason) {
             (_, Some(reason)) => format!("  [{}]", words.name("reason", reason.0)),
             (Some(rule), None) => format!("  [{rule}]"),
             (None, None) => String::new(),
         };
-        let (whole, part) = (event.at / 1_000, event.at % 1_000);
-        lines += &format!("{whole:>6}.{part:03} ms  {text}{why}\n");
+        let (millis, micros) = (event.at / 1_000, event.at % 1_000);
+        lines += &format!("{millis:>6}.{micros:03} ms  {text}{annotation}\n");
     }
     lines
 }
 
 #[track_caller]
-fn matches_golden<P: Protocol>(name: &str, family: &str, story: &Story<P>) {
-    same_as_file(&format!("tests/golden/{name}.txt"), &trace(family, story));
+fn assert_trace<P: Protocol>(name: &str, protocol: &str, cluster: &TestCluster<P>) {
+    assert_golden(&format!("tests/golden/{name}.txt"), &format_trace(protocol, cluster));
 }
 
-fn patient() -> BullySettings {
-    BullySettings { silence: HOUR, ..BullySettings::default() }
+fn no_failure_detection() -> BullySettings {
+    BullySettings { silence_timeout: HOUR, ..BullySettings::default() }
 }
 
 #[test]
-fn bully_cascade_and_comeback() {
-    let mut story: Story<Bully> = Story::new(4, patient());
-    story.run(ms(500)).crash(n(4)).run(ms(100)).hup(n(1)).run(ms(400)).restart(n(4)).run(ms(300));
-    matches_golden("bully_cascade_and_comeback", "bully", &story);
+fn bully_election_cascade_and_restart() {
+    let mut cluster: TestCluster<Bully> = TestCluster::new(4, no_failure_detection());
+    cluster
+        .run_for(ms(500))
+        .crash(n(4))
+        .run_for(ms(100))
+        .time_out(n(1))
+        .run_for(ms(400))
+        .restart(n(4))
+        .run_for(ms(300));
+    assert_trace("bully_cascade_and_comeback", "bully", &cluster);
 }
 
 #[test]
 fn bully_split_brain() {
-    let mut story: Story<Bully> = Story::new(3, BullySettings::default());
-    story.run(ms(500)).partition(&[&[1, 2], &[3]]).run(ms(700)).heal().run(ms(200));
-    matches_golden("bully_split_brain", "bully", &story);
+    let mut cluster: TestCluster<Bully> = TestCluster::new(3, BullySettings::default());
+    cluster.run_for(ms(500)).partition(&[&[1, 2], &[3]]).run_for(ms(700)).heal().run_for(ms(200));
+    assert_trace("bully_split_brain", "bully", &cluster);
 }
 
 #[test]
 fn paxos_clean_round() {
-    let mut story: Story<Paxos> = Story::new(3, PaxosSettings { mode: Mode::Single, ..PaxosSettings::default() });
-    story.request(n(1), "v").run(ms(200));
-    matches_golden("paxos_clean_round", "paxos", &story);
+    let mut cluster: TestCluster<Paxos> =
+        TestCluster::new(3, PaxosSettings { mode: Mode::SingleDecree, ..PaxosSettings::default() });
+    cluster.request(n(1), "v").run_for(ms(200));
+    assert_trace("paxos_clean_round", "paxos", &cluster);
 }
 
 #[test]
-fn paxos_duel_and_back_off() {
-    let mut story: Story<Paxos> = Story::new(3, PaxosSettings { mode: Mode::Single, ..PaxosSettings::default() });
-    story.request(n(1), "v").run(ms(15)).request(n(3), "w").run(ms(400));
-    matches_golden("paxos_duel_and_back_off", "paxos", &story);
+fn paxos_dueling_proposers_back_off() {
+    let mut cluster: TestCluster<Paxos> =
+        TestCluster::new(3, PaxosSettings { mode: Mode::SingleDecree, ..PaxosSettings::default() });
+    cluster.request(n(1), "v").run_for(ms(15)).request(n(3), "w").run_for(ms(400));
+    assert_trace("paxos_duel_and_back_off", "paxos", &cluster);
 }
 
 #[test]
-fn paxos_new_leader_adopts() {
-    let hasty = PaxosSettings { window: ms(300), slack: 0, ..PaxosSettings::default() };
-    let mut story: Story<Paxos> =
-        Story::with(3, PaxosSettings::default(), |opening| opening.own_settings = vec![(n(1), hasty)]);
-    story.run(ms(500)).request(n(1), "v").run(ms(15)).crash(n(1));
-    story.until_elected();
-    story.run(ms(200));
-    matches_golden("paxos_new_leader_adopts", "paxos", &story);
+fn paxos_new_leader_adopts_the_accepted_value() {
+    let short_timeout = PaxosSettings { leader_timeout: ms(300), jitter: 0, ..PaxosSettings::default() };
+    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(3, PaxosSettings::default(), |config| {
+        config.setting_overrides = vec![(n(1), short_timeout)]
+    });
+    cluster.run_for(ms(500)).request(n(1), "v").run_for(ms(15)).crash(n(1));
+    cluster.wait_for_leader();
+    cluster.run_for(ms(200));
+    assert_trace("paxos_new_leader_adopts", "paxos", &cluster);
 }
 
 #[test]
-fn lease_runs_out_and_is_taken() {
-    let settings = LeaseSettings { jitter: 30, ..LeaseSettings::quick() };
-    let mut story: Story<lease::Process> = Story::new(3, settings);
-    let holder = story.until_elected();
-    story.run(ms(500)).crash(holder);
-    story.until_elected();
-    story.run(ms(200));
-    matches_golden("lease_runs_out_and_is_taken", "lease", &story);
+fn lease_expires_and_is_acquired() {
+    let settings = LeaseSettings { jitter_percent: 30, ..LeaseSettings::quick() };
+    let mut cluster: TestCluster<lease::Process> = TestCluster::new(3, settings);
+    let holder = cluster.wait_for_leader();
+    cluster.run_for(ms(500)).crash(holder);
+    cluster.wait_for_leader();
+    cluster.run_for(ms(200));
+    assert_trace("lease_runs_out_and_is_taken", "lease", &cluster);
 }
 
 #[test]
-fn appointed_leader_is_replaced_and_truncates() {
-    let mut story: Story<appointed::Process> = Story::new(3, AppointedSettings::quick());
-    story.until_elected();
-    story.request(n(1), "a").run(ms(500)).isolate(n(1)).request(n(1), "alone");
-    story.until("the next one is appointed", |story| story.leaders().contains(&n(2)));
-    story.request(n(2), "b").run(ms(500)).heal().run(ms(700)).crash(Place::Server(1)).run(ms(100));
-    matches_golden("appointed_leader_is_replaced_and_truncates", "appointed", &story);
+fn kafka_leader_is_replaced_and_truncates_its_log() {
+    let mut cluster: TestCluster<appointed::Process> = TestCluster::new(3, KafkaSettings::quick());
+    cluster.wait_for_leader();
+    cluster.request(n(1), "a").run_for(ms(500)).isolate(n(1)).request(n(1), "alone");
+    cluster.step_until("N2 becomes leader", |cluster| cluster.leaders().contains(&n(2)));
+    cluster.request(n(2), "b").run_for(ms(500)).heal().run_for(ms(700)).crash(ProcessId::Server(1)).run_for(ms(100));
+    assert_trace("appointed_leader_is_replaced_and_truncates", "appointed", &cluster);
 }

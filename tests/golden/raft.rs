@@ -1,90 +1,97 @@
-//! The runs of Raft that must never change: seeds, faults and lengths.
+//! The Raft runs behind the golden histories. Their seeds, faults and durations must never change.
 
-use super::written::written;
+use super::written::format_history;
 use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::fault::{By, Fault, Waking, Who};
-use conclave::sim::members::Step;
+use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
+use conclave::sim::members::MembershipChange;
 use conclave::sim::node_set::NodeSet;
-use conclave::sim::place::Place;
-use conclave::sim::request::Word;
+use conclave::sim::place::ProcessId;
+use conclave::sim::request::ShortText;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::{Opening, World};
+use conclave::sim::world::{World, WorldConfig};
 
-fn n(number: u8) -> Who {
-    Who::At(Place::Node(number))
+fn n(number: u8) -> Target {
+    Target::Process(ProcessId::Node(number))
 }
 
-/// Plays a run: acts at times in milliseconds, then on until the end.
-fn played(nodes: u8, settings: Settings, change: fn(&mut Opening<Raft>), acts: &[(u64, Fault)], end: u64) -> String {
-    let mut opening = Opening::<Raft>::new(nodes, 7, settings);
-    change(&mut opening);
-    let mut world = World::new(opening);
-    world.keep_history(1 << 16);
-    // The very first events, before the history was switched on, are the same in all: every server starts.
-    for (at, fault) in acts {
-        world.run_until(*at * MILLISECOND);
-        world.inject(By::Script, fault);
+/// Injects each action at its time in milliseconds, runs until `end_ms`, and returns the formatted history.
+fn run_history(
+    nodes: u8,
+    settings: Settings,
+    configure: fn(&mut WorldConfig<Raft>),
+    actions: &[(u64, Fault)],
+    end_ms: u64,
+) -> String {
+    let mut config = WorldConfig::<Raft>::new(nodes, 7, settings);
+    configure(&mut config);
+    let mut world = World::new(config);
+    world.enable_history(1 << 16);
+    // The history omits the server start events, which are the same in every run.
+    for (at_ms, fault) in actions {
+        world.run_until(*at_ms * MILLISECOND);
+        world.inject(Initiator::Script, fault);
     }
-    let end: Micros = end * MILLISECOND;
+    let end: Micros = end_ms * MILLISECOND;
     world.run_until(end);
-    written(&world)
+    format_history(&world)
 }
 
-fn as_it_is(_: &mut Opening<Raft>) {}
+fn default_config(_: &mut WorldConfig<Raft>) {}
 
-/// A cold start; the leader dies, another takes over, the first comes back.
-pub fn fail_over() -> String {
-    let write = Fault::Request(Word::new("x").unwrap_or_default(), Who::Leader);
-    let acts =
-        [(400, write), (500, Fault::Crash(Who::Leader)), (900, Fault::Restart(n(1))), (901, Fault::Restart(n(2)))];
-    played(3, Settings::paper(), as_it_is, &acts, 1_100)
+/// After a cold start, the leader crashes, another server takes over, and the old leader restarts.
+pub fn failover() -> String {
+    let write = Fault::Write(ShortText::new("x").unwrap_or_default(), Target::Leader);
+    let actions =
+        [(400, write), (500, Fault::Crash(Target::Leader)), (900, Fault::Restart(n(1))), (901, Fault::Restart(n(2)))];
+    run_history(3, Settings::paper(), default_config, &actions, 1_100)
 }
 
-/// The leader is cut off with a minority, writes in vain, and is put right when the network heals.
+/// The leader is partitioned into a minority, and its uncommitted write is overwritten after the network heals.
 pub fn partition() -> String {
-    let write = |word: &str| Word::new(word).unwrap_or_default();
-    let acts = [
-        (400, Fault::Partition(vec![vec![Who::Leader], vec![n(1), n(2), n(3)]])),
-        (401, Fault::Request(write("lost"), Who::Leader)),
-        (750, Fault::Request(write("kept"), Who::Leader)),
+    let text = |value: &str| ShortText::new(value).unwrap_or_default();
+    let actions = [
+        (400, Fault::Partition(vec![vec![Target::Leader], vec![n(1), n(2), n(3)]])),
+        (401, Fault::Write(text("lost"), Target::Leader)),
+        (750, Fault::Write(text("kept"), Target::Leader)),
         (850, Fault::Heal),
     ];
     let settings = Settings { pre_vote: true, check_quorum: true, ..Settings::paper() };
-    played(3, settings, as_it_is, &acts, 1_100)
+    run_history(3, settings, default_config, &actions, 1_100)
 }
 
-/// Three servers vote and two may join: one does, two are replaced by way of both majorities, and the leader removes itself.
-pub fn members() -> String {
-    let acts = [
-        (400, Fault::Member(Step::Add, n(4), Who::Leader)),
-        (500, Fault::Voters(Step::Replace, NodeSet::from_bits(0b11001), Who::Leader)),
-        (650, Fault::Member(Step::Remove, Who::Leader, Who::Leader)),
+/// Starts with three voters of five servers. One is added, joint consensus replaces two, and the leader removes itself.
+pub fn membership_changes() -> String {
+    let actions = [
+        (400, Fault::ChangeMember(MembershipChange::Add, n(4), Target::Leader)),
+        (500, Fault::SetVoters(MembershipChange::Replace, NodeSet::from_bits(0b11001), Target::Leader)),
+        (650, Fault::ChangeMember(MembershipChange::Remove, Target::Leader, Target::Leader)),
     ];
-    played(5, Settings { members: 3, ..Settings::paper() }, as_it_is, &acts, 1_100)
+    run_history(5, Settings { members: 3, ..Settings::paper() }, default_config, &actions, 1_100)
 }
 
-/// A leader freezes and wakes: its timers first, then its inbox.
+/// The leader is paused and then resumed. Each node has a different resume order.
 pub fn pauses() -> String {
-    let acts = [
-        (400, Fault::Pause(Who::Leader)),
-        (900, Fault::Resume(n(1), Waking::TimersFirst)),
-        (901, Fault::Resume(n(2), Waking::InboxFirst)),
-        (902, Fault::Resume(n(3), Waking::Either)),
+    let actions = [
+        (400, Fault::Pause(Target::Leader)),
+        (900, Fault::Resume(n(1), ResumeOrder::TimersFirst)),
+        (901, Fault::Resume(n(2), ResumeOrder::InboxFirst)),
+        (902, Fault::Resume(n(3), ResumeOrder::Random)),
     ];
-    played(3, Settings::paper(), as_it_is, &acts, 1_100)
+    run_history(3, Settings::paper(), default_config, &actions, 1_100)
 }
 
-/// Lost, doubled and late messages, slow disks, a clock that runs fast.
+/// Lost, duplicated and delayed messages, slow disks, random pauses and a fast clock.
 pub fn loss() -> String {
-    let change = |opening: &mut Opening<Raft>| {
-        opening.wires.loss = 100_000;
-        opening.wires.duplicate = 100_000;
-        opening.wires.tail_chance = 50_000;
-        opening.wires.disk = (MILLISECOND, 8 * MILLISECOND);
-        opening.pauses.every = 600 * MILLISECOND;
+    let configure = |config: &mut WorldConfig<Raft>| {
+        config.network.loss = 100_000;
+        config.network.duplicate = 100_000;
+        config.network.tail_probability = 50_000;
+        config.network.disk_latency = (MILLISECOND, 8 * MILLISECOND);
+        config.pauses.interval = 600 * MILLISECOND;
     };
-    let write = Fault::Request(Word::new("x").unwrap_or_default(), Who::Leader);
-    let acts = [(1, Fault::Drift(n(2), 200_000)), (600, write), (610, Fault::Read(Word::default(), Who::Leader))];
-    played(3, Settings::paper(), change, &acts, 1_200)
+    let write = Fault::Write(ShortText::new("x").unwrap_or_default(), Target::Leader);
+    let actions =
+        [(1, Fault::Drift(n(2), 200_000)), (600, write), (610, Fault::Read(ShortText::default(), Target::Leader))];
+    run_history(3, Settings::paper(), configure, &actions, 1_200)
 }

@@ -1,19 +1,18 @@
-//! A history written down, one event per line, for people and for comparison. What happened in the course of a step
-//! is indented below what began it.
+//! Formats a history as text, one event per line. Events within a step are indented below the event that started it.
 
-use conclave::sim::event::{Event, Loss, MessageRef, What};
-use conclave::sim::fault::{By, Fault};
-use conclave::sim::message::{ABSENT, Kind};
-use conclave::sim::request::{Answer, Word};
+use conclave::sim::event::{Event, EventKind, LossReason, MessageRef};
+use conclave::sim::fault::{Fault, Initiator};
+use conclave::sim::message::{ABSENT, MessageKind};
+use conclave::sim::request::{Response, ShortText};
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::Micros;
 use std::fmt::Write;
 
-pub fn written(world: &dyn Simulation) -> String {
+pub fn format_history(world: &dyn Simulation) -> String {
     let mut text = String::new();
     for event in world.history().events() {
-        let indent = if event.leads_step { "" } else { "  " };
-        let _ = write!(text, "{}  {indent}{} {}", time(event.at), event.place, what(event, world));
+        let indent = if event.starts_step { "" } else { "  " };
+        let _ = write!(text, "{}  {indent}{} {}", format_time(event.at), event.process, format_event(event, world));
         if let Some(rule) = event.rule {
             let _ = write!(text, "  [{rule}]");
         }
@@ -26,74 +25,78 @@ pub fn written(world: &dyn Simulation) -> String {
     text
 }
 
-/// Milliseconds with three places.
-fn time(at: Micros) -> String {
+/// Formats a time as milliseconds with three decimals.
+fn format_time(at: Micros) -> String {
     format!("{:>5}.{:03}", at / 1_000, at % 1_000)
 }
 
-fn what(event: &Event, world: &dyn Simulation) -> String {
-    let name = |message: &MessageRef| described(message, world.kinds());
+fn format_event(event: &Event, world: &dyn Simulation) -> String {
+    let name = |message: &MessageRef| format_message(message, world.message_kinds());
     let timer = |timer: u8| world.timer_names()[usize::from(timer)];
-    match event.what {
-        What::Booted { life } => format!("starts, life {life}"),
-        What::Crashed => "crashes".into(),
-        What::Wiped => "loses its disk".into(),
-        What::Paused { by_chance } => if by_chance { "freezes by chance" } else { "freezes" }.into(),
-        What::Resumed { timers_first } => {
+    match event.kind {
+        EventKind::Started { incarnation } => format!("starts, life {incarnation}"),
+        EventKind::Crashed => "crashes".into(),
+        EventKind::Wiped => "loses its disk".into(),
+        EventKind::Paused { random: is_random } => if is_random { "freezes by chance" } else { "freezes" }.into(),
+        EventKind::Resumed { timers_first } => {
             if timers_first { "wakes, timers first" } else { "wakes, inbox first" }.into()
         }
-        What::Sent { message, arrives: Some(at), .. } => {
-            format!("sends {} to {}, arrives {}", name(&message), message.to, time(at).trim_start())
+        EventKind::Sent { message, arrives_at: Some(at), .. } => {
+            format!("sends {} to {}, arrives {}", name(&message), message.to, format_time(at).trim_start())
         }
-        What::Sent { message, lost, .. } => format!("sends {} to {}, {}", name(&message), message.to, fate(lost)),
-        What::Delivered { message } => format!("gets {} from {}", name(&message), message.from),
-        What::Waits { message } => format!("frozen, {} from {} waits", name(&message), message.from),
-        What::Lost { message, why } => format!("{} from {} {}", name(&message), message.from, fate(Some(why))),
-        What::TimerFired { timer: fired } => format!("timer {} runs out", timer(fired)),
-        What::Saved { ticket } => format!("write {ticket} is durable"),
-        What::LinkChanged { peer, up } => format!("connection to {peer} {}", if up { "up" } else { "down" }),
-        What::Became(standing) => {
-            let reign = standing.reign.map_or("-".to_string(), |reign| reign.to_string());
-            let follows = standing.follows.map_or("nobody".to_string(), |place| place.to_string());
-            format!("is {} in reign {reign}, follows {follows}", standing.title)
+        EventKind::Sent { message, loss: lost, .. } => {
+            format!("sends {} to {}, {}", name(&message), message.to, format_loss(lost))
         }
-        What::Told(note) => format!("tells {} {:?}", note.id, note.numbers),
-        What::Asked { id, read, value } => {
+        EventKind::Delivered { message } => format!("gets {} from {}", name(&message), message.from),
+        EventKind::Queued { message } => format!("frozen, {} from {} waits", name(&message), message.from),
+        EventKind::Lost { message, reason } => {
+            format!("{} from {} {}", name(&message), message.from, format_loss(Some(reason)))
+        }
+        EventKind::TimerFired { timer: fired } => format!("timer {} runs out", timer(fired)),
+        EventKind::Persisted { write_id } => format!("write {write_id} is durable"),
+        EventKind::LinkChanged { peer, up } => format!("connection to {peer} {}", if up { "up" } else { "down" }),
+        EventKind::RoleChanged(role_state) => {
+            let term = role_state.term.map_or("-".to_string(), |term| term.to_string());
+            let follows = role_state.leader.map_or("nobody".to_string(), |process| process.to_string());
+            format!("is {} in reign {term}, follows {follows}", role_state.label_id)
+        }
+        EventKind::Note(note) => format!("tells {} {:?}", note.id, note.numbers),
+        EventKind::ClientRequest { id, is_read: read, value } => {
             let verb = if read { "to read" } else { "to write" };
-            format!("is asked {verb} \"{}\", request {id}", Word::from_number(value))
+            format!("is asked {verb} \"{}\", request {id}", ShortText::from_u64(value))
         }
-        What::Answered { id, answer } => match answer {
-            Answer::Written { index } => format!("answers request {id}: written at {index}"),
-            Answer::Read { as_of } => format!("answers request {id}: read as of {as_of}"),
-            Answer::Refused(why) => format!("answers request {id}: refused, {why}"),
-            Answer::Unknown(why) => format!("answers request {id}: unknown, {why}"),
+        EventKind::ClientResponse { id, response } => match response {
+            Response::Written { index } => format!("answers request {id}: written at {index}"),
+            Response::Read { as_of } => format!("answers request {id}: read as of {as_of}"),
+            Response::Rejected(reason) => format!("answers request {id}: refused, {reason}"),
+            Response::Unknown(reason) => format!("answers request {id}: unknown, {reason}"),
         },
-        What::Acted { act } => {
-            let act = &world.history().acts[act as usize];
-            let by = if act.by == By::Script { "script" } else { "visitor" };
-            match &act.fault {
-                Fault::Request(word, who) => format!("{by}: write \"{word}\" at {who:?}"),
-                fault => format!("{by}: {fault:?}"),
+        EventKind::Action { index: action } => {
+            let action = &world.history().actions[action as usize];
+            let initiator = if action.initiator == Initiator::Script { "script" } else { "visitor" };
+            match &action.fault {
+                Fault::Write(value, target) => format!("{initiator}: write \"{value}\" at {target:?}"),
+                fault => format!("{initiator}: {fault:?}"),
             }
         }
         ref other => format!("{other:?}"),
     }
 }
 
-fn described(message: &MessageRef, kinds: &[Kind]) -> String {
+fn format_message(message: &MessageRef, kinds: &[MessageKind]) -> String {
     let Some(kind) = kinds.get(usize::from(message.kind)) else { return format!("kind {}", message.kind) };
-    let facts = kind.fields.iter().zip(message.facts).filter(|&(_, fact)| fact != ABSENT);
-    let facts: Vec<String> = facts.map(|(field, fact)| format!("{field} {fact}")).collect();
-    format!("{}({})", kind.id, facts.join(", "))
+    let fields = kind.fields.iter().zip(message.values).filter(|&(_, value)| value != ABSENT);
+    let fields: Vec<String> = fields.map(|(field, value)| format!("{field} {value}")).collect();
+    format!("{}({})", kind.id, fields.join(", "))
 }
 
-fn fate(lost: Option<Loss>) -> &'static str {
+fn format_loss(lost: Option<LossReason>) -> &'static str {
     match lost {
-        Some(Loss::Cut) => "lost: the link is cut",
-        Some(Loss::Chance) => "lost by chance",
-        Some(Loss::Dropped) => "dropped",
-        Some(Loss::ReceiverDown) => "lost: the receiver is down",
-        Some(Loss::ConnectionBroke) => "lost: the connection broke",
+        Some(LossReason::LinkCut) => "lost: the link is cut",
+        Some(LossReason::Random) => "lost by chance",
+        Some(LossReason::Dropped) => "dropped",
+        Some(LossReason::ReceiverDown) => "lost: the receiver is down",
+        Some(LossReason::ConnectionReset) => "lost: the connection broke",
         None => "waits for the connection",
     }
 }

@@ -1,49 +1,49 @@
-//! The runs of Zab and of the ZooKeeper recipe that must never change.
+//! The Zab and ZooKeeper recipe runs behind the golden histories. They must never change.
 
-use super::written::written;
+use super::written::format_history;
 use conclave::protocols::zab::{Zab, ZabSettings};
 use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{By, Fault, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Initiator, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::protocol::Protocol;
-use conclave::sim::request::Word;
+use conclave::sim::request::ShortText;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::{Opening, World};
+use conclave::sim::world::{World, WorldConfig};
 
-fn n(number: u8) -> Who {
-    Who::At(Place::Node(number))
+fn n(number: u8) -> Target {
+    Target::Process(ProcessId::Node(number))
 }
 
-fn played<P: Protocol>(nodes: u8, settings: P::Settings, acts: &[(u64, Fault)], end: u64) -> String {
-    let mut world = World::new(Opening::<P>::new(nodes, 7, settings));
-    world.keep_history(1 << 16);
-    for (at, fault) in acts {
-        world.run_until(*at * MILLISECOND);
-        world.inject(By::Script, fault);
+fn run_history<P: Protocol>(nodes: u8, settings: P::Settings, actions: &[(u64, Fault)], end_ms: u64) -> String {
+    let mut world = World::new(WorldConfig::<P>::new(nodes, 7, settings));
+    world.enable_history(1 << 16);
+    for (at_ms, fault) in actions {
+        world.run_until(*at_ms * MILLISECOND);
+        world.inject(Initiator::Script, fault);
     }
-    world.run_until(end * MILLISECOND);
-    written(&world)
+    world.run_until(end_ms * MILLISECOND);
+    format_history(&world)
 }
 
-fn word(text: &str) -> Word {
-    Word::new(text).expect("at most eight bytes")
+fn value(text: &str) -> ShortText {
+    ShortText::new(text).expect("at most eight bytes")
 }
 
-/// Three servers elect, write, lose their leader with a transaction of its own, elect again; it comes back.
-pub fn zab_fail_over() -> String {
-    let acts = [
-        (1_000, Fault::Request(word("a"), n(1))),
+/// The leader of three servers crashes with an unreplicated transaction, and restarts after a new leader is elected.
+pub fn zab_failover() -> String {
+    let actions = [
+        (1_000, Fault::Write(value("a"), n(1))),
         (1_200, Fault::Isolate(n(3))),
-        (1_210, Fault::Request(word("alone"), n(3))),
+        (1_210, Fault::Write(value("alone"), n(3))),
         (1_250, Fault::Crash(n(3))),
         (1_260, Fault::Heal),
         (3_500, Fault::Restart(n(3))),
     ];
-    played::<Zab>(3, ZabSettings::quick(), &acts, 4_500)
+    run_history::<Zab>(3, ZabSettings::quick(), &actions, 4_500)
 }
 
-/// Three contenders queue; the leader dies, its session expires, the next one leads.
-pub fn recipe_fail_over() -> String {
-    played::<Process>(3, RecipeSettings::quick(), &[(2_000, Fault::Crash(n(1)))], 4_500)
+/// Three clients queue up. The leader crashes, its session expires, and the next client takes over.
+pub fn recipe_failover() -> String {
+    run_history::<Process>(3, RecipeSettings::quick(), &[(2_000, Fault::Crash(n(1)))], 4_500)
 }

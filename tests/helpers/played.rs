@@ -1,76 +1,76 @@
-//! Documents played to a moment, and what the summary says then: what `conclave-cli run` prints.
-#![allow(dead_code, reason = "not every test asks for everything")]
+//! Plays a scenario file and queries the JSON summary that `conclave-cli run` would print.
+#![allow(dead_code, reason = "not every test uses every helper")]
 
-use conclave::playback::director::Director;
+use conclave::playback::director::Scheduler;
 use conclave::playback::runner;
-use conclave::share::document::read_document;
-use conclave::share::json::line::line;
+use conclave::share::document::parse_scenario;
+use conclave::share::json::line::to_json_line;
 use conclave::share::json::reader::{self, Json, Value};
 use conclave::share::summary;
 use conclave::sim::time::{MILLISECOND, Micros};
 
-/// The summary of a document at this moment.
-pub struct Summary(Json);
+/// The JSON summary of a run.
+pub struct SummaryJson(Json);
 
-pub fn play(document: &str, until_ms: Micros) -> Summary {
-    let recording = read_document(document).unwrap_or_else(|problems| panic!("{document}\n{problems:?}"));
-    let mut world = recording.scenario.open().expect("opens");
+pub fn play(document: &str, until_ms: Micros) -> SummaryJson {
+    let recording = parse_scenario(document).unwrap_or_else(|problems| panic!("{document}\n{problems:?}"));
+    let mut world = recording.scenario.open().expect("valid scenario");
     let until = until_ms * MILLISECOND;
-    runner::run(world.as_mut(), &mut Director::new(&recording), &recording.interventions, until, |_| true);
-    let summary = summary::Summary::of(world.as_ref(), recording.scenario.algorithm, Some(0));
-    Summary(reader::read(&line(&summary)).expect("the summary is JSON"))
+    runner::run(world.as_mut(), &mut Scheduler::new(&recording), &recording.actions, until, |_| true);
+    let summary = summary::RunSummary::new(world.as_ref(), recording.scenario.algorithm, Some(0));
+    SummaryJson(reader::parse(&to_json_line(&summary)).expect("the summary is JSON"))
 }
 
-impl Summary {
-    /// What stands at a path such as `nodes.0.role`, as text; what is not there is nothing.
-    pub fn at(&self, path: &str) -> String {
-        let mut here = Some(&self.0);
+impl SummaryJson {
+    /// The value at a path such as `nodes.0.role`, as text. Empty if the path does not exist.
+    pub fn get(&self, path: &str) -> String {
+        let mut current = Some(&self.0);
         for name in path.split('.') {
-            here = here.and_then(|json| match &json.value {
+            current = current.and_then(|json| match &json.value {
                 Value::List(items) => name.parse::<usize>().ok().and_then(|index| items.get(index)),
                 _ => json.member(name).map(|member| &member.json),
             });
         }
-        here.map_or_else(String::new, text)
+        current.map_or_else(String::new, to_text)
     }
 
-    /// The number at a path; 0 where there is none.
+    /// The number at `path`, or 0 if there is none.
     pub fn number(&self, path: &str) -> u64 {
-        self.at(path).parse().unwrap_or(0)
+        self.get(path).parse().unwrap_or(0)
     }
 
-    /// How often a message of this kind was sent.
-    pub fn sent(&self, kind: &str) -> u64 {
-        self.at(&format!("messages.{kind}.sent")).parse().unwrap_or(0)
+    /// How many messages of this kind were sent.
+    pub fn sent_count(&self, kind: &str) -> u64 {
+        self.get(&format!("messages.{kind}.sent")).parse().unwrap_or(0)
     }
 
-    /// The nodes with this role, by number.
-    pub fn with_role(&self, role: &str) -> Vec<u64> {
-        let roles = (0..25).map(|index| (index + 1, self.at(&format!("nodes.{index}.role"))));
-        roles.filter(|(_, its)| its == role).map(|(number, _)| number).collect()
+    /// The numbers of the nodes that have this role.
+    pub fn nodes_with_role(&self, role: &str) -> Vec<u64> {
+        let roles = (0..25).map(|index| (index + 1, self.get(&format!("nodes.{index}.role"))));
+        roles.filter(|(_, actual)| actual == role).map(|(number, _)| number).collect()
     }
 
-    /// All who led, in the order in which they began.
-    pub fn reigned(&self) -> Vec<u64> {
-        (0..40).map_while(|index| self.at(&format!("leaders.{index}.node")).parse().ok()).collect()
+    /// The node number of each leader, in order of election.
+    pub fn leader_history(&self) -> Vec<u64> {
+        (0..40).map_while(|index| self.get(&format!("leaders.{index}.node")).parse().ok()).collect()
     }
 
-    pub fn node(&self, number: u64, fact: &str) -> String {
-        self.at(&format!("nodes.{}.{fact}", number - 1))
+    pub fn node_field(&self, number: u64, field: &str) -> String {
+        self.get(&format!("nodes.{}.{field}", number - 1))
     }
 
-    pub fn keeps_its_promises(&self) -> &Summary {
-        assert_eq!(self.at("broken"), "");
+    pub fn assert_no_violations(&self) -> &SummaryJson {
+        assert_eq!(self.get("broken"), "");
         self
     }
 }
 
-fn text(json: &Json) -> String {
+fn to_text(json: &Json) -> String {
     match &json.value {
         Value::Null => "null".into(),
-        Value::Flag(flag) => flag.to_string(),
-        Value::Number(text) | Value::Text(text) => text.clone(),
-        Value::List(items) => items.iter().map(text).collect::<Vec<String>>().join(" "),
-        Value::Map(members) => members.iter().map(|member| text(&member.json)).collect::<Vec<String>>().join(" "),
+        Value::Bool(flag) => flag.to_string(),
+        Value::Number(text) | Value::String(text) => text.clone(),
+        Value::List(items) => items.iter().map(to_text).collect::<Vec<String>>().join(" "),
+        Value::Map(members) => members.iter().map(|member| to_text(&member.json)).collect::<Vec<String>>().join(" "),
     }
 }

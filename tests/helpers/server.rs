@@ -1,201 +1,203 @@
-//! One Raft server on a workbench: it is handed messages, and what it asks for is written down. Its disk is instant
-//! unless it is told to lag.
+//! Drives a single Raft server without a world and records its effects. Disk writes complete immediately unless
+//! `delay_writes` is called.
 #![allow(dead_code)]
 
 use conclave::protocols::raft::{
-    Append, AppendReply, Ballot, Command, Disk, Entry, Log, Message, Raft, Record, Settings, Timer,
+    AppendEntries, AppendEntriesReply, Command, Disk, Entry, Log, Message, Raft, Record, RequestVote, Settings, Timer,
 };
 use conclave::sim::effects::{Effect, Effects};
-use conclave::sim::place::{Census, Place};
-use conclave::sim::protocol::{Disk as _, Protocol, Ticket, Timer as _};
-use conclave::sim::request::{Answer, Order, Request, RequestId};
+use conclave::sim::place::{ProcessId, Topology};
+use conclave::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
+use conclave::sim::request::{AdminCommand, Request, RequestId, Response};
 use conclave::sim::rng::Pcg;
 use std::collections::VecDeque;
 
-pub fn n(number: u8) -> Place {
-    Place::Node(number)
+pub fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
 }
 
-/// Entries of these terms.
+/// One no-op entry for each of `terms`.
 pub fn entries(terms: &[u64]) -> Vec<Entry> {
     terms.iter().map(|&term| Entry { term, command: Command::Noop }).collect()
 }
 
 pub fn disk(term: u64, vote: Option<u8>, terms: &[u64]) -> Disk {
-    Disk { term, vote: vote.map(n), log: Log::of(entries(terms)) }
+    Disk { term, vote: vote.map(n), log: Log::from_entries(entries(terms)) }
 }
 
-pub struct Server {
+pub struct RaftHarness {
     pub raft: Raft,
     pub disk: Disk,
     pub settings: Settings,
-    me: Place,
-    census: Census,
-    chance: Pcg,
-    running: u32,
-    tickets: u32,
-    lags: bool,
-    writes: VecDeque<(Ticket, Record)>,
-    held: Vec<(Ticket, Place, Message)>,
-    /// What left, oldest first.
-    pub sent: Vec<(Place, Message)>,
-    /// How often the election timer was started, and its last span.
+    me: ProcessId,
+    topology: Topology,
+    rng: Pcg,
+    running_timers: u32,
+    write_count: u32,
+    delays_writes: bool,
+    pending_writes: VecDeque<(WriteId, Record)>,
+    held: Vec<(WriteId, ProcessId, Message)>,
+    /// The messages sent, oldest first.
+    pub sent: Vec<(ProcessId, Message)>,
+    /// How many times the election timer was started.
     pub election_timer_starts: u32,
+    /// The duration that the election timer was last started with.
     pub election_timeout: u64,
-    pub answers: Vec<(RequestId, Answer)>,
+    pub responses: Vec<(RequestId, Response)>,
     pub reasons: Vec<&'static str>,
 }
 
-impl Server {
-    /// Server 1 of this many.
-    pub fn new(nodes: u8, settings: Settings, disk: Disk) -> Server {
-        Server::numbered(1, nodes, settings, disk)
+impl RaftHarness {
+    /// Boots server 1 in a cluster of `nodes` servers.
+    pub fn new(nodes: u8, settings: Settings, disk: Disk) -> RaftHarness {
+        RaftHarness::with_id(1, nodes, settings, disk)
     }
 
-    pub fn numbered(me: u8, nodes: u8, settings: Settings, disk: Disk) -> Server {
+    pub fn with_id(me: u8, nodes: u8, settings: Settings, disk: Disk) -> RaftHarness {
         let me = n(me);
-        let census = Census { nodes, servers: 0 };
-        let (mut chance, mut running, mut tickets, mut out) = (Pcg::new(7, 1), 0, 0, Vec::new());
-        let mut fx = Effects::outside(me, census, &settings, 0, &mut chance, &mut running, &mut tickets, &mut out);
-        let raft = Raft::boot(&disk, &mut fx);
-        let mut server = Server {
+        let topology = Topology { nodes, servers: 0 };
+        let (mut rng, mut running_timers, mut write_count, mut out) = (Pcg::new(7, 1), 0, 0, Vec::new());
+        let mut fx =
+            Effects::new(me, topology, &settings, 0, &mut rng, &mut running_timers, &mut write_count, &mut out);
+        let raft = Raft::on_start(&disk, &mut fx);
+        let mut harness = RaftHarness {
             raft,
             disk,
             settings,
             me,
-            census,
-            chance,
-            running,
-            tickets,
-            lags: false,
-            writes: VecDeque::new(),
+            topology,
+            rng,
+            running_timers,
+            write_count,
+            delays_writes: false,
+            pending_writes: VecDeque::new(),
             held: Vec::new(),
             sent: Vec::new(),
             election_timer_starts: 0,
             election_timeout: 0,
-            answers: Vec::new(),
+            responses: Vec::new(),
             reasons: Vec::new(),
         };
-        server.carry_out(out);
-        server.election_timer_starts = 0;
-        server
+        harness.apply_effects(out);
+        harness.election_timer_starts = 0;
+        harness
     }
 
-    /// From now on writes wait for [`Server::disk_finishes`].
-    pub fn let_disk_lag(&mut self) -> &mut Server {
-        self.lags = true;
+    /// Keeps future disk writes pending until `complete_writes` is called.
+    pub fn delay_writes(&mut self) -> &mut RaftHarness {
+        self.delays_writes = true;
         self
     }
 
-    pub fn disk_finishes(&mut self) -> &mut Server {
-        while let Some((ticket, record)) = self.writes.pop_front() {
-            self.saved(ticket, &record);
+    pub fn complete_writes(&mut self) -> &mut RaftHarness {
+        while let Some((write_id, record)) = self.pending_writes.pop_front() {
+            self.complete_write(write_id, &record);
         }
         self
     }
 
-    fn saved(&mut self, ticket: Ticket, record: &Record) {
+    fn complete_write(&mut self, write_id: WriteId, record: &Record) {
         self.disk.apply(record);
-        let free = |(held, _, _): &(Ticket, Place, Message)| *held <= ticket;
-        let (now, later): (Vec<_>, Vec<_>) = std::mem::take(&mut self.held).into_iter().partition(free);
+        let is_released = |(held, _, _): &(WriteId, ProcessId, Message)| *held <= write_id;
+        let (now, later): (Vec<_>, Vec<_>) = std::mem::take(&mut self.held).into_iter().partition(is_released);
         self.held = later;
         self.sent.extend(now.into_iter().map(|(_, to, message)| (to, message)));
-        self.tell(|raft, fx| raft.on_saved(ticket, fx));
+        self.dispatch(|raft, fx| raft.on_persisted(write_id, fx));
     }
 
-    fn tell(&mut self, handle: impl FnOnce(&mut Raft, &mut Effects<'_, Raft>)) {
+    fn dispatch(&mut self, handle: impl FnOnce(&mut Raft, &mut Effects<'_, Raft>)) {
         let mut out = Vec::new();
-        let mut fx = Effects::outside(
+        let mut fx = Effects::new(
             self.me,
-            self.census,
+            self.topology,
             &self.settings,
             0,
-            &mut self.chance,
-            &mut self.running,
-            &mut self.tickets,
+            &mut self.rng,
+            &mut self.running_timers,
+            &mut self.write_count,
             &mut out,
         );
         handle(&mut self.raft, &mut fx);
-        self.carry_out(out);
+        self.apply_effects(out);
     }
 
-    fn carry_out(&mut self, effects: Vec<Effect<Message, Record>>) {
-        let mut instant = Vec::new();
+    fn apply_effects(&mut self, effects: Vec<Effect<Message, Record>>) {
+        let mut completed = Vec::new();
         for effect in effects {
             match effect {
                 Effect::Send { to, message, after } => match after {
-                    Some(ticket) if self.writes.iter().any(|(pending, _)| *pending == ticket) => {
-                        self.held.push((ticket, to, message));
+                    Some(write_id) if self.pending_writes.iter().any(|(pending, _)| *pending == write_id) => {
+                        self.held.push((write_id, to, message));
                     }
                     _ => self.sent.push((to, message)),
                 },
-                Effect::SetTimer { timer, span } if timer == Timer::Election.number() => {
+                Effect::SetTimer { timer, duration } if timer == Timer::Election.number() => {
                     self.election_timer_starts += 1;
-                    self.election_timeout = span;
+                    self.election_timeout = duration;
                 }
-                Effect::Save { record, ticket } if self.lags => self.writes.push_back((ticket, record)),
-                Effect::Save { record, ticket } => instant.push((ticket, record)),
-                Effect::Answer(id, answer) => self.answers.push((id, answer)),
+                Effect::Persist { record, write_id } if self.delays_writes => {
+                    self.pending_writes.push_back((write_id, record))
+                }
+                Effect::Persist { record, write_id } => completed.push((write_id, record)),
+                Effect::Respond(id, response) => self.responses.push((id, response)),
                 Effect::Ignore(reason) => self.reasons.push(reason.0),
                 _ => {}
             }
         }
-        for (ticket, record) in instant {
-            self.saved(ticket, &record);
+        for (write_id, record) in completed {
+            self.complete_write(write_id, &record);
         }
     }
 
-    // ---- telling it things ------------------------------------------------------------------------------
-
-    pub fn hears(&mut self, from: u8, message: Message) -> &mut Server {
-        self.tell(|raft, fx| raft.on_message(n(from), message, fx));
+    pub fn receive(&mut self, from: u8, message: Message) -> &mut RaftHarness {
+        self.dispatch(|raft, fx| raft.on_message(n(from), message, fx));
         self
     }
 
-    pub fn timer(&mut self, timer: Timer) -> &mut Server {
-        self.running &= !(1 << timer.number());
-        self.tell(|raft, fx| raft.on_timer(timer, fx));
+    pub fn fire_timer(&mut self, timer: Timer) -> &mut RaftHarness {
+        self.running_timers &= !(1 << timer.number());
+        self.dispatch(|raft, fx| raft.on_timer(timer, fx));
         self
     }
 
-    pub fn order(&mut self, order: Order) -> &mut Server {
-        self.tell(|raft, fx| raft.on_order(order, fx));
+    pub fn command(&mut self, command: AdminCommand) -> &mut RaftHarness {
+        self.dispatch(|raft, fx| raft.on_admin_command(command, fx));
         self
     }
 
-    pub fn request(&mut self, id: RequestId, request: Request) -> &mut Server {
-        self.tell(|raft, fx| raft.on_request(id, request, fx));
+    pub fn request(&mut self, id: RequestId, request: Request) -> &mut RaftHarness {
+        self.dispatch(|raft, fx| raft.on_client_request(id, request, fx));
         self
     }
 
-    /// Its election timer runs out.
-    pub fn hup(&mut self) -> &mut Server {
-        self.timer(Timer::Election)
+    /// Fires the election timer.
+    pub fn time_out(&mut self) -> &mut RaftHarness {
+        self.fire_timer(Timer::Election)
     }
 
-    /// Becomes candidate and is elected by server 2 (and 3, of five).
-    pub fn lead(&mut self) -> &mut Server {
-        self.hup();
+    /// Starts an election and grants votes from server 2 upward until there is a quorum.
+    pub fn become_leader(&mut self) -> &mut RaftHarness {
+        self.time_out();
         let term = self.raft.current_term;
-        for voter in 2..=self.census.quorum() as u8 {
-            self.hears(voter, vote(term, true));
+        for voter in 2..=self.topology.quorum() as u8 {
+            self.receive(voter, vote(term, true));
         }
-        assert!(self.raft.leads());
+        assert!(self.raft.is_leader());
         self
     }
 
     pub fn is_running(&self, timer: Timer) -> bool {
-        self.running & 1 << timer.number() != 0
+        self.running_timers & 1 << timer.number() != 0
     }
 
-    /// What was sent since the last look.
-    pub fn take_sent(&mut self) -> Vec<(Place, Message)> {
+    /// Removes and returns the messages sent so far.
+    pub fn take_sent(&mut self) -> Vec<(ProcessId, Message)> {
         std::mem::take(&mut self.sent)
     }
 
-    /// The one message that was sent since the last look, and to whom.
+    /// Removes and returns the only sent message with its recipient. Panics unless there is exactly one.
     #[track_caller]
-    pub fn only_sent(&mut self) -> (Place, Message) {
+    pub fn take_one_sent(&mut self) -> (ProcessId, Message) {
         let sent = self.take_sent();
         assert_eq!(sent.len(), 1, "{sent:?}");
         sent[0].clone()
@@ -203,35 +205,43 @@ impl Server {
 }
 
 pub fn vote(term: u64, granted: bool) -> Message {
-    Message::Vote { term, granted }
+    Message::RequestVoteReply { term, granted }
 }
 
 pub fn pre_vote(term: u64, granted: bool) -> Message {
-    Message::PreVote { term, granted }
+    Message::PreVoteReply { term, granted }
 }
 
-pub fn ballot(term: u64, last_term: u64, last_index: u64) -> Ballot {
-    Ballot { term, last_index, last_term, force: false, priority: 0 }
+pub fn vote_args(term: u64, last_term: u64, last_index: u64) -> RequestVote {
+    RequestVote { term, last_index, last_term, force: false, priority: 0 }
 }
 
 pub fn vote_request(term: u64, last_term: u64, last_index: u64) -> Message {
-    Message::VoteRequest(ballot(term, last_term, last_index))
+    Message::RequestVote(vote_args(term, last_term, last_index))
 }
 
 pub fn pre_vote_request(term: u64, last_term: u64, last_index: u64) -> Message {
-    Message::PreVoteRequest(ballot(term, last_term, last_index))
+    Message::PreVoteRequest(vote_args(term, last_term, last_index))
 }
 
-/// Entries of these terms after (`prev_term`, `prev_index`).
+/// An AppendEntries with one entry for each of `terms`, following `prev`, which is (term, index).
 pub fn append(term: u64, prev: (u64, u64), terms: &[u64], commit: u64) -> Message {
     let (prev_term, prev_index) = prev;
-    Message::Append(Append { term, prev_index, prev_term, entries: entries(terms), commit, round: 0, snapshot: false })
+    Message::AppendEntries(AppendEntries {
+        term,
+        prev_index,
+        prev_term,
+        entries: entries(terms),
+        leader_commit: commit,
+        round: 0,
+        is_snapshot: false,
+    })
 }
 
 pub fn heartbeat(term: u64) -> Message {
     append(term, (0, 0), &[], 0)
 }
 
-pub fn acked(term: u64, index: u64) -> Message {
-    Message::AppendReply(AppendReply { term, success: true, index, hint_term: 0, round: 0 })
+pub fn append_ok(term: u64, index: u64) -> Message {
+    Message::AppendEntriesReply(AppendEntriesReply { term, success: true, index, hint_term: 0, round: 0 })
 }

@@ -1,36 +1,37 @@
-//! Ensembles of Zab servers for stories: what their disks hold at first.
+//! Builds Zab test clusters with preloaded disks.
 #![allow(dead_code)]
 
-use crate::story::{Story, n};
+use crate::story::{TestCluster, n};
 use conclave::protocols::zab::disk::Disk;
 use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::datum::Datum;
-use conclave::sim::place::Census;
+use conclave::sim::datum::DataValue;
+use conclave::sim::place::Topology;
 use conclave::sim::protocol::Protocol;
-use conclave::sim::world::Opening;
+use conclave::sim::world::WorldConfig;
 
-pub type Servers = Story<Zab>;
+pub type ZabEnsemble = TestCluster<Zab>;
 
-/// A disk with this current epoch and a history of one epoch up to this zxid.
+/// A disk with the given current epoch and a single-epoch history that ends at `zxid`.
 pub fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     let mut disk = Disk::default();
-    let census = Census { nodes: 3, servers: 0 };
-    let numbers = |numbers: &[u64]| Datum::List(numbers.iter().map(|&number| Datum::Number(number)).collect());
-    Zab::seed_disk(&mut disk, census, n(1), "zxid", &numbers(&zxid)).expect("a fine zxid");
-    Zab::seed_disk(&mut disk, census, n(1), "current_epoch", &Datum::Number(current_epoch)).expect("a fine epoch");
+    let topology = Topology { nodes: 3, servers: 0 };
+    let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());
+    Zab::init_disk_field(&mut disk, topology, n(1), "zxid", &numbers(&zxid)).expect("valid zxid");
+    Zab::init_disk_field(&mut disk, topology, n(1), "current_epoch", &DataValue::Number(current_epoch))
+        .expect("valid epoch");
     disk
 }
 
-/// Servers that start with these epochs and zxids, and after `change` has seen the opening.
-pub fn servers_with(
+/// An ensemble with one server for each (epoch, zxid) in `disks`. `configure` can adjust the `WorldConfig`.
+pub fn ensemble_with(
     disks: &[(u64, [u64; 2])],
     settings: ZabSettings,
-    change: impl FnOnce(&mut Opening<Zab>),
-) -> Servers {
-    Story::with(disks.len() as u8, settings, |opening: &mut Opening<Zab>| {
+    configure: impl FnOnce(&mut WorldConfig<Zab>),
+) -> ZabEnsemble {
+    TestCluster::with_config(disks.len() as u8, settings, |config: &mut WorldConfig<Zab>| {
         for (index, &(epoch, zxid)) in disks.iter().enumerate() {
-            opening.disks.push((n(index as u8 + 1), disk(epoch, zxid)));
+            config.disks.push((n(index as u8 + 1), disk(epoch, zxid)));
         }
-        change(opening);
+        configure(config);
     })
 }

@@ -1,239 +1,242 @@
-//! A cluster in a test, addressed by role: `let old = c.until_elected(); c.isolate(old); let new = c.until_elected();`
-//! Every story also judges the family's promises after every event.
+//! A test cluster for any protocol: `let old = cluster.wait_for_leader(); cluster.isolate(old);`. The protocol's
+//! invariants are checked after every event.
 #![allow(dead_code)]
 
-use conclave::sim::event::What;
-use conclave::sim::fault::{By, Fault, Waking, Which, Who};
+use conclave::sim::event::EventKind;
+use conclave::sim::fault::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
 use conclave::sim::measures::Status;
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::protocol::Protocol;
-use conclave::sim::reign::{Role, Standing};
-use conclave::sim::request::Word;
+use conclave::sim::reign::{Role, RoleState};
+use conclave::sim::request::ShortText;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{Opening, World};
+use conclave::sim::world::{World, WorldConfig};
 
-/// How long a story waits for something before it fails.
-pub const PATIENCE: Micros = 600 * SECOND;
+/// How long `step_until` waits, in simulated time, before it fails the test.
+pub const MAX_WAIT: Micros = 600 * SECOND;
 
 pub fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-pub fn n(number: u8) -> Place {
-    Place::Node(number)
+pub fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
 }
 
-pub struct Story<P: Protocol> {
+pub struct TestCluster<P: Protocol> {
     pub world: World<P>,
 }
 
-impl<P: Protocol> Story<P> {
-    /// A cluster with everything at its default but these settings; exact latency of 10 ms, instant disks.
-    pub fn new(nodes: u8, settings: P::Settings) -> Story<P> {
-        Story::with(nodes, settings, |_| ())
+impl<P: Protocol> TestCluster<P> {
+    /// A cluster with the given protocol settings, a fixed 10 ms latency and instant disks.
+    pub fn new(nodes: u8, settings: P::Settings) -> TestCluster<P> {
+        TestCluster::with_config(nodes, settings, |_| ())
     }
 
-    /// The same, after `change` has seen the opening.
-    pub fn with(nodes: u8, settings: P::Settings, change: impl FnOnce(&mut Opening<P>)) -> Story<P> {
-        let mut opening = Opening::new(nodes, 1, settings);
-        opening.wires.latency = (ms(10), ms(10));
-        change(&mut opening);
-        let mut world = World::new(opening);
-        world.keep_history(1 << 20);
-        Story { world }
+    /// Like `new`, but `configure` can adjust the `WorldConfig` first.
+    pub fn with_config(
+        nodes: u8,
+        settings: P::Settings,
+        configure: impl FnOnce(&mut WorldConfig<P>),
+    ) -> TestCluster<P> {
+        let mut config = WorldConfig::new(nodes, 1, settings);
+        config.network.latency = (ms(10), ms(10));
+        configure(&mut config);
+        let mut world = World::new(config);
+        world.enable_history(1 << 20);
+        TestCluster { world }
     }
-
-    // ---- looking ----------------------------------------------------------------------------------------
 
     pub fn now(&self) -> Micros {
         self.world.now()
     }
 
-    pub fn standing(&self, place: Place) -> Standing {
+    pub fn role_state(&self, process: ProcessId) -> RoleState {
         let kernel = self.world.kernel();
-        kernel.standings[kernel.census.slot(place)]
+        kernel.role_states[kernel.topology.slot(process)]
     }
 
-    pub fn role(&self, place: Place) -> Role {
-        self.standing(place).role
+    pub fn role(&self, process: ProcessId) -> Role {
+        self.role_state(process).role
     }
 
-    pub fn status(&self, place: Place) -> Status {
+    pub fn status(&self, process: ProcessId) -> Status {
         let kernel = self.world.kernel();
-        kernel.statuses[kernel.census.slot(place)]
+        kernel.statuses[kernel.topology.slot(process)]
     }
 
-    pub fn process(&self, place: Place) -> &P {
-        self.world.process(place).unwrap_or_else(|| panic!("{place} is down"))
+    pub fn process(&self, process: ProcessId) -> &P {
+        self.world.process(process).unwrap_or_else(|| panic!("{process} is down"))
     }
 
-    pub fn nodes(&self) -> impl Iterator<Item = Place> + use<P> {
-        self.world.kernel().census.nodes()
+    pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<P> {
+        self.world.kernel().topology.nodes()
     }
 
-    /// Live nodes that believe they lead.
-    pub fn leaders(&self) -> Vec<Place> {
+    /// The nodes that are not down and consider themselves leader.
+    pub fn leaders(&self) -> Vec<ProcessId> {
         self.nodes().filter(|&node| self.status(node) != Status::Down && self.role(node) == Role::Leader).collect()
     }
 
-    /// The one the role names now.
-    pub fn who(&self, who: Who) -> Place {
-        self.world.kernel().resolve(who).unwrap_or_else(|| panic!("nobody is {who:?} at {} us", self.now()))
+    /// The process that `target` currently refers to. Panics if there is none.
+    pub fn resolve(&self, target: Target) -> ProcessId {
+        self.world
+            .kernel()
+            .resolve(target)
+            .unwrap_or_else(|| panic!("no process matches {target:?} at {} us", self.now()))
     }
 
-    /// How many messages of this kind were sent so far.
-    pub fn sent(&self, kind: &str) -> u64 {
-        self.world.kernel().tallies[usize::from(self.kind(kind))].sent
+    /// How many messages of this kind have been sent.
+    pub fn sent_count(&self, kind: &str) -> u64 {
+        self.world.kernel().counts_by_kind[usize::from(self.kind_index(kind))].sent
     }
 
-    pub fn kind(&self, id: &str) -> u8 {
-        let kinds = self.world.kinds();
-        kinds.iter().position(|kind| kind.id == id).unwrap_or_else(|| panic!("no kind {id}")) as u8
+    pub fn kind_index(&self, id: &str) -> u8 {
+        let kinds = self.world.message_kinds();
+        kinds.iter().position(|kind| kind.id == id).unwrap_or_else(|| panic!("unknown message kind {id}")) as u8
     }
 
-    /// How often this was told, such as `"committed"`.
-    pub fn told(&self, id: &str) -> usize {
-        let told = |what: &What| matches!(what, What::Told(note) if note.id == id);
-        self.world.history().events().filter(|event| told(&event.what)).count()
+    /// How many notes with this id, such as `"committed"`, the protocol has emitted.
+    pub fn note_count(&self, id: &str) -> usize {
+        let is_note = |kind: &EventKind| matches!(kind, EventKind::Note(note) if note.id == id);
+        self.world.history().events().filter(|event| is_note(&event.kind)).count()
     }
 
-    /// How often an event gave this reason.
-    pub fn reasons(&self, id: &str) -> usize {
+    /// How many events have this reason.
+    pub fn reason_count(&self, id: &str) -> usize {
         self.world.history().events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
     }
 
-    /// Ids of promises that are broken now.
-    pub fn broken(&self) -> Vec<&'static str> {
-        let broken =
-            |verdict: &Verdict| matches!(verdict, Verdict::Broken(_) | Verdict::Withdrawn { then: Some(_), .. });
-        self.world.properties().iter().filter(|p| broken(&p.verdict)).map(|p| p.promise.id).collect()
+    /// The ids of the violated invariants, including those that failed after a disk wipe voided them.
+    pub fn violations(&self) -> Vec<&'static str> {
+        let is_violated =
+            |verdict: &Verdict| matches!(verdict, Verdict::Violated(_) | Verdict::Voided { violation: Some(_), .. });
+        self.world.invariants().iter().filter(|p| is_violated(&p.verdict)).map(|p| p.invariant.id).collect()
     }
 
     #[track_caller]
-    pub fn keeps_its_promises(&self) {
-        assert_eq!(self.broken(), Vec::<&str>::new(), "broken at {} us", self.now());
+    pub fn assert_no_violations(&self) {
+        assert_eq!(self.violations(), Vec::<&str>::new(), "violated at {} us", self.now());
     }
 
-    // ---- time -------------------------------------------------------------------------------------------
-
-    pub fn run(&mut self, span: Micros) -> &mut Self {
-        let until = self.now() + span;
+    pub fn run_for(&mut self, duration: Micros) -> &mut Self {
+        let until = self.now() + duration;
         self.world.run_until(until);
         self
     }
 
-    /// Steps until `reached`; fails after [`PATIENCE`].
+    /// Steps until `condition` holds. Panics after `MAX_WAIT`.
     #[track_caller]
-    pub fn until(&mut self, what: &str, mut reached: impl FnMut(&Self) -> bool) {
-        let deadline = self.now() + PATIENCE;
-        while !reached(self) {
+    pub fn step_until(&mut self, description: &str, mut condition: impl FnMut(&Self) -> bool) {
+        let deadline = self.now() + MAX_WAIT;
+        while !condition(self) {
             match self.world.next_event_at() {
                 Some(at) if at <= deadline => self.world.step(),
-                _ => panic!("waited in vain for: {what}"),
+                _ => panic!("timed out waiting for {description}"),
             };
         }
     }
 
-    /// True if `reached` became true within the span; otherwise the span has passed.
-    pub fn within(&mut self, span: Micros, mut reached: impl FnMut(&Self) -> bool) -> bool {
-        let deadline = self.now() + span;
+    /// Steps until `condition` holds or `duration` elapses, and returns whether it held.
+    pub fn holds_within(&mut self, duration: Micros, mut condition: impl FnMut(&Self) -> bool) -> bool {
+        let deadline = self.now() + duration;
         loop {
-            if reached(self) {
+            if condition(self) {
                 return true;
             }
             match self.world.next_event_at() {
                 Some(at) if at <= deadline => self.world.step(),
                 _ => {
-                    self.world.wait_until(deadline);
+                    self.world.advance_to(deadline);
                     return false;
                 }
             };
         }
     }
 
-    /// Until a live, unpaused leader is followed by a majority; returns it.
+    /// Steps until a majority follows a running leader, and returns that leader.
     #[track_caller]
-    pub fn until_elected(&mut self) -> Place {
-        self.until("a leader that a majority follows", |story| story.world.kernel().measures.majority_is_led());
-        self.who(Who::Leader)
+    pub fn wait_for_leader(&mut self) -> ProcessId {
+        self.step_until("a leader that a majority follows", |cluster| {
+            cluster.world.kernel().metrics.has_quorum_leader()
+        });
+        self.resolve(Target::Leader)
     }
 
-    /// Delivers everything that flies, without letting more than `span` pass.
-    pub fn drain(&mut self, span: Micros) -> &mut Self {
-        self.run(span)
+    /// Runs for `duration` so that in-flight messages are delivered.
+    pub fn drain(&mut self, duration: Micros) -> &mut Self {
+        self.run_for(duration)
     }
 
-    // ---- acting -----------------------------------------------------------------------------------------
-
-    pub fn act(&mut self, fault: Fault) -> &mut Self {
-        self.world.inject(By::Script, &fault);
+    pub fn inject(&mut self, fault: Fault) -> &mut Self {
+        self.world.inject(Initiator::Script, &fault);
         self
     }
 
-    pub fn crash(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::Crash(Who::At(node)))
+    pub fn crash(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Crash(Target::Process(node)))
     }
 
-    pub fn restart(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::Restart(Who::At(node)))
+    pub fn restart(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Restart(Target::Process(node)))
     }
 
-    pub fn wipe(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::Wipe(Who::At(node)))
+    pub fn wipe(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Wipe(Target::Process(node)))
     }
 
-    pub fn pause(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::Pause(Who::At(node)))
+    pub fn pause(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Pause(Target::Process(node)))
     }
 
-    pub fn resume(&mut self, node: Place, waking: Waking) -> &mut Self {
-        self.act(Fault::Resume(Who::At(node), waking))
+    pub fn resume(&mut self, node: ProcessId, resume_order: ResumeOrder) -> &mut Self {
+        self.inject(Fault::Resume(Target::Process(node), resume_order))
     }
 
-    pub fn isolate(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::Isolate(Who::At(node)))
+    pub fn isolate(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Isolate(Target::Process(node)))
     }
 
-    pub fn cut(&mut self, from: Place, to: Place) -> &mut Self {
-        self.act(Fault::Cut { from: Who::At(from), to: Who::At(to), both: true })
+    pub fn cut_link(&mut self, from: ProcessId, to: ProcessId) -> &mut Self {
+        self.inject(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: true })
     }
 
-    pub fn cut_one_way(&mut self, from: Place, to: Place) -> &mut Self {
-        self.act(Fault::Cut { from: Who::At(from), to: Who::At(to), both: false })
+    pub fn cut_one_way(&mut self, from: ProcessId, to: ProcessId) -> &mut Self {
+        self.inject(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: false })
     }
 
     pub fn partition(&mut self, groups: &[&[u8]]) -> &mut Self {
-        let side = |group: &&[u8]| group.iter().map(|&number| Who::At(n(number))).collect();
-        self.act(Fault::Partition(groups.iter().map(side).collect()))
+        let side = |group: &&[u8]| group.iter().map(|&number| Target::Process(n(number))).collect();
+        self.inject(Fault::Partition(groups.iter().map(side).collect()))
     }
 
     pub fn heal(&mut self) -> &mut Self {
-        self.act(Fault::Heal)
+        self.inject(Fault::Heal)
     }
 
-    /// Its election timer runs out now.
-    pub fn hup(&mut self, node: Place) -> &mut Self {
-        self.act(Fault::TimeOutNow(Who::At(node)))
+    /// Expires the node's election timer now.
+    pub fn time_out(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::TimeoutNow(Target::Process(node)))
     }
 
-    pub fn request(&mut self, of: Place, word: &str) -> &mut Self {
-        self.act(Fault::Request(Word::new(word).expect("at most eight bytes"), Who::At(of)))
+    pub fn request(&mut self, node: ProcessId, text: &str) -> &mut Self {
+        self.inject(Fault::Write(ShortText::new(text).expect("at most eight bytes"), Target::Process(node)))
     }
 
-    pub fn read(&mut self, of: Place) -> &mut Self {
-        self.act(Fault::Read(Word::default(), Who::At(of)))
+    pub fn read(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Read(ShortText::default(), Target::Process(node)))
     }
 
-    /// Drops every message of this kind from now on, until the next heal.
+    /// Drops every message of this kind until the next heal.
     pub fn drop_kind(&mut self, kind: &str) -> &mut Self {
-        let kind = Some(self.kind(kind));
-        self.act(Fault::Drop(Which::Every { kind, from: None, to: None }))
+        let kind = Some(self.kind_index(kind));
+        self.inject(Fault::Drop(MessageSelector::All { kind, from: None, to: None }))
     }
 
-    pub fn tune(&mut self, key: u8, value: Value) -> &mut Self {
-        self.act(Fault::Tune(conclave::sim::fault::Scope::Protocol, key, value))
+    pub fn change_setting(&mut self, key: u8, value: Value) -> &mut Self {
+        self.inject(Fault::ChangeSetting(conclave::sim::fault::SettingScope::Protocol, key, value))
     }
 }

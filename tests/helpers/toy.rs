@@ -1,23 +1,23 @@
-//! A toy family for tests of the world and the player: whoever loses patience claims the next number and leads;
-//! higher numbers win. It is no election algorithm, and promises what it cannot keep.
+//! A minimal protocol for testing the world and the player. A node that times out claims the next term and becomes
+//! leader, and higher terms win. It is not a real election algorithm and can violate its own invariant.
 #![allow(dead_code)]
 
-use conclave::scenarios::algorithm::{Algorithm, Family};
-use conclave::sim::datum::Datum;
+use conclave::scenarios::algorithm::{Algorithm, Registration};
+use conclave::sim::datum::DataValue;
 use conclave::sim::effects::Effects;
-use conclave::sim::inspection::{Inspection, Shown};
-use conclave::sim::message::{ABSENT, Facts, Kind, Message, Shape};
-use conclave::sim::misfit::Misfit;
-use conclave::sim::place::{Census, Place};
-use conclave::sim::property::{Book, Promise, Promises, View};
-use conclave::sim::protocol::{Disk, LinkChange, Protocol, Ticket, Timer, Transport};
-use conclave::sim::reign::{Reign, Role, Standing};
-use conclave::sim::request::{Answer, Order, Request, RequestId};
+use conclave::sim::inspection::{DisplayValue, Inspection};
+use conclave::sim::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
+use conclave::sim::misfit::ValidationError;
+use conclave::sim::place::{ProcessId, Topology};
+use conclave::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
+use conclave::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use conclave::sim::reign::{Role, RoleState, Term};
+use conclave::sim::request::{AdminCommand, Request, RequestId, Response};
 use conclave::sim::rule::{Reason, Rule};
 use conclave::sim::settings::{Field, FieldKind, Settings, Value};
 use conclave::sim::time::{HOUR, MILLISECOND, Micros};
 
-pub static TOY: Family = Family::of::<Toy>("toy", 250);
+pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
 
 pub fn toy() -> Algorithm {
     Algorithm(&TOY)
@@ -25,102 +25,107 @@ pub fn toy() -> Algorithm {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Toy {
-    pub reign: u64,
+    pub term: u64,
     pub role: Role,
-    pub follows: Option<Place>,
-    /// Heartbeats heard, with the time by its own clock.
-    pub heard: Vec<(Place, u64, Micros)>,
-    pub links: Vec<(Place, LinkChange)>,
+    pub follows: Option<ProcessId>,
+    /// The heartbeats received, as (sender, count, local clock time).
+    pub heartbeats: Vec<(ProcessId, u64, Micros)>,
+    pub links: Vec<(ProcessId, LinkChange)>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ToySettings {
-    pub patience: (Micros, Micros),
-    pub beat: Micros,
+    pub election_timeout: (Micros, Micros),
+    pub heartbeat: Micros,
     pub connected: bool,
 }
 
 impl Default for ToySettings {
     fn default() -> ToySettings {
-        ToySettings { patience: (150 * MILLISECOND, 300 * MILLISECOND), beat: 75 * MILLISECOND, connected: false }
+        ToySettings {
+            election_timeout: (150 * MILLISECOND, 300 * MILLISECOND),
+            heartbeat: 75 * MILLISECOND,
+            connected: false,
+        }
     }
 }
 
-pub const PATIENCE: u8 = 0;
-pub const BEAT: u8 = 1;
+pub const ELECTION_TIMEOUT: u8 = 0;
+pub const HEARTBEAT: u8 = 1;
 pub const CONNECTED: u8 = 2;
 
 impl Settings for ToySettings {
     const FIELDS: &'static [Field] = &[
-        Field { key: PATIENCE, id: "election_timeout", kind: FieldKind::Range { low: 1, high: HOUR } },
-        Field { key: BEAT, id: "heartbeat", kind: FieldKind::Span { low: 1, high: HOUR } },
-        Field { key: CONNECTED, id: "connected", kind: FieldKind::Switch },
+        Field { key: ELECTION_TIMEOUT, id: "election_timeout", kind: FieldKind::Range { low: 1, high: HOUR } },
+        Field { key: HEARTBEAT, id: "heartbeat", kind: FieldKind::Duration { low: 1, high: HOUR } },
+        Field { key: CONNECTED, id: "connected", kind: FieldKind::Bool },
     ];
-    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("quick", ToySettings::default), ("wired", wired)];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] =
+        &[("quick", ToySettings::default), ("wired", connected_preset)];
 
     fn value(&self, key: u8) -> Value {
         match key {
-            PATIENCE => Value::Range(self.patience.0, self.patience.1),
-            BEAT => Value::Span(self.beat),
-            _ => Value::Switch(self.connected),
+            ELECTION_TIMEOUT => Value::Range(self.election_timeout.0, self.election_timeout.1),
+            HEARTBEAT => Value::Duration(self.heartbeat),
+            _ => Value::Bool(self.connected),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (PATIENCE, Value::Range(low, high)) => self.patience = (low, high),
-            (BEAT, Value::Span(span)) => self.beat = span,
-            (CONNECTED, Value::Switch(on)) => self.connected = on,
+            (ELECTION_TIMEOUT, Value::Range(low, high)) => self.election_timeout = (low, high),
+            (HEARTBEAT, Value::Duration(duration)) => self.heartbeat = duration,
+            (CONNECTED, Value::Bool(on)) => self.connected = on,
             _ => {}
         }
     }
 }
 
-fn wired() -> ToySettings {
+fn connected_preset() -> ToySettings {
     ToySettings { connected: true, ..ToySettings::default() }
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ToyMessage {
-    Claim { reign: u64 },
-    Beat { reign: u64, count: u64 },
+    Claim { term: u64 },
+    Heartbeat { term: u64, count: u64 },
 }
 
 impl Message for ToyMessage {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "claim", fields: &["reign"], purposes: &[] },
-        Kind { id: "beat", fields: &["reign", "count"], purposes: &[] },
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "claim", fields: &["reign"], purposes: &[] },
+        MessageKind { id: "beat", fields: &["reign", "count"], purposes: &[] },
     ];
 
     fn kind(&self) -> u8 {
         match self {
             ToyMessage::Claim { .. } => 0,
-            ToyMessage::Beat { .. } => 1,
+            ToyMessage::Heartbeat { .. } => 1,
         }
     }
     fn shape(&self) -> Shape {
         match self {
-            ToyMessage::Claim { .. } => Shape::Ask,
-            ToyMessage::Beat { .. } => Shape::Beat,
+            ToyMessage::Claim { .. } => Shape::Request,
+            ToyMessage::Heartbeat { .. } => Shape::Heartbeat,
         }
     }
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         match *self {
-            ToyMessage::Claim { reign } | ToyMessage::Beat { reign, .. } => Some(Reign::counted(reign)),
+            ToyMessage::Claim { term } | ToyMessage::Heartbeat { term, .. } => Some(Term::new(term)),
         }
     }
-    fn facts(&self) -> Facts {
+    fn field_values(&self) -> FieldValues {
         match *self {
-            ToyMessage::Claim { reign } => [reign, ABSENT, ABSENT, ABSENT, ABSENT],
-            ToyMessage::Beat { reign, count } => [reign, count, ABSENT, ABSENT, ABSENT],
+            ToyMessage::Claim { term } => [term, ABSENT, ABSENT, ABSENT, ABSENT],
+            ToyMessage::Heartbeat { term, count } => [term, count, ABSENT, ABSENT, ABSENT],
         }
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ToyTimer {
-    Patience,
-    Beat,
+    Election,
+    Heartbeat,
 }
 
 impl Timer for ToyTimer {
@@ -130,78 +135,79 @@ impl Timer for ToyTimer {
         self as u8
     }
     fn from_number(number: u8) -> ToyTimer {
-        if number == 0 { ToyTimer::Patience } else { ToyTimer::Beat }
+        if number == 0 { ToyTimer::Election } else { ToyTimer::Heartbeat }
     }
 }
 
-/// The highest number ever claimed or heard, and how many writes were made.
+/// The last term that the node claimed, and the number of disk writes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ToyDisk {
-    pub reign: u64,
+    pub term: u64,
     pub writes: u64,
 }
 
 impl Disk for ToyDisk {
     type Record = u64;
-    fn apply(&mut self, reign: &u64) {
-        self.reign = *reign;
+    fn apply(&mut self, term: &u64) {
+        self.term = *term;
         self.writes += 1;
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct ToyPromises;
+pub struct ToyChecker;
 
-impl Promises<Toy> for ToyPromises {
-    const LIST: &'static [Promise] = &[Promise { id: "one_leader_per_reign", promised: true, needs_disks: true }];
+impl InvariantChecker<Toy> for ToyChecker {
+    const INVARIANTS: &'static [Invariant] =
+        &[Invariant { id: "one_leader_per_reign", guaranteed: true, needs_durable_disks: true }];
 
-    fn check(&mut self, view: &View<'_, Toy>, touched: Place, book: &mut Book) {
-        let leads = |place: Place| view.process(place).filter(|process| process.role == Role::Leader);
-        let Some(me) = leads(touched) else { return };
-        book.checked(0);
+    fn check(&mut self, view: &WorldView<'_, Toy>, changed: ProcessId, verdicts: &mut Verdicts) {
+        let as_leader = |process: ProcessId| view.process(process).filter(|process| process.role == Role::Leader);
+        let Some(me) = as_leader(changed) else { return };
+        verdicts.record_check(0);
         let rival = view
-            .census
+            .topology
             .nodes()
-            .find(|&other| other != touched && leads(other).is_some_and(|process| process.reign == me.reign));
+            .find(|&other| other != changed && as_leader(other).is_some_and(|process| process.term == me.term));
         if let Some(rival) = rival {
-            book.broken(0, [Some(touched), Some(rival)], [me.reign, 0, 0]);
+            verdicts.record_violation(0, [Some(changed), Some(rival)], [me.term, 0, 0]);
         }
     }
 }
 
 impl Toy {
-    fn wait(&self, fx: &mut Effects<'_, Toy>) {
-        let (low, high) = fx.settings.patience;
-        let span = fx.random_between(low, high);
-        fx.set_timer(ToyTimer::Patience, span);
+    fn reset_election_timer(&self, fx: &mut Effects<'_, Toy>) {
+        let (low, high) = fx.settings.election_timeout;
+        let duration = fx.random_between(low, high);
+        fx.set_timer(ToyTimer::Election, duration);
     }
 
     fn claim(&mut self, fx: &mut Effects<'_, Toy>) {
         fx.because(Rule::new('T', 1));
-        self.reign += 1;
+        self.term += 1;
         self.role = Role::Candidate;
         self.follows = None;
-        let ticket = fx.save(self.reign);
+        let write_id = fx.persist(self.term);
         for peer in fx.peers() {
-            fx.send_after(ticket, peer, ToyMessage::Claim { reign: self.reign });
+            fx.send_after(write_id, peer, ToyMessage::Claim { term: self.term });
         }
-        self.wait(fx);
+        self.reset_election_timer(fx);
     }
 
-    fn beat(&mut self, fx: &mut Effects<'_, Toy>) {
-        let count = self.heard.len() as u64;
-        fx.broadcast(&ToyMessage::Beat { reign: self.reign, count });
-        let span = fx.settings.beat;
-        fx.set_timer(ToyTimer::Beat, span);
+    fn send_heartbeat(&mut self, fx: &mut Effects<'_, Toy>) {
+        let count = self.heartbeats.len() as u64;
+        fx.broadcast(&ToyMessage::Heartbeat { term: self.term, count });
+        let duration = fx.settings.heartbeat;
+        fx.set_timer(ToyTimer::Heartbeat, duration);
     }
 
-    fn give_way(&mut self, to: Option<Place>, reign: u64, fx: &mut Effects<'_, Toy>) {
+    fn become_follower(&mut self, leader: Option<ProcessId>, term: u64, fx: &mut Effects<'_, Toy>) {
         fx.because(Rule::new('T', 2));
         self.role = Role::Follower;
-        self.follows = to;
-        self.reign = reign;
-        fx.cancel_timer(ToyTimer::Beat);
-        self.wait(fx);
+        self.follows = leader;
+        self.term = term;
+        fx.cancel_timer(ToyTimer::Heartbeat);
+        self.reset_election_timer(fx);
     }
 }
 
@@ -210,92 +216,99 @@ impl Protocol for Toy {
     type Message = ToyMessage;
     type Timer = ToyTimer;
     type Disk = ToyDisk;
-    type Promises = ToyPromises;
+    type Checker = ToyChecker;
 
-    fn transport(settings: &ToySettings, _from: Place, _to: Place) -> Transport {
+    fn transport(settings: &ToySettings, _from: ProcessId, _to: ProcessId) -> Transport {
         if settings.connected { Transport::Connection } else { Transport::Datagram }
     }
 
-    fn seed_disk(disk: &mut ToyDisk, _: Census, _: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut ToyDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         match field {
-            "reign" => disk.reign = value.number()?,
+            "reign" => disk.term = value.as_number()?,
             _ => return Err("a toy has only: reign".into()),
         }
         Ok(())
     }
 
-    fn boot(disk: &ToyDisk, fx: &mut Effects<'_, Toy>) -> Toy {
-        let toy = Toy { reign: disk.reign, role: Role::Follower, follows: None, heard: Vec::new(), links: Vec::new() };
-        toy.wait(fx);
+    fn on_start(disk: &ToyDisk, fx: &mut Effects<'_, Toy>) -> Toy {
+        let toy =
+            Toy { term: disk.term, role: Role::Follower, follows: None, heartbeats: Vec::new(), links: Vec::new() };
+        toy.reset_election_timer(fx);
         toy
     }
 
-    fn on_message(&mut self, from: Place, message: ToyMessage, fx: &mut Effects<'_, Toy>) {
-        let (ToyMessage::Claim { reign } | ToyMessage::Beat { reign, .. }) = message;
-        if let ToyMessage::Beat { count, .. } = message {
-            if self.heard.len() == 256 {
-                self.heard.remove(0);
+    fn on_message(&mut self, from: ProcessId, message: ToyMessage, fx: &mut Effects<'_, Toy>) {
+        let (ToyMessage::Claim { term } | ToyMessage::Heartbeat { term, .. }) = message;
+        if let ToyMessage::Heartbeat { count, .. } = message {
+            if self.heartbeats.len() == 256 {
+                self.heartbeats.remove(0);
             }
-            self.heard.push((from, count, fx.now));
+            self.heartbeats.push((from, count, fx.now));
         }
-        if reign < self.reign || reign == self.reign && self.role != Role::Follower {
+        if term < self.term || term == self.term && self.role != Role::Follower {
             fx.ignore(Reason("older_number"));
             return;
         }
-        self.give_way(Some(from), reign, fx);
+        self.become_follower(Some(from), term, fx);
     }
 
     fn on_timer(&mut self, timer: ToyTimer, fx: &mut Effects<'_, Toy>) {
         match timer {
-            ToyTimer::Patience => self.claim(fx),
-            ToyTimer::Beat => self.beat(fx),
+            ToyTimer::Election => self.claim(fx),
+            ToyTimer::Heartbeat => self.send_heartbeat(fx),
         }
     }
 
-    fn on_saved(&mut self, _: Ticket, fx: &mut Effects<'_, Toy>) {
+    fn on_persisted(&mut self, _: WriteId, fx: &mut Effects<'_, Toy>) {
         if self.role == Role::Candidate {
             self.role = Role::Leader;
             self.follows = Some(fx.me);
-            fx.cancel_timer(ToyTimer::Patience);
-            fx.tell("crowned", [self.reign, 0, 0]);
-            self.beat(fx);
+            fx.cancel_timer(ToyTimer::Election);
+            fx.note("crowned", [self.term, 0, 0]);
+            self.send_heartbeat(fx);
         }
     }
 
-    fn on_link(&mut self, peer: Place, change: LinkChange, _: &mut Effects<'_, Toy>) {
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, _: &mut Effects<'_, Toy>) {
         self.links.push((peer, change));
     }
 
-    fn on_request(&mut self, id: RequestId, _: Request, fx: &mut Effects<'_, Toy>) {
-        let answer = match self.role {
-            Role::Leader => Answer::Written { index: self.reign },
-            _ => Answer::Refused(Reason("not_the_leader")),
+    fn on_client_request(&mut self, id: RequestId, _: Request, fx: &mut Effects<'_, Toy>) {
+        let response = match self.role {
+            Role::Leader => Response::Written { index: self.term },
+            _ => Response::Rejected(Reason("not_the_leader")),
         };
-        fx.answer(id, answer);
+        fx.respond(id, response);
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Effects<'_, Toy>) {
-        match order {
-            Order::TimeOutNow if self.role != Role::Leader => self.claim(fx),
-            Order::Resign if self.role == Role::Leader => self.give_way(None, self.reign, fx),
-            Order::Retuned if self.role != Role::Leader => self.wait(fx),
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Toy>) {
+        match command {
+            AdminCommand::TimeoutNow if self.role != Role::Leader => self.claim(fx),
+            AdminCommand::Resign if self.role == Role::Leader => self.become_follower(None, self.term, fx),
+            AdminCommand::SettingsChanged if self.role != Role::Leader => self.reset_election_timer(fx),
             _ => fx.ignore(Reason("not_now")),
         }
     }
 
-    fn standing(&self) -> Standing {
-        let reign = Some(Reign::counted(self.reign));
-        let token = reign.filter(|_| self.role == Role::Leader);
-        Standing { role: self.role, title: "toy", reign, follows: self.follows, token }
+    fn role_state(&self) -> RoleState {
+        let term = Some(Term::new(self.term));
+        let token = term.filter(|_| self.role == Role::Leader);
+        RoleState { role: self.role, label_id: "toy", term, leader: self.follows, token }
     }
 
-    fn inspect(&self, disk: &ToyDisk, page: &mut Inspection) {
-        Toy::inspect_disk(disk, page);
-        page.row("heard", Shown::Number(self.heard.len() as u64));
-        page.ring_timer = Some(0);
+    fn inspect(&self, disk: &ToyDisk, inspection: &mut Inspection) {
+        Toy::inspect_disk(disk, inspection);
+        inspection.add_row("heard", DisplayValue::Number(self.heartbeats.len() as u64));
+        inspection.displayed_timer = Some(0);
     }
 
-    fn inspect_disk(disk: &ToyDisk, page: &mut Inspection) {
-        page.on_disk("reign", Shown::Number(disk.reign));
+    fn inspect_disk(disk: &ToyDisk, inspection: &mut Inspection) {
+        inspection.add_durable_row("reign", DisplayValue::Number(disk.term));
     }
 }

@@ -1,78 +1,78 @@
-//! Entering a recording at a moment of it: the same as playing there, within bounds.
+//! Seeking to a `SeekTarget` gives the same state as playing up to it, and stops if the target is too far away.
 
-use conclave::playback::arrival::Arrival;
+use conclave::playback::arrival::SeekTarget;
 use conclave::playback::player::{Moment, Player};
-use conclave::playback::recording::{Intervention, Recording};
+use conclave::playback::recording::{Recording, UserAction};
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
-use conclave::sim::fault::{Fault, Who};
+use conclave::sim::fault::{Fault, Target};
 use conclave::sim::time::{END_OF_TIME, MILLISECOND, SECOND};
 
 fn recording() -> Recording {
     let mut recording = Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap()));
-    let act = |at, fault| Intervention { at, after: 0, fault };
-    recording.interventions =
-        vec![act(2 * SECOND, Fault::Crash(Who::Leader)), act(4 * SECOND, Fault::Pause(Who::Leader))];
+    let action = |at, fault| UserAction { at, after_steps: 0, fault };
+    recording.actions =
+        vec![action(2 * SECOND, Fault::Crash(Target::Leader)), action(4 * SECOND, Fault::Pause(Target::Leader))];
     recording
 }
 
-fn entered(at: Arrival) -> Player {
+fn player_at(target: SeekTarget) -> Player {
     let mut player = Player::new(recording()).unwrap();
-    assert!(player.arrive(at));
+    assert!(player.seek_bounded(target));
     player
 }
 
 #[test]
-fn a_time_is_entered_with_everything_that_was_done_by_then() {
-    let player = entered(Arrival::At(3 * SECOND));
+fn seeking_to_a_time_applies_all_earlier_actions() {
+    let player = player_at(SeekTarget::At(3 * SECOND));
     let mut played = Player::new(recording()).unwrap();
     played.seek(3 * SECOND);
     assert_eq!(player.now(), 3 * SECOND);
     assert_eq!(player.sim().history().digest(), played.sim().history().digest());
-    assert_eq!(player.sim().history().acts.len(), 1);
+    assert_eq!(player.sim().history().actions.len(), 1);
 }
 
 #[test]
-fn every_step_of_a_run_is_a_moment_that_can_be_entered() {
-    let mut walker = Player::new(recording()).unwrap();
-    walker.seek(1_990 * MILLISECOND);
-    let mut enterer = Player::new(recording()).unwrap();
+fn every_step_can_be_a_seek_target() {
+    let mut stepper = Player::new(recording()).unwrap();
+    stepper.seek(1_990 * MILLISECOND);
+    let mut seeker = Player::new(recording()).unwrap();
     for _ in 0..60 {
-        walker.step();
-        // Forwards from before, backwards from after: the same moment.
+        stepper.step();
+        // Seeking forward and seeking backward must reach the same moment.
         for from in [SECOND, 5 * SECOND] {
-            enterer.seek(from);
-            assert!(enterer.arrive(Arrival::Moment(walker.moment())));
-            assert_eq!(enterer.moment(), walker.moment());
-            assert_eq!(enterer.sim().history().digest(), walker.sim().history().digest());
-            assert_eq!(enterer.sim().history().acts, walker.sim().history().acts);
+            seeker.seek(from);
+            assert!(seeker.seek_bounded(SeekTarget::Moment(stepper.moment())));
+            assert_eq!(seeker.moment(), stepper.moment());
+            assert_eq!(seeker.sim().history().digest(), stepper.sim().history().digest());
+            assert_eq!(seeker.sim().history().actions, stepper.sim().history().actions);
         }
     }
 }
 
 #[test]
-fn an_event_and_the_end_can_be_entered() {
-    let event = entered(Arrival::Event(73));
+fn can_seek_to_an_event_or_to_the_end() {
+    let event = player_at(SeekTarget::Event(73));
     let last = event.sim().history().event(73).copied().unwrap();
     assert_eq!(event.now(), last.at);
-    let end = entered(Arrival::End);
+    let end = player_at(SeekTarget::End);
     assert_eq!(end.now(), 4_400 * MILLISECOND);
 }
 
 #[test]
-fn a_moment_that_is_too_far_away_is_given_up() {
-    for at in [Arrival::At(END_OF_TIME), Arrival::Moment(Moment { at: u64::MAX, done: u64::MAX })] {
+fn seek_fails_if_the_target_is_too_far_away() {
+    for target in [SeekTarget::At(END_OF_TIME), SeekTarget::Moment(Moment { at: u64::MAX, steps: u64::MAX })] {
         let mut player = Player::new(recording()).unwrap();
-        assert!(!player.arrive(at));
+        assert!(!player.seek_bounded(target));
         assert!(player.now() > SECOND);
     }
 }
 
 #[test]
-fn waiting_for_a_moment_skips_nothing() {
-    // As if the engine that wrote this had done less by then.
+fn seeking_to_a_moment_with_a_stale_step_count_skips_no_events() {
+    // Simulates a moment recorded by an engine version that had taken fewer steps by this time.
     let mut player = Player::new(recording()).unwrap();
-    assert!(player.arrive(Arrival::Moment(Moment { at: 3 * SECOND, done: 20 })));
+    assert!(player.seek_bounded(SeekTarget::Moment(Moment { at: 3 * SECOND, steps: 20 })));
     let mut other = Player::new(recording()).unwrap();
     for player in [&mut player, &mut other] {
         player.seek(5 * SECOND);

@@ -1,80 +1,81 @@
-//! Runs to ask about, and what an answer must be.
+//! Helpers that set up runs and check explanations.
 
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
 use conclave::sim::event::EventId;
-use conclave::sim::fault::{By, Fault, Who};
-use conclave::sim::history::BOUND;
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Initiator, Target};
+use conclave::sim::history::DEFAULT_CAPACITY;
+use conclave::sim::place::ProcessId;
 use conclave::sim::rule::Rule;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{MILLISECOND, SECOND};
 use conclave::words::lookup::Words;
-use conclave::words::why::{Answer, Question, answer};
+use conclave::words::why::{Explanation, Question, explain};
 
-pub fn open(family: &str, change: impl FnOnce(&mut Scenario)) -> Box<dyn Simulation> {
-    let algorithm = Algorithm::by_id(family).expect("it is built in");
+pub fn open_sim(protocol: &str, configure: impl FnOnce(&mut Scenario)) -> Box<dyn Simulation> {
+    let algorithm = Algorithm::by_id(protocol).expect("known algorithm");
     let mut scenario = Scenario { seed: 3, ..Scenario::new(algorithm) };
-    change(&mut scenario);
-    scenario.open_with_history(BOUND).expect("it opens")
+    configure(&mut scenario);
+    scenario.open_with_history(DEFAULT_CAPACITY).expect("valid scenario")
 }
 
-pub fn raft() -> Box<dyn Simulation> {
-    open("raft", |_| ())
+pub fn raft_sim() -> Box<dyn Simulation> {
+    open_sim("raft", |_| ())
 }
 
-/// A setting of the family, by its name.
-pub fn switch(scenario: &mut Scenario, id: &str, on: bool) {
+/// Sets a boolean protocol setting by id.
+pub fn set_flag(scenario: &mut Scenario, id: &str, on: bool) {
     let fields = scenario.algorithm.fields();
-    let key = fields.iter().find(|field| field.id == id).expect("it has this switch").key;
-    scenario.settings.push((key, Value::Switch(on)));
+    let key = fields.iter().find(|field| field.id == id).expect("known setting").key;
+    scenario.settings.push((key, Value::Bool(on)));
 }
 
-pub fn leader(sim: &dyn Simulation) -> Option<Place> {
-    sim.kernel().resolve(Who::Leader)
+pub fn leader(sim: &dyn Simulation) -> Option<ProcessId> {
+    sim.kernel().resolve(Target::Leader)
 }
 
-pub fn step_until(sim: &mut dyn Simulation, what: &str, reached: impl Fn(&dyn Simulation) -> bool) {
-    let until = sim.now() + 60 * SECOND;
-    while !reached(sim) {
-        assert!(sim.now() < until, "waited in vain for: {what}");
+pub fn step_until(sim: &mut dyn Simulation, description: &str, condition: impl Fn(&dyn Simulation) -> bool) {
+    let deadline = sim.now() + 60 * SECOND;
+    while !condition(sim) {
+        assert!(sim.now() < deadline, "timed out waiting for {description}");
         sim.step();
     }
 }
 
-pub fn settle(sim: &mut dyn Simulation) -> Place {
-    step_until(sim, "a leader", |sim| sim.kernel().measures.majority_is_led());
+pub fn wait_for_leader(sim: &mut dyn Simulation) -> ProcessId {
+    step_until(sim, "a leader", |sim| sim.kernel().metrics.has_quorum_leader());
     sim.run_until(sim.now() + 300 * MILLISECOND);
-    leader(sim).expect("somebody leads")
+    leader(sim).expect("a leader")
 }
 
-pub fn act(sim: &mut dyn Simulation, fault: Fault) -> EventId {
-    let id = sim.events();
-    sim.inject(By::Visitor, &fault);
+pub fn inject(sim: &mut dyn Simulation, fault: Fault) -> EventId {
+    let id = sim.event_count();
+    sim.inject(Initiator::User, &fault);
     id
 }
 
-pub fn ask(sim: &dyn Simulation, family: &str, question: Question) -> Answer {
-    let found = answer(&Words::of(family), sim, question);
-    assert!(!found.steps.is_empty(), "{}: no answer", found.question);
-    for step in &found.steps {
-        let event = step.event.map(|event| sim.history().event(event).expect("a step leads to an event that is kept"));
-        assert_eq!(event.map(|event| event.at), step.at, "the moment of a step is that of its event");
+/// Answers `question` and asserts that every step is a complete sentence and links only to retained events.
+pub fn ask(sim: &dyn Simulation, protocol: &str, question: Question) -> Explanation {
+    let explanation = explain(&Words::for_algorithm(protocol), sim, question);
+    assert!(!explanation.steps.is_empty(), "{}: no answer", explanation.question);
+    for step in &explanation.steps {
+        let event = step.event.map(|event| sim.history().event(event).expect("the step's event is retained"));
+        assert_eq!(event.map(|event| event.at), step.at, "a step has the time of its event");
         assert!(step.text.ends_with(['.', '!', '?']), "not a sentence: {}", step.text);
-        assert!(!step.text.contains(['{', '}']), "an empty place: {}", step.text);
+        assert!(!step.text.contains(['{', '}']), "unfilled placeholder: {}", step.text);
     }
-    found
+    explanation
 }
 
-pub fn text(found: &Answer) -> String {
-    found.steps.iter().map(|step| step.text.as_str()).collect::<Vec<_>>().join("\n")
+pub fn full_text(explanation: &Explanation) -> String {
+    explanation.steps.iter().map(|step| step.text.as_str()).collect::<Vec<_>>().join("\n")
 }
 
-pub fn cites(found: &Answer, family: char, number: u8) -> bool {
-    found.steps.iter().filter_map(|step| step.rule).any(|cited| cited.rule == Rule::new(family, number))
+pub fn cites(explanation: &Explanation, prefix: char, number: u8) -> bool {
+    explanation.steps.iter().filter_map(|step| step.rule).any(|cited| cited.rule == Rule::new(prefix, number))
 }
 
-pub fn leads_to(found: &Answer, event: EventId) -> bool {
-    found.steps.iter().any(|step| step.event == Some(event))
+pub fn links_to(explanation: &Explanation, event: EventId) -> bool {
+    explanation.steps.iter().any(|step| step.event == Some(event))
 }

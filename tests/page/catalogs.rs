@@ -1,5 +1,5 @@
 //! The Fluent catalogs agree with the code and with each other: no missing or unused ids, and no mismatched arguments.
-#![allow(clippy::disallowed_methods, reason = "it reads the catalogs and the source")]
+#![allow(clippy::disallowed_methods, reason = "reads catalogs and source files")]
 
 use conclave::words::catalog::{NAMES, variables};
 use fluent_syntax::ast::Entry;
@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 type Names = BTreeSet<String>;
 
 /// Prefixes of ids that the code computes at run time, from ids that the engine emits or from tables.
-const COMPUTED: &[&str] = &[
+const COMPUTED_PREFIXES: &[&str] = &[
     "appointed-",
     "bully-",
     "common-",
@@ -34,13 +34,13 @@ const COMPUTED: &[&str] = &[
     "zookeeper-",
 ];
 
-fn entries(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+fn list_dir(dir: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
     entries.map(|entry| entry.expect("a directory entry").path()).collect()
 }
 
 /// The variables of each message in one catalog, by id.
-fn catalog(language: &str, name: &str) -> BTreeMap<String, Names> {
+fn load_catalog(language: &str, name: &str) -> BTreeMap<String, Names> {
     let path = format!("locales/{language}/{name}.ftl");
     let source = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let resource =
@@ -54,29 +54,29 @@ fn catalog(language: &str, name: &str) -> BTreeMap<String, Names> {
     messages
 }
 
-fn english() -> BTreeMap<String, Names> {
+fn load_english() -> BTreeMap<String, Names> {
     let mut all = BTreeMap::new();
-    for (id, names) in NAMES.iter().flat_map(|name| catalog("en", name)) {
+    for (id, names) in NAMES.iter().flat_map(|name| load_catalog("en", name)) {
         assert!(all.insert(id.clone(), names).is_none(), "{id} is in two catalogs");
     }
     all
 }
 
-/// What the source code says about text.
+/// The `t!` calls and the words that occur in the Rust source.
 #[derive(Default)]
-struct Source {
+struct SourceIndex {
     /// The id and argument names of each `t!` call.
     calls: Vec<(String, Names)>,
     /// Every string literal and identifier, split into words.
     words: Names,
 }
 
-impl Source {
-    fn read() -> Source {
-        let (mut source, mut paths) = (Source::default(), vec![PathBuf::from("src")]);
+impl SourceIndex {
+    fn load() -> SourceIndex {
+        let (mut source, mut paths) = (SourceIndex::default(), vec![PathBuf::from("src")]);
         while let Some(path) = paths.pop() {
             if path.is_dir() {
-                paths.extend(entries(&path));
+                paths.extend(list_dir(&path));
             } else {
                 source.scan(fs::read_to_string(&path).expect("source text").parse().expect("Rust tokens"));
             }
@@ -89,14 +89,13 @@ impl Source {
         for (index, token) in tokens.iter().enumerate() {
             let TokenTree::Group(group) = token else {
                 let text = token.to_string();
-                self.words
-                    .extend(text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').map(String::from));
+                self.words.extend(text.split(|ch: char| !ch.is_alphanumeric() && ch != '_').map(String::from));
                 continue;
             };
             if let [.., name, bang] = &tokens[..index]
                 && (name.to_string(), bang.to_string()) == ("t".into(), "!".into())
             {
-                self.calls.extend(call(group.stream()));
+                self.calls.extend(parse_call(group.stream()));
             }
             // Doc comments are tokenized as `#[doc = "..."]`.
             if group.stream().into_iter().next().is_none_or(|first| first.to_string() != "doc") {
@@ -106,7 +105,7 @@ impl Source {
     }
 }
 
-fn call(arguments: TokenStream) -> Option<(String, Names)> {
+fn parse_call(arguments: TokenStream) -> Option<(String, Names)> {
     let tokens: Vec<String> = arguments.into_iter().map(|token| token.to_string()).collect();
     let mut arguments = tokens.split(|token| token == ",").filter_map(<[String]>::first);
     let id = arguments.next()?.strip_prefix('"')?.strip_suffix('"')?;
@@ -114,8 +113,8 @@ fn call(arguments: TokenStream) -> Option<(String, Names)> {
 }
 
 #[test]
-fn every_call_names_a_message_and_passes_exactly_its_variables() {
-    let (english, calls) = (english(), Source::read().calls);
+fn every_call_uses_a_known_message_with_matching_arguments() {
+    let (english, calls) = (load_english(), SourceIndex::load().calls);
     assert!(calls.len() > 1_000, "only {} calls were found", calls.len());
     let problem = |(id, passed): &(String, Names)| match english.get(id) {
         None => Some(format!("{id} is in no catalog")),
@@ -128,34 +127,35 @@ fn every_call_names_a_message_and_passes_exactly_its_variables() {
 /// A computed id counts as used if each of its segments occurs in the source.
 #[test]
 fn every_message_is_used() {
-    let source = Source::read();
+    let source = SourceIndex::load();
     let called: Names = source.calls.into_iter().map(|(id, _)| id).collect();
     let is_computed = |id: &str| {
-        let rest = COMPUTED.iter().find_map(|prefix| id.strip_prefix(prefix));
+        let rest = COMPUTED_PREFIXES.iter().find_map(|prefix| id.strip_prefix(prefix));
         rest.is_some_and(|rest| rest.split('-').all(|segment| source.words.contains(segment)))
     };
-    // tests/page/rule_book.rs and glossary.rs check these against the docs.
+    // The `protocol_docs` and `glossary` tests check these against the docs.
     let is_checked_elsewhere = |id: &str| id.starts_with("rule-") || id.starts_with("glossary-");
     let is_unused = |id: &String| !called.contains(id) && !is_computed(id) && !is_checked_elsewhere(id);
-    let unused: Vec<String> = english().into_keys().filter(is_unused).collect();
+    let unused: Vec<String> = load_english().into_keys().filter(is_unused).collect();
     assert!(unused.is_empty(), "no code uses these messages:\n{}", unused.join("\n"));
 }
 
 #[test]
 fn every_translation_has_the_same_messages_and_variables_as_english() {
     let file_name = |path: &PathBuf| path.file_stem().expect("a name").to_string_lossy().into_owned();
-    let names: Names = entries(Path::new("locales/en")).iter().map(file_name).collect();
+    let names: Names = list_dir(Path::new("locales/en")).iter().map(file_name).collect();
     assert_eq!(names, NAMES.iter().chain(&["page"]).map(|name| (*name).to_owned()).collect());
-    let languages: Names = entries(Path::new("locales")).iter().filter(|path| path.is_dir()).map(file_name).collect();
+    let languages: Names = list_dir(Path::new("locales")).iter().filter(|path| path.is_dir()).map(file_name).collect();
     assert!(languages.contains("de"));
 
     let mut problems = Vec::new();
     for (language, name) in languages.iter().flat_map(|language| names.iter().map(move |name| (language, name))) {
-        let (english, translated) = (catalog("en", name), catalog(language, name));
+        let (english, translated) = (load_catalog("en", name), load_catalog(language, name));
         let ids: BTreeSet<&String> = english.keys().chain(translated.keys()).collect();
         for id in ids.into_iter().filter(|id| english.get(*id) != translated.get(*id)) {
-            let (ours, theirs) = (english.get(id), translated.get(id));
-            problems.push(format!("{language}/{name}.ftl: {id} has the variables {theirs:?}; English has {ours:?}"));
+            let (expected, actual) = (english.get(id), translated.get(id));
+            problems
+                .push(format!("{language}/{name}.ftl: {id} has the variables {actual:?}; English has {expected:?}"));
         }
     }
     assert!(problems.is_empty(), "None means that the message is missing:\n{}", problems.join("\n"));

@@ -1,126 +1,134 @@
-//! Exercises: each can be solved, not without doing anything, and its solution is as good as its par.
-#![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "it reads the files of the page")]
+//! Every exercise is solved at par by its reference solution, and none is solved by doing nothing.
+#![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads asset files and prints results")]
 
-use conclave::lessons::exercises::{Card, read_index};
+use conclave::lessons::exercises::{ExerciseSummary, parse_index};
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::document::{read_document, read_exercise};
+use conclave::share::document::{parse_exercise, parse_scenario};
 use conclave::share::exercise::Exercise;
-use conclave::share::exercise::judge::State;
-use conclave::sim::fault::{Fault, Who};
+use conclave::share::exercise::judge::ClauseState;
+use conclave::sim::fault::{Fault, Target};
 use conclave::sim::settings::Value;
 use conclave::sim::time::{MILLISECOND, SECOND};
 use std::fs;
 
-fn cards() -> Vec<Card> {
-    read_index(&fs::read_to_string("assets/exercises/index.en.json").expect("the list")).expect("a list")
+fn load_index() -> Vec<ExerciseSummary> {
+    parse_index(&fs::read_to_string("assets/exercises/index.en.json").expect("the index")).expect("valid index")
 }
 
-fn exercise(id: &str) -> Exercise {
+fn load_exercise(id: &str) -> Exercise {
     let text =
         fs::read_to_string(format!("assets/exercises/{id}.en.json")).unwrap_or_else(|error| panic!("{id}: {error}"));
-    read_exercise(&text).unwrap_or_else(|problems| panic!("{id}: {problems:?}"))
+    parse_exercise(&text).unwrap_or_else(|problems| panic!("{id}: {problems:?}"))
 }
 
-/// `EXERCISE=id` tries one alone.
+/// Set `EXERCISE=id` to check a single exercise.
 #[test]
-fn every_solution_solves_its_exercise_at_par_and_nothing_alone_does() {
+fn solutions_meet_par_and_doing_nothing_fails() {
     let only = std::env::var("EXERCISE").ok();
-    let mut wrong = Vec::new();
-    for card in cards().iter().filter(|card| only.as_ref().is_none_or(|id| *id == card.id)) {
-        let exercise = exercise(&card.id);
-        let solution = exercise.solved().unwrap_or_else(|| panic!("{}: no solution", card.id));
-        let mark = exercise.mark(&solution);
-        if let Some(problem) = mark.problem {
-            wrong.push(format!("{}: {problem}", card.id));
+    let mut problems = Vec::new();
+    for summary in load_index().iter().filter(|summary| only.as_ref().is_none_or(|id| *id == summary.id)) {
+        let exercise = load_exercise(&summary.id);
+        let solution = exercise.solution_run().unwrap_or_else(|| panic!("{}: no solution", summary.id));
+        let grade = exercise.grade(&solution);
+        if let Some(problem) = grade.failure {
+            problems.push(format!("{}: {problem}", summary.id));
         }
-        if Some(mark.faults) != exercise.par {
-            wrong.push(format!("{}: {} faults, and par is {:?}", card.id, mark.faults, exercise.par));
+        if Some(grade.faults) != exercise.par {
+            problems.push(format!("{}: {} faults, and par is {:?}", summary.id, grade.faults, exercise.par));
         }
-        // Whatever seed a student is given.
+        // Doing nothing must fail for any seed that a student might get.
         for seed in [exercise.base.seed, 2, 3, 4, 5] {
-            if exercise.judge(&exercise.untouched(seed)).is_ok() {
-                wrong.push(format!("{}: seed {seed} reaches the goal untouched", card.id));
+            if exercise.evaluate(&exercise.baseline_run(seed)).is_ok() {
+                problems.push(format!("{}: seed {seed} reaches the goal without any action", summary.id));
             }
         }
         let seeds = (2..=11).filter(|&seed| {
             let mut other = solution.clone();
             other.scenario.seed = seed;
-            exercise.judge(&other).is_ok()
+            exercise.evaluate(&other).is_ok()
         });
-        println!("{}: solved with {} of 10 other seeds", card.id, seeds.count());
+        println!("{}: solved with {} of 10 other seeds", summary.id, seeds.count());
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn there_are_three_grades_for_all_families() {
-    let cards = cards();
-    assert!(cards.len() >= 20);
+fn exercises_cover_all_levels_and_algorithms() {
+    let summaries = load_index();
+    assert!(summaries.len() >= 20);
     for level in 1..=3 {
-        assert!(cards.iter().filter(|card| card.level == level).count() >= 5, "level {level}");
+        assert!(summaries.iter().filter(|summary| summary.level == level).count() >= 5, "level {level}");
     }
-    for family in Algorithm::all() {
-        assert!(cards.iter().any(|card| card.family == family.id()), "none for {}", family.id());
+    for algorithm in Algorithm::all() {
+        assert!(summaries.iter().any(|summary| summary.algorithm == algorithm.id()), "none for {}", algorithm.id());
     }
-    for card in &cards {
-        let exercise = exercise(&card.id);
-        let told = (exercise.title, exercise.about, exercise.level, exercise.base.algorithm.id());
-        assert_eq!((card.title.clone(), card.about.clone(), card.level, card.family.as_str()), told);
-        assert!(exercise.hints.len() >= 2 && exercise.allow.is_some(), "{}", card.id);
+    for summary in &summaries {
+        let exercise = load_exercise(&summary.id);
+        let expected = (exercise.title, exercise.about, exercise.level, exercise.base.algorithm.id());
+        assert_eq!((summary.title.clone(), summary.about.clone(), summary.level, summary.algorithm.as_str()), expected);
+        assert!(exercise.hints.len() >= 2 && exercise.allow.is_some(), "{}", summary.id);
     }
 }
 
 #[test]
-fn time_outs_may_be_too_long_and_too_short() {
-    let exercise = exercise("time-outs");
-    let solves = |low: u64, high: u64| {
-        let mut answer = exercise.untouched(exercise.base.seed);
-        let field =
-            answer.scenario.algorithm.fields().iter().find(|field| field.id == "election_timeout").expect("a setting");
-        answer.scenario.settings.push((field.key, Value::Range(low * MILLISECOND, high * MILLISECOND)));
-        exercise.mark(&answer).problem
+fn timeout_exercise_rejects_too_short_and_too_long_timeouts() {
+    let exercise = load_exercise("time-outs");
+    let problem_with = |low: u64, high: u64| {
+        let mut submission = exercise.baseline_run(exercise.base.seed);
+        let field = submission
+            .scenario
+            .algorithm
+            .fields()
+            .iter()
+            .find(|field| field.id == "election_timeout")
+            .expect("a setting");
+        submission.scenario.settings.push((field.key, Value::Range(low * MILLISECOND, high * MILLISECOND)));
+        exercise.grade(&submission).failure
     };
-    assert_eq!(solves(2_000, 4_000), None);
-    assert!(solves(300, 600).is_some_and(|why| why.contains("healthy leader is forced to step down")));
-    assert!(solves(8_000, 12_000).is_some_and(|why| why.contains("failover takes less than")));
+    assert_eq!(problem_with(2_000, 4_000), None);
+    assert!(problem_with(300, 600).is_some_and(|reason| reason.contains("healthy leader is forced to step down")));
+    assert!(problem_with(8_000, 12_000).is_some_and(|reason| reason.contains("failover takes less than")));
 }
 
 #[test]
-fn an_exercise_is_made_from_a_run_and_travels_in_an_address() {
-    let given = exercise("two-leaders");
-    let run = given.solved().expect("a solution");
-    let made = Exercise::of_run(&run);
-    assert!(made.goals_to_choose().contains(&"two leaders"));
-    let made = made.with_goals(&["two leaders"]);
-    assert_eq!((made.par, made.mark(&run).problem), (Some(1), None));
-    let handed_out = read_exercise(&Exercise::unsealed(&made.sealed()).expect("whole")).expect("an exercise");
-    assert_eq!((handed_out.solution.clone(), handed_out.mark(&run).problem), (None, None));
-    let kept = read_exercise(&made.document()).unwrap_or_else(|problems| panic!("{problems:?}"));
-    assert_eq!(kept.solved(), made.solved());
-    assert!(Exercise::unsealed(&made.sealed()[..40]).is_err());
+fn exercise_created_from_a_run_round_trips_through_url_and_file() {
+    let original = load_exercise("two-leaders");
+    let run = original.solution_run().expect("a solution");
+    let created = Exercise::from_run(&run);
+    assert!(created.suggested_goals().contains(&"two leaders"));
+    let created = created.with_goals(&["two leaders"]);
+    assert_eq!((created.par, created.grade(&run).failure), (Some(1), None));
+    let handout = parse_exercise(&Exercise::decode_url_payload(&created.to_url_payload()).expect("complete payload"))
+        .expect("an exercise");
+    assert_eq!((handout.solution.clone(), handout.grade(&run).failure), (None, None));
+    let reloaded = parse_exercise(&created.to_json()).unwrap_or_else(|problems| panic!("{problems:?}"));
+    assert_eq!(reloaded.solution_run(), created.solution_run());
+    assert!(Exercise::decode_url_payload(&created.to_url_payload()[..40]).is_err());
 }
 
 #[test]
-fn an_exercise_is_made_from_a_run_whose_script_does_it_all() {
+fn exercise_can_be_created_from_a_fully_scripted_run() {
     let document = r#"{ "algorithm": "raft", "nodes": 5, "script": [{ "when": "elected", "isolate": "leader" }] }"#;
-    let made = Exercise::of_run(&read_document(document).expect("a run"));
-    assert!(made.goals_to_choose().contains(&"two leaders"));
-    let made = made.with_goals(&["two leaders"]);
-    assert_eq!((made.par, made.base.script.len()), (Some(1), 0));
-    assert_eq!(made.mark(&made.solved().expect("a solution")).problem, None);
+    let created = Exercise::from_run(&parse_scenario(document).expect("a run"));
+    assert!(created.suggested_goals().contains(&"two leaders"));
+    let created = created.with_goals(&["two leaders"]);
+    assert_eq!((created.par, created.base.script.len()), (Some(1), 0));
+    assert_eq!(created.grade(&created.solution_run().expect("a solution")).failure, None);
 }
 
 #[test]
-fn work_at_an_exercise_is_followed_as_it_is_played() {
-    let exercise = exercise("two-leaders");
-    let (mut judge, untouched) = (None, exercise.untouched(exercise.base.seed));
-    let before = exercise.follow(&mut judge, untouched, 2 * SECOND);
-    assert_eq!((before.solved, before.faults, before.states.as_slice()), (false, 0, [State::Open].as_slice()));
-    let run = exercise.solved().expect("a solution");
-    assert!(!exercise.follow(&mut judge, run.clone(), 3 * SECOND).solved);
-    let after = exercise.follow(&mut judge, run, 9 * SECOND);
-    assert!(after.solved && after.is_given && after.states == [State::Reached]);
-    let mut other = exercise.solved().expect("a solution");
-    other.interventions[0].fault = Fault::Crash(Who::Leader);
-    assert!(exercise.follow(&mut judge, other, 9 * SECOND).objection.is_some_and(|why| why.contains("crash")));
+fn progress_is_tracked_during_playback() {
+    let exercise = load_exercise("two-leaders");
+    let (mut evaluator, initial) = (None, exercise.baseline_run(exercise.base.seed));
+    let before = exercise.progress(&mut evaluator, initial, 2 * SECOND);
+    assert_eq!((before.solved, before.faults, before.states.as_slice()), (false, 0, [ClauseState::Open].as_slice()));
+    let run = exercise.solution_run().expect("a solution");
+    assert!(!exercise.progress(&mut evaluator, run.clone(), 3 * SECOND).solved);
+    let after = exercise.progress(&mut evaluator, run, 9 * SECOND);
+    assert!(after.solved && after.is_reference_solution && after.states == [ClauseState::Reached]);
+    let mut other = exercise.solution_run().expect("a solution");
+    other.actions[0].fault = Fault::Crash(Target::Leader);
+    assert!(
+        exercise.progress(&mut evaluator, other, 9 * SECOND).rejection.is_some_and(|reason| reason.contains("crash"))
+    );
 }

@@ -1,115 +1,124 @@
-//! Whoever presses what the page marks as next sees what a leader does that goes on after another was chosen, and sees it
-//! refused: in every family, with every kind of work, whatever he did to the leader first.
+//! A user who follows the suggested actions sees a stale leader damage the store, then sees fencing reject its writes.
+//! This holds for every protocol, workload and initial fault.
 
-use conclave::lessons::trial::{Trial, at_the_store, next_trial, seen_at_the_store};
+use conclave::lessons::trial::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::setup::{SIZES, Setup};
-use conclave::sim::fault::{Fault, Waking, Who};
+use conclave::share::setup::{CLUSTER_SIZES, Setup};
+use conclave::sim::fault::{Fault, ResumeOrder, Target};
 use conclave::sim::measures::Status;
-use conclave::sim::place::Place;
-use conclave::sim::store::{Damage, Fencing, Job};
+use conclave::sim::place::ProcessId;
+use conclave::sim::store::{FencingMode, Job, WriteStats};
 use conclave::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave::words::lookup::Words;
 
-/// So often the page looks what is next.
-const PULSE: Micros = 30 * MILLISECOND;
-const PATIENCE: Micros = 60 * SECOND;
-const REACTION: Micros = 70 * MILLISECOND;
+/// How often the web app polls for the next suggestion.
+const POLL_INTERVAL: Micros = 30 * MILLISECOND;
+const MAX_WAIT: Micros = 60 * SECOND;
+const REACTION_TIME: Micros = 70 * MILLISECOND;
 
-struct Visitor {
+struct User {
     player: Player,
-    did: Vec<Fault>,
+    actions: Vec<Fault>,
 }
 
-impl Visitor {
-    fn next(&self) -> Trial {
-        let family = self.player.recording().scenario.algorithm;
-        next_trial(&Words::of(family.id()), self.player.sim(), at_the_store)
+impl User {
+    fn suggestion(&self) -> Suggestion {
+        let algorithm = self.player.recording().scenario.algorithm;
+        suggest_next(&Words::for_algorithm(algorithm.id()), self.player.sim(), suggest_for_store)
     }
 
-    /// Watches until there is something to press.
-    fn watches(&mut self) -> Trial {
-        let until = self.player.now() + PATIENCE;
-        while self.next() == Trial::Watch && self.player.now() < until {
-            self.player.advance(PULSE);
+    /// Advances the run until an action is suggested or `MAX_WAIT` elapses.
+    fn wait_for_suggestion(&mut self) -> Suggestion {
+        let deadline = self.player.now() + MAX_WAIT;
+        while self.suggestion() == Suggestion::Watch && self.player.now() < deadline {
+            self.player.advance(POLL_INTERVAL);
         }
-        self.next()
+        self.suggestion()
     }
 
-    /// As the buttons do it.
-    fn does(&mut self, fault: Fault) {
-        let fault = seen_at_the_store(fault);
-        self.player.intervene(fault.clone());
-        self.did.push(fault);
+    /// Injects a fault the way the UI buttons do.
+    fn inject(&mut self, fault: Fault) {
+        let fault = adapt_for_store(fault);
+        self.player.apply_action(fault.clone());
+        self.actions.push(fault);
     }
 
-    /// The button that is marked, after a moment.
-    fn presses(&mut self, next: Trial) {
-        self.player.advance(REACTION * (1 + self.did.len() as u64));
+    /// Takes the suggested action after a short reaction time.
+    fn follow(&mut self, suggestion: Suggestion) {
+        self.player.advance(REACTION_TIME * (1 + self.actions.len() as u64));
         let kernel = self.player.sim().kernel();
-        let of = |who| Who::At(kernel.resolve(who).expect("there is one"));
-        let down = |place: &Place| kernel.statuses[kernel.census.slot(*place)] == Status::Down;
-        let fault = match next {
-            Trial::Pause => Fault::Pause(of(Who::Leader)),
-            Trial::Resume => Fault::Resume(of(Who::OldLeader), Waking::Either),
-            Trial::Restart => Fault::Restart(Who::At(kernel.census.nodes().find(down).expect("one is down"))),
-            Trial::Heal => Fault::Heal,
-            Trial::Partition => Fault::Partition(vec![Vec::new(), vec![of(Who::Leader)]]),
-            other => panic!("{other:?} is no part of the story, after {:?}", self.did),
+        let resolve = |target| Target::Process(kernel.resolve(target).expect("there is one"));
+        let is_down = |process: &ProcessId| kernel.statuses[kernel.topology.slot(*process)] == Status::Down;
+        let fault = match suggestion {
+            Suggestion::Pause => Fault::Pause(resolve(Target::Leader)),
+            Suggestion::Resume => Fault::Resume(resolve(Target::OldLeader), ResumeOrder::Random),
+            Suggestion::Restart => {
+                Fault::Restart(Target::Process(kernel.topology.nodes().find(is_down).expect("a node is down")))
+            }
+            Suggestion::Heal => Fault::Heal,
+            Suggestion::Partition => Fault::Partition(vec![Vec::new(), vec![resolve(Target::Leader)]]),
+            other => panic!("unexpected suggestion {other:?} after {:?}", self.actions),
         };
-        self.does(fault);
+        self.inject(fault);
     }
 
-    fn damage(&self) -> Damage {
-        self.player.sim().kernel().store.damage
+    fn damage(&self) -> WriteStats {
+        self.player.sim().kernel().store.stats
     }
 }
 
-/// What a visitor may think of first: what the buttons do that strand a leader.
-fn first_ideas(leader: Place, nodes: u8) -> Vec<Option<Fault>> {
-    let one = Who::At(leader);
-    let others: Vec<Who> = (1..=nodes).map(Place::Node).filter(|&node| node != leader).map(Who::At).collect();
-    let cut = |company: usize| {
-        let side = std::iter::once(one).chain(others.iter().copied().take(company));
+/// Faults that a user might try first: none, or one of the ways to pause or cut off the leader.
+fn initial_faults(leader: ProcessId, nodes: u8) -> Vec<Option<Fault>> {
+    let target = Target::Process(leader);
+    let others: Vec<Target> =
+        (1..=nodes).map(ProcessId::Node).filter(|&node| node != leader).map(Target::Process).collect();
+    let partition = |followers: usize| {
+        let side = std::iter::once(target).chain(others.iter().copied().take(followers));
         Some(Fault::Partition(vec![Vec::new(), side.collect()]))
     };
-    vec![None, Some(Fault::Pause(one)), Some(Fault::Isolate(one)), cut(1), cut(usize::from(nodes) / 2 - 1)]
+    vec![
+        None,
+        Some(Fault::Pause(target)),
+        Some(Fault::Isolate(target)),
+        partition(1),
+        partition(usize::from(nodes) / 2 - 1),
+    ]
 }
 
 #[test]
-fn a_first_year_sees_the_damage_and_then_the_refusal_in_every_family() {
-    for family in Algorithm::all() {
+fn following_suggestions_shows_damage_and_then_rejection() {
+    for algorithm in Algorithm::all() {
         for seed in 1..=6 {
-            let (job, nodes) = (Job::ALL[1 + seed % 3], SIZES[seed % SIZES.len()]);
-            for idea in 0..5 {
-                let mut setup = Setup::opening(family).with_nodes(nodes).with_job(job).with_seed(seed as u64);
-                setup.scenario.guard.fencing = Fencing::Off;
-                let player = Player::without_spacetime(setup.recording()).expect("it opens");
-                let mut visitor = Visitor { player, did: Vec::new() };
-                visitor.player.advance(setup.first_leader() + 300 * MILLISECOND + seed as u64 * 70 * MILLISECOND);
-                let leader = visitor.player.sim().kernel().resolve(Who::Leader);
-                if let Some(fault) = leader.and_then(|leader| first_ideas(leader, nodes).swap_remove(idea)) {
-                    visitor.does(fault);
+            let (job, nodes) = (Job::ALL[1 + seed % 3], CLUSTER_SIZES[seed % CLUSTER_SIZES.len()]);
+            for fault_index in 0..5 {
+                let mut setup = Setup::default_for(algorithm).with_nodes(nodes).with_job(job).with_seed(seed as u64);
+                setup.scenario.store.fencing = FencingMode::Off;
+                let player = Player::without_timeline(setup.recording()).expect("valid scenario");
+                let mut user = User { player, actions: Vec::new() };
+                user.player.advance(setup.first_election_time() + 300 * MILLISECOND + seed as u64 * 70 * MILLISECOND);
+                let leader = user.player.sim().kernel().resolve(Target::Leader);
+                if let Some(fault) = leader.and_then(|leader| initial_faults(leader, nodes).swap_remove(fault_index)) {
+                    user.inject(fault);
                 }
-                let what = |visitor: &Visitor| {
-                    let (id, did) = (family.id(), &visitor.did);
-                    format!("{id}, {nodes} nodes, {job:?}, seed {seed}: {did:?}, {:?}", visitor.damage())
+                let context = |user: &User| {
+                    let (id, actions) = (algorithm.id(), &user.actions);
+                    format!("{id}, {nodes} nodes, {job:?}, seed {seed}: {actions:?}, {:?}", user.damage())
                 };
-                let mut next = visitor.watches();
-                while !matches!(next, Trial::Fence | Trial::Watch) && visitor.did.len() < 8 {
-                    visitor.presses(next);
-                    next = visitor.watches();
+                let mut suggestion = user.wait_for_suggestion();
+                while !matches!(suggestion, Suggestion::EnableFencing | Suggestion::Watch) && user.actions.len() < 8 {
+                    user.follow(suggestion);
+                    suggestion = user.wait_for_suggestion();
                 }
-                assert_eq!(next, Trial::Fence, "{}", what(&visitor));
-                let (until, recording) = (visitor.player.now() + SECOND, visitor.player.recording());
-                let interventions = recording.interventions.clone();
-                let fenced = Recording { scenario: setup.scenario.with_sound_fencing(), interventions };
-                visitor.player = Player::without_spacetime(fenced).expect("it opens");
-                visitor.player.advance(until);
-                let damage = visitor.damage();
-                assert!(damage.refused > 0 && damage.corrupted == 0, "with fencing on: {}", what(&visitor));
+                assert_eq!(suggestion, Suggestion::EnableFencing, "{}", context(&user));
+                let (until, recording) = (user.player.now() + SECOND, user.player.recording());
+                let interventions = recording.actions.clone();
+                let fenced = Recording { scenario: setup.scenario.with_correct_fencing(), actions: interventions };
+                user.player = Player::without_timeline(fenced).expect("valid scenario");
+                user.player.advance(until);
+                let damage = user.damage();
+                assert!(damage.rejected > 0 && damage.corrupted == 0, "with fencing on: {}", context(&user));
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The glossary catalog is complete, and docs/glossary.md is generated from it.
 
-use crate::golden::same_as_file;
+use crate::golden::assert_golden;
 use conclave::words::catalog;
 use conclave::words::glossary::Glossary;
 use std::collections::BTreeSet;
@@ -26,7 +26,7 @@ fn the_docs_page_matches_the_catalog() {
             page += &format!("\n{equivalents}\n");
         }
     }
-    same_as_file("docs/glossary.md", &page);
+    assert_golden("docs/glossary.md", &page);
 }
 
 #[test]

@@ -1,242 +1,261 @@
-//! The headline says what the run shows, and no more.
+//! The headline describes the current state of a run and claims nothing that the run doesn't show.
 
-use conclave::picture::tally::tallies;
+use conclave::picture::tally::select_tallies;
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
+use conclave::scenarios::catalogue::BuiltinScenario;
 use conclave::scenarios::scenario::Scenario;
-use conclave::sim::fault::{By, Fault, Scope, Waking, Who};
-use conclave::sim::place::Place;
-use conclave::sim::request::Word;
+use conclave::sim::fault::{Fault, Initiator, ResumeOrder, SettingScope, Target};
+use conclave::sim::place::ProcessId;
+use conclave::sim::request::ShortText;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{Fencing, Job};
+use conclave::sim::store::{FencingMode, Job};
 use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::headline::{Gravity, Headline, headline};
+use conclave::words::headline::{Headline, Severity, headline};
 use conclave::words::lookup::Words;
 
 fn raft(nodes: u8) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
     let scenario = Scenario { nodes, seed: 3, ..Scenario::new(algorithm) };
-    scenario.open().expect("it opens")
+    scenario.open().expect("valid scenario")
 }
 
-fn said(sim: &dyn Simulation) -> Headline {
-    headline(&Words::of("raft"), sim)
+fn raft_headline(sim: &dyn Simulation) -> Headline {
+    headline(&Words::for_algorithm("raft"), sim)
 }
 
-fn leader(sim: &dyn Simulation) -> Option<Place> {
-    sim.kernel().resolve(Who::Leader)
+fn leader(sim: &dyn Simulation) -> Option<ProcessId> {
+    sim.kernel().resolve(Target::Leader)
 }
 
-/// Plays until somebody leads and is followed.
-fn settle(sim: &mut dyn Simulation) -> Place {
+/// Runs until there is a leader, then long enough for the followers to hear from it.
+fn wait_for_leader(sim: &mut dyn Simulation) -> ProcessId {
     while leader(sim).is_none() {
         sim.step();
     }
     sim.run_until(sim.now() + 200 * MILLISECOND);
-    leader(sim).expect("somebody leads")
+    leader(sim).expect("a leader")
 }
 
 #[test]
-fn at_the_start_it_says_who_times_out_first() {
+fn initial_headline_names_the_first_node_to_time_out() {
     let sim = raft(5);
-    let found = said(sim.as_ref());
-    assert_eq!(found.title, "Five nodes, no leader yet");
-    assert!(found.why.contains("will time out first, in "), "{}", found.why);
+    let actual = raft_headline(sim.as_ref());
+    assert_eq!(actual.title, "Five nodes, no leader yet");
+    assert!(actual.details.contains("will time out first, in "), "{}", actual.details);
 }
 
 #[test]
-fn a_candidate_is_told_by_its_count() {
+fn election_headline_shows_the_vote_count() {
     let mut sim = raft(5);
-    while sim.kernel().resolve(Who::Candidate).is_none() {
+    while sim.kernel().resolve(Target::Candidate).is_none() {
         sim.step();
     }
-    let found = said(sim.as_ref());
-    assert!(found.title.starts_with("Election in term "), "{}", found.title);
-    assert!(found.why.contains("has 1 of the 3 votes needed."), "{}", found.why);
+    let actual = raft_headline(sim.as_ref());
+    assert!(actual.title.starts_with("Election in term "), "{}", actual.title);
+    assert!(actual.details.contains("has 1 of the 3 votes needed."), "{}", actual.details);
 }
 
 #[test]
-fn a_leader_is_told_with_its_followers() {
+fn leader_headline_lists_the_followers() {
     let mut sim = raft(3);
-    let leader = settle(sim.as_mut());
-    let found = said(sim.as_ref());
-    assert!(found.title.starts_with(&format!("{leader} is the leader in term ")), "{}", found.title);
-    assert!(found.why.starts_with("The followers are "), "{}", found.why);
-    assert_eq!(found.gravity, Gravity::Calm);
+    let leader = wait_for_leader(sim.as_mut());
+    let actual = raft_headline(sim.as_ref());
+    assert!(actual.title.starts_with(&format!("{leader} is the leader in term ")), "{}", actual.title);
+    assert!(actual.details.starts_with("The followers are "), "{}", actual.details);
+    assert_eq!(actual.severity, Severity::Normal);
 }
 
 #[test]
-fn a_crashed_leader_is_missed_before_it_is_replaced() {
+fn leader_crash_is_reported_before_followers_notice() {
     let mut sim = raft(5);
-    let old = settle(sim.as_mut());
-    sim.inject(By::Visitor, &Fault::Crash(Who::At(old)));
-    let found = said(sim.as_ref());
-    assert_eq!(found.title, format!("Leader {old} crashed"));
-    assert!(found.why.starts_with("The other nodes haven't noticed yet."), "{}", found.why);
+    let old = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
+    let actual = raft_headline(sim.as_ref());
+    assert_eq!(actual.title, format!("Leader {old} crashed"));
+    assert!(actual.details.starts_with("The other nodes haven't noticed yet."), "{}", actual.details);
 }
 
 #[test]
-fn a_leader_of_a_minority_can_decide_nothing() {
+fn leader_without_a_quorum_is_reported() {
     let mut sim = raft(5);
-    let leader = settle(sim.as_mut());
-    let others: Vec<Place> = sim.kernel().census.nodes().filter(|&node| node != leader).take(3).collect();
+    let leader = wait_for_leader(sim.as_mut());
+    let others: Vec<ProcessId> = sim.kernel().topology.nodes().filter(|&node| node != leader).take(3).collect();
     for other in others {
-        sim.inject(By::Visitor, &Fault::Crash(Who::At(other)));
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(other)));
     }
-    let found = said(sim.as_ref());
-    assert!(found.title.starts_with(&format!("{leader} is the leader")), "{}", found.title);
-    assert!(found.why.contains("The leader reaches 2 of 5 nodes"), "{}", found.why);
-    sim.inject(By::Visitor, &Fault::Crash(Who::At(leader)));
+    let actual = raft_headline(sim.as_ref());
+    assert!(actual.title.starts_with(&format!("{leader} is the leader")), "{}", actual.title);
+    assert!(actual.details.contains("The leader reaches 2 of 5 nodes"), "{}", actual.details);
+    sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
     sim.run_until(sim.now() + 2 * SECOND);
-    let last = said(sim.as_ref());
+    let last = raft_headline(sim.as_ref());
     assert_eq!(last.title, "No quorum");
 }
 
 #[test]
-fn two_leaders_are_an_alarm_that_says_who_can_commit() {
+fn two_leaders_headline_says_which_one_has_a_quorum() {
     let mut sim = raft(5);
-    let old = settle(sim.as_mut());
-    sim.inject(By::Visitor, &Fault::Isolate(Who::At(old)));
-    while !sim.kernel().measures.several_lead() {
+    let old = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old)));
+    while !sim.kernel().metrics.has_multiple_leaders() {
         sim.step();
     }
     let new = leader(sim.as_ref()).expect("a newer leader");
-    let found = said(sim.as_ref());
-    assert_eq!(found.gravity, Gravity::TwoLeaders);
-    assert!(found.title.starts_with("Two leaders: "), "{}", found.title);
-    assert_eq!(found.why, format!("Only {new} can reach a quorum."));
+    let actual = raft_headline(sim.as_ref());
+    assert_eq!(actual.severity, Severity::SplitBrain);
+    assert!(actual.title.starts_with("Two leaders: "), "{}", actual.title);
+    assert_eq!(actual.details, format!("Only {new} can reach a quorum."));
 }
 
-/// A leader that wakes beside its successor has not written beside it yet.
+/// A leader that has just resumed overlaps with its successor but has not written anything yet.
 #[test]
-fn who_wakes_is_not_said_to_write_before_it_does() {
+fn resumed_leader_is_not_reported_as_writing_until_it_writes() {
     let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("raft"));
-    (scenario.work.job, scenario.guard.fencing) = (Job::Database, Fencing::Off);
-    let mut sim = scenario.open().expect("it opens");
+    (scenario.workload.job, scenario.store.fencing) = (Job::Database, FencingMode::Off);
+    let mut sim = scenario.open().expect("valid scenario");
     sim.run_until(3 * SECOND);
     let old = leader(sim.as_ref()).expect("a leader");
-    sim.inject(By::Visitor, &Fault::Pause(Who::At(old)));
+    sim.inject(Initiator::User, &Fault::Pause(Target::Process(old)));
     sim.run_until(6 * SECOND);
-    sim.inject(By::Visitor, &Fault::Resume(Who::At(old), Waking::TimersFirst));
-    let found = said(sim.as_ref());
-    assert_eq!(found.gravity, Gravity::TwoLeaders, "{}", found.title);
-    assert!(!found.why.contains("Both are writing"), "{}", found.why);
+    sim.inject(Initiator::User, &Fault::Resume(Target::Process(old), ResumeOrder::TimersFirst));
+    let actual = raft_headline(sim.as_ref());
+    assert_eq!(actual.severity, Severity::SplitBrain, "{}", actual.title);
+    assert!(!actual.details.contains("Both are writing"), "{}", actual.details);
 }
 
-/// A node that is cut off asks itself for ever; those who have a leader are the news.
+/// An isolated node starts elections forever, but the headline should be about the majority that has a leader.
 #[test]
-fn who_runs_where_no_majority_hears_it_does_not_hide_the_leader() {
+fn isolated_candidate_does_not_displace_the_leader_headline() {
     let mut sim = raft(5);
-    let leader = settle(sim.as_mut());
-    let alone = sim.kernel().census.nodes().find(|&node| node != leader).expect("a follower");
-    sim.inject(By::Visitor, &Fault::Isolate(Who::At(alone)));
+    let leader = wait_for_leader(sim.as_mut());
+    let isolated = sim.kernel().topology.nodes().find(|&node| node != leader).expect("a follower");
+    sim.inject(Initiator::User, &Fault::Isolate(Target::Process(isolated)));
     sim.run_until(sim.now() + SECOND);
-    let found = said(sim.as_ref());
-    assert!(found.title.starts_with(&format!("{leader} is the leader in term ")), "{}", found.title);
-    let term = sim.kernel().standings[sim.kernel().census.slot(alone)].reign.expect("a term");
+    let actual = raft_headline(sim.as_ref());
+    assert!(actual.title.starts_with(&format!("{leader} is the leader in term ")), "{}", actual.title);
+    let term = sim.kernel().role_states[sim.kernel().topology.slot(isolated)].term.expect("a term");
     assert!(
-        found.why.ends_with(&format!(" {alone} has started an election in term {term} but can't reach a quorum.")),
+        actual
+            .details
+            .ends_with(&format!(" {isolated} has started an election in term {term} but can't reach a quorum.")),
         "{}",
-        found.why
+        actual.details
     );
-    let nodes: Vec<Place> = sim.kernel().census.nodes().collect();
-    let pages: Vec<_> = nodes.iter().map(|&node| sim.inspect(node)).collect();
-    let counts = tallies(sim.as_ref(), &pages).expect("somebody counts").counts;
-    assert_eq!(counts.iter().map(|count| count.by).collect::<Vec<_>>(), [leader], "the middle stays with the leader");
-    // Heard again, it is the news: its term deposes the leader.
-    sim.inject(By::Visitor, &Fault::Heal);
-    assert!(said(sim.as_ref()).title.starts_with("Election in term "), "{}", said(sim.as_ref()).title);
+    let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+    let inspections: Vec<_> = nodes.iter().map(|&node| sim.inspect(node)).collect();
+    let counts = select_tallies(sim.as_ref(), &inspections).expect("a tally").items;
+    assert_eq!(
+        counts.iter().map(|count| count.owner).collect::<Vec<_>>(),
+        [leader],
+        "the central tally is still the leader's"
+    );
+    // After the heal, the candidate's higher term deposes the leader, so the election becomes the headline.
+    sim.inject(Initiator::User, &Fault::Heal);
+    assert!(
+        raft_headline(sim.as_ref()).title.starts_with("Election in term "),
+        "{}",
+        raft_headline(sim.as_ref()).title
+    );
 }
 
-/// Each direction of a link is judged for itself.
+/// The two directions of a link are evaluated separately.
 #[test]
-fn a_deaf_leader_is_heard_and_a_mute_one_is_not() {
-    for (deaf, title) in [(true, "N1 receives no messages"), (false, "No node hears from N1")] {
-        let mut sim = Story::by_id("raft-half-deaf-leader").expect("it is in the catalogue").scenario().open().unwrap();
+fn inbound_and_outbound_link_failures_have_different_headlines() {
+    for (inbound_cut, title) in [(true, "N1 receives no messages"), (false, "No node hears from N1")] {
+        let mut sim = BuiltinScenario::by_id("raft-half-deaf-leader")
+            .expect("known built-in scenario")
+            .scenario()
+            .open()
+            .unwrap();
         sim.run_until(900 * MILLISECOND);
-        let nodes = (2..=5).map(|number| Who::At(Place::Node(number)));
+        let nodes = (2..=5).map(|number| Target::Process(ProcessId::Node(number)));
         for other in nodes {
-            let (from, to) = if deaf { (other, Who::At(Place::Node(1))) } else { (Who::At(Place::Node(1)), other) };
-            sim.inject(By::Visitor, &Fault::Cut { from, to, both: false });
+            let (from, to) = if inbound_cut {
+                (other, Target::Process(ProcessId::Node(1)))
+            } else {
+                (Target::Process(ProcessId::Node(1)), other)
+            };
+            sim.inject(Initiator::User, &Fault::CutLink { from, to, both: false });
         }
-        let found = said(sim.as_ref());
-        assert_eq!(found.title, title);
-        let verb = if deaf { "hears from" } else { "reaches" };
-        assert!(found.why.starts_with(&format!("The leader {verb} 1 of 5 nodes")), "{}", found.why);
+        let actual = raft_headline(sim.as_ref());
+        assert_eq!(actual.title, title);
+        let verb = if inbound_cut { "hears from" } else { "reaches" };
+        assert!(actual.details.starts_with(&format!("The leader {verb} 1 of 5 nodes")), "{}", actual.details);
     }
 }
 
-/// Damage is the headline while it is news, whoever leads; then it stays as a note.
+/// Recent corruption is the headline regardless of who leads. Later it becomes a note.
 #[test]
-fn a_corrupted_store_is_news_once_and_stays_corrupted() {
-    let mut story = Story::by_id("raft-paused-leader").expect("it is in the catalogue").scenario();
-    story.guard.fencing = Fencing::Off;
-    let mut player = Player::new(Recording::new(story)).expect("it opens");
-    let damaged = |player: &Player| player.sim().kernel().store.worst.map(|worst| worst.at);
-    while damaged(&player).is_none() {
+fn store_corruption_is_the_headline_briefly_and_then_a_note() {
+    let mut scenario = BuiltinScenario::by_id("raft-paused-leader").expect("known built-in scenario").scenario();
+    scenario.store.fencing = FencingMode::Off;
+    let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
+    let damaged_at = |player: &Player| player.sim().kernel().store.last_corruption.map(|worst| worst.at);
+    while damaged_at(&player).is_none() {
         player.step();
     }
-    assert_eq!(said(player.sim()).gravity, Gravity::Corrupted);
+    assert_eq!(raft_headline(player.sim()).severity, Severity::Corruption);
     player.advance(3 * SECOND);
-    assert!(damaged(&player).is_some_and(|at| at + SECOND < player.now()), "nothing was damaged since");
-    let later = said(player.sim());
-    assert_eq!(later.gravity, Gravity::Calm, "{}", later.title);
-    assert!(later.why.ends_with(" The store is still corrupted."), "{}", later.why);
-    // Old damage is no news when two lead once more.
-    player.intervene(Fault::Tune(Scope::Store, 0, Value::Choice(Fencing::On as u8)));
-    player.intervene(Fault::Isolate(Who::Leader));
-    while !player.sim().kernel().measures.several_lead() {
+    assert!(damaged_at(&player).is_some_and(|at| at + SECOND < player.now()), "there was no further damage");
+    let later = raft_headline(player.sim());
+    assert_eq!(later.severity, Severity::Normal, "{}", later.title);
+    assert!(later.details.ends_with(" The store is still corrupted."), "{}", later.details);
+    // Old damage does not become the headline again when there are two leaders again.
+    player.apply_action(Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(FencingMode::On as u8)));
+    player.apply_action(Fault::Isolate(Target::Leader));
+    while !player.sim().kernel().metrics.has_multiple_leaders() {
         player.step();
     }
-    let again = said(player.sim());
-    assert_eq!(again.gravity, Gravity::TwoLeaders, "{}", again.title);
-    assert!(again.why.ends_with(" The store is still corrupted."), "{}", again.why);
+    let again = raft_headline(player.sim());
+    assert_eq!(again.severity, Severity::SplitBrain, "{}", again.title);
+    assert!(again.details.ends_with(" The store is still corrupted."), "{}", again.details);
 }
 
 #[test]
-fn two_leaders_without_a_majority_are_neither_of_two() {
+fn two_minority_leaders_are_both_reported_without_a_quorum() {
     let mut sim = raft(5);
-    let old = settle(sim.as_mut());
-    sim.inject(By::Visitor, &Fault::Isolate(Who::At(old)));
-    while !sim.kernel().measures.several_lead() {
+    let old = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old)));
+    while !sim.kernel().metrics.has_multiple_leaders() {
         sim.step();
     }
-    sim.inject(By::Visitor, &Fault::Isolate(Who::Leader));
-    assert_eq!(said(sim.as_ref()).why, "Neither can reach a quorum.");
+    sim.inject(Initiator::User, &Fault::Isolate(Target::Leader));
+    assert_eq!(raft_headline(sim.as_ref()).details, "Neither can reach a quorum.");
 }
 
 #[test]
-fn every_node_down_is_said_so() {
+fn reports_when_all_nodes_are_down() {
     let mut sim = raft(3);
     for node in [1, 2, 3] {
-        sim.inject(By::Visitor, &Fault::Crash(Who::At(Place::Node(node))));
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(ProcessId::Node(node))));
     }
-    assert_eq!(said(sim.as_ref()).title, "All nodes are down");
+    assert_eq!(raft_headline(sim.as_ref()).title, "All nodes are down");
 }
 
 #[test]
-fn a_split_vote_needs_that_nobody_can_win_any_more() {
+fn split_vote_is_reported_only_when_no_candidate_can_win() {
     let mut seen = false;
     for seed in 1..400 {
         let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
         let scenario = Scenario { nodes: 4, seed, ..Scenario::new(algorithm) };
-        let mut sim = scenario.open().expect("it opens");
+        let mut sim = scenario.open().expect("valid scenario");
         while sim.now() < 2 * SECOND && leader(sim.as_ref()).is_none() {
             sim.step();
-            let found = said(sim.as_ref());
-            if let Some(term) = found.title.strip_prefix("Split vote in ") {
+            let actual = raft_headline(sim.as_ref());
+            if let Some(term) = actual.title.strip_prefix("Split vote in ") {
                 seen = true;
-                let reign = sim.kernel().standings.iter().filter_map(|standing| standing.reign).max();
-                assert_eq!(Some(term.to_owned()), reign.map(|reign| format!("term {reign}")));
-                let asked_again = sim.now() + 400 * MILLISECOND;
-                while sim.now() < asked_again && leader(sim.as_ref()).is_none() {
+                let reign = sim.kernel().role_states.iter().filter_map(|role_state| role_state.term).max();
+                assert_eq!(Some(term.to_owned()), reign.map(|term| format!("term {term}")));
+                let deadline = sim.now() + 400 * MILLISECOND;
+                while sim.now() < deadline && leader(sim.as_ref()).is_none() {
                     sim.step();
                 }
-                let led = leader(sim.as_ref()).map(|node| sim.kernel().standings[usize::from(node.number()) - 1].reign);
-                assert_ne!(led, Some(reign), "seed {seed}: somebody won the term that was called split");
+                let winning_term =
+                    leader(sim.as_ref()).map(|node| sim.kernel().role_states[usize::from(node.number()) - 1].term);
+                assert_ne!(winning_term, Some(reign), "seed {seed}: a node won the term that was reported as split");
                 break;
             }
         }
@@ -245,143 +264,145 @@ fn a_split_vote_needs_that_nobody_can_win_any_more() {
 }
 
 #[test]
-fn of_three_leaders_it_does_not_say_both() {
+fn three_leaders_are_not_described_as_both() {
     let bully = Algorithm::by_id("bully").expect("Bully is built in");
-    let mut sim = Scenario { nodes: 3, ..Scenario::new(bully) }.open().expect("it opens");
+    let mut sim = Scenario { nodes: 3, ..Scenario::new(bully) }.open().expect("valid scenario");
     for node in [1, 2, 3] {
-        sim.inject(By::Visitor, &Fault::Isolate(Who::At(Place::Node(node))));
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(node))));
     }
     sim.run_until(10 * SECOND);
-    let found = headline(&Words::of("bully"), sim.as_ref());
-    assert!(found.title.starts_with("Three leaders: "), "{}", found.title);
-    assert!(found.why.ends_with("so all leaders can act (split brain)."), "{}", found.why);
+    let actual = headline(&Words::for_algorithm("bully"), sim.as_ref());
+    assert!(actual.title.starts_with("Three leaders: "), "{}", actual.title);
+    assert!(actual.details.ends_with("so all leaders can act (split brain)."), "{}", actual.details);
 }
 
 #[test]
-fn where_one_value_is_decided_nobody_misses_a_leader() {
+fn single_decree_paxos_reports_the_value_instead_of_a_leader() {
     let paxos = Algorithm::by_id("paxos").expect("Paxos is built in");
     let scenario = Scenario { nodes: 3, preset: "single_decree", ..Scenario::new(paxos) };
-    let mut sim = scenario.open().expect("it opens");
-    let title = |sim: &dyn Simulation| headline(&Words::of("paxos"), sim).title;
+    let mut sim = scenario.open().expect("valid scenario");
+    let title = |sim: &dyn Simulation| headline(&Words::for_algorithm("paxos"), sim).title;
     assert_eq!(title(sim.as_ref()), "No value learned yet");
-    let red = Word::new("red").expect("it is short");
-    sim.inject(By::Visitor, &Fault::Request(red, Who::At(Place::Node(1))));
+    let red = ShortText::new("red").expect("short text");
+    sim.inject(Initiator::User, &Fault::Write(red, Target::Process(ProcessId::Node(1))));
     assert!(title(sim.as_ref()).starts_with("N1 is proposing in ballot "), "{}", title(sim.as_ref()));
     sim.run_until(SECOND);
     assert_eq!(title(sim.as_ref()), "red is chosen");
 }
 
-fn of_family(id: &str) -> Box<dyn Simulation> {
-    let algorithm = Algorithm::by_id(id).expect("it is built in");
-    Scenario::new(algorithm).open().expect("it opens")
+fn open_sim(id: &str) -> Box<dyn Simulation> {
+    let algorithm = Algorithm::by_id(id).expect("known algorithm");
+    Scenario::new(algorithm).open().expect("valid scenario")
 }
 
 #[test]
-fn behind_a_client_that_leads_stands_whoever_is_in_the_queue() {
-    let mut sim = of_family("zk");
+fn zookeeper_headline_names_the_next_client_in_the_queue() {
+    let mut sim = open_sim("zk");
     for _ in 0..3 {
-        let old = settle(sim.as_mut());
-        let found = headline(&Words::of("zookeeper"), sim.as_ref());
-        assert!(found.why.starts_with("Next in the queue: N"), "{old}: {}", found.why);
-        sim.inject(By::Visitor, &Fault::Crash(Who::At(old)));
-        let crashed = headline(&Words::of("zookeeper"), sim.as_ref());
-        assert!(crashed.why.ends_with("when the old leader's session expires."), "{}", crashed.why);
+        let old = wait_for_leader(sim.as_mut());
+        let actual = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
+        assert!(actual.details.starts_with("Next in the queue: N"), "{old}: {}", actual.details);
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
+        let crashed = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
+        assert!(crashed.details.ends_with("when the old leader's session expires."), "{}", crashed.details);
         while leader(sim.as_ref()).is_none_or(|new| new == old) {
             sim.step();
         }
-        // At once, before the others have looked again.
-        let found = headline(&Words::of("zookeeper"), sim.as_ref());
-        assert!(found.why.starts_with("Next in the queue: N"), "{}", found.why);
-        assert!(!found.why.contains(&old.to_string()), "{}", found.why);
+        // Check immediately, before the other clients have reread the queue.
+        let actual = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
+        assert!(actual.details.starts_with("Next in the queue: N"), "{}", actual.details);
+        assert!(!actual.details.contains(&old.to_string()), "{}", actual.details);
     }
 }
 
 #[test]
-fn zab_says_for_whom_votes_are_and_names_no_epoch_that_had_its_leader() {
-    let mut sim = of_family("zab");
-    let said = |sim: &dyn Simulation| headline(&Words::of("zab"), sim);
-    while !said(sim.as_ref()).why.contains("has a quorum for") {
+fn zab_election_names_the_vote_target_and_not_the_previous_epoch() {
+    let mut sim = open_sim("zab");
+    let zab_headline = |sim: &dyn Simulation| headline(&Words::for_algorithm("zab"), sim);
+    while !zab_headline(sim.as_ref()).details.contains("has a quorum for") {
         assert!(sim.now() < 10_000_000, "no server reaches a quorum");
         sim.step();
     }
-    let why = said(sim.as_ref()).why;
+    let why = zab_headline(sim.as_ref()).details;
     assert!(why.contains(" for N5 and is waiting in case a better vote arrives."), "{why}");
-    let old = settle(sim.as_mut());
-    sim.inject(By::Visitor, &Fault::Crash(Who::At(old)));
+    let old = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
     while leader(sim.as_ref()).is_none_or(|new| new == old) {
-        let title = said(sim.as_ref()).title;
-        assert!(title != "Election in epoch 1", "epoch 1 was that of {old}");
+        let title = zab_headline(sim.as_ref()).title;
+        assert!(title != "Election in epoch 1", "epoch 1 belonged to {old}");
         sim.step();
     }
 }
 
-/// The world of a story at this moment.
-fn story(id: &str, at: u64) -> Player {
-    let scenario = Story::by_id(id).expect("a story").scenario();
-    let mut player = Player::new(Recording::new(scenario)).expect("it opens");
-    player.advance(at * MILLISECOND);
+/// Plays a built-in scenario for `at_ms` milliseconds.
+fn play_builtin(id: &str, at_ms: u64) -> Player {
+    let scenario = BuiltinScenario::by_id(id).expect("known built-in scenario").scenario();
+    let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
+    player.advance(at_ms * MILLISECOND);
     player
 }
 
 #[test]
-fn learners_and_those_who_are_no_members_are_told_from_followers() {
-    let said = |at| said(story("raft-members-join", at).sim()).why;
-    assert_eq!(said(1_400), "The followers are N2 and N3. N4 and N5 are not cluster members.");
-    assert_eq!(said(1_900), "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member.");
-    assert_eq!(said(4_500), "The followers are N2, N3, N4 and N5.");
+fn learners_and_non_members_are_listed_separately_from_followers() {
+    let detail_at = |at| raft_headline(play_builtin("raft-members-join", at).sim()).details;
+    assert_eq!(detail_at(1_400), "The followers are N2 and N3. N4 and N5 are not cluster members.");
+    assert_eq!(detail_at(1_900), "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member.");
+    assert_eq!(detail_at(4_500), "The followers are N2, N3, N4 and N5.");
 }
 
 #[test]
-fn a_candidate_that_needs_two_majorities_says_how_far_it_is_with_each() {
-    let mut player = story("raft-two-majorities", 2_100);
+fn joint_consensus_candidate_shows_votes_in_both_configurations() {
+    let mut player = play_builtin("raft-two-majorities", 2_100);
     let both = " Joint consensus requires 2 of N1, N2 and N3, plus 2 of N3, N4 and N5.";
-    assert!(said(player.sim()).why.ends_with(both), "{}", said(player.sim()).why);
-    while !said(player.sim()).why.contains("2 of 2 in the new one") {
+    assert!(raft_headline(player.sim()).details.ends_with(both), "{}", raft_headline(player.sim()).details);
+    while !raft_headline(player.sim()).details.contains("2 of 2 in the new one") {
         assert!(player.now() < 4 * SECOND);
         player.step();
     }
-    let why = said(player.sim()).why;
+    let why = raft_headline(player.sim()).details;
     assert!(why.contains(" has 1 of 2 votes in the old configuration and 2 of 2 in the new one."), "{why}");
 }
 
 #[test]
-fn without_a_leader_a_learner_is_not_taken_for_one_who_learns_a_value() {
-    let mut player = story("raft-members-join", 2_900);
-    player.intervene(Fault::Crash(Who::Leader));
+fn raft_learner_is_not_mistaken_for_a_paxos_learner() {
+    let mut player = play_builtin("raft-members-join", 2_900);
+    player.apply_action(Fault::Crash(Target::Leader));
     player.advance(10 * MILLISECOND);
-    assert_eq!(said(player.sim()).title, "Leader N1 crashed");
-    while said(player.sim()).title == "Leader N1 crashed" {
+    assert_eq!(raft_headline(player.sim()).title, "Leader N1 crashed");
+    while raft_headline(player.sim()).title == "Leader N1 crashed" {
         player.step();
     }
-    assert!(said(player.sim()).title.starts_with("Election in term"), "{}", said(player.sim()).title);
+    assert!(raft_headline(player.sim()).title.starts_with("Election in term"), "{}", raft_headline(player.sim()).title);
 }
 
 #[test]
-fn a_read_that_cannot_be_right_is_explained() {
-    let why = said(story("raft-stale-read", 4_000).sim()).why;
+fn stale_read_is_explained() {
+    let why = raft_headline(play_builtin("raft-stale-read", 4_000).sim()).details;
     assert!(why.contains("returned x=1 at "), "{why}");
     assert!(why.contains(", but the write of x=2 had already been acknowledged at "), "{why}");
 }
 
 #[test]
-fn what_a_client_reads_is_news_for_a_second() {
+fn client_read_result_is_shown_for_one_second() {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
-    let mut player = Player::new(Recording::new(Scenario::new(algorithm))).expect("it opens");
+    let mut player = Player::new(Recording::new(Scenario::new(algorithm))).expect("valid scenario");
     player.advance(SECOND);
-    let mut after = |fault, wait| {
-        player.intervene(fault);
-        player.advance(wait * MILLISECOND);
-        said(player.sim()).why
+    let mut after = |fault, wait_ms| {
+        player.apply_action(fault);
+        player.advance(wait_ms * MILLISECOND);
+        raft_headline(player.sim()).details
     };
-    let read = |of| Fault::Read(Word::new("x").expect("a short word"), of);
-    after(Fault::Request(Word::new("x=1").expect("a short word"), Who::Leader), 300);
-    assert!(after(read(Who::Leader), 200).ends_with(" returned x=1."));
-    assert!(after(read(Who::Follower), 200).ends_with(" rejected a client's read: it is not the leader."));
+    let read = |target| Fault::Read(ShortText::new("x").expect("short text"), target);
+    after(Fault::Write(ShortText::new("x=1").expect("short text"), Target::Leader), 300);
+    assert!(after(read(Target::Leader), 200).ends_with(" returned x=1."));
+    assert!(after(read(Target::Follower), 200).ends_with(" rejected a client's read: it is not the leader."));
     assert!(!after(Fault::Heal, 1_000).contains("client"));
 }
 
 #[test]
-fn it_names_who_installs_a_snapshot() {
-    let loads = |at| said(story("raft-slow-snapshot", at).sim()).why.contains(" N5 is installing a snapshot.");
-    assert_eq!((loads(2_900), loads(3_300)), (false, true));
+fn names_the_node_that_is_installing_a_snapshot() {
+    let is_installing = |at| {
+        raft_headline(play_builtin("raft-slow-snapshot", at).sim()).details.contains(" N5 is installing a snapshot.")
+    };
+    assert_eq!((is_installing(2_900), is_installing(3_300)), (false, true));
 }

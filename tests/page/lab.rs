@@ -1,5 +1,5 @@
-//! The lab: what it reads off runs, and that the published numbers come out of the experiments on the page.
-#![allow(clippy::disallowed_methods, reason = "it reads the experiments that the page reads")]
+//! Lab experiments are reproducible, and the built-in ones reproduce published results.
+#![allow(clippy::disallowed_methods, reason = "reads the built-in experiment files")]
 
 use conclave::lab::batch::{Batch, run_case};
 use conclave::lab::experiment::Experiment;
@@ -8,58 +8,56 @@ use conclave::lab::metric::Metric;
 use conclave::lab::samples::Samples;
 use conclave::lab::show::ReferencePoints;
 use conclave::lab::statistics;
-use conclave::lab::summary::{Summary, sorted};
-use conclave::share::document::read_experiment;
-use conclave::share::lab_rows::{header, read_rows, write_seed};
+use conclave::lab::summary::{Summary, sorted_values};
+use conclave::share::document::parse_experiment;
+use conclave::share::lab_rows::{csv_header, parse_csv, write_csv_rows};
 use conclave::sim::time::SECOND;
 
-fn page_experiment(name: &str) -> Experiment {
-    let text = std::fs::read_to_string(format!("assets/lab/{name}.json")).expect("an experiment of the page");
-    read_experiment(&text).unwrap_or_else(|problems| panic!("{name}: {problems:?}"))
+fn load_experiment(name: &str) -> Experiment {
+    let text = std::fs::read_to_string(format!("assets/lab/{name}.json")).expect("a built-in experiment");
+    parse_experiment(&text).unwrap_or_else(|problems| panic!("{name}: {problems:?}"))
 }
 
-fn case_named(experiment: &Experiment, name: &str) -> usize {
+fn case_index(experiment: &Experiment, name: &str) -> usize {
     let cases = 0..experiment.cases.len();
     cases.into_iter().find(|&case| experiment.case_name(case) == name).unwrap_or_else(|| panic!("no case {name}"))
 }
 
-/// The readings of one metric of one case.
-fn readings(experiment: &Experiment, name: &str, metric: Metric, trials: u64) -> Vec<u64> {
-    let case = case_named(experiment, name);
-    let rows = run_case(experiment, case, experiment.first_seed, trials).expect("it opens");
-    let index = experiment.metric(metric).expect("it is measured");
+/// One metric's value in each trial of the named case.
+fn metric_values(experiment: &Experiment, name: &str, metric: Metric, trials: u64) -> Vec<u64> {
+    let case = case_index(experiment, name);
+    let rows = run_case(experiment, case, experiment.first_seed, trials).expect("valid scenario");
+    let index = experiment.metric(metric).expect("the metric is measured");
     rows.chunks(experiment.metrics.len()).map(|row| row[index]).collect()
 }
 
-fn summary(experiment: &Experiment, name: &str, metric: Metric, trials: u64) -> Summary {
-    Summary::of(metric, &readings(experiment, name, metric, trials))
+fn summarize(experiment: &Experiment, name: &str, metric: Metric, trials: u64) -> Summary {
+    Summary::new(metric, &metric_values(experiment, name, metric, trials))
 }
 
 fn mean_ms(summary: &Summary) -> f64 {
-    summary.mean.expect("readings") as f64 / 1e6
+    summary.mean.expect("a mean") as f64 / 1e6
 }
 
-// ---- reproducibility ------------------------------------------------------------------------------------------
-
-fn all(experiment: &Experiment, first: u64, trials: u64) -> Samples {
-    let mut batch = Batch::new(experiment, first, trials).expect("it opens");
-    while batch.work(7).done < batch.work(0).total {}
+fn run_batch(experiment: &Experiment, first_seed: u64, trials: u64) -> Samples {
+    let mut batch = Batch::new(experiment, first_seed, trials).expect("valid scenario");
+    while batch.run(7).done < batch.run(0).total {}
     batch.samples().clone()
 }
 
 #[test]
-fn the_same_seeds_are_the_same_numbers_however_the_work_is_cut() {
+fn results_do_not_depend_on_how_trials_are_batched() {
     for name in ["figure-16-range", "messages", "approaches"] {
-        let experiment = page_experiment(name);
-        let whole = all(&experiment, 3, 12);
-        let mut parts = all(&experiment, 3, 5);
-        parts.append(&all(&experiment, 8, 7)).expect("they fit");
-        assert_eq!(whole, parts, "{name}");
+        let experiment = load_experiment(name);
+        let whole = run_batch(&experiment, 3, 12);
+        let mut merged = run_batch(&experiment, 3, 5);
+        merged.append(&run_batch(&experiment, 8, 7)).expect("consecutive seeds");
+        assert_eq!(whole, merged, "{name}");
         for case in 0..experiment.cases.len() {
-            let alone = run_case(&experiment, case, 3, 12).expect("it opens");
-            for (trial, row) in alone.chunks(experiment.metrics.len()).enumerate() {
-                for (metric, reading) in row.iter().enumerate() {
-                    assert_eq!(whole.readings(case, metric)[trial], *reading, "{name}, case {case}");
+            let single_case = run_case(&experiment, case, 3, 12).expect("valid scenario");
+            for (trial, row) in single_case.chunks(experiment.metrics.len()).enumerate() {
+                for (metric, value) in row.iter().enumerate() {
+                    assert_eq!(whole.values(case, metric)[trial], *value, "{name}, case {case}");
                 }
             }
         }
@@ -67,149 +65,155 @@ fn the_same_seeds_are_the_same_numbers_however_the_work_is_cut() {
 }
 
 #[test]
-fn parts_that_do_not_fit_are_refused() {
-    let experiment = page_experiment("wide-area");
-    let mut first = all(&experiment, 1, 3);
-    let gap = first.append(&all(&experiment, 5, 2)).expect_err("seed 4 is missing");
+fn mismatched_batches_cannot_be_merged() {
+    let experiment = load_experiment("wide-area");
+    let mut first = run_batch(&experiment, 1, 3);
+    let gap = first.append(&run_batch(&experiment, 5, 2)).expect_err("seed 4 is missing");
     assert_eq!(gap.to_string(), "expected the rows to continue at seed 4, but they start at seed 5");
-    let other = all(&page_experiment("messages"), 4, 1);
+    let other = run_batch(&load_experiment("messages"), 4, 1);
     assert!(first.append(&other).is_err());
 }
 
 #[test]
-fn rows_are_read_back_as_they_were() {
-    let experiment = page_experiment("approaches");
-    let whole = all(&experiment, 1, 4);
+fn csv_rows_round_trip() {
+    let experiment = load_experiment("approaches");
+    let whole = run_batch(&experiment, 1, 4);
     let mut text = String::new();
     for seed in 1..=4 {
-        text.push_str(&header(&experiment));
+        text.push_str(&csv_header(&experiment));
         text.push('\n');
-        write_seed(&experiment, &whole, seed, &mut text);
+        write_csv_rows(&experiment, &whole, seed, &mut text);
     }
-    assert_eq!(read_rows(&experiment, &text), Ok(whole));
-    let cut = text.rsplit_once("\n4,").expect("rows").0;
-    assert_eq!(read_rows(&experiment, cut).expect_err("cut short").message, "some rows for the last seed are missing");
-    let strange = read_rows(&experiment, "a,b\n").expect_err("no rows");
-    assert!(strange.message.starts_with("the row does not match this experiment") && strange.line == 1);
+    assert_eq!(parse_csv(&experiment, &text), Ok(whole));
+    let truncated = text.rsplit_once("\n4,").expect("rows").0;
+    assert_eq!(
+        parse_csv(&experiment, truncated).expect_err("truncated input").message,
+        "some rows for the last seed are missing"
+    );
+    let error = parse_csv(&experiment, "a,b\n").expect_err("no rows");
+    assert!(error.message.starts_with("the row does not match this experiment") && error.line == 1);
 }
 
 #[test]
-fn every_experiment_of_the_page_runs() {
-    let files = std::fs::read_dir("assets/lab").expect("the folder");
+fn every_builtin_experiment_runs() {
+    let files = std::fs::read_dir("assets/lab").expect("the directory");
     let mut count = 0;
     for file in files.flatten() {
         let name = file.file_name().to_string_lossy().trim_end_matches(".json").to_owned();
-        let experiment = page_experiment(&name);
-        let samples = all(&experiment, 1, 2);
+        let experiment = load_experiment(&name);
+        let samples = run_batch(&experiment, 1, 2);
         assert_eq!(samples.trials(), 2, "{name}");
         let names: Vec<String> = (0..experiment.cases.len()).map(|case| experiment.case_name(case)).collect();
-        let known =
-            |beside: &String| names.contains(beside) || experiment.series.iter().any(|series| series.name == *beside);
-        for reference in &experiment.show.references {
-            assert!(known(&reference.beside), "{name}: {} is no case", reference.beside);
+        let is_known = |case_name: &String| {
+            names.contains(case_name) || experiment.series.iter().any(|series| series.name == *case_name)
+        };
+        for reference in &experiment.display.references {
+            assert!(is_known(&reference.compared_to), "{name}: {} is not a case", reference.compared_to);
             assert!(!reference.source.is_empty(), "{name}: {} has no source", reference.name);
             if let ReferencePoints::Measured { file, run, .. } = &reference.points {
                 let text = std::fs::read_to_string(format!("assets/measured/{file}")).expect("measured times");
                 assert!(text.lines().any(|line| line.split(',').next() == Some(run)), "{file}: no {run}");
             }
         }
-        let ours = &experiment.show.ours;
-        assert!(known(ours) || experiment.points.iter().any(|point| point.name == *ours), "{name}: {ours}");
+        let highlighted = &experiment.display.highlighted;
+        assert!(
+            is_known(highlighted) || experiment.points.iter().any(|point| point.name == *highlighted),
+            "{name}: {highlighted}"
+        );
         count += 1;
     }
     assert!(count >= 11, "{count} experiments");
 }
 
-/// What the notes below the table say.
+/// Checks the claims in the notes below the experiment's table.
 #[test]
-fn of_the_ways_back_from_a_lost_majority_only_a_disk_that_returns_costs_no_write() {
-    let experiment = page_experiment("lost-majority");
-    let most = |way: &str, metric| summary(&experiment, way, metric, 12).most.expect("readings");
-    let median = |way: &str| summary(&experiment, way, Metric::LostWrites, 12).median().expect("readings");
-    assert_eq!(most("No recovery", Metric::Leaderless) / SECOND, 29);
-    assert_eq!(most("One node restarts with its disk", Metric::LostWrites), 0);
+fn only_restarting_with_the_disk_recovers_from_quorum_loss_without_lost_writes() {
+    let experiment = load_experiment("lost-majority");
+    let max = |method: &str, metric| summarize(&experiment, method, metric, 12).max.expect("measured values");
+    let median =
+        |method: &str| summarize(&experiment, method, Metric::LostWrites, 12).median().expect("measured values");
+    assert_eq!(max("No recovery", Metric::Leaderless) / SECOND, 29);
+    assert_eq!(max("One node restarts with its disk", Metric::LostWrites), 0);
     let forced = median("Force a new cluster from the two survivors");
     assert!(forced > 0 && median("Force a new cluster, then restart the failed nodes") > forced);
     assert!(median("Restore a backup taken at 5 s") > 2 * forced);
-    assert!(most("Empty nodes reuse the old IDs", Metric::LostWrites) > forced);
+    assert!(max("Empty nodes reuse the old IDs", Metric::LostWrites) > forced);
 }
 
 #[test]
-fn what_waits_for_nobody_is_censored_and_what_never_begins_is_told_apart() {
+fn censored_trials_are_distinguished_from_trials_that_never_start() {
     let text = r#"{ "base": { "algorithm": "raft", "script": [ { "at": "2s", "crash": "leader" }, { "when": "two leaders", "heal": true } ] },
         "points": [ { "name": "nobody left", "set": { "initial": { "2": { "down": true }, "3": { "down": true } } } }, { "name": "no cue" } ],
         "since": 0, "limit": "5s", "metrics": ["new_leader", "leaderless"] }"#;
-    let experiment = read_experiment(text).expect("a good document");
-    let waits = summary(&experiment, "nobody left", Metric::NewLeader, 20);
-    assert_eq!((waits.runs, waits.censored, waits.median(), waits.mean), (20, 20, None, None));
-    let leaderless = summary(&experiment, "nobody left", Metric::Leaderless, 20);
+    let experiment = parse_experiment(text).expect("valid experiment");
+    let new_leader = summarize(&experiment, "nobody left", Metric::NewLeader, 20);
+    assert_eq!((new_leader.runs, new_leader.censored, new_leader.median(), new_leader.mean), (20, 20, None, None));
+    let leaderless = summarize(&experiment, "nobody left", Metric::Leaderless, 20);
     assert_eq!(leaderless.median(), Some(5_000_000), "the whole time until the limit");
     let never = text.replace("\"since\": 0", "\"since\": 1");
-    let never = summary(&read_experiment(&never).expect("good"), "no cue", Metric::NewLeader, 3);
-    assert_eq!((never.runs, never.never_began), (0, 3));
+    let never = summarize(&parse_experiment(&never).expect("valid experiment"), "no cue", Metric::NewLeader, 3);
+    assert_eq!((never.runs, never.not_started), (0, 3));
 }
 
-// ---- published numbers ----------------------------------------------------------------------------------------
-
 #[test]
-fn q_1_figure_16() {
-    let chance = page_experiment("figure-16");
-    let range = page_experiment("figure-16-range");
-    let recommended = summary(&chance, "150–300 ms", Metric::NewLeader, 1_000);
+fn reproduces_figure_16_of_the_raft_paper() {
+    let randomness = load_experiment("figure-16");
+    let range = load_experiment("figure-16-range");
+    let recommended = summarize(&randomness, "150–300 ms", Metric::NewLeader, 1_000);
     assert!((mean_ms(&recommended) - 181.0).abs() <= 9.0, "mean {:.1}", mean_ms(&recommended));
-    let shortest = mean_ms(&summary(&range, "12–24 ms", Metric::NewLeader, 1_000));
+    let shortest = mean_ms(&summarize(&range, "12–24 ms", Metric::NewLeader, 1_000));
     assert!((30.0..=40.0).contains(&shortest), "mean {shortest:.1}");
-    let fifty = summary(&chance, "150–200 ms", Metric::NewLeader, 1_000);
-    assert!(fifty.most.expect("readings") < 700_000);
-    let five = summary(&chance, "150–155 ms", Metric::NewLeader, 1_000).median().expect("a median");
-    assert!((150_000..=450_000).contains(&five), "median {five}");
-    let none = summary(&chance, "150–150 ms", Metric::NewLeader, 100);
-    assert!(none.censored >= 90, "{} of 100 beyond ten seconds", none.censored);
-    let one = mean_ms(&summary(&chance, "150–151 ms", Metric::NewLeader, 300));
-    let more = mean_ms(&summary(&chance, "150–175 ms", Metric::NewLeader, 300));
-    assert!(one > five as f64 / 1_000.0 && five as f64 / 1_000.0 > more);
+    let spread_50 = summarize(&randomness, "150–200 ms", Metric::NewLeader, 1_000);
+    assert!(spread_50.max.expect("measured values") < 700_000);
+    let spread_5 = summarize(&randomness, "150–155 ms", Metric::NewLeader, 1_000).median().expect("a median");
+    assert!((150_000..=450_000).contains(&spread_5), "median {spread_5}");
+    let no_spread = summarize(&randomness, "150–150 ms", Metric::NewLeader, 100);
+    assert!(no_spread.censored >= 90, "{} of 100 took over ten seconds", no_spread.censored);
+    let spread_1 = mean_ms(&summarize(&randomness, "150–151 ms", Metric::NewLeader, 300));
+    let spread_25 = mean_ms(&summarize(&randomness, "150–175 ms", Metric::NewLeader, 300));
+    assert!(spread_1 > spread_5 as f64 / 1_000.0 && spread_5 as f64 / 1_000.0 > spread_25);
 }
 
 #[test]
-fn q_2_wide_area() {
-    let experiment = page_experiment("wide-area");
+fn reproduces_published_wan_election_times() {
+    let experiment = load_experiment("wide-area");
     for (name, mean, p99) in [("all up", 430.0, 834.0), ("one down", 469.0, 1_007.0), ("two down", 627.0, 1_930.0)] {
-        let found = summary(&experiment, name, Metric::NewLeader, 10_000);
-        assert!((mean_ms(&found) / mean - 1.0).abs() <= 0.02, "{name}: mean {:.1}", mean_ms(&found));
-        let ours = found.quantile(990).expect("p99") as f64 / 1_000.0;
-        assert!((ours / p99 - 1.0).abs() <= 0.10, "{name}: p99 {ours:.0}");
-        let interval = found.median_interval.expect("an interval");
-        assert!(interval.low <= found.median().expect("a median") && found.median() <= interval.high);
+        let stats = summarize(&experiment, name, Metric::NewLeader, 10_000);
+        assert!((mean_ms(&stats) / mean - 1.0).abs() <= 0.02, "{name}: mean {:.1}", mean_ms(&stats));
+        let actual_p99 = stats.quantile(990).expect("p99") as f64 / 1_000.0;
+        assert!((actual_p99 / p99 - 1.0).abs() <= 0.10, "{name}: p99 {actual_p99:.0}");
+        let interval = stats.median_interval.expect("an interval");
+        assert!(interval.low <= stats.median().expect("a median") && stats.median() <= interval.high);
     }
 }
 
 #[test]
-fn q_3_split_votes() {
-    let experiment = page_experiment("split-votes");
+fn split_vote_rate_matches_the_formula() {
+    let experiment = load_experiment("split-votes");
     for (name, nodes, up) in [("5 servers, 4 up", 5, 4), ("5 servers, 3 up", 5, 3), ("9 servers, 6 up", 9, 6)] {
         for latency in [5, 10, 20] {
-            let found = summary(&experiment, &format!("{name}, {latency}%"), Metric::Split, 2_000);
-            let formula = formula::split_share(nodes, up, latency * 10_000);
-            let (low, high) = found.share_interval.expect("a share");
+            let stats = summarize(&experiment, &format!("{name}, {latency}%"), Metric::SplitVote, 2_000);
+            let expected = formula::split_vote_ppm(nodes, up, latency * 10_000);
+            let (low, high) = stats.proportion_interval.expect("a share");
             assert!(
-                (low.saturating_sub(10_000)..=high + 10_000).contains(&formula),
-                "{name}, {latency}%: {low} to {high}, formula {formula}"
+                (low.saturating_sub(10_000)..=high + 10_000).contains(&expected),
+                "{name}, {latency}%: {low} to {high}, formula {expected}"
             );
         }
     }
 }
 
 #[test]
-fn q_6_and_q_7_a_longer_timeout_recovers_later_and_errs_less() {
-    let experiment = page_experiment("trade-off");
+fn longer_timeouts_slow_failover_and_reduce_false_positives() {
+    let experiment = load_experiment("trade-off");
     let points: Vec<(f64, f64)> = experiment
         .points
         .iter()
         .map(|point| {
-            let fail_over = summary(&experiment, &format!("failover, {}", point.name), Metric::NewLeader, 200);
-            let quiet = summary(&experiment, &format!("no faults, {}", point.name), Metric::Reigns, 200);
-            assert_eq!(fail_over.never_began, 0);
-            (fail_over.median().expect("a median") as f64, quiet.mean.expect("a mean") as f64)
+            let failover = summarize(&experiment, &format!("failover, {}", point.name), Metric::NewLeader, 200);
+            let no_faults = summarize(&experiment, &format!("no faults, {}", point.name), Metric::Terms, 200);
+            assert_eq!(failover.not_started, 0);
+            (failover.median().expect("a median") as f64, no_faults.mean.expect("a mean") as f64)
         })
         .collect();
     assert!(points.is_sorted_by(|a, b| a.0 < b.0), "recovery takes longer: {points:?}");
@@ -219,61 +223,61 @@ fn q_6_and_q_7_a_longer_timeout_recovers_later_and_errs_less() {
 }
 
 #[test]
-fn q_6_the_expected_time_of_an_election_is_the_formulas() {
-    // Unit: timeouts in [1, 2], crash uniform in half a minimum timeout, latency 0.05, no disk. s = 4 of n = 5 vote.
+fn mean_election_time_matches_the_formula() {
+    // In units of the minimum timeout: timeouts are in [1, 2], the crash time is uniform in [0, 0.5], latency is 0.05
+    // and disks are instant. s = 4 of n = 5 servers vote.
     let text = r#"{ "base": { "algorithm": "raft", "settings": { "election_timeout": ["1s", "2s"], "heartbeat": "500ms" },
         "wires": { "latency": "50ms" }, "initial": { "5": { "election_timeout": ["1h", "1h"] } },
         "script": [ { "at": ["0ms", "500ms"], "crash": 5 } ] }, "metrics": ["new_leader"] }"#;
-    let found = mean_ms(&summary(&read_experiment(text).expect("good"), "", Metric::NewLeader, 4_000)) / 1_000.0;
-    let split = formula::split_share(5, 4, 50_000) as f64 / 1e6;
+    let actual =
+        mean_ms(&summarize(&parse_experiment(text).expect("valid experiment"), "", Metric::NewLeader, 4_000)) / 1_000.0;
+    let split = formula::split_vote_ppm(5, 4, 50_000) as f64 / 1e6;
     let expected = (1.0 + 1.0 / 5.0 + 0.05) / (1.0 - split) + 0.05 - 0.25;
-    assert!((found / expected - 1.0).abs() < 0.02, "{found:.4} s, formula {expected:.4} s");
+    assert!((actual / expected - 1.0).abs() < 0.02, "{actual:.4} s, formula {expected:.4} s");
 }
 
 #[test]
-fn q_11_q_12_q_17_messages() {
-    let experiment = page_experiment("messages");
-    let count = |series: &str, nodes: u64| summary(&experiment, &format!("{series}, {nodes}"), Metric::Messages, 40);
+fn message_counts_match_the_formulas() {
+    let experiment = load_experiment("messages");
+    let count = |series: &str, nodes: u64| summarize(&experiment, &format!("{series}, {nodes}"), Metric::Messages, 40);
     for nodes in [3, 5, 7, 9, 11] {
-        let exactly = |series: &str, expected: u64| {
-            let found = count(series, nodes);
-            assert_eq!((found.least, found.most), (Some(expected), Some(expected)), "{series}, {nodes}");
+        let assert_count = |series: &str, expected: u64| {
+            let stats = count(series, nodes);
+            assert_eq!((stats.min, stats.max), (Some(expected), Some(expected)), "{series}, {nodes}");
         };
-        exactly("Bully, best case", nodes - 1);
-        exactly("Bully, worst case", nodes * nodes - nodes - 1);
-        exactly("ZooKeeper recipe, predecessor watch", 2);
-        exactly("ZooKeeper recipe, herd effect", 2 * (nodes - 1));
-        let together = count("Zab, simultaneous start", nodes);
-        let (least, most) = (together.least.expect("some"), together.most.expect("some"));
-        let id = |name| formula::count(name, nodes).expect("known");
-        assert!(least >= id("notifications_least") && most <= id("notifications_most"), "{nodes}: {least} to {most}");
-        // Uncontended, and the dead one does not answer.
+        assert_count("Bully, best case", nodes - 1);
+        assert_count("Bully, worst case", nodes * nodes - nodes - 1);
+        assert_count("ZooKeeper recipe, predecessor watch", 2);
+        assert_count("ZooKeeper recipe, herd effect", 2 * (nodes - 1));
+        let simultaneous = count("Zab, simultaneous start", nodes);
+        let (min, max) = (simultaneous.min.expect("some"), simultaneous.max.expect("some"));
+        let bound = |name| formula::message_count(name, nodes).expect("known formula");
+        assert!(min >= bound("notifications_least") && max <= bound("notifications_most"), "{nodes}: {min} to {max}");
+        // The election is uncontested, and the crashed node does not reply.
         assert_eq!(count("Raft", nodes).median(), Some(2 * (nodes - 1) - 1));
         assert_eq!(count("Raft with PreVote", nodes).median(), Some(4 * (nodes - 1) - 2));
     }
 }
 
 #[test]
-fn measured_fail_overs_lie_near_the_simulated_ones() {
-    let experiment = page_experiment("etcd");
+fn simulated_failover_times_are_close_to_real_etcd() {
+    let experiment = load_experiment("etcd");
     let rows = std::fs::read_to_string("assets/measured/etcd_kill.csv").expect("measured times");
     for (name, run) in [
         ("3 nodes, no PreVote", "etcd_kill_n3_hb100_el1000_pv0"),
         ("5 nodes, PreVote", "etcd_kill_n5_hb100_el1000_pv1"),
     ] {
-        let of_run = rows.lines().filter(|line| line.split(',').next() == Some(run));
-        let measured: Vec<u64> = of_run.filter_map(|line| line.split(',').nth(1)?.parse().ok()).collect();
+        let run_rows = rows.lines().filter(|line| line.split(',').next() == Some(run));
+        let measured: Vec<u64> = run_rows.filter_map(|line| line.split(',').nth(1)?.parse().ok()).collect();
         assert_eq!(measured.len(), 70);
-        let ours = sorted(&readings(&experiment, name, Metric::NewLeader, 1_000));
-        let distance = statistics::distance(&ours, &sorted(&measured)).expect("readings");
-        assert!(distance.parts < 280_000, "{name}: {distance:?}");
+        let simulated = sorted_values(&metric_values(&experiment, name, Metric::NewLeader, 1_000));
+        let distance = statistics::ks_distance(&simulated, &sorted_values(&measured)).expect("measured values");
+        assert!(distance.ppm < 280_000, "{name}: {distance:?}");
     }
 }
 
-// ---- documents ------------------------------------------------------------------------------------------------
-
 #[test]
-fn mistakes_name_the_line_and_the_way() {
+fn parse_errors_include_the_path_and_line() {
     for (text, expected) in [
         ("{ \"trails\": 5 }", "trails: unknown field \"trails\"; did you mean \"trials\"? (line 1)"),
         ("{}", "missing field \"base\" (the scenario to run) (line 1)"),
@@ -314,8 +318,8 @@ fn mistakes_name_the_line_and_the_way() {
             "base.nodes: must be an integer from 1 to 25 (line 2)",
         ),
     ] {
-        let problems = read_experiment(text).expect_err(text);
-        let found: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        assert!(found.iter().any(|line| line == expected), "{found:#?}\nexpected {expected}");
+        let problems = parse_experiment(text).expect_err(text);
+        let messages: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        assert!(messages.iter().any(|line| line == expected), "{messages:#?}\nexpected {expected}");
     }
 }

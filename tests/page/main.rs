@@ -1,4 +1,4 @@
-//! What people see and read: runs that are played, what is said of them, lessons, the lab, and the words.
+//! Checks on the repository as a whole: docs, citations, catalogs, layering and the public API.
 
 #[path = "../helpers/golden.rs"]
 mod golden;

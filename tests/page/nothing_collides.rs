@@ -1,30 +1,30 @@
-//! Nothing on the stage covers anything else, whatever befalls a run of any family, in any size of the window.
+//! Stage elements never overlap, for any protocol, fault or window size.
 //!
-//! `RUNS=200 cargo test --test page nothing_collides` plays more runs.
-#![allow(clippy::disallowed_methods, reason = "it asks how many runs are wanted")]
+//! Set `RUNS=200` to check more random runs.
+#![allow(clippy::disallowed_methods, reason = "reads the RUNS environment variable")]
 
-use crate::run::{Run, ms};
-use conclave::picture::courses::Drawn;
-use conclave::picture::facts::PartitionFacts;
+use crate::run::{ScenarioRun, ms};
+use conclave::picture::courses::MessageSprite;
+use conclave::picture::facts::PartitionModel;
 use conclave::picture::geometry::{Point, Rect};
-use conclave::picture::layout::{Layout, Spot, View};
-use conclave::picture::motion::{Course, courses};
-use conclave::picture::partition::division;
-use conclave::picture::placing::mending_room;
-use conclave::picture::portrait::body_markup;
+use conclave::picture::layout::{Layout, NodeSpot, StageConfig};
+use conclave::picture::motion::{VisibleMessage, collect_visible_messages};
+use conclave::picture::partition::layout_partition;
+use conclave::picture::placing::recovery_button_rect;
+use conclave::picture::portrait::render_node_body;
 use conclave::picture::scene::Scene;
-use conclave::picture::seats::{Cut, placed, rooms};
+use conclave::picture::seats::{Obstacles, place_tallies, tally_rects};
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
 use conclave::share::setup::Setup;
-use conclave::sim::fault::{By, Fault, Waking, Who};
-use conclave::sim::message::Kind;
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
+use conclave::sim::message::MessageKind;
+use conclave::sim::place::ProcessId;
 use conclave::sim::store::Job;
 use conclave::sim::time::MILLISECOND;
 
-/// The stage as Play has it in windows from a phone to a wall, in sixteenths of a rem.
-const ROOMS: [(f64, f64); 15] = [
+/// Stage sizes in the Play view, from a phone to a large display, in sixteenths of a rem.
+const STAGE_SIZES: [(f64, f64); 15] = [
     (320.0, 250.0),
     (360.0, 300.0),
     (375.0, 345.0),
@@ -42,264 +42,293 @@ const ROOMS: [(f64, f64); 15] = [
     (1_920.0, 868.0),
 ];
 
-fn next(number: &mut u64) -> u64 {
-    *number = number.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-    *number >> 33
+fn next_random(rng: &mut u64) -> u64 {
+    *rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+    *rng >> 33
 }
 
-/// The points of a path made of lines, curves and arcs: of an arc its ends.
-fn points(path: &str) -> Vec<Point> {
-    let mut found: Vec<Point> = Vec::new();
-    for piece in path.split_inclusive(|letter: char| letter.is_ascii_alphabetic()).collect::<Vec<_>>().windows(2) {
-        let letter = piece[0].chars().next_back().unwrap_or(' ');
+/// Samples points along the lines and curves of an SVG path. An arc contributes only its endpoints.
+fn sample_path(path: &str) -> Vec<Point> {
+    let mut points: Vec<Point> = Vec::new();
+    for pair in path.split_inclusive(|ch: char| ch.is_ascii_alphabetic()).collect::<Vec<_>>().windows(2) {
+        let command = pair[0].chars().next_back().unwrap_or(' ');
         let numbers: Vec<f64> =
-            piece[1].trim_end_matches(char::is_alphabetic).split_whitespace().filter_map(|n| n.parse().ok()).collect();
-        match (letter, &numbers[..]) {
-            ('M', [x, y]) => found.push(Point::new(*x, *y)),
+            pair[1].trim_end_matches(char::is_alphabetic).split_whitespace().filter_map(|n| n.parse().ok()).collect();
+        match (command, &numbers[..]) {
+            ('M', [x, y]) => points.push(Point::new(*x, *y)),
             ('L', [x, y]) => {
-                let (from, to) = (*found.last().expect("a start"), Point::new(*x, *y));
-                found.extend((1..=12).map(|step| from.towards(to, f64::from(step) / 12.0)));
+                let (from, to) = (*points.last().expect("a start"), Point::new(*x, *y));
+                points.extend((1..=12).map(|step| from.lerp(to, f64::from(step) / 12.0)));
             }
-            ('A', [.., x, y]) => found.push(Point::new(*x, *y)),
+            ('A', [.., x, y]) => points.push(Point::new(*x, *y)),
             ('C', [ax, ay, bx, by, x, y]) => {
                 let (from, a, b, to) =
-                    (*found.last().expect("a start"), Point::new(*ax, *ay), Point::new(*bx, *by), Point::new(*x, *y));
-                found.extend((1..=12).map(|step| {
-                    let part = f64::from(step) / 12.0;
-                    let (one, two, three) = (from.towards(a, part), a.towards(b, part), b.towards(to, part));
-                    one.towards(two, part).towards(two.towards(three, part), part)
+                    (*points.last().expect("a start"), Point::new(*ax, *ay), Point::new(*bx, *by), Point::new(*x, *y));
+                points.extend((1..=12).map(|step| {
+                    let t = f64::from(step) / 12.0;
+                    let (p0, p1, p2) = (from.lerp(a, t), a.lerp(b, t), b.lerp(to, t));
+                    p0.lerp(p1, t).lerp(p1.lerp(p2, t), t)
                 }));
             }
             _ => {}
         }
     }
-    found
+    points
 }
 
-fn views(nodes: u8, servers: u8) -> impl Iterator<Item = View> {
-    ROOMS.into_iter().flat_map(move |(width, height)| {
-        [(false, false), (true, false), (false, true)].map(|(store, projector)| View {
+fn stage_configs(nodes: u8, servers: u8) -> impl Iterator<Item = StageConfig> {
+    STAGE_SIZES.into_iter().flat_map(move |(width, height)| {
+        [(false, false), (true, false), (false, true)].map(|(store, projector)| StageConfig {
             width,
             height,
             nodes,
             servers,
             store,
             projector,
-            key: true,
+            legend: true,
             headline: true,
-            ..View::default()
+            ..StageConfig::default()
         })
     })
 }
 
-/// All that collides, not only the first.
-fn assert_clear(found: &[String]) {
-    let first = found.iter().take(40).cloned().collect::<Vec<_>>().join("\n");
-    assert!(found.is_empty(), "{} collide:\n{first}", found.len());
+/// Fails if there are any overlaps, and lists the first 40.
+fn assert_no_overlaps(problems: &[String]) {
+    let first = problems.iter().take(40).cloned().collect::<Vec<_>>().join("\n");
+    assert!(problems.is_empty(), "{} overlaps:\n{first}", problems.len());
 }
 
 #[test]
-fn every_partition_is_drawn_by_lines_that_pass_no_node_and_no_words() {
-    let mut found = Vec::new();
+fn partition_lines_avoid_nodes_and_the_headline() {
+    let mut problems = Vec::new();
     for nodes in 3..=9_u8 {
-        for view in views(nodes, 0) {
-            let layout = Layout::new(view);
-            for side in 1..1_u32 << (nodes - 1) {
-                let (one, other): (Vec<Place>, Vec<Place>) =
-                    (1..=nodes).map(Place::Node).partition(|place| side & 1 << (place.number() - 1) != 0);
-                let what = format!("{} x {}, {nodes} nodes, {one:?}", view.width, view.height);
-                let drawn = division(&PartitionFacts { groups: vec![one, other], since: Some(1) }, &layout);
-                let line: Vec<Point> = drawn.paths.iter().flat_map(|path| points(path)).collect();
-                let in_node = |at: &Point| layout.spots.iter().any(|spot| spot.at.distance(*at) < spot.radius + 2.0);
-                let in_words = |at: &Point| layout.headline.is_some_and(|room| room.meets_disc(*at, 1.0));
-                found.extend(line.is_empty().then(|| format!("no line: {what}")));
-                found.extend(line.iter().find(|at| in_node(at)).map(|at| format!("through a node: {what}, {at:?}")));
-                found.extend(line.iter().find(|at| in_words(at)).map(|at| format!("through words: {what}, {at:?}")));
+        for config in stage_configs(nodes, 0) {
+            let layout = Layout::new(config);
+            for mask in 1..1_u32 << (nodes - 1) {
+                let (left, right): (Vec<ProcessId>, Vec<ProcessId>) =
+                    (1..=nodes).map(ProcessId::Node).partition(|process| mask & 1 << (process.number() - 1) != 0);
+                let context = format!("{} x {}, {nodes} nodes, {left:?}", config.width, config.height);
+                let divider = layout_partition(&PartitionModel { groups: vec![left, right], since: Some(1) }, &layout);
+                let line: Vec<Point> = divider.paths.iter().flat_map(|path| sample_path(path)).collect();
+                let in_node =
+                    |at: &Point| layout.spots.iter().any(|spot| spot.center.distance(*at) < spot.radius + 2.0);
+                let in_headline = |at: &Point| layout.headline.is_some_and(|rect| rect.intersects_circle(*at, 1.0));
+                problems.extend(line.is_empty().then(|| format!("no line: {context}")));
+                problems
+                    .extend(line.iter().find(|at| in_node(at)).map(|at| format!("through a node: {context}, {at:?}")));
+                problems.extend(
+                    line.iter().find(|at| in_headline(at)).map(|at| format!("through the headline: {context}, {at:?}")),
+                );
             }
         }
     }
-    assert_clear(&found);
+    assert_no_overlaps(&problems);
 }
 
 #[test]
-fn what_brings_a_node_back_lies_on_the_stage_apart_from_other_nodes_and_words() {
-    let mut found = Vec::new();
+fn recovery_button_stays_on_stage_and_clear_of_nodes_and_labels() {
+    let mut problems = Vec::new();
     for (nodes, servers) in (3..=9_u8).flat_map(|nodes| [(nodes, 0), (nodes, 1), (nodes, 3)]) {
-        for view in views(nodes, servers) {
-            let layout = Layout::new(view);
+        for config in stage_configs(nodes, servers) {
+            let layout = Layout::new(config);
             for slot in 0..usize::from(nodes) {
-                let Some(room) = mending_room(&layout, slot) else { continue };
-                let what = format!("{} x {}, {nodes} nodes, N{}", view.width, view.height, slot + 1);
+                let Some(rect) = recovery_button_rect(&layout, slot) else { continue };
+                let context = format!("{} x {}, {nodes} nodes, N{}", config.width, config.height, slot + 1);
                 let others = || layout.spots.iter().enumerate().filter(|(other, _)| *other != slot);
-                let covers = others().any(|(_, other)| room.meets_disc(other.at, other.radius));
-                found.extend(covers.then(|| format!("on another node: {what}")));
-                // Of more than six only the chosen node has its words beside it.
-                let with_words = layout.spots.iter().enumerate().filter(|(other, _)| *other == slot || nodes < 7);
-                let words =
-                    with_words.filter_map(|(_, spot)| spot.block).find(|(words, _)| words.meets(room.grown(4.0)));
-                found.extend(words.map(|(words, _)| format!("{room:?} is close to the words in {words:?}: {what}")));
-                found.extend((room.bottom() > view.height).then(|| format!("below the stage: {what}")));
+                let covers = others().any(|(_, other)| rect.intersects_circle(other.center, other.radius));
+                problems.extend(covers.then(|| format!("on another node: {context}")));
+                // With more than six nodes, only the selected node has a label beside it.
+                let labeled = layout.spots.iter().enumerate().filter(|(other, _)| *other == slot || nodes < 7);
+                let label =
+                    labeled.filter_map(|(_, spot)| spot.block).find(|(label, _)| label.intersects(rect.inflate(4.0)));
+                problems
+                    .extend(label.map(|(label, _)| format!("{rect:?} is close to the label in {label:?}: {context}")));
+                problems.extend((rect.bottom() > config.height).then(|| format!("below the stage: {context}")));
             }
         }
     }
-    assert_clear(&found);
+    assert_no_overlaps(&problems);
 }
 
-fn some_fault(nodes: u8, number: &mut u64) -> Fault {
-    let one = Who::At(Place::Node(1 + (next(number) % u64::from(nodes)) as u8));
-    // Any of the nodes on one side, whoever serves them with the others.
-    let drawn = next(number);
-    let side = (1..=nodes).filter(|node| drawn >> node & 1 == 1).map(|node| Who::At(Place::Node(node))).collect();
-    match next(number) % 9 {
-        0 => Fault::Crash(one),
-        1 => Fault::Restart(one),
-        2 => Fault::Pause(one),
-        3 => Fault::Resume(one, Waking::TimersFirst),
-        4 => Fault::Isolate(one),
-        5 => Fault::Partition(vec![Vec::new(), vec![one, Who::Leader]]),
-        6 => Fault::TimeOutNow(one),
+fn random_fault(nodes: u8, rng: &mut u64) -> Fault {
+    let target = Target::Process(ProcessId::Node(1 + (next_random(rng) % u64::from(nodes)) as u8));
+    // A random subset of the nodes forms one side. The service processes stay with the other side.
+    let mask = next_random(rng);
+    let side =
+        (1..=nodes).filter(|node| mask >> node & 1 == 1).map(|node| Target::Process(ProcessId::Node(node))).collect();
+    match next_random(rng) % 9 {
+        0 => Fault::Crash(target),
+        1 => Fault::Restart(target),
+        2 => Fault::Pause(target),
+        3 => Fault::Resume(target, ResumeOrder::TimersFirst),
+        4 => Fault::Isolate(target),
+        5 => Fault::Partition(vec![Vec::new(), vec![target, Target::Leader]]),
+        6 => Fault::TimeoutNow(target),
         7 => Fault::Partition(vec![Vec::new(), side]),
         _ => Fault::Heal,
     }
 }
 
-/// How wide and high the words are that a message carries, if it speaks.
-fn speech(glyph: &str) -> Option<(f64, f64)> {
-    let after = |mark: &str| glyph.split_once(mark)?.1.split(['"', ')']).next()?.parse::<f64>().ok();
-    let size = glyph.starts_with("<g class=\"speech").then(|| after("scale("))??;
-    Some((after(" width=\"")? * size, 32.0 * size))
+/// The width and height of a message's speech bubble, if it has one.
+fn bubble_size(glyph: &str) -> Option<(f64, f64)> {
+    let number_after = |marker: &str| glyph.split_once(marker)?.1.split(['"', ')']).next()?.parse::<f64>().ok();
+    let scale = glyph.starts_with("<g class=\"speech").then(|| number_after("scale("))??;
+    Some((number_after(" width=\"")? * scale, 32.0 * scale))
 }
 
-/// Counts and the words on messages lie beside nodes, beside the headline, and apart; letters in a node are never squeezed.
-fn collisions(scene: &Scene, flying: &[Course], kinds: &'static [Kind], view: View) -> Vec<String> {
-    let mut layout = Layout::new(view);
-    let bodies = scene.nodes.iter().zip(&layout.spots).map(|(facts, spot)| body_markup(facts, spot));
-    let mut found: Vec<String> = bodies.filter(|body| body.contains("textLength")).collect();
-    let mut taken: Vec<Rect> = Vec::new();
-    let mut put = |room: Rect, what: &str| {
-        let node = layout.spots.iter().position(|spot| room.meets_disc(spot.at, spot.radius));
-        found.extend(node.map(|slot| format!("{what} on node {}", slot + 1)));
-        found.extend(layout.headline.filter(|words| words.meets(room)).map(|_| format!("{what} on the headline")));
-        found.extend(taken.iter().any(|other| other.meets(room)).then(|| format!("{what} on other words")));
-        taken.push(room);
+/// Finds tallies, messages and labels that overlap a node, the headline or each other, and node text that had to be
+/// squeezed.
+fn find_overlaps(
+    scene: &Scene,
+    in_flight: &[VisibleMessage],
+    kinds: &'static [MessageKind],
+    config: StageConfig,
+) -> Vec<String> {
+    let mut layout = Layout::new(config);
+    let bodies = scene.nodes.iter().zip(&layout.spots).map(|(node, spot)| render_node_body(node, spot));
+    let mut problems: Vec<String> = bodies.filter(|body| body.contains("textLength")).collect();
+    let mut occupied: Vec<Rect> = Vec::new();
+    let mut occupy = |rect: Rect, name: &str| {
+        let node = layout.spots.iter().position(|spot| rect.intersects_circle(spot.center, spot.radius));
+        problems.extend(node.map(|slot| format!("{name} on node {}", slot + 1)));
+        problems.extend(
+            layout.headline.filter(|headline| headline.intersects(rect)).map(|_| format!("{name} on the headline")),
+        );
+        problems.extend(occupied.iter().any(|other| other.intersects(rect)).then(|| format!("{name} on other text")));
+        occupied.push(rect);
     };
-    let parted = division(&scene.partition, &layout);
-    let counts = scene.tallies.as_ref().map_or(Vec::new(), |facts| placed(facts, &layout, &parted.rooms()));
-    counts.iter().for_each(|placed| put(placed.room, &placed.words.join("; ")));
-    let line: Vec<Point> = parted.paths.iter().flat_map(|path| points(path)).collect();
-    let on_line = counts.iter().filter(|count| line.iter().any(|at| count.room.meets_disc(*at, 1.0)));
-    found.extend(on_line.map(|count| format!("the line of the partition runs behind {:?}", count.words)));
-    layout.counts = counts.iter().map(|count| count.room).collect();
+    let divider = layout_partition(&scene.partition, &layout);
+    let placed_tallies =
+        scene.tallies.as_ref().map_or(Vec::new(), |tallies| place_tallies(tallies, &layout, &divider.obstacles()));
+    placed_tallies.iter().for_each(|placed| occupy(placed.rect, &placed.labels.join("; ")));
+    let line: Vec<Point> = divider.paths.iter().flat_map(|path| sample_path(path)).collect();
+    let on_line = placed_tallies.iter().filter(|tally| line.iter().any(|at| tally.rect.intersects_circle(*at, 1.0)));
+    problems.extend(on_line.map(|tally| format!("the partition line runs behind {:?}", tally.labels)));
+    layout.tally_rects = placed_tallies.iter().map(|tally| tally.rect).collect();
     let mut labels: Vec<Rect> = Vec::new();
-    for course in flying {
-        let drawn = Drawn::new(course, flying, &layout, &labels, kinds);
-        labels.extend(drawn.label);
-        let way = |part: i32| drawn.lane.at(f64::from(part) / 20.0);
-        let ends = [course.name.from, course.name.to];
-        let passed = scene.nodes.iter().zip(&layout.spots).find(|(facts, spot)| {
-            facts.place.is_some_and(|place| place.is_node() && !ends.contains(&place))
-                && (1..20).any(|part| way(part).distance(spot.at) < spot.radius)
+    for message in in_flight {
+        let sprite = MessageSprite::new(message, in_flight, &layout, &labels, kinds);
+        labels.extend(sprite.label);
+        let point_at = |step: i32| sprite.track.point_at(f64::from(step) / 20.0);
+        let ends = [message.id.from, message.id.to];
+        let crossed = scene.nodes.iter().zip(&layout.spots).find(|(node, spot)| {
+            node.process.is_some_and(|process| process.is_node() && !ends.contains(&process))
+                && (1..20).any(|step| point_at(step).distance(spot.center) < spot.radius)
         });
-        found.extend(passed.map(|(facts, _)| format!("{} to {} through {:?}", ends[0], ends[1], facts.place)));
-        if let Some((width, height)) = speech(&drawn.glyph) {
-            let room = |step: i32| {
-                let at = drawn.lane.at(drawn.seen_at(f64::from(step) / 16.0));
-                Rect::around(at, width, height)
+        problems.extend(crossed.map(|(node, _)| format!("{} to {} through {:?}", ends[0], ends[1], node.process)));
+        if let Some((width, height)) = bubble_size(&sprite.glyph) {
+            let bubble_at = |step: i32| {
+                let at = sprite.track.point_at(sprite.clamp_to_bubble_range(f64::from(step) / 16.0));
+                Rect::from_center(at, width, height)
             };
-            let covered = |room: Rect| layout.spots.iter().position(|spot| room.meets_disc(spot.at, spot.radius));
-            let covered = (0..=16).map(room).find_map(covered);
-            let counted = (0..=16).map(room).any(|room| counts.iter().any(|count| count.room.meets(room)));
-            found.extend(counted.then(|| format!("{} to {} speaks behind a count", ends[0], ends[1])));
-            found.extend(covered.map(|slot| format!("{} to {} speaks on node {}", ends[0], ends[1], slot + 1)));
+            let covered =
+                |rect: Rect| layout.spots.iter().position(|spot| rect.intersects_circle(spot.center, spot.radius));
+            let covered = (0..=16).map(bubble_at).find_map(covered);
+            let hits_tally =
+                (0..=16).map(bubble_at).any(|rect| placed_tallies.iter().any(|tally| tally.rect.intersects(rect)));
+            problems.extend(hits_tally.then(|| format!("{} to {} has its bubble behind a tally", ends[0], ends[1])));
+            problems
+                .extend(covered.map(|slot| format!("{} to {} has its bubble on node {}", ends[0], ends[1], slot + 1)));
         }
-        let in_words = (1..20).any(|part| layout.headline.is_some_and(|room| room.meets_disc(way(part), 1.0)));
-        found.extend(in_words.then(|| format!("{} to {} through the headline", ends[0], ends[1])));
+        let in_headline =
+            (1..20).any(|step| layout.headline.is_some_and(|rect| rect.intersects_circle(point_at(step), 1.0)));
+        problems.extend(in_headline.then(|| format!("{} to {} through the headline", ends[0], ends[1])));
     }
-    let mut apart = labels.iter().enumerate();
-    let is_apart = apart.all(|(index, label)| !labels[..index].iter().any(|other| other.meets(*label)));
-    found.extend((!is_apart).then(|| "words of messages on each other".to_owned()));
-    let on_node = |label: &&Rect| layout.spots.iter().any(|spot| label.meets_disc(spot.at, spot.radius));
-    found.extend(labels.iter().find(on_node).map(|label| format!("words of a message on a node: {label:?}")));
-    found
+    let mut indexed = labels.iter().enumerate();
+    let is_disjoint = indexed.all(|(index, label)| !labels[..index].iter().any(|other| other.intersects(*label)));
+    problems.extend((!is_disjoint).then(|| "message labels overlap".to_owned()));
+    let on_node = |label: &&Rect| layout.spots.iter().any(|spot| label.intersects_circle(spot.center, spot.radius));
+    problems.extend(labels.iter().find(on_node).map(|label| format!("message label on a node: {label:?}")));
+    problems
 }
 
 #[test]
-fn whose_two_majorities_are_counted_can_be_seen_or_read() {
-    let mut run = Run::story("raft-two-majorities");
-    let (mut found, mut shown) = (Vec::new(), 0);
-    for moment in (2_000..4_500).step_by(50) {
-        run.until(ms(moment));
-        let Some(facts) = Scene::of(run.simulation.as_ref()).tallies else { continue };
-        for view in views(5, 0).flat_map(|view| [view, View { logs: true, ..view }]) {
-            let layout = Layout::new(view);
-            for placed in placed(&facts, &layout, &Cut::default()) {
-                let own = &layout.spots[usize::from(placed.by().number()) - 1];
-                let touches = |room: Rect, spot: &Spot| room.meets_disc(spot.at, spot.outer() + 10.0);
-                let is_another_s = |spot: &Spot| spot != own && touches(placed.seats(), spot);
-                let is_beside = touches(placed.room, own) && !layout.spots.iter().any(is_another_s);
-                let is_named = placed.words.iter().any(|words| words.contains(&placed.by().to_string()));
-                shown += 1;
-                found.extend((!is_beside && !is_named).then(|| {
-                    format!("{} x {} at {moment}: {:?} of {}", view.width, view.height, placed.words, placed.by())
+fn joint_consensus_tally_is_beside_its_node_or_names_it() {
+    let mut run = ScenarioRun::builtin("raft-two-majorities");
+    let (mut problems, mut checked) = (Vec::new(), 0);
+    for at_ms in (2_000..4_500).step_by(50) {
+        run.run_until(ms(at_ms));
+        let Some(tallies) = Scene::from_sim(run.sim.as_ref()).tallies else { continue };
+        for config in stage_configs(5, 0).flat_map(|config| [config, StageConfig { logs: true, ..config }]) {
+            let layout = Layout::new(config);
+            for placed in place_tallies(&tallies, &layout, &Obstacles::default()) {
+                let own = &layout.spots[usize::from(placed.owner().number()) - 1];
+                let touches =
+                    |rect: Rect, spot: &NodeSpot| rect.intersects_circle(spot.center, spot.outer_radius() + 10.0);
+                let touches_other = |spot: &NodeSpot| spot != own && touches(placed.seats_rect(), spot);
+                let is_beside = touches(placed.rect, own) && !layout.spots.iter().any(touches_other);
+                let is_named = placed.labels.iter().any(|words| words.contains(&placed.owner().to_string()));
+                checked += 1;
+                problems.extend((!is_beside && !is_named).then(|| {
+                    format!(
+                        "{} x {} at {at_ms}: {:?} of {}",
+                        config.width,
+                        config.height,
+                        placed.labels,
+                        placed.owner()
+                    )
                 }));
             }
         }
     }
-    assert!(shown > 1_000, "{shown} counts");
-    assert_clear(&found);
+    assert!(checked > 1_000, "{checked} tallies");
+    assert_no_overlaps(&problems);
 }
 
 #[test]
-fn one_of_several_that_ask_for_votes_at_once_says_so_aloud() {
-    let mut found = Vec::new();
+fn at_least_one_concurrent_vote_request_has_a_speech_bubble() {
+    let mut problems = Vec::new();
     for (seed, candidates) in (1..=3).flat_map(|seed| (2..=5_u8).map(move |candidates| (seed, candidates))) {
         let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("raft").expect("raft")) };
-        let mut sim = scenario.open().expect("it opens");
-        for node in (0..candidates).map(|node| Place::Node(1 + (node + seed as u8) % 5)) {
-            sim.inject(By::Visitor, &Fault::TimeOutNow(Who::At(node)));
+        let mut sim = scenario.open().expect("valid scenario");
+        for node in (0..candidates).map(|node| ProcessId::Node(1 + (node + seed as u8) % 5)) {
+            sim.inject(Initiator::User, &Fault::TimeoutNow(Target::Process(node)));
         }
         sim.run_until(sim.now() + 2 * MILLISECOND);
-        let tallies = Scene::of(sim.as_ref()).tallies.expect("counts");
-        let mut flying = Vec::new();
-        courses(sim.kernel(), sim.now(), &mut flying);
-        for view in views(5, 0) {
-            let mut layout = Layout::new(view);
-            layout.counts = rooms(&tallies, &layout, &Cut::default());
-            let says = |course| speech(&Drawn::new(course, &flying, &layout, &[], sim.kinds()).glyph).is_some();
-            let what = format!("{candidates} ask in {} x {}, seed {seed}", view.width, view.height);
-            found.extend((!flying.iter().any(says)).then_some(what));
+        let tallies = Scene::from_sim(sim.as_ref()).tallies.expect("tallies");
+        let mut in_flight = Vec::new();
+        collect_visible_messages(sim.kernel(), sim.now(), &mut in_flight);
+        for config in stage_configs(5, 0) {
+            let mut layout = Layout::new(config);
+            layout.tally_rects = tally_rects(&tallies, &layout, &Obstacles::default());
+            let has_bubble = |message| {
+                bubble_size(&MessageSprite::new(message, &in_flight, &layout, &[], sim.message_kinds()).glyph).is_some()
+            };
+            let context = format!("{candidates} candidates in {} x {}, seed {seed}", config.width, config.height);
+            problems.extend((!in_flight.iter().any(has_bubble)).then_some(context));
         }
     }
-    assert_clear(&found);
+    assert_no_overlaps(&problems);
 }
 
 #[test]
-fn random_runs_of_all_families_leave_every_word_readable() {
+fn random_runs_have_no_overlapping_text() {
     let runs = std::env::var("RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(1);
-    let mut found = Vec::new();
-    for family in Algorithm::all() {
+    let mut problems = Vec::new();
+    for algorithm in Algorithm::all() {
         for (seed, nodes) in (1..=runs).flat_map(|seed| (3..=9_u8).map(move |nodes| (seed, nodes))) {
-            let setup = Setup { scenario: Scenario { seed, nodes, ..Scenario::new(family) }, story: None };
+            let setup = Setup { scenario: Scenario { seed, nodes, ..Scenario::new(algorithm) }, builtin: None };
             let setup = if nodes % 2 == 1 { setup.with_job(Job::Database) } else { setup };
-            let mut sim = setup.scenario.open().expect("it opens");
-            let mut number = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) + u64::from(nodes);
+            let mut sim = setup.scenario.open().expect("valid scenario");
+            let mut rng = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) + u64::from(nodes);
             for _ in 0..8 {
-                let until = sim.now() + (20 + next(&mut number) % 400) * MILLISECOND;
+                let until = sim.now() + (20 + next_random(&mut rng) % 400) * MILLISECOND;
                 sim.run_until(until);
-                sim.inject(By::Visitor, &some_fault(nodes, &mut number));
+                sim.inject(Initiator::User, &random_fault(nodes, &mut rng));
                 sim.run_until(until + 12 * MILLISECOND);
-                let scene = Scene::of(sim.as_ref());
-                let mut flying = Vec::new();
-                courses(sim.kernel(), sim.now(), &mut flying);
-                // Each moment in some of the windows.
-                let first = next(&mut number) as usize % 7;
-                for view in views(nodes, sim.kernel().census.servers).skip(first).step_by(7) {
-                    let what = format!("{}, seed {seed}, {nodes} nodes, {} x {}", family.id(), view.width, view.height);
-                    let all = collisions(&scene, &flying, sim.kinds(), view);
-                    found.extend(all.into_iter().map(|one| format!("{what}: {one}")));
+                let scene = Scene::from_sim(sim.as_ref());
+                let mut in_flight = Vec::new();
+                collect_visible_messages(sim.kernel(), sim.now(), &mut in_flight);
+                // Check each moment in every seventh stage configuration.
+                let first = next_random(&mut rng) as usize % 7;
+                for config in stage_configs(nodes, sim.kernel().topology.servers).skip(first).step_by(7) {
+                    let context =
+                        format!("{}, seed {seed}, {nodes} nodes, {} x {}", algorithm.id(), config.width, config.height);
+                    let overlaps = find_overlaps(&scene, &in_flight, sim.message_kinds(), config);
+                    problems.extend(overlaps.into_iter().map(|overlap| format!("{context}: {overlap}")));
                 }
             }
         }
     }
-    assert_clear(&found);
+    assert_no_overlaps(&problems);
 }

@@ -1,33 +1,33 @@
 //! User-visible text belongs in `locales/` and `assets/`. UI components contain none.
-#![allow(clippy::disallowed_methods, reason = "it reads the source")]
+#![allow(clippy::disallowed_methods, reason = "reads source files")]
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Not for people: vocabulary of documents, names of typefaces and classes, and the like.
-const NO_WORDS: &[&str] = &["btn icon quiet", "old leader", "system-ui, sans-serif", "Plus Minus 0"];
+/// Literals that look like prose but are not: scenario file keywords, font names, CSS classes and similar.
+const NOT_PROSE: &[&str] = &["btn icon quiet", "old leader", "system-ui, sans-serif", "Plus Minus 0"];
 /// These report a missing catalog, so they cannot come from one.
 const CATALOG_ERRORS: &[&str] =
     &["The message {id} is not in any loaded catalog.", "the text catalogs could not be loaded"];
-const OUR_NAME: &str = "Conclave";
+const PRODUCT_NAME: &str = "Conclave";
 
-fn sources(under: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(under).expect("a folder").flatten() {
+fn rust_files(dir: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(dir).expect("a directory").flatten() {
         let path = entry.path();
         if path.is_dir() {
-            found.extend(sources(&path));
+            files.extend(rust_files(&path));
         } else if path.extension().is_some_and(|extension| extension == "rs") {
-            found.push(path);
+            files.push(path);
         }
     }
-    found.sort();
-    found
+    files.sort();
+    files
 }
 
-/// The literals of a file, each with its line and what stands before it; comments and tests left out.
-fn literals(text: &str) -> Vec<(usize, String, String)> {
-    let mut found = Vec::new();
+/// The string literals outside comments and tests, as (line number, preceding code, literal).
+fn string_literals(text: &str) -> Vec<(usize, String, String)> {
+    let mut literals = Vec::new();
     for (number, line) in text.lines().enumerate() {
         if line.contains("#[cfg(test)]") {
             break;
@@ -36,86 +36,88 @@ fn literals(text: &str) -> Vec<(usize, String, String)> {
             continue;
         }
         let mut before = String::new();
-        let mut inside: Option<String> = None;
-        let mut letters = line.chars().peekable();
-        while let Some(letter) = letters.next() {
-            match (&mut inside, letter) {
-                (None, '"') => inside = Some(String::new()),
-                (None, '/') if letters.peek() == Some(&'/') => break,
-                (None, _) => before.push(letter),
-                (Some(words), '\\') => {
-                    words.push(' ');
-                    letters.next();
+        let mut current: Option<String> = None;
+        let mut chars = line.chars().peekable();
+        while let Some(ch) = chars.next() {
+            match (&mut current, ch) {
+                (None, '"') => current = Some(String::new()),
+                (None, '/') if chars.peek() == Some(&'/') => break,
+                (None, _) => before.push(ch),
+                (Some(literal), '\\') => {
+                    literal.push(' ');
+                    chars.next();
                 }
-                (Some(words), '"') => {
-                    found.push((number + 1, before.clone(), words.clone()));
+                (Some(literal), '"') => {
+                    literals.push((number + 1, before.clone(), literal.clone()));
                     before.push_str("\"\"");
-                    inside = None;
+                    current = None;
                 }
-                (Some(words), _) => words.push(letter),
+                (Some(literal), _) => literal.push(ch),
             }
         }
     }
-    found
+    literals
 }
 
-/// A word of a sentence: letters only, two or more, none of them a capital but the first.
+/// Whether `text` looks like a word in a sentence: two or more letters, with no capital after the first.
 fn is_word(text: &str) -> bool {
-    let text = text.trim_matches(|letter: char| ".,:;!?()".contains(letter));
+    let text = text.trim_matches(|ch: char| ".,:;!?()".contains(ch));
     text.len() > 1
-        && text.chars().all(|letter| letter.is_ascii_alphabetic() || letter == '\'')
-        && text.chars().skip(1).all(|letter| !letter.is_ascii_uppercase())
+        && text.chars().all(|ch| ch.is_ascii_alphabetic() || ch == '\'')
+        && text.chars().skip(1).all(|ch| !ch.is_ascii_uppercase())
 }
 
-/// What stands in braces is filled in, not read.
-fn without_gaps(text: &str) -> String {
+/// Removes the `{...}` placeholders from a format string.
+fn strip_placeholders(text: &str) -> String {
     let mut depth = 0;
-    let keep = |letter: &char| {
-        depth += i32::from(*letter == '{') - i32::from(*letter == '}');
-        depth == 0 && *letter != '}'
+    let keep = |ch: &char| {
+        depth += i32::from(*ch == '{') - i32::from(*ch == '}');
+        depth == 0 && *ch != '}'
     };
     text.chars().filter(keep).collect()
 }
 
 fn is_english(before: &str, literal: &str) -> bool {
-    if literal == OUR_NAME || CATALOG_ERRORS.contains(&literal) || NO_WORDS.iter().any(|known| literal.contains(known))
+    if literal == PRODUCT_NAME
+        || CATALOG_ERRORS.contains(&literal)
+        || NOT_PROSE.iter().any(|known| literal.contains(known))
     {
         return false;
     }
     let before = before.trim_end();
-    // Names of classes, of attributes for the style and for tests, and of drawn paths.
-    // What a broken promise of the program says goes to the report of the failure.
+    // Panic messages go to the crash report. Classes, styling and test attributes, and SVG paths are not prose.
     if [".expect(", "panic!("].iter().any(|call| before.ends_with(call)) {
         return false;
     }
-    let of_machine = ["class=", "data-act=", "data-key=", "d=", "viewBox=", "aria-keyshortcuts=", "allow=", "sandbox="];
-    if of_machine.iter().any(|attribute| before.ends_with(attribute)) {
+    let code_attributes =
+        ["class=", "data-act=", "data-key=", "d=", "viewBox=", "aria-keyshortcuts=", "allow=", "sandbox="];
+    if code_attributes.iter().any(|attribute| before.ends_with(attribute)) {
         return false;
     }
-    let text = without_gaps(literal);
+    let text = strip_placeholders(literal);
     let words = text.split_whitespace().filter(|word| is_word(word)).count();
-    let begins_large = text.starts_with(|letter: char| letter.is_ascii_uppercase());
-    let is_read = before.ends_with('>') && !before.ends_with("=>") || before.ends_with(".text(") && begins_large;
-    let is_named = ["title=", "aria-label=", "placeholder=", "label=", "alt=", ".named("]
+    let is_capitalized = text.starts_with(|ch: char| ch.is_ascii_uppercase());
+    let is_text_node = before.ends_with('>') && !before.ends_with("=>") || before.ends_with(".text(") && is_capitalized;
+    let is_label = ["title=", "aria-label=", "placeholder=", "label=", "alt=", ".named("]
         .iter()
         .any(|name| before.ends_with(name));
-    words >= 2 && (begins_large || words >= 3) || words >= 1 && (is_read || is_named)
+    words >= 2 && (is_capitalized || words >= 3) || words >= 1 && (is_text_node || is_label)
 }
 
 #[test]
-fn components_hold_no_english() {
-    let mut found = Vec::new();
-    for path in sources(Path::new("src/ui")) {
+fn components_contain_no_hardcoded_english() {
+    let mut problems = Vec::new();
+    for path in rust_files(Path::new("src/ui")) {
         let name = path.to_string_lossy().replace('\\', "/");
         let text = fs::read_to_string(&path).expect("readable source");
-        let english = literals(&text).into_iter().filter(|(_, before, literal)| is_english(before, literal));
-        found.extend(english.map(|(line, _, literal)| format!("{name}:{line}: \"{literal}\"")));
+        let english = string_literals(&text).into_iter().filter(|(_, before, literal)| is_english(before, literal));
+        problems.extend(english.map(|(line, _, literal)| format!("{name}:{line}: \"{literal}\"")));
     }
-    assert!(found.is_empty(), "move these to a catalog in locales/:\n{}", found.join("\n"));
+    assert!(problems.is_empty(), "move these to a catalog in locales/:\n{}", problems.join("\n"));
 }
 
 #[test]
-fn english_is_told_from_names() {
+fn english_is_distinguished_from_identifiers() {
     assert!(is_english("<h2>", "Keys"));
     assert!(is_english("x.map(", "No message is under way."));
     assert!(is_english("format!(", "Cut {a} to {b}, both ways"));

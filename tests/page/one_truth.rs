@@ -1,117 +1,129 @@
-//! No two places of the screen contradict each other, whatever befalls a run.
+//! The stage and the headline never contradict each other, whichever faults occur.
 
-use conclave::picture::facts::NodeFacts;
+use conclave::picture::facts::NodeModel;
 use conclave::picture::scene::Scene;
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
 use conclave::share::setup::Setup;
-use conclave::sim::fault::{By, Fault, Waking, Who};
+use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
 use conclave::sim::measures::Status;
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::reign::Role;
 use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{Fencing, Job};
+use conclave::sim::store::{FencingMode, Job};
 use conclave::sim::time::MILLISECOND;
-use conclave::words::headline::{Gravity, headline};
+use conclave::words::headline::{Severity, headline};
 use conclave::words::lookup::Words;
 
-/// Whatever a visitor might do next, by a number.
-fn some_fault(sim: &dyn Simulation, number: u64) -> Fault {
-    let nodes: Vec<Place> = sim.kernel().census.nodes().collect();
-    let one = Who::At(nodes[(number / 8) as usize % nodes.len()]);
-    let side = nodes.iter().take(1 + (number / 64) as usize % nodes.len()).map(|&node| Who::At(node)).collect();
-    match number % 8 {
-        0 => Fault::Crash(one),
-        1 => Fault::Restart(one),
-        2 => Fault::Pause(one),
-        3 => Fault::Resume(one, Waking::TimersFirst),
-        4 => Fault::Isolate(one),
+/// Picks a fault that a user might inject, based on the random number `bits`.
+fn random_fault(sim: &dyn Simulation, bits: u64) -> Fault {
+    let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+    let target = Target::Process(nodes[(bits / 8) as usize % nodes.len()]);
+    let side = nodes.iter().take(1 + (bits / 64) as usize % nodes.len()).map(|&node| Target::Process(node)).collect();
+    match bits % 8 {
+        0 => Fault::Crash(target),
+        1 => Fault::Restart(target),
+        2 => Fault::Pause(target),
+        3 => Fault::Resume(target, ResumeOrder::TimersFirst),
+        4 => Fault::Isolate(target),
         5 => Fault::Partition(vec![Vec::new(), side]),
-        6 => Fault::TimeOutNow(one),
+        6 => Fault::TimeoutNow(target),
         _ => Fault::Heal,
     }
 }
 
-fn check(sim: &dyn Simulation, words: &Words, what: &str) {
-    let (said, scene) = (headline(words, sim), Scene::of(sim));
-    let what = format!("{what}, {} ms: {} {}", sim.now() / MILLISECOND, said.title, said.why);
-    let leads = |facts: &&NodeFacts| facts.status != Status::Down && facts.standing.role == Role::Leader;
-    let nodes = || scene.nodes.iter().filter(|facts| facts.place.is_some_and(Place::is_node));
-    let leaders = nodes().filter(leads).count();
-    match said.gravity {
-        Gravity::TwoLeaders => assert!(leaders > 1, "only {leaders} on the stage; {what}"),
-        Gravity::Calm => assert!(leaders < 2, "{leaders} on the stage; {what}"),
+fn assert_consistent(sim: &dyn Simulation, words: &Words, context: &str) {
+    let (head, scene) = (headline(words, sim), Scene::from_sim(sim));
+    let context = format!("{context}, {} ms: {} {}", sim.now() / MILLISECOND, head.title, head.details);
+    let is_leader = |node: &&NodeModel| node.status != Status::Down && node.role_state.role == Role::Leader;
+    let nodes = || scene.nodes.iter().filter(|node| node.process.is_some_and(ProcessId::is_node));
+    let leaders = nodes().filter(is_leader).count();
+    match head.severity {
+        Severity::SplitBrain => assert!(leaders > 1, "only {leaders} on the stage; {context}"),
+        Severity::Normal => assert!(leaders < 2, "{leaders} on the stage; {context}"),
         _ => {}
     }
     let kernel = sim.kernel();
     let network = &kernel.network;
-    if said.why.contains("writing to the store") {
-        let writes = |facts: &&NodeFacts| {
-            let place = facts.place.expect("a node");
-            leads(facts) && facts.status == Status::Up && !network.is_cut(place, Place::Store)
+    if head.details.contains("writing to the store") {
+        let is_writing = |node: &&NodeModel| {
+            let process = node.process.expect("a node");
+            is_leader(node) && node.status == Status::Up && !network.is_cut(process, ProcessId::Store)
         };
-        assert!(nodes().filter(writes).count() > 1, "who writes? {what}");
+        assert!(nodes().filter(is_writing).count() > 1, "fewer than two leaders can write; {context}");
     }
     assert_eq!(
-        said.title.contains("corrupted") || said.why.contains("is still corrupted"),
-        kernel.store.damage.corrupted > 0,
-        "{what}"
+        head.title.contains("corrupted") || head.details.contains("is still corrupted"),
+        kernel.store.stats.corrupted > 0,
+        "{context}"
     );
-    for count in scene.tallies.iter().flat_map(|all| &all.counts) {
-        let (by, is_up) = (count.by, kernel.statuses[kernel.census.slot(count.by)] == Status::Up);
-        let told = said.why.split_once(&format!("{by} has ")).map(|(_, told)| told);
-        let told = told.and_then(|told| told.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok());
-        assert!(told.is_none_or(|told: usize| told == count.taken()), "{} votes on the stage; {what}", count.taken());
-        if count.leads && is_up && said.why.contains("can reach a quorum") {
-            assert_eq!(said.why.contains(&format!("Only {by} can reach")), !count.alone, "{by} counts; {what}");
+    for tally in scene.tallies.iter().flat_map(|all| &all.items) {
+        let (by, is_up) = (tally.owner, kernel.statuses[kernel.topology.slot(tally.owner)] == Status::Up);
+        let reported = head.details.split_once(&format!("{by} has ")).map(|(_, reported)| reported);
+        let reported =
+            reported.and_then(|reported| reported.split(|ch: char| !ch.is_ascii_digit()).next()?.parse().ok());
+        assert!(
+            reported.is_none_or(|reported: usize| reported == tally.granted()),
+            "{} votes on the stage; {context}",
+            tally.granted()
+        );
+        if tally.is_leader && is_up && head.details.contains("can reach a quorum") {
+            assert_eq!(
+                head.details.contains(&format!("Only {by} can reach")),
+                !tally.lacks_quorum,
+                "tally of {by}; {context}"
+            );
         }
     }
     for link in scene.links.iter().filter(|link| link.a.is_node() && link.b.is_node()) {
-        let side = |place| scene.partition.groups.iter().position(|group| group.contains(&place));
-        if let (Some(one), Some(other)) = (side(link.a), side(link.b)) {
-            assert!(one == other || link.cut_there && link.cut_back, "{link:?} crosses the cut; {what}");
+        let side = |process| scene.partition.groups.iter().position(|group| group.contains(&process));
+        if let (Some(side_a), Some(side_b)) = (side(link.a), side(link.b)) {
+            assert!(
+                side_a == side_b || link.cut_a_to_b && link.cut_b_to_a,
+                "{link:?} crosses the partition; {context}"
+            );
         }
     }
-    for facts in nodes() {
-        let place = facts.place.expect("a node");
-        for &follower in facts.followed_by.iter().flatten() {
-            assert!(!network.is_cut(place, follower), "{follower} cannot follow {place}; {what}");
-            let status = kernel.statuses[kernel.census.slot(follower)];
-            assert!(status != Status::Down, "{follower} is down and follows {place}; {what}");
+    for node in nodes() {
+        let process = node.process.expect("a node");
+        for &follower in node.followers.iter().flatten() {
+            assert!(!network.is_cut(process, follower), "{follower} cannot follow {process}; {context}");
+            let status = kernel.statuses[kernel.topology.slot(follower)];
+            assert!(status != Status::Down, "{follower} is down and follows {process}; {context}");
         }
-        if said.title == format!("No node hears from {place}") && facts.status != Status::Down {
-            assert!(facts.followed_by.as_ref().is_none_or(Vec::is_empty), "{:?}; {what}", facts.followed_by);
+        if head.title == format!("No node hears from {process}") && node.status != Status::Down {
+            assert!(node.followers.as_ref().is_none_or(Vec::is_empty), "{:?}; {context}", node.followers);
         }
-        if let Some(count) = scene.tallies.iter().flat_map(|all| &all.counts).find(|count| count.by == place) {
-            let counted = facts.counted.map(|(taken, needed)| (usize::from(taken), needed));
-            assert_eq!(counted, Some((count.taken(), count.needed)), "{place} counts; {what}");
+        if let Some(tally) = scene.tallies.iter().flat_map(|all| &all.items).find(|tally| tally.owner == process) {
+            let counted = node.tally.map(|(taken, needed)| (usize::from(taken), needed));
+            assert_eq!(counted, Some((tally.granted(), tally.needed)), "tally of {process}; {context}");
         }
     }
 }
 
 #[test]
-fn what_the_stage_shows_and_what_the_headline_says_agree_in_random_runs_of_all_families() {
-    for family in Algorithm::all() {
-        let words = Words::of(family.id());
+fn stage_and_headline_agree_in_random_runs() {
+    for algorithm in Algorithm::all() {
+        let words = Words::for_algorithm(algorithm.id());
         for seed in 1..=7 {
-            // Three to nine nodes; in every second run leaders write to a store, fenced or not.
+            // Three to nine nodes. In every other run, leaders write to a store, with or without fencing.
             let setup =
-                Setup { scenario: Scenario { seed, nodes: 2 + seed as u8, ..Scenario::new(family) }, story: None };
+                Setup { scenario: Scenario { seed, nodes: 2 + seed as u8, ..Scenario::new(algorithm) }, builtin: None };
             let setup = if seed % 2 == 0 { setup.with_job(Job::Database) } else { setup };
             let mut scenario = setup.scenario;
             if seed % 4 == 0 {
-                scenario.guard.fencing = Fencing::Off;
+                scenario.store.fencing = FencingMode::Off;
             }
-            let mut sim = scenario.open().expect("it opens");
-            let mut number = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15);
+            let mut sim = scenario.open().expect("valid scenario");
+            let mut rng = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15);
             for _ in 0..40 {
-                number = number.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-                let until = sim.now() + (20 + (number >> 40) % 400) * MILLISECOND;
+                rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                let until = sim.now() + (20 + (rng >> 40) % 400) * MILLISECOND;
                 sim.run_until(until);
-                check(sim.as_ref(), &words, &format!("{}, seed {seed}", family.id()));
-                let fault = some_fault(sim.as_ref(), number >> 20);
-                sim.inject(By::Visitor, &fault);
-                check(sim.as_ref(), &words, &format!("{}, seed {seed}, after {fault:?}", family.id()));
+                assert_consistent(sim.as_ref(), &words, &format!("{}, seed {seed}", algorithm.id()));
+                let fault = random_fault(sim.as_ref(), rng >> 20);
+                sim.inject(Initiator::User, &fault);
+                assert_consistent(sim.as_ref(), &words, &format!("{}, seed {seed}, after {fault:?}", algorithm.id()));
             }
         }
     }

@@ -1,92 +1,94 @@
-//! After a fault something is seen to happen before a visitor turns away: at the speed a run begins with, or because quiet
-//! time passes faster.
+//! A visible change follows each fault within a few seconds of wall time, at the default speed or by fast-forwarding.
 
-use conclave::playback::news::{AFTERMATH, Haste};
+use conclave::playback::news::{FastForward, NORMAL_SPEED_HOLD};
 use conclave::playback::player::Player;
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::share::setup::{SPEEDS, Setup};
-use conclave::sim::fault::{Fault, Who};
+use conclave::sim::fault::{Fault, Target};
 use conclave::sim::reign::Role;
 use conclave::sim::time::{MILLISECOND, Micros, SECOND};
 
-/// A frame of the page.
+/// Duration of one animation frame.
 const FRAME: Micros = 16 * MILLISECOND;
-/// The page asks what comes this often.
-const PULSE: Micros = 240 * MILLISECOND;
+/// How often the web app polls for the next role change.
+const POLL_INTERVAL: Micros = 240 * MILLISECOND;
 
 fn roles(player: &Player) -> Vec<Role> {
-    player.sim().kernel().standings.iter().map(|standing| standing.role).collect()
+    player.sim().kernel().role_states.iter().map(|role_state| role_state.role).collect()
 }
 
-/// How long it takes, in wall time, until somebody stands for election, leads, or leads no more; and whether the page hurries on
-/// from there.
-fn waits(player: &mut Player, speed: (u32, u32)) -> (Micros, bool) {
-    let (before, mut haste, mut asked, mut hurries) = (roles(player), None, false, true);
+/// Returns the wall time until any node changes its role, and whether fast-forwarding continues after that.
+fn wait_for_role_change(player: &mut Player, speed: (u32, u32)) -> (Micros, bool) {
+    let (before, mut fast_forward, mut polled, mut keeps_skipping) = (roles(player), None, false, true);
     let mut wall = 0;
     while roles(player) == before && wall < 60 * SECOND {
         wall += FRAME;
-        if !asked && wall >= AFTERMATH + PULSE {
-            asked = true;
-            let news = player.next_news(speed);
-            hurries = news.is_some_and(|news| !news.settles);
-            haste = news.and_then(|news| Haste::until(player.now(), news.at, speed));
+        if !polled && wall >= NORMAL_SPEED_HOLD + POLL_INTERVAL {
+            polled = true;
+            let change = player.next_role_change(speed);
+            keeps_skipping = change.is_some_and(|change| !change.has_new_leader);
+            fast_forward = change.and_then(|change| FastForward::plan(player.now(), change.at, speed));
         }
-        let times = haste.filter(|haste| player.now() < haste.until).map_or(1, |haste| u64::from(haste.times));
-        player.advance(FRAME * times * u64::from(speed.0) / u64::from(speed.1));
+        let factor = fast_forward
+            .filter(|fast_forward| player.now() < fast_forward.until)
+            .map_or(1, |fast_forward| u64::from(fast_forward.factor));
+        player.advance(FRAME * factor * u64::from(speed.0) / u64::from(speed.1));
     }
-    (wall, hurries)
+    (wall, keeps_skipping)
 }
 
-/// All others on one side, with whatever serves them.
-fn alone(leader: Who) -> Fault {
+/// Partitions the leader from all other nodes and their service processes.
+fn partition_off(leader: Target) -> Fault {
     Fault::Partition(vec![Vec::new(), vec![leader]])
 }
 
 #[test]
-fn within_five_seconds_something_happens_whatever_befalls_the_leader_of_any_family() {
-    for family in Algorithm::all() {
-        let sizes = [3, 5, 9].map(|nodes| Setup::opening(family).with_nodes(nodes));
-        let timings = family.presets().into_iter().map(|preset| Setup::opening(family).with_preset(preset));
-        for setup in sizes.into_iter().chain(timings) {
+fn a_role_changes_within_five_seconds_of_any_leader_fault() {
+    for algorithm in Algorithm::all() {
+        let sizes = [3, 5, 9].map(|nodes| Setup::default_for(algorithm).with_nodes(nodes));
+        let presets = algorithm.presets().into_iter().map(|preset| Setup::default_for(algorithm).with_preset(preset));
+        for setup in sizes.into_iter().chain(presets) {
             let speed = SPEEDS[setup.default_speed()];
-            for befalls in [Fault::Crash, Fault::Pause, Fault::Isolate, alone] {
-                let mut player = Player::new(setup.recording()).expect("it opens");
-                player.advance(setup.first_leader() + 300 * MILLISECOND);
-                // Some timings let nobody lead for long.
-                let Some(leader) = player.sim().kernel().resolve(Who::Leader) else { continue };
-                let fault = befalls(Who::At(leader));
-                player.intervene(fault.clone());
-                let (waited, _) = waits(&mut player, speed);
-                let what = format!(
+            for make_fault in [Fault::Crash, Fault::Pause, Fault::Isolate, partition_off] {
+                let mut player = Player::new(setup.recording()).expect("valid scenario");
+                player.advance(setup.first_election_time() + 300 * MILLISECOND);
+                // With some presets, no leader lasts long.
+                let Some(leader) = player.sim().kernel().resolve(Target::Leader) else { continue };
+                let fault = make_fault(Target::Process(leader));
+                player.apply_action(fault.clone());
+                let (waited, _) = wait_for_role_change(&mut player, speed);
+                let context = format!(
                     "{}, {} nodes, {}, {fault:?}: {} ms",
-                    family.id(),
+                    algorithm.id(),
                     setup.scenario.nodes,
                     setup.scenario.preset,
                     waited / MILLISECOND
                 );
-                assert!(waited <= 5 * SECOND, "{what}");
+                assert!(waited <= 5 * SECOND, "{context}");
             }
         }
     }
 }
 
 #[test]
-fn nor_is_anybody_asked_to_wait_from_then_on_until_another_leads() {
-    for family in Algorithm::all() {
-        let setup = Setup::opening(family);
+fn no_wait_exceeds_five_seconds_until_a_new_leader_is_elected() {
+    for algorithm in Algorithm::all() {
+        let setup = Setup::default_for(algorithm);
         let speed = SPEEDS[setup.default_speed()];
-        for befalls in [Fault::Crash, Fault::Isolate, alone] {
-            let mut player = Player::new(setup.recording()).expect("it opens");
-            player.advance(setup.first_leader() + 300 * MILLISECOND);
-            let leader = player.sim().kernel().resolve(Who::Leader).expect("the opening run has one");
-            player.intervene(befalls(Who::At(leader)));
-            let (mut waited, mut hurries) = (Vec::new(), true);
-            while player.sim().kernel().resolve(Who::Leader).is_none_or(|now| now == leader) && waited.len() < 12 {
-                let what = format!("{}, {:?}: {waited:?} ms", family.id(), befalls(Who::At(leader)));
-                assert!(hurries && waited.iter().all(|&waited| waited <= 5_000), "{what}");
-                let (wall, goes_on) = waits(&mut player, speed);
+        for make_fault in [Fault::Crash, Fault::Isolate, partition_off] {
+            let mut player = Player::new(setup.recording()).expect("valid scenario");
+            player.advance(setup.first_election_time() + 300 * MILLISECOND);
+            let leader = player.sim().kernel().resolve(Target::Leader).expect("the default run has a leader");
+            player.apply_action(make_fault(Target::Process(leader)));
+            let (mut waited, mut keeps_skipping) = (Vec::new(), true);
+            while player.sim().kernel().resolve(Target::Leader).is_none_or(|current| current == leader)
+                && waited.len() < 12
+            {
+                let context = format!("{}, {:?}: {waited:?} ms", algorithm.id(), make_fault(Target::Process(leader)));
+                assert!(keeps_skipping && waited.iter().all(|&waited| waited <= 5_000), "{context}");
+                let (wall, continues) = wait_for_role_change(&mut player, speed);
                 waited.push(wall / MILLISECOND);
-                hurries = goes_on;
+                keeps_skipping = continues;
             }
         }
     }

@@ -1,17 +1,17 @@
 //! Sentences in the catalogs and lessons stay short enough to read on screen.
-#![allow(clippy::disallowed_methods, reason = "it reads the texts")]
+#![allow(clippy::disallowed_methods, reason = "reads catalogs and content files")]
 
 use serde_json::Value;
 use std::fs;
 
-const CONTENT: &[&str] = &["lessons", "interview", "wild", "exercises", "incidents"];
+const CONTENT_DIRS: &[&str] = &["lessons", "interview", "wild", "exercises", "incidents"];
 const MAX_WORDS: usize = 35;
 
 /// Removes the targets of Markdown links, which readers do not see.
 fn without_link_targets(text: &str) -> String {
     let mut parts = text.split("](");
     let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |read, part| read + part.split_once(')').map_or(part, |(_, after)| after))
+    parts.fold(first, |visible, part| visible + part.split_once(')').map_or(part, |(_, after)| after))
 }
 
 fn long_sentences(text: &str) -> Vec<String> {
@@ -32,18 +32,18 @@ fn strings(json: &Value) -> Vec<&str> {
     }
 }
 
-fn files(folder: &str) -> impl Iterator<Item = String> + use<> {
-    let entries = fs::read_dir(folder).expect("a folder").flatten();
+fn read_files(dir: &str) -> impl Iterator<Item = String> + use<> {
+    let entries = fs::read_dir(dir).expect("a directory").flatten();
     entries.map(|entry| fs::read_to_string(entry.path()).expect("a text file"))
 }
 
 #[test]
 fn no_sentence_is_too_long() {
     let mut texts: Vec<String> = Vec::new();
-    for catalog in files("locales/en") {
+    for catalog in read_files("locales/en") {
         texts.extend(catalog.lines().filter(|line| !line.starts_with('#')).map(String::from));
     }
-    for file in CONTENT.iter().flat_map(|folder| files(&format!("assets/{folder}"))) {
+    for file in CONTENT_DIRS.iter().flat_map(|dir| read_files(&format!("assets/{dir}"))) {
         texts.extend(strings(&serde_json::from_str(&file).expect("JSON")).into_iter().map(String::from));
     }
     assert!(texts.len() > 5_000, "only {} texts were found", texts.len());

@@ -1,16 +1,16 @@
-//! A scenario under way, and what its tests ask of it.
+//! Plays a scenario and exposes its state for assertions.
 
-use conclave::playback::director::Director;
+use conclave::playback::director::Scheduler;
 use conclave::playback::recording::Recording;
 use conclave::playback::runner;
 use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::Story;
+use conclave::scenarios::catalogue::BuiltinScenario;
 use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::What;
-use conclave::sim::inspection::Shown;
+use conclave::sim::event::EventKind;
+use conclave::sim::inspection::DisplayValue;
 use conclave::sim::measures::Tenure;
 use conclave::sim::members::Members;
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
@@ -20,101 +20,101 @@ pub fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-pub fn n(number: u8) -> Place {
-    Place::Node(number)
+pub fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
 }
 
-/// A scenario under way.
-pub struct Run {
-    pub simulation: Box<dyn Simulation>,
-    pub director: Director,
+/// A simulation together with the scheduler that runs its script.
+pub struct ScenarioRun {
+    pub sim: Box<dyn Simulation>,
+    pub scheduler: Scheduler,
 }
 
-impl Run {
-    pub fn of(scenario: &Scenario) -> Run {
-        let simulation = scenario.open_with_history(1 << 20).unwrap();
-        Run { simulation, director: Director::new(&Recording::new(scenario.clone())) }
+impl ScenarioRun {
+    pub fn new(scenario: &Scenario) -> ScenarioRun {
+        let sim = scenario.open_with_history(1 << 20).unwrap();
+        ScenarioRun { sim, scheduler: Scheduler::new(&Recording::new(scenario.clone())) }
     }
 
-    pub fn story(id: &str) -> Run {
-        Run::of(&Story::by_id(id).unwrap().scenario())
+    pub fn builtin(id: &str) -> ScenarioRun {
+        ScenarioRun::new(&BuiltinScenario::by_id(id).unwrap().scenario())
     }
 
-    pub fn until(&mut self, at: Micros) -> &mut Run {
-        runner::run(self.simulation.as_mut(), &mut self.director, &[], at, |_| true);
+    pub fn run_until(&mut self, at: Micros) -> &mut ScenarioRun {
+        runner::run(self.sim.as_mut(), &mut self.scheduler, &[], at, |_| true);
         self
     }
 
-    /// Whether it was ever true on the way.
-    pub fn ever(&mut self, until: Micros, what: impl Fn(&dyn Simulation) -> bool) -> bool {
+    /// Runs to `until` and returns whether `condition` held at any step.
+    pub fn ever_holds(&mut self, until: Micros, condition: impl Fn(&dyn Simulation) -> bool) -> bool {
         let mut seen = false;
-        runner::run(self.simulation.as_mut(), &mut self.director, &[], until, |simulation| {
-            seen |= what(simulation);
+        runner::run(self.sim.as_mut(), &mut self.scheduler, &[], until, |sim| {
+            seen |= condition(sim);
             true
         });
         seen
     }
 
     pub fn tenures(&self) -> &[Tenure] {
-        &self.simulation.kernel().measures.tenures
+        &self.sim.kernel().metrics.tenures
     }
 
-    /// Who leads now, by what they believe.
-    pub fn leaders(&self) -> Vec<Place> {
-        self.tenures().iter().filter(|tenure| tenure.until.is_none()).map(|tenure| tenure.place).collect()
+    /// The nodes that currently consider themselves leader.
+    pub fn leaders(&self) -> Vec<ProcessId> {
+        self.tenures().iter().filter(|tenure| tenure.until.is_none()).map(|tenure| tenure.process).collect()
     }
 
-    pub fn newest_reign(&self) -> u64 {
-        self.simulation.kernel().standings.iter().filter_map(|standing| standing.reign).max().unwrap().number
+    pub fn highest_term(&self) -> u64 {
+        self.sim.kernel().role_states.iter().filter_map(|role_state| role_state.term).max().unwrap().number
     }
 
-    pub fn row(&self, place: Place, id: &str) -> Shown {
-        let page = self.simulation.inspect(place);
-        page.rows.iter().find(|row| row.id == id).map(|row| row.value.clone()).unwrap()
+    pub fn inspect_value(&self, process: ProcessId, id: &str) -> DisplayValue {
+        let inspection = self.sim.inspect(process);
+        inspection.rows.iter().find(|row| row.id == id).map(|row| row.value.clone()).unwrap()
     }
 
-    pub fn log(&self, place: Place) -> Vec<u64> {
-        match self.row(place, "log") {
-            Shown::Numbers(terms) => terms,
-            other => panic!("a log is numbers, not {other:?}"),
+    pub fn log_terms(&self, process: ProcessId) -> Vec<u64> {
+        match self.inspect_value(process, "log") {
+            DisplayValue::Numbers(terms) => terms,
+            other => panic!("expected a list of terms, got {other:?}"),
         }
     }
 
-    pub fn commit(&self, place: Place) -> u64 {
-        match self.row(place, "commit") {
-            Shown::Number(index) => index,
-            other => panic!("a commit index is a number, not {other:?}"),
+    pub fn commit_index(&self, process: ProcessId) -> u64 {
+        match self.inspect_value(process, "commit") {
+            DisplayValue::Number(index) => index,
+            other => panic!("expected a commit index, got {other:?}"),
         }
     }
 
-    pub fn told(&self, id: &str) -> usize {
-        let events = self.simulation.history().events();
-        events.filter(|event| matches!(event.what, What::Told(note) if note.id == id)).count()
+    pub fn note_count(&self, id: &str) -> usize {
+        let events = self.sim.history().events();
+        events.filter(|event| matches!(event.kind, EventKind::Note(note) if note.id == id)).count()
     }
 
-    /// When the n-th act of the script ran.
-    pub fn acted_at(&self, index: usize) -> Option<Micros> {
-        self.simulation.history().acts.get(index).map(|act| act.at)
+    /// When the action at `index` in the history ran, if it has.
+    pub fn action_time(&self, index: usize) -> Option<Micros> {
+        self.sim.history().actions.get(index).map(|action| action.at)
     }
 
-    pub fn is_kept(&self) -> bool {
-        self.simulation.properties().iter().all(|property| !matches!(property.verdict, Verdict::Broken(_)))
+    pub fn invariants_hold(&self) -> bool {
+        self.sim.invariants().iter().all(|status| !matches!(status.verdict, Verdict::Violated(_)))
     }
 
-    pub fn assert_kept(&self) {
-        assert!(self.is_kept(), "{:?}", self.simulation.properties());
+    pub fn assert_no_violations(&self) {
+        assert!(self.invariants_hold(), "{:?}", self.sim.invariants());
     }
 
     pub fn members(&self) -> Members {
-        self.simulation.kernel().members
+        self.sim.kernel().members
     }
 }
 
-pub fn raft() -> Scenario {
+pub fn raft_scenario() -> Scenario {
     Scenario::new(Algorithm::by_id("raft").unwrap())
 }
 
-pub fn with(mut scenario: Scenario, id: &str, value: Value) -> Scenario {
+pub fn with_setting(mut scenario: Scenario, id: &str, value: Value) -> Scenario {
     let field = scenario.algorithm.fields().iter().find(|field| field.id == id).unwrap();
     scenario.settings.push((field.key, value));
     scenario

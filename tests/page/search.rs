@@ -1,125 +1,137 @@
-//! Searches: what is found happens again in a replay, is the same for the same seed, and needs the rule to be gone.
+//! Search results are deterministic, can be replayed, and violate an invariant only when a rule is disabled.
 
 use conclave::lab::search::goal::Goal;
-use conclave::lab::search::odds::{FUTURES, odds, turning_point};
+use conclave::lab::search::odds::{ROLLOUTS, estimate_likelihoods, turning_point};
 use conclave::lab::search::round::Search;
-use conclave::lab::search::shorten::reaches;
+use conclave::lab::search::shorten::time_to_goal;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::goals::{read_faults, read_goal};
-use conclave::share::document::{read_document, write_document};
-use conclave::share::found::Found;
+use conclave::share::document::goals::{parse_search_faults, parse_search_goal};
+use conclave::share::document::{format_scenario_json, parse_scenario};
+use conclave::share::found::CounterexampleReport;
 use conclave::sim::time::{MINUTE, SECOND};
 
-fn scenario(document: &str) -> Scenario {
-    read_document(document).expect("a scenario").scenario
+fn scenario_from(document: &str) -> Scenario {
+    parse_scenario(document).expect("a scenario").scenario
 }
 
-fn search_for(document: &str, goal: Goal) -> Search {
-    Search::new(scenario(document), goal, read_faults(document).expect("good faults"), 1)
+fn new_search(document: &str, goal: Goal) -> Search {
+    Search::new(scenario_from(document), goal, parse_search_faults(document).expect("valid faults"), 1)
 }
 
-/// The first run that is found in so many rounds.
-fn search(document: &str, goal: Goal, rounds: u64) -> Option<Scenario> {
-    let search = search_for(document, goal);
+/// The first run that reaches `goal` within `rounds` search rounds.
+fn find_run(document: &str, goal: Goal, rounds: u64) -> Option<Scenario> {
+    let search = new_search(document, goal);
     (0..rounds).find_map(|round| search.round(round, &|| true))
 }
 
 #[test]
-fn what_is_found_replays_is_short_and_needs_the_rule_to_be_gone() {
+fn minimized_counterexample_replays_and_depends_on_the_disabled_rule() {
     let document = "{ algorithm: raft, without: [no_log_check] }";
-    let found = search(document, Goal::BrokenPromise, 8).expect("a run in which a promise breaks");
-    assert_eq!(Some(&found), search(document, Goal::BrokenPromise, 8).as_ref(), "the same seed finds the same");
+    let found = find_run(document, Goal::Violation, 8).expect("a counterexample");
+    assert_eq!(Some(&found), find_run(document, Goal::Violation, 8).as_ref(), "the same seed finds the same run");
     let entries = found.script.len();
-    let (short, at) = search_for(document, Goal::BrokenPromise).shorten(found);
-    assert!(short.script.len() <= entries.min(6), "{} of {entries} entries are left", short.script.len());
-    let read = scenario(&write_document(&Recording::new(short)));
-    assert_eq!(reaches(&read, Goal::BrokenPromise, MINUTE), Some(at));
-    let mut sound = read.clone();
-    sound.take_out(0);
-    assert_eq!(reaches(&sound, Goal::BrokenPromise, MINUTE), None);
+    let (minimized, at) = new_search(document, Goal::Violation).minimize(found);
+    assert!(minimized.script.len() <= entries.min(6), "{} of {entries} entries are left", minimized.script.len());
+    let reloaded = scenario_from(&format_scenario_json(&Recording::new(minimized)));
+    assert_eq!(time_to_goal(&reloaded, Goal::Violation, MINUTE), Some(at));
+    let mut all_rules = reloaded.clone();
+    all_rules.set_disabled_rules(0);
+    assert_eq!(time_to_goal(&all_rules, Goal::Violation, MINUTE), None);
 }
 
-/// Followers answer no reads here, and nobody makes snapshots, until the rule about that is the one that is gone.
+/// Follower reads and snapshots are off by default. The search turns them on when the disabled rule concerns them.
 #[test]
-fn what_a_rule_is_for_is_found_where_the_cluster_does_not_use_it() {
+fn search_enables_the_feature_that_a_disabled_rule_protects() {
     for (rule, setting) in [("answer_before_applied", "follower_reads"), ("cut_uncommitted", "snapshot_every")] {
         let document = format!("{{ algorithm: raft, without: [{rule}] }}");
-        let found = search(&document, Goal::BrokenPromise, 12).unwrap_or_else(|| panic!("no run without {rule}"));
-        assert!(write_document(&Recording::new(found)).contains(setting), "{rule}");
+        let found = find_run(&document, Goal::Violation, 12).unwrap_or_else(|| panic!("no run without {rule}"));
+        assert!(format_scenario_json(&Recording::new(found)).contains(setting), "{rule}");
         let document = format!(
             "{{ algorithm: raft, without: [{rule}], settings: {{ {setting}: {} }} }}",
             if setting == "follower_reads" { "false" } else { "0" }
         );
-        assert_eq!(search(&document, Goal::BrokenPromise, 1), None, "the document has the last word");
+        assert_eq!(find_run(&document, Goal::Violation, 1), None, "an explicit setting takes precedence");
     }
 }
 
 #[test]
-fn with_every_rule_in_nothing_breaks() {
+fn no_violation_is_found_with_all_rules_enabled() {
     for algorithm in ["raft", "paxos", "zab"] {
-        assert_eq!(search(&format!("algorithm: {algorithm}"), Goal::BrokenPromise, 2), None, "{algorithm}");
+        assert_eq!(find_run(&format!("algorithm: {algorithm}"), Goal::Violation, 2), None, "{algorithm}");
     }
 }
 
 #[test]
-fn only_what_the_document_allows_befalls_the_cluster() {
+fn search_injects_only_the_allowed_faults() {
     let document = "{ algorithm: raft, without: [forget_vote], faults: [crash, restart] }";
-    let found = search(document, Goal::BrokenPromise, 8).expect("a run in which a promise breaks");
-    let acts: Vec<&str> = found.script.iter().map(|entry| entry.act.id()).collect();
-    assert!(acts.iter().all(|act| ["crash", "restart", "request", "requests", "read"].contains(act)), "{acts:?}");
-    let wrong = read_document("{ algorithm: raft, faults: [crush] }").expect_err("no such act");
-    assert!(wrong[0].to_string().contains("did you mean \"crash\"?"), "{}", wrong[0]);
+    let found = find_run(document, Goal::Violation, 8).expect("a counterexample");
+    let actions: Vec<&str> = found.script.iter().map(|entry| entry.action.id()).collect();
+    assert!(
+        actions.iter().all(|action| ["crash", "restart", "request", "requests", "read"].contains(action)),
+        "{actions:?}"
+    );
+    let errors = parse_scenario("{ algorithm: raft, faults: [crush] }").expect_err("unknown action");
+    assert!(errors[0].to_string().contains("did you mean \"crash\"?"), "{}", errors[0]);
 }
 
 #[test]
-fn everything_that_can_be_asked_for_is_read() {
-    assert_eq!(read_goal("Broken promise"), Ok(Goal::BrokenPromise));
-    assert_eq!(read_goal("two_writers"), Ok(Goal::TwoWriters));
-    assert_eq!(read_goal("lost write"), Ok(Goal::LostWrite));
-    assert_eq!(read_goal("leaderless for 5s"), Ok(Goal::LeaderlessFor(5 * SECOND)));
-    assert_eq!(read_goal("split vote twice"), Ok(Goal::SplitVotes(2)));
-    for cue in ["elected", "leader", "leaderless", "two leaders", "followed", "split vote", "quiet for 2s", "at work"] {
-        assert!(matches!(read_goal(cue), Ok(Goal::Cue(_))), "{cue}");
+fn every_goal_can_be_parsed() {
+    assert_eq!(parse_search_goal("Broken promise"), Ok(Goal::Violation));
+    assert_eq!(parse_search_goal("two_writers"), Ok(Goal::TwoWriters));
+    assert_eq!(parse_search_goal("lost write"), Ok(Goal::LostWrite));
+    assert_eq!(parse_search_goal("leaderless for 5s"), Ok(Goal::LeaderlessFor(5 * SECOND)));
+    assert_eq!(parse_search_goal("split vote twice"), Ok(Goal::SplitVotes(2)));
+    for condition in
+        ["elected", "leader", "leaderless", "two leaders", "followed", "split vote", "quiet for 2s", "at work"]
+    {
+        assert!(matches!(parse_search_goal(condition), Ok(Goal::Condition(_))), "{condition}");
     }
-    assert!(read_goal("leaderless for 5").is_err() && read_goal("quiet").is_err());
-    assert!(read_goal("world peace").expect_err("no goal").contains("two writers"));
+    assert!(parse_search_goal("leaderless for 5").is_err() && parse_search_goal("quiet").is_err());
+    assert!(parse_search_goal("world peace").expect_err("no goal").contains("two writers"));
 }
 
 #[test]
-fn every_goal_is_reached() {
+fn every_goal_is_reachable() {
     for goal in ["two writers", "split vote twice", "two leaders", "leaderless for 5s", "quiet for 2s", "at work"] {
-        let goal = read_goal(goal).expect("a goal");
-        assert!(search("algorithm: raft", goal, 12).is_some(), "{goal:?}");
+        let goal = parse_search_goal(goal).expect("a goal");
+        assert!(find_run("algorithm: raft", goal, 12).is_some(), "{goal:?}");
     }
-    assert!(search("{ algorithm: raft, without: [R-5] }", Goal::LostWrite, 12).is_some());
+    assert!(find_run("{ algorithm: raft, without: [R-5] }", Goal::LostWrite, 12).is_some());
 }
 
 #[test]
-fn a_run_that_was_found_is_told_with_the_moment_until_which_it_could_have_gone_well() {
+fn counterexample_has_a_turning_point_and_an_explanation() {
     let document = "{ algorithm: raft, without: [no_log_check] }";
-    let found = search(document, Goal::BrokenPromise, 8).expect("a run");
-    let (short, at) = search_for(document, Goal::BrokenPromise).shorten(found);
-    let odds = odds(&short, Goal::BrokenPromise, at);
-    assert_eq!(odds.first().map(|odds| odds.happens < FUTURES), Some(true), "left alone from the start nothing breaks");
-    assert_eq!(odds.last().map(|odds| (odds.at, odds.happens)), Some((at, FUTURES)));
-    assert!(turning_point(&odds).is_some_and(|turn| turn < at));
-    let told = Found::tell(short, at, "broken promise").expect("it opens");
+    let found = find_run(document, Goal::Violation, 8).expect("a run");
+    let (minimized, at) = new_search(document, Goal::Violation).minimize(found);
+    let likelihoods = estimate_likelihoods(&minimized, Goal::Violation, at);
     assert_eq!(
-        told.recording.scenario.title,
+        likelihoods.first().map(|likelihood| likelihood.hits < ROLLOUTS),
+        Some(true),
+        "without faults the violation is not certain"
+    );
+    assert_eq!(likelihoods.last().map(|likelihood| (likelihood.at, likelihood.hits)), Some((at, ROLLOUTS)));
+    assert!(turning_point(&likelihoods).is_some_and(|turn| turn < at));
+    let counterexample = CounterexampleReport::new(minimized, at, "broken promise").expect("valid scenario");
+    assert_eq!(
+        counterexample.recording.scenario.title,
         "Leader Completeness violated with one rule disabled. Servers vote without checking the candidate's log"
     );
-    assert!(told.end.title.ends_with(" violated") && told.steps.iter().any(|step| step.text.contains("leader")));
+    assert!(
+        counterexample.outcome.title.ends_with(" violated")
+            && counterexample.steps.iter().any(|step| step.text.contains("leader"))
+    );
 }
 
 #[test]
-fn a_search_takes_the_cluster_as_it_was_tuned() {
+fn search_uses_settings_changed_during_the_run() {
     let document = "{ algorithm: raft, without: [no_noop], script: [{ at: 1s, crash: 1 }],
         interventions: [{ at: 2s, tune: { heartbeat: 20ms, without: [plurality], wires.loss: 3% } }, { at: 3s, heal: true }] }";
-    let recording = read_document(document).unwrap_or_else(|problems| panic!("{problems:?}"));
-    let wanted = "{ algorithm: raft, without: [plurality], settings: { heartbeat: 20ms }, wires: { loss: 3% } }";
-    let (mut cluster, mut wanted) = (recording.cluster(), scenario(wanted));
+    let recording = parse_scenario(document).unwrap_or_else(|problems| panic!("{problems:?}"));
+    let expected = "{ algorithm: raft, without: [plurality], settings: { heartbeat: 20ms }, wires: { loss: 3% } }";
+    let (mut cluster, mut expected) = (recording.tuned_scenario(), scenario_from(expected));
     cluster.settings.sort_by_key(|&(key, _)| key);
-    wanted.settings.sort_by_key(|&(key, _)| key);
-    assert_eq!(cluster, wanted);
+    expected.settings.sort_by_key(|&(key, _)| key);
+    assert_eq!(cluster, expected);
 }

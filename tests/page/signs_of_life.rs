@@ -1,34 +1,34 @@
-//! While all is well, the short log has nothing to tell.
+//! A healthy cluster produces only routine events, which the condensed event log hides.
 
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
-use conclave::sim::history::BOUND;
+use conclave::sim::history::DEFAULT_CAPACITY;
 use conclave::sim::time::SECOND;
-use conclave::words::event_line::event_line;
+use conclave::words::event_line::describe_event;
 use conclave::words::lookup::Words;
 
 #[test]
-fn a_healthy_cluster_of_any_family_tells_nothing_new() {
+fn healthy_cluster_produces_only_routine_events() {
     for algorithm in Algorithm::all() {
-        let mut sim = Scenario::opening_view(algorithm).open().expect("the opening view opens");
-        sim.keep_history(BOUND);
+        let mut sim = Scenario::default_view(algorithm).open().expect("valid scenario");
+        sim.enable_history(DEFAULT_CAPACITY);
         sim.run_until(20 * SECOND);
-        let settled = sim.events();
+        let settled = sim.event_count();
         sim.run_until(30 * SECOND);
-        let words = Words::of(algorithm.id());
-        let told = sim.history().events().filter(|event| event.id >= settled);
-        let mut news: Vec<String> = told
-            .map(|event| event_line(&words, &*sim, event))
+        let words = Words::for_algorithm(algorithm.id());
+        let events = sim.history().events().filter(|event| event.id >= settled);
+        let mut notable: Vec<String> = events
+            .map(|event| describe_event(&words, &*sim, event))
             .filter(|line| !line.routine)
             .map(|line| line.text)
             .collect();
-        assert!(sim.events() > settled, "{} is silent", algorithm.id());
-        // What a lease is about: its holder renews it.
-        news.retain(|line| {
+        assert!(sim.event_count() > settled, "{} produced no events", algorithm.id());
+        // Lease renewals are shown on purpose, because they are the core of that protocol.
+        notable.retain(|line| {
             !line.contains("compare-and-set request to write version") && !line.contains("its write of version")
         });
-        news.sort();
-        news.dedup();
-        assert_eq!(news, Vec::<String>::new(), "{}", algorithm.id());
+        notable.sort();
+        notable.dedup();
+        assert_eq!(notable, Vec::<String>::new(), "{}", algorithm.id());
     }
 }

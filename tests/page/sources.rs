@@ -1,19 +1,19 @@
-//! What cards, lessons, the cheat sheet and the rule book say of real systems and papers leads to where it can be read.
-#![allow(clippy::disallowed_methods, reason = "it reads the files of the page")]
+//! Claims about real systems and papers in interview cards, lessons, the cheat sheet and the lab link to their sources.
+#![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
-use conclave::lessons::incidents::read_incidents;
-use conclave::lessons::interview::{read_book, read_question, read_trade_off};
-use conclave::lessons::lesson::{self, read_lesson};
-use conclave::lessons::links::{cited, pieces};
-use conclave::lessons::wild::{self, read_system};
-use conclave::share::document::read_experiment;
-use conclave::words::messages::lab::PAPERS;
+use conclave::lessons::incidents::parse_incidents;
+use conclave::lessons::interview::{parse_card, parse_index, parse_trade_offs};
+use conclave::lessons::lesson::{self, parse_lesson};
+use conclave::lessons::links::{link_citations, split_links};
+use conclave::lessons::wild::{self, parse_system};
+use conclave::share::document::parse_experiment;
+use conclave::words::messages::lab::CITATION_URLS;
 use std::fs;
 
-/// What is said of one of these is a claim, too.
+/// A statement that names one of these algorithms also needs a source.
 const ALGORITHMS: &[&str] = &["Paxos", "Raft", "Zab"];
 
-/// Whoever names one of these makes a claim about it.
+/// A text that contains one of these words makes a claim about a real system or paper.
 const SYSTEMS: &[&str] = &[
     "Chubby",
     "Cloudflare",
@@ -44,7 +44,7 @@ const SYSTEMS: &[&str] = &[
     "paper",
 ];
 
-/// Where sources other than repositories and Raft's own texts stand.
+/// Accepted sites, in addition to GitHub repositories and the Raft paper and dissertation.
 const SITES: &[&str] = &[
     "blog.cloudflare.com",
     "confluent.io",
@@ -68,10 +68,10 @@ const SITES: &[&str] = &[
     "www.usenix.org",
 ];
 
-/// A file, an issue or a change of a repository; a page or a section of Raft's texts; a page of a site we know.
-fn is_known(address: &str) -> bool {
-    let Some((site, path)) = address.strip_prefix("https://").map(|rest| rest.split_once('/').unwrap_or((rest, "")))
-    else {
+/// Whether `url` is a GitHub file, issue or pull request, a page or section of the Raft texts, or a page on an accepted
+/// site.
+fn is_accepted_url(url: &str) -> bool {
+    let Some((site, path)) = url.strip_prefix("https://").map(|rest| rest.split_once('/').unwrap_or((rest, ""))) else {
         return false;
     };
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|digit| digit.is_ascii_digit());
@@ -92,158 +92,158 @@ fn is_known(address: &str) -> bool {
     }
 }
 
-fn addresses(text: &str) -> Vec<&str> {
-    pieces(text).into_iter().filter_map(|(_, address)| address).collect()
+fn urls(text: &str) -> Vec<&str> {
+    split_links(text).into_iter().filter_map(|(_, url)| url).collect()
 }
 
-fn names(known: &[&str], text: &str) -> bool {
-    let said = pieces(text).into_iter().map(|(words, _)| words).collect::<String>();
-    said.split(|letter: char| !letter.is_alphanumeric()).any(|word| known.contains(&word))
+fn mentions_any(names: &[&str], text: &str) -> bool {
+    let plain = split_links(text).into_iter().map(|(words, _)| words).collect::<String>();
+    plain.split(|ch: char| !ch.is_alphanumeric()).any(|word| names.contains(&word))
 }
 
-fn file(path: &str) -> String {
+fn read_asset(path: &str) -> String {
     fs::read_to_string(format!("assets/{path}.en.json")).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Where a text stands, and the text.
-type Block = (String, String);
+/// The name of a page and one text from it.
+type NamedText = (String, String);
 
-/// The texts of a page under its name.
-fn blocks(name: &str, texts: impl IntoIterator<Item = String>) -> Vec<Block> {
+fn named_texts(name: &str, texts: impl IntoIterator<Item = String>) -> Vec<NamedText> {
     texts.into_iter().map(|text| (name.to_owned(), text)).collect()
 }
 
-/// What stands under "Sources", one by one.
-fn sources() -> Vec<Block> {
-    let parted = |name: &str, list: String| blocks(name, list.split("; ").map(str::to_owned));
-    let cards = read_book(&file("interview/index")).expect("the list").questions;
+/// Every entry in the "Sources" lists of cards, lessons and systems.
+fn source_entries() -> Vec<NamedText> {
+    let split_list = |name: &str, list: String| named_texts(name, list.split("; ").map(str::to_owned));
+    let cards = parse_index(&read_asset("interview/index")).expect("the index").questions;
     let cards = cards.into_iter().flat_map(|card| {
-        let question = read_question(&file(&format!("interview/{}", card.id))).expect("a card");
-        parted(&card.id, question.sources)
+        let question = parse_card(&read_asset(&format!("interview/{}", card.id))).expect("a card");
+        split_list(&card.id, question.sources)
     });
-    let lessons = lesson::read_index(&file("lessons/index")).expect("the list").into_iter();
+    let lessons = lesson::parse_index(&read_asset("lessons/index")).expect("the index").into_iter();
     let lessons = lessons.flat_map(|card| {
-        let lesson = read_lesson(&file(&format!("lessons/{}", card.id))).expect("a lesson");
-        parted(&card.id, lesson.teacher.sources)
+        let lesson = parse_lesson(&read_asset(&format!("lessons/{}", card.id))).expect("a lesson");
+        split_list(&card.id, lesson.teacher.sources)
     });
-    let systems = wild::read_index(&file("wild/index")).expect("the list").into_iter();
+    let systems = wild::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
     let systems = systems.flat_map(|card| {
-        let system = read_system(&file(&format!("wild/{}", card.id))).expect("a system");
-        blocks(&card.id, system.sources)
+        let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
+        named_texts(&card.id, system.sources)
     });
     cards.chain(lessons).chain(systems).collect()
 }
 
-/// All that is said of a system on its own page: each a claim.
-fn claims_of_systems() -> Vec<Block> {
-    let cards = wild::read_index(&file("wild/index")).expect("the list").into_iter();
-    let told = cards.flat_map(|card| {
-        let system = read_system(&file(&format!("wild/{}", card.id))).expect("a system");
+/// The texts on each real system's page, all of which count as claims.
+fn system_claims() -> Vec<NamedText> {
+    let cards = wild::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
+    let texts = cards.flat_map(|card| {
+        let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
         let defaults = system.defaults.into_iter().map(|default| format!("{} {}", default.name, default.note));
-        let told = [system.elects, system.fence, system.open, system.fail_over, system.happened];
-        blocks(&card.id, told.into_iter().chain(defaults))
+        let fields = [system.election, system.fencing, system.risks, system.failover, system.incident];
+        named_texts(&card.id, fields.into_iter().chain(defaults))
     });
-    told.collect()
+    texts.collect()
 }
 
-/// What is said elsewhere, of systems and of other things.
-fn remarks() -> Vec<Block> {
-    let book = read_book(&file("interview/index")).expect("the list");
-    let rows = read_trade_off(&file("interview/trade-off")).expect("rows").into_iter();
-    let rows = rows.flat_map(|row| [row.idea, row.complexity, row.consistency, row.fence, row.used_by]);
-    let mut told = blocks("cheat sheet", book.facts.into_iter().flat_map(|(_, lines)| lines).chain(rows));
-    for card in book.questions {
-        let question = read_question(&file(&format!("interview/{}", card.id))).expect("a card");
+/// The remaining texts, which are claims only if they name a system or an algorithm.
+fn other_texts() -> Vec<NamedText> {
+    let index = parse_index(&read_asset("interview/index")).expect("the index");
+    let rows = parse_trade_offs(&read_asset("interview/trade-off")).expect("rows").into_iter();
+    let rows = rows.flat_map(|row| [row.idea, row.complexity, row.consistency, row.fencing, row.used_by]);
+    let mut texts = named_texts("cheat sheet", index.facts.into_iter().flat_map(|(_, lines)| lines).chain(rows));
+    for card in index.questions {
+        let question = parse_card(&read_asset(&format!("interview/{}", card.id))).expect("a card");
         let answers = question.follow_ups.into_iter().map(|(_, answer)| answer);
-        told.extend(blocks(
+        texts.extend(named_texts(
             &card.id,
-            question.points.into_iter().chain([question.strong, question.wrong]).chain(answers),
+            question.points.into_iter().chain([question.strong_answer, question.misconception]).chain(answers),
         ));
     }
-    for card in lesson::read_index(&file("lessons/index")).expect("the list") {
-        let notes = read_lesson(&file(&format!("lessons/{}", card.id))).expect("a lesson").teacher;
+    for card in lesson::parse_index(&read_asset("lessons/index")).expect("the index") {
+        let notes = parse_lesson(&read_asset(&format!("lessons/{}", card.id))).expect("a lesson").teacher;
         let answers = notes.questions.into_iter().map(|(_, answer)| answer);
-        told.extend(blocks(
+        texts.extend(named_texts(
             &card.id,
-            notes.goals.into_iter().chain(notes.mistakes).chain(notes.left_out).chain(answers),
+            notes.goals.into_iter().chain(notes.mistakes).chain(notes.omissions).chain(answers),
         ));
     }
-    for card in wild::read_index(&file("wild/index")).expect("the list") {
-        let system = read_system(&file(&format!("wild/{}", card.id))).expect("a system");
-        told.extend(blocks(&card.id, system.simplified));
+    for card in wild::parse_index(&read_asset("wild/index")).expect("the index") {
+        let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
+        texts.extend(named_texts(&card.id, system.simplifications));
     }
-    for incident in read_incidents(&file("incidents/index")).expect("the list") {
-        let changes = incident.change.into_iter().map(|change| format!("{} {}", change.name, change.to));
-        told.extend(blocks(&incident.id, incident.look.into_iter().chain(changes)));
+    for incident in parse_incidents(&read_asset("incidents/index")).expect("the index") {
+        let remedies = incident.remedies.into_iter().map(|remedy| format!("{} {}", remedy.name, remedy.advice));
+        texts.extend(named_texts(&incident.id, incident.checks.into_iter().chain(remedies)));
     }
-    told
+    texts
 }
 
-/// What stands beside a run while it plays, and cannot lead anywhere.
-fn captions() -> Vec<Block> {
-    let parts = ["interview", "lessons", "wild"].map(|part| fs::read_dir(format!("assets/{part}")).expect("a folder"));
-    let mut told = Vec::new();
-    for entry in parts.into_iter().flatten().flatten() {
+/// The captions shown during playback, which cannot contain links.
+fn captions() -> Vec<NamedText> {
+    let dirs = ["interview", "lessons", "wild"].map(|dir| fs::read_dir(format!("assets/{dir}")).expect("a directory"));
+    let mut texts = Vec::new();
+    for entry in dirs.into_iter().flatten().flatten() {
         let text = fs::read_to_string(entry.path()).expect("a text");
         let lines = text.lines().filter(|line| line.trim_start().starts_with("\"caption\": "));
-        told.extend(blocks(&entry.path().display().to_string(), lines.map(str::to_owned)));
+        texts.extend(named_texts(&entry.path().display().to_string(), lines.map(str::to_owned)));
     }
-    told
+    texts
 }
 
 #[test]
-fn a_source_is_a_link_and_nothing_else() {
-    let told = sources();
-    assert!(told.len() > 90, "{}", told.len());
-    for (name, source) in told {
-        assert!(matches!(pieces(&source)[..], [(_, Some(address))] if is_known(address)), "{name}: {source}");
+fn every_source_entry_is_a_single_link() {
+    let texts = source_entries();
+    assert!(texts.len() > 90, "{}", texts.len());
+    for (name, source) in texts {
+        assert!(matches!(split_links(&source)[..], [(_, Some(url))] if is_accepted_url(url)), "{name}: {source}");
     }
 }
 
 #[test]
-fn each_claim_about_a_system_leads_to_its_source() {
-    let is_claim = |(_, text): &Block| names(SYSTEMS, text) || names(ALGORITHMS, text);
-    let remarks = remarks().into_iter().filter(is_claim);
-    let told: Vec<Block> = claims_of_systems().into_iter().chain(remarks).collect();
-    assert!(told.len() > 150, "{}", told.len());
-    let bare: Vec<String> = told
+fn every_claim_about_a_system_links_to_a_source() {
+    let is_claim = |(_, text): &NamedText| mentions_any(SYSTEMS, text) || mentions_any(ALGORITHMS, text);
+    let other_texts = other_texts().into_iter().filter(is_claim);
+    let texts: Vec<NamedText> = system_claims().into_iter().chain(other_texts).collect();
+    assert!(texts.len() > 150, "{}", texts.len());
+    let uncited: Vec<String> = texts
         .into_iter()
-        .filter(|(_, text)| addresses(text).is_empty())
+        .filter(|(_, text)| urls(text).is_empty())
         .map(|(name, text)| format!("{name}: {text}"))
         .collect();
-    assert!(bare.is_empty(), "no source:\n{}", bare.join("\n"));
+    assert!(uncited.is_empty(), "no source:\n{}", uncited.join("\n"));
 }
 
 #[test]
-fn captions_tell_of_the_run_and_claim_nothing_of_a_real_system() {
-    let told = captions();
-    assert!(told.len() > 150, "{}", told.len());
-    let claims: Vec<String> = told
+fn captions_make_no_claims_about_real_systems() {
+    let texts = captions();
+    assert!(texts.len() > 150, "{}", texts.len());
+    let claims: Vec<String> = texts
         .into_iter()
-        .filter(|(_, text)| names(SYSTEMS, text))
+        .filter(|(_, text)| mentions_any(SYSTEMS, text))
         .map(|(name, text)| format!("{name}: {text}"))
         .collect();
-    assert!(claims.is_empty(), "no room for a source:\n{}", claims.join("\n"));
+    assert!(claims.is_empty(), "captions cannot link to a source:\n{}", claims.join("\n"));
 }
 
 #[test]
-fn each_part_of_a_mock_interview_leads_to_a_card_with_sources() {
-    let book = read_book(&file("interview/index")).expect("the list");
-    for prompt in book.mocks.into_iter().flat_map(|mock| mock.prompts) {
-        assert!(book.questions.iter().any(|card| card.id == prompt.see), "{}", prompt.say);
+fn every_mock_interview_prompt_links_to_a_card() {
+    let index = parse_index(&read_asset("interview/index")).expect("the index");
+    for prompt in index.mocks.into_iter().flat_map(|mock| mock.prompts) {
+        assert!(index.questions.iter().any(|card| card.id == prompt.card_id), "{}", prompt.text);
     }
 }
 
 #[test]
-fn published_numbers_in_the_lab_lead_to_their_papers() {
+fn published_lab_numbers_link_to_their_papers() {
     let mut seen = 0;
-    for entry in fs::read_dir("assets/lab").expect("a folder").flatten() {
+    for entry in fs::read_dir("assets/lab").expect("a directory").flatten() {
         let text = fs::read_to_string(entry.path()).expect("an experiment");
-        let Ok(experiment) = read_experiment(&text) else { continue };
-        for source in experiment.show.references.into_iter().map(|reference| reference.source) {
-            let is_ours = source == "derived" || source.starts_with("Real ");
-            let leads = cited(&source, PAPERS).iter().any(|(_, address)| address.is_some_and(is_known));
-            assert!(is_ours || leads, "{}: {source}", entry.path().display());
+        let Ok(experiment) = parse_experiment(&text) else { continue };
+        for source in experiment.display.references.into_iter().map(|reference| reference.source) {
+            let is_own_data = source == "derived" || source.starts_with("Real ");
+            let has_link =
+                link_citations(&source, CITATION_URLS).iter().any(|(_, url)| url.is_some_and(is_accepted_url));
+            assert!(is_own_data || has_link, "{}: {source}", entry.path().display());
             seen += 1;
         }
     }
@@ -251,14 +251,14 @@ fn published_numbers_in_the_lab_lead_to_their_papers() {
 }
 
 #[test]
-fn links_have_a_form_that_lasts() {
-    let told = sources().into_iter().chain(claims_of_systems()).chain(remarks());
-    for (name, text) in told {
-        for address in addresses(&text) {
-            assert!(is_known(address), "{name}: {address}");
+fn links_use_stable_urls() {
+    let texts = source_entries().into_iter().chain(system_claims()).chain(other_texts());
+    for (name, text) in texts {
+        for url in urls(&text) {
+            assert!(is_accepted_url(url), "{name}: {url}");
         }
     }
-    for (good, address) in [
+    for (expected, url) in [
         (true, "https://github.com/etcd-io/raft/blob/main/raft.go"),
         (true, "https://github.com/tikv/tikv/issues/16429"),
         (true, "https://raft.github.io/raft.pdf#page=8"),
@@ -266,6 +266,6 @@ fn links_have_a_form_that_lasts() {
         (false, "http://raft.github.io/raft.pdf"),
         (false, "https://example.org/raft"),
     ] {
-        assert_eq!(is_known(address), good, "{address}");
+        assert_eq!(is_accepted_url(url), expected, "{url}");
     }
 }

@@ -1,106 +1,108 @@
-//! The measured columns of the cheat sheet are what the experiment `cheat-sheet` of the lab finds.
-#![allow(clippy::disallowed_methods, reason = "it reads files of the page")]
+//! The measured columns of the cheat sheet match the results of the `cheat-sheet` lab experiment.
+#![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
-use crate::golden::same_as_file;
+use crate::golden::assert_golden;
 use conclave::lab::batch::run_case;
 use conclave::lab::experiment::Experiment;
 use conclave::lab::metric::Metric;
 use conclave::lab::summary::Summary;
-use conclave::lessons::interview::{Measured, Row, read_trade_off};
-use conclave::share::document::read_experiment;
-use conclave::share::json::line::line;
+use conclave::lessons::interview::{Measurement, TradeOffRow, parse_trade_offs};
+use conclave::share::document::parse_experiment;
+use conclave::share::json::line::to_json_line;
 use conclave::sim::time::MILLISECOND;
 
 const FILE: &str = "assets/interview/trade-off.en.json";
 
-fn experiment() -> Experiment {
+fn load_experiment() -> Experiment {
     let text = std::fs::read_to_string("assets/lab/cheat-sheet.json").expect("the experiment");
-    read_experiment(&text).unwrap_or_else(|problems| panic!("{problems:?}"))
+    parse_experiment(&text).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
-/// One series at one point: the number of a metric, and a run behind it.
-struct Cell<'a> {
+/// The trial results for one series at one point of the experiment.
+struct CaseResults<'a> {
     experiment: &'a Experiment,
     series: usize,
     case: usize,
     rows: Vec<u64>,
 }
 
-impl<'a> Cell<'a> {
-    fn of(experiment: &'a Experiment, series: usize, point: usize) -> Cell<'a> {
+impl<'a> CaseResults<'a> {
+    fn new(experiment: &'a Experiment, series: usize, point: usize) -> CaseResults<'a> {
         let case = experiment.case_at(series, point).expect("a case");
-        let rows = run_case(experiment, case, experiment.first_seed, experiment.trials).expect("it opens");
-        Cell { experiment, series, case, rows }
+        let rows = run_case(experiment, case, experiment.first_seed, experiment.trials).expect("valid scenario");
+        CaseResults { experiment, series, case, rows }
     }
 
-    fn readings(&self, metric: Metric) -> Vec<u64> {
-        let index = self.experiment.metric(metric).expect("it is measured");
+    fn values(&self, metric: Metric) -> Vec<u64> {
+        let index = self.experiment.metric(metric).expect("the metric is measured");
         self.rows.chunks(self.experiment.metrics.len()).map(|row| row[index]).collect()
     }
 
-    fn run(&self, readings: &[u64], like: impl Fn(u64) -> bool) -> String {
-        let trial = readings.iter().position(|&reading| like(reading)).unwrap_or(0) as u64;
-        let family = self.experiment.cases[self.case].scenario.algorithm.id();
-        format!("#/play/{family}?lab=cheat-sheet&case={}&run={}", self.case, self.experiment.first_seed + trial)
+    /// The URL of the first trial whose value matches `predicate`, or of the first trial if none does.
+    fn run_url(&self, values: &[u64], predicate: impl Fn(u64) -> bool) -> String {
+        let trial = values.iter().position(|&value| predicate(value)).unwrap_or(0) as u64;
+        let algorithm = self.experiment.cases[self.case].scenario.algorithm.id();
+        format!("#/play/{algorithm}?lab=cheat-sheet&case={}&run={}", self.case, self.experiment.first_seed + trial)
     }
 
-    fn median(&self, metric: Metric, text: impl Fn(u64) -> String) -> Measured {
-        let readings = self.readings(metric);
-        let summary = Summary::of(metric, &readings);
-        assert_eq!(summary.never_began, 0, "{}", self.experiment.series[self.series].name);
+    fn median(&self, metric: Metric, format_value: impl Fn(u64) -> String) -> Measurement {
+        let values = self.values(metric);
+        let summary = Summary::new(metric, &values);
+        assert_eq!(summary.not_started, 0, "{}", self.experiment.series[self.series].name);
         let median = summary.median().expect("a median");
-        Measured { text: text(median), run: self.run(&readings, |reading| reading == median) }
+        Measurement { text: format_value(median), url: self.run_url(&values, |value| value == median) }
     }
 
-    /// In how many runs it happened, and one of them.
-    fn count(&self, metric: Metric) -> Measured {
-        let readings = self.readings(metric);
-        let hits = readings.iter().filter(|&&reading| reading > 0).count();
-        Measured { text: format!("{hits} of {}", readings.len()), run: self.run(&readings, |reading| reading > 0) }
+    /// Counts the trials in which `metric` is nonzero, and links to one of them.
+    fn count(&self, metric: Metric) -> Measurement {
+        let values = self.values(metric);
+        let hits = values.iter().filter(|&&value| value > 0).count();
+        Measurement { text: format!("{hits} of {}", values.len()), url: self.run_url(&values, |value| value > 0) }
     }
 }
 
 #[test]
-fn the_cheat_sheet_says_what_the_lab_finds() {
+fn cheat_sheet_matches_lab_results() {
     let text = std::fs::read_to_string(FILE).expect("the table");
-    let rows = read_trade_off(&text).expect("rows");
-    let experiment = experiment();
-    let names = |row: &Row| row.name.clone();
+    let rows = parse_trade_offs(&text).expect("rows");
+    let experiment = load_experiment();
+    let names = |row: &TradeOffRow| row.name.clone();
     let series: Vec<String> = experiment.series.iter().map(|series| series.name.clone()).collect();
     assert_eq!(rows.iter().map(names).collect::<Vec<_>>(), series);
-    let anew = |(index, row): (usize, &Row)| {
-        let [crash, cut, pause] = [0, 1, 2].map(|point| Cell::of(&experiment, index, point));
-        Row {
-            fail_over: crash.median(Metric::NewLeader, |time| format!("{} ms", time / MILLISECOND)),
+    let remeasure = |(index, row): (usize, &TradeOffRow)| {
+        let [crash, partition, pause] = [0, 1, 2].map(|point| CaseResults::new(&experiment, index, point));
+        TradeOffRow {
+            failover: crash.median(Metric::NewLeader, |time| format!("{} ms", time / MILLISECOND)),
             messages: crash.median(Metric::Messages, |count| count.to_string()),
-            cut_off: cut.count(Metric::Corrupted),
-            paused: pause.count(Metric::Corrupted),
+            partition_damage: partition.count(Metric::CorruptedWrites),
+            pause_damage: pause.count(Metric::CorruptedWrites),
             ..row.clone()
         }
     };
-    let fresh: Vec<Row> = rows.iter().enumerate().map(anew).collect();
-    same_as_file(FILE, &written(&fresh));
+    let updated: Vec<TradeOffRow> = rows.iter().enumerate().map(remeasure).collect();
+    assert_golden(FILE, &to_json(&updated));
 }
 
-fn written(rows: &[Row]) -> String {
-    let row = |row: &Row| {
-        let told = [
+fn to_json(rows: &[TradeOffRow]) -> String {
+    let row = |row: &TradeOffRow| {
+        let text_fields = [
             ("name", &row.name),
             ("idea", &row.idea),
             ("complexity", &row.complexity),
             ("consistency", &row.consistency),
-            ("fence", &row.fence),
+            ("fence", &row.fencing),
             ("used_by", &row.used_by),
         ];
         let measured = [
-            ("fail_over", &row.fail_over),
+            ("fail_over", &row.failover),
             ("messages", &row.messages),
-            ("cut_off", &row.cut_off),
-            ("paused", &row.paused),
+            ("cut_off", &row.partition_damage),
+            ("paused", &row.pause_damage),
         ];
-        let told = told.map(|(name, text)| format!("\n  \"{name}\":{}", line(text)));
-        let measured = measured.map(|(name, Measured { text, run })| format!("\n  \"{name}\":{}", line(&[text, run])));
-        format!("\n {{{}}}", [told.as_slice(), measured.as_slice()].concat().join(","))
+        let text_fields = text_fields.map(|(name, text)| format!("\n  \"{name}\":{}", to_json_line(text)));
+        let measured = measured
+            .map(|(name, Measurement { text, url: run })| format!("\n  \"{name}\":{}", to_json_line(&[text, run])));
+        format!("\n {{{}}}", [text_fields.as_slice(), measured.as_slice()].concat().join(","))
     };
     format!("{{\"rows\":[{}]}}\n", rows.iter().map(row).collect::<Vec<_>>().join(","))
 }

@@ -1,214 +1,232 @@
-//! Plays every walkthrough and checks every claim that its captions make, from the very files the page fetches.
+//! Plays every lesson walkthrough from the asset files that the web app fetches, and checks the claims in its captions.
 #![allow(
     clippy::disallowed_methods,
     clippy::print_stdout,
-    reason = "it reads the files of the page, and shows them on demand"
+    reason = "reads asset files and prints details when SHOW is set"
 )]
 
 use conclave::lessons::foresee;
-use conclave::lessons::lesson::{Card, Lesson, read_index, read_lesson};
-use conclave::lessons::still::Still;
+use conclave::lessons::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use conclave::lessons::still::Thumbnail;
 use conclave::lessons::walk::{Stop, When};
-use conclave::playback::director::Director;
+use conclave::playback::director::Scheduler;
 use conclave::playback::player::Moment;
 use conclave::playback::runner;
 use std::fs;
 
-const FOLDER: &str = "assets/lessons";
+const DIR: &str = "assets/lessons";
 
-fn index() -> Vec<Card> {
-    read_index(&fs::read_to_string(format!("{FOLDER}/index.en.json")).expect("the list of lessons")).expect("a list")
+fn load_index() -> Vec<LessonSummary> {
+    parse_index(&fs::read_to_string(format!("{DIR}/index.en.json")).expect("the list of lessons")).expect("valid index")
 }
 
-fn lessons() -> Vec<(Card, Lesson)> {
-    let only = std::env::var("LESSON").unwrap_or_default();
-    let chosen = index().into_iter().filter(|card| card.id.starts_with(&only));
-    chosen
-        .map(|card| {
-            let text = fs::read_to_string(format!("{FOLDER}/{}.en.json", card.id)).expect(&card.id);
-            let lesson = read_lesson(&text).unwrap_or_else(|message| panic!("{}: {message}", card.id));
-            (card, lesson)
+fn load_lessons() -> Vec<(LessonSummary, Lesson)> {
+    let prefix = std::env::var("LESSON").unwrap_or_default();
+    let selected = load_index().into_iter().filter(|summary| summary.id.starts_with(&prefix));
+    selected
+        .map(|summary| {
+            let text = fs::read_to_string(format!("{DIR}/{}.en.json", summary.id)).expect(&summary.id);
+            let lesson = parse_lesson(&text).unwrap_or_else(|message| panic!("{}: {message}", summary.id));
+            (summary, lesson)
         })
         .collect()
 }
 
-fn played(card: &Card, lesson: &Lesson) -> Vec<Stop> {
-    lesson.walk.stops().unwrap_or_else(|message| panic!("{}: {message}", card.id))
+fn play(summary: &LessonSummary, lesson: &Lesson) -> Vec<Stop> {
+    lesson.walkthrough.resolve_stops().unwrap_or_else(|message| panic!("{}: {message}", summary.id))
 }
 
-fn words(text: &str) -> usize {
+fn word_count(text: &str) -> usize {
     text.split_whitespace().count()
 }
 
-/// Nodes that are named and numbers that are typed rather than taken from the run.
-fn typed(caption: &str) -> Vec<String> {
+/// Node names and numbers that are hardcoded in a caption instead of filled in from the run.
+fn hardcoded_values(caption: &str) -> Vec<String> {
     let mut outside = String::new();
     let mut depth = 0;
-    for letter in caption.chars() {
-        match letter {
+    for ch in caption.chars() {
+        match ch {
             '{' => depth += 1,
             '}' => depth -= 1,
-            _ if depth == 0 => outside.push(letter),
+            _ if depth == 0 => outside.push(ch),
             _ => {}
         }
     }
     let cited = ["Figure 7", "Figure 8", "Phase 1", "Phase 2"];
     let outside = cited.iter().fold(outside, |text, cited| text.replace(cited, ""));
-    let holds_digit = |word: &&str| word.chars().any(|letter| letter.is_ascii_digit());
-    outside.split_whitespace().filter(holds_digit).map(str::to_owned).collect()
+    let has_digit = |word: &&str| word.chars().any(|ch| ch.is_ascii_digit());
+    outside.split_whitespace().filter(has_digit).map(str::to_owned).collect()
 }
 
 #[test]
-fn there_are_at_least_twelve_and_the_list_tells_the_truth() {
-    let cards = index();
-    assert!(cards.len() >= 12, "{} lessons", cards.len());
-    for card in &cards {
-        assert!(["start", "five", "breaking"].contains(&card.column.as_str()), "{}", card.id);
-        assert!((1..=15).contains(&card.minutes), "{}", card.id);
-        assert!(words(&card.about) <= 30, "{}: {}", card.id, card.about);
-        for needed in &card.needs {
-            let before = cards.iter().take_while(|other| other.id != card.id).any(|other| other.id == *needed);
-            assert!(before, "{} needs {needed}, which does not come before it", card.id);
+fn index_lists_at_least_twelve_lessons_and_matches_their_files() {
+    let summaries = load_index();
+    assert!(summaries.len() >= 12, "{} lessons", summaries.len());
+    for summary in &summaries {
+        assert!(["start", "five", "breaking"].contains(&summary.column.as_str()), "{}", summary.id);
+        assert!((1..=15).contains(&summary.minutes), "{}", summary.id);
+        assert!(word_count(&summary.about) <= 30, "{}: {}", summary.id, summary.about);
+        for prerequisite in &summary.prerequisites {
+            let before =
+                summaries.iter().take_while(|other| other.id != summary.id).any(|other| other.id == *prerequisite);
+            assert!(before, "{} needs {prerequisite}, which does not come before it", summary.id);
         }
     }
-    for (card, lesson) in lessons() {
-        assert_eq!(card.title, lesson.title);
-        assert_eq!(card.family, lesson.walk.recording.scenario.algorithm.id(), "{}", card.id);
+    for (summary, lesson) in load_lessons() {
+        assert_eq!(summary.title, lesson.title);
+        assert_eq!(summary.algorithm, lesson.walkthrough.recording.scenario.algorithm.id(), "{}", summary.id);
     }
 }
 
 #[test]
-fn every_claim_of_every_step_holds_in_the_run() {
-    let show = std::env::var("SHOW").is_ok();
-    let mut wrong = Vec::new();
-    for (card, lesson) in lessons() {
-        let stops = match lesson.walk.stops() {
+fn every_step_claim_holds_in_the_run() {
+    let verbose = std::env::var("SHOW").is_ok();
+    let mut problems = Vec::new();
+    for (summary, lesson) in load_lessons() {
+        let stops = match lesson.walkthrough.resolve_stops() {
             Ok(stops) => stops,
             Err(message) => {
-                wrong.push(format!("{}: {message}", card.id));
+                problems.push(format!("{}: {message}", summary.id));
                 continue;
             }
         };
-        for (number, (stop, step)) in stops.iter().zip(&lesson.walk.steps).enumerate() {
-            if show {
+        for (index, (stop, step)) in stops.iter().zip(&lesson.walkthrough.steps).enumerate() {
+            if verbose {
                 println!(
                     "{} {}: {} us, {} events: {} | {}",
-                    card.id,
-                    number + 1,
+                    summary.id,
+                    index + 1,
                     stop.at,
                     stop.events,
                     stop.title,
                     stop.caption
                 );
             }
-            wrong.extend(stop.wrong.iter().map(|claim| format!("{} step {}: {claim}", card.id, number + 1)));
-            let of_when = match &step.when {
+            problems.extend(stop.errors.iter().map(|claim| format!("{} step {}: {claim}", summary.id, index + 1)));
+            let trigger_claims = match &step.when {
                 When::Once(claims) | When::Next(claims) => claims.len(),
                 _ => 0,
             };
-            if step.claims.len() + of_when == 0 {
-                wrong.push(format!("{} step {}: claims nothing", card.id, number + 1));
+            if step.claims.len() + trigger_claims == 0 {
+                problems.push(format!("{} step {}: has no claims", summary.id, index + 1));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn captions_are_short_and_take_names_and_numbers_from_the_run() {
-    let mut wrong = Vec::new();
-    for (card, lesson) in lessons() {
-        assert!((4..=12).contains(&lesson.walk.steps.len()), "{} has {} steps", card.id, lesson.walk.steps.len());
-        for (number, (stop, step)) in played(&card, &lesson).iter().zip(&lesson.walk.steps).enumerate() {
-            let at = format!("{} step {}", card.id, number + 1);
-            if words(&stop.caption) > 40 {
-                wrong.push(format!("{at}: {} words", words(&stop.caption)));
+    let mut problems = Vec::new();
+    for (summary, lesson) in load_lessons() {
+        assert!(
+            (4..=12).contains(&lesson.walkthrough.steps.len()),
+            "{} has {} steps",
+            summary.id,
+            lesson.walkthrough.steps.len()
+        );
+        for (index, (stop, step)) in play(&summary, &lesson).iter().zip(&lesson.walkthrough.steps).enumerate() {
+            let context = format!("{} step {}", summary.id, index + 1);
+            if word_count(&stop.caption) > 40 {
+                problems.push(format!("{context}: {} words", word_count(&stop.caption)));
             }
-            if stop.title.is_empty() || words(&stop.title) > 9 {
-                wrong.push(format!("{at}: its title is \"{}\"", stop.title));
+            if stop.title.is_empty() || word_count(&stop.title) > 9 {
+                problems.push(format!("{context}: its title is \"{}\"", stop.title));
             }
-            let typed = [typed(&step.caption), typed(&step.title)].concat();
-            if !typed.is_empty() {
-                wrong.push(format!("{at}: typed by hand: {typed:?}"));
+            let hardcoded = [hardcoded_values(&step.caption), hardcoded_values(&step.title)].concat();
+            if !hardcoded.is_empty() {
+                problems.push(format!("{context}: hardcoded: {hardcoded:?}"));
             }
-            if step.look.len() != stop.places.len() + step.look.iter().filter(|name| is_part(name)).count() {
-                wrong.push(format!("{at}: not all of {:?} is there", step.look));
+            if step.highlights.len()
+                != stop.highlighted.len() + step.highlights.iter().filter(|name| is_ui_element(name)).count()
+            {
+                problems.push(format!("{context}: not all of {:?} exists", step.highlights));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Parts of the page that a step may point at, besides places.
-fn is_part(name: &str) -> bool {
+/// Whether `name` is a UI element that a step can highlight, as opposed to a process.
+fn is_ui_element(name: &str) -> bool {
     ["bench", "ledger", "headline", "clock"].contains(&name)
 }
 
 #[test]
-fn every_question_can_be_asked_and_the_run_gives_the_answer_it_names() {
+fn every_lesson_question_can_be_generated() {
     let mut asked = 0;
-    for (card, lesson) in lessons() {
-        for (number, (stop, step)) in played(&card, &lesson).iter().zip(&lesson.walk.steps).enumerate() {
-            let Some(kind) = &step.ask else { continue };
+    for (summary, lesson) in load_lessons() {
+        for (index, (stop, step)) in play(&summary, &lesson).iter().zip(&lesson.walkthrough.steps).enumerate() {
+            let Some(kind) = &step.question_kind else { continue };
             let moment = foresee::Moment { at: stop.at, events: stop.events };
-            let question = foresee::ask(&lesson.walk.recording, moment, kind)
-                .unwrap_or_else(|message| panic!("{} step {}: {message}", card.id, number + 1));
+            let question = foresee::build_question(&lesson.walkthrough.recording, moment, kind)
+                .unwrap_or_else(|message| panic!("{} step {}: {message}", summary.id, index + 1));
             if std::env::var("SHOW").is_ok() {
-                println!("{} {}: {question:#?}", card.id, number + 1);
+                println!("{} {}: {question:#?}", summary.id, index + 1);
             }
-            assert!(question.until >= stop.at);
-            assert_eq!(question.decisive.is_some(), !question.chain.is_empty(), "{} step {}", card.id, number + 1);
+            assert!(question.resolved_at >= stop.at);
+            assert_eq!(
+                question.deciding_step.is_some(),
+                !question.causes.is_empty(),
+                "{} step {}",
+                summary.id,
+                index + 1
+            );
             asked += 1;
         }
     }
     assert!(asked >= 10 || std::env::var("LESSON").is_ok(), "only {asked} questions");
 }
 
-/// Nobody counts on once it has won, so every count that is enough is one answer.
+/// A candidate stops counting once it has won, so all counts at or above the quorum are one choice.
 #[test]
-fn a_count_of_votes_that_is_enough_is_one_answer_and_the_majority_is_its_rule() {
-    let text = fs::read_to_string(format!("{FOLDER}/logs-disagree.en.json")).expect("the lesson");
-    let walk = read_lesson(&text).expect("a lesson").walk;
-    let stop = &walk.stops().expect("it can be played")[1];
+fn winning_vote_counts_are_one_choice_that_cites_the_majority_rule() {
+    let text = fs::read_to_string(format!("{DIR}/logs-disagree.en.json")).expect("the lesson");
+    let walkthrough = parse_lesson(&text).expect("a lesson").walkthrough;
+    let stop = &walkthrough.resolve_stops().expect("playable walkthrough")[1];
     let moment = foresee::Moment { at: stop.at, events: stop.events };
-    let question = foresee::ask(&walk.recording, moment, "votes").expect("a question");
-    let names: Vec<&str> = question.choices.iter().map(|choice| choice.name.as_str()).collect();
-    assert_eq!((names.as_slice(), question.right), (["1", "2", "3", "4 or more"].as_slice(), 3));
+    let question = foresee::build_question(&walkthrough.recording, moment, "votes").expect("a question");
+    let names: Vec<&str> = question.choices.iter().map(|choice| choice.label.as_str()).collect();
+    assert_eq!((names.as_slice(), question.correct), (["1", "2", "3", "4 or more"].as_slice(), 3));
     assert!(question.rule.is_some_and(|rule| rule.text.contains("receives votes from a majority")));
 }
 
 #[test]
-fn notes_for_teachers_are_complete() {
-    for (card, lesson) in lessons() {
+fn teacher_notes_are_complete() {
+    for (summary, lesson) in load_lessons() {
         let notes = &lesson.teacher;
-        assert!(notes.minutes >= card.minutes, "{}", card.id);
-        assert!(!notes.goals.is_empty() && !notes.mistakes.is_empty() && !notes.left_out.is_empty(), "{}", card.id);
-        assert!(notes.questions.len() >= 2 && !notes.sources.is_empty() && !notes.open_play.is_empty(), "{}", card.id);
+        assert!(notes.minutes >= summary.minutes, "{}", summary.id);
+        assert!(!notes.goals.is_empty() && !notes.mistakes.is_empty() && !notes.omissions.is_empty(), "{}", summary.id);
+        assert!(
+            notes.questions.len() >= 2 && !notes.sources.is_empty() && !notes.free_play.is_empty(),
+            "{}",
+            summary.id
+        );
     }
 }
 
-/// Prints what the cards should say: `cargo test --test page stills -- --nocapture`.
+/// On failure, prints the `still` values that the lesson index should contain.
 #[test]
-fn stills_on_the_cards_are_moments_of_the_runs() {
-    let mut wrong = Vec::new();
-    for (card, lesson) in lessons() {
-        let stop = &played(&card, &lesson)[card.key as usize - 1];
-        let recording = &lesson.walk.recording;
-        let mut sim = recording.scenario.open_with_history(0).expect("it opens");
-        let mut director = Director::new(recording);
-        let moment = Moment { at: stop.at, done: stop.done };
-        runner::run_to(sim.as_mut(), &mut director, &recording.interventions, moment, |_| true);
-        let still = Still::of(sim.as_ref());
-        if still != card.still {
-            wrong.push(format!("{}: \"{still}\"", card.id));
+fn thumbnails_match_the_runs() {
+    let mut problems = Vec::new();
+    for (summary, lesson) in load_lessons() {
+        let stop = &play(&summary, &lesson)[summary.key_step as usize - 1];
+        let recording = &lesson.walkthrough.recording;
+        let mut sim = recording.scenario.open_with_history(0).expect("valid scenario");
+        let mut scheduler = Scheduler::new(recording);
+        let moment = Moment { at: stop.at, steps: stop.done };
+        runner::run_to(sim.as_mut(), &mut scheduler, &recording.actions, moment, |_| true);
+        let thumbnail = Thumbnail::from_sim(sim.as_ref());
+        if thumbnail != summary.thumbnail {
+            problems.push(format!("{}: \"{thumbnail}\"", summary.id));
         }
     }
-    assert!(wrong.is_empty(), "the runs say:\n{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "expected thumbnails:\n{}", problems.join("\n"));
 }
 
 #[test]
-fn a_walk_is_the_same_every_time() {
-    for (card, lesson) in lessons() {
-        assert_eq!(played(&card, &lesson), played(&card, &lesson), "{}", card.id);
+fn walkthroughs_are_deterministic() {
+    for (summary, lesson) in load_lessons() {
+        assert_eq!(play(&summary, &lesson), play(&summary, &lesson), "{}", summary.id);
     }
 }

@@ -1,344 +1,365 @@
-//! Why, and why not: every question is answered from the history, for every family.
+//! Questions about elections, leadership and commits are answered from the event history, for every protocol.
 
-use crate::asking::{act, ask, cites, leader, leads_to, open, raft, settle, step_until, switch, text};
+use crate::asking::{
+    ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
+};
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
 use conclave::scenarios::algorithm::Algorithm;
 use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::{Event, EventId, What};
-use conclave::sim::fault::{Fault, Scope, Which, Who};
+use conclave::sim::event::{Event, EventId, EventKind};
+use conclave::sim::fault::{Fault, MessageSelector, SettingScope, Target};
 use conclave::sim::measures::Status;
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::reign::Role;
-use conclave::sim::request::{Answer as Reply, Word};
+use conclave::sim::request::{Response as Reply, ShortText};
 use conclave::sim::rule::Rule;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::store::Job;
 use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::event_line::event_line;
+use conclave::words::event_line::describe_event;
 use conclave::words::lookup::Words;
-use conclave::words::why::{Question, of_place, of_run};
+use conclave::words::why::{Question, node_questions, run_question};
 
 #[test]
-fn an_election_is_led_back_to_the_crash_that_silenced_the_leader() {
-    let mut sim = raft();
-    let old = settle(sim.as_mut());
-    let crash = act(sim.as_mut(), Fault::Crash(Who::At(old)));
-    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Who::Candidate).is_some());
-    let runs = sim.kernel().resolve(Who::Candidate).expect("somebody runs");
-    let found = ask(sim.as_ref(), "raft", Question::Ran(runs));
-    assert_eq!(found.question, format!("Why did {runs} start an election?"));
-    assert!(leads_to(&found, crash), "the crash is a step of it");
-    assert!(text(&found).contains("This event starts the timer, which then runs for "));
+fn election_is_traced_to_the_leader_crash() {
+    let mut sim = raft_sim();
+    let old = wait_for_leader(sim.as_mut());
+    let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
+    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Target::Candidate).is_some());
+    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    let explanation = ask(sim.as_ref(), "raft", Question::StartedElection(candidate));
+    assert_eq!(explanation.question, format!("Why did {candidate} start an election?"));
+    assert!(links_to(&explanation, crash), "a step links to the crash");
+    assert!(full_text(&explanation).contains("This event starts the timer, which then runs for "));
 }
 
-/// In the same step a deposed leader goes on to answer whoever deposed it.
+/// A deposed leader also replies to the sender of the higher term in the same step.
 #[test]
-fn a_leader_that_steps_down_is_news_and_the_higher_term_is_why() {
-    let mut sim = raft();
-    let old = settle(sim.as_mut());
-    let alone = sim.kernel().census.nodes().find(|&node| node != old).expect("a follower");
-    act(sim.as_mut(), Fault::Isolate(Who::At(alone)));
+fn step_down_is_notable_and_explained_by_the_higher_term() {
+    let mut sim = raft_sim();
+    let old = wait_for_leader(sim.as_mut());
+    let isolated = sim.kernel().topology.nodes().find(|&node| node != old).expect("a follower");
+    inject(sim.as_mut(), Fault::Isolate(Target::Process(isolated)));
     sim.run_until(sim.now() + SECOND);
-    act(sim.as_mut(), Fault::Heal);
+    inject(sim.as_mut(), Fault::Heal);
     step_until(sim.as_mut(), "a leader that steps down", |sim| leader(sim) != Some(old));
-    let stepped_down = |event: &&Event| event.place == old && matches!(event.what, What::Became(_));
-    let event = sim.history().events().rev().find(stepped_down).expect("it became a follower");
-    let line = event_line(&Words::of("raft"), sim.as_ref(), event);
+    let stepped_down = |event: &&Event| event.process == old && matches!(event.kind, EventKind::RoleChanged(_));
+    let event = sim.history().events().rev().find(stepped_down).expect("a step-down event");
+    let line = describe_event(&Words::for_algorithm("raft"), sim.as_ref(), event);
     assert!(!line.routine, "{}", line.text);
-    let found = ask(sim.as_ref(), "raft", Question::Event(event.id));
-    assert_eq!(found.steps[0].rule.expect("a rule").rule, Rule::new('R', 1));
+    let explanation = ask(sim.as_ref(), "raft", Question::Event(event.id));
+    assert_eq!(explanation.steps[0].rule.expect("a rule").rule, Rule::new('R', 1));
 }
 
 #[test]
-fn an_election_is_led_back_to_the_cut_that_lost_the_heartbeats() {
-    let mut sim = raft();
-    let old = settle(sim.as_mut());
-    let cut = act(sim.as_mut(), Fault::Isolate(Who::At(old)));
+fn election_is_traced_to_the_partition_that_dropped_heartbeats() {
+    let mut sim = raft_sim();
+    let old = wait_for_leader(sim.as_mut());
+    let isolation = inject(sim.as_mut(), Fault::Isolate(Target::Process(old)));
     step_until(sim.as_mut(), "a second leader", |sim| leader(sim).is_some_and(|new| new != old));
     let new = leader(sim.as_ref()).expect("a new leader");
-    let found = ask(sim.as_ref(), "raft", Question::Leads(new));
-    assert!(leads_to(&found, cut), "the cut is a step of it");
-    assert!(cites(&found, 'R', 7), "it cites how votes make a leader");
-    let lost = found.steps.iter().filter_map(|step| step.event).filter_map(|id| sim.history().event(id));
-    assert!(lost.clone().any(|event| matches!(event.what, What::Sent { lost: Some(_), .. } | What::Lost { .. })));
+    let explanation = ask(sim.as_ref(), "raft", Question::Leader(new));
+    assert!(links_to(&explanation, isolation), "a step links to the partition");
+    assert!(cites(&explanation, 'R', 7), "cites the majority rule");
+    let events = explanation.steps.iter().filter_map(|step| step.event).filter_map(|id| sim.history().event(id));
+    assert!(
+        events
+            .clone()
+            .any(|event| matches!(event.kind, EventKind::Sent { loss: Some(_), .. } | EventKind::Lost { .. }))
+    );
 }
 
 #[test]
-fn a_refused_vote_names_the_vote_that_was_given_before() {
-    // Two that run at the same time: the others have voted for one of them.
+fn denied_vote_links_to_the_earlier_vote() {
+    // Find a seed with two concurrent candidates, where a voter has already voted for one of them.
     for seed in 1..300 {
-        let mut sim = open("raft", |scenario| {
+        let mut sim = open_sim("raft", |scenario| {
             scenario.seed = seed;
-            switch(scenario, "pre_vote", false);
-            switch(scenario, "check_quorum", false);
+            set_flag(scenario, "pre_vote", false);
+            set_flag(scenario, "check_quorum", false);
         });
         while sim.now() < 2 * SECOND {
             sim.step();
-            let refused = sim.history().events().rev().find(|event| {
+            let denial = sim.history().events().rev().find(|event| {
                 event.reason.is_some_and(|reason| reason.0 == "voted_already")
-                    && matches!(event.what, What::Delivered { .. })
+                    && matches!(event.kind, EventKind::Delivered { .. })
             });
-            let Some(refused) = refused else { continue };
-            let by = refused.place;
-            let found = ask(sim.as_ref(), "raft", Question::Refused(by));
-            assert!(cites(&found, 'R', 5), "the rule of voting");
-            assert!(text(&found).contains("It has already voted for another candidate in this term."));
-            let earlier = found.steps[1].event.and_then(|id| sim.history().event(id)).expect("the earlier vote");
-            assert_eq!(earlier.place, by, "it looks at what the refuser itself did before");
-            assert!(earlier.id < refused.id);
+            let Some(denial) = denial else { continue };
+            let voter = denial.process;
+            let explanation = ask(sim.as_ref(), "raft", Question::Rejected(voter));
+            assert!(cites(&explanation, 'R', 5), "cites the voting rule");
+            assert!(full_text(&explanation).contains("It has already voted for another candidate in this term."));
+            let earlier = explanation.steps[1].event.and_then(|id| sim.history().event(id)).expect("the earlier vote");
+            assert_eq!(earlier.process, voter, "the earlier vote is by the same voter");
+            assert!(earlier.id < denial.id);
             return;
         }
     }
-    panic!("no seed in which a vote was refused");
+    panic!("no seed in which a vote was denied");
 }
 
 #[test]
-fn the_refusal_itself_can_be_asked_about_where_it_arrives() {
+fn denied_vote_can_be_explained_from_its_delivery_event() {
     for seed in 1..300 {
-        let mut sim = open("raft", |scenario| {
+        let mut sim = open_sim("raft", |scenario| {
             scenario.seed = seed;
-            switch(scenario, "pre_vote", false);
+            set_flag(scenario, "pre_vote", false);
         });
         while sim.now() < 2 * SECOND {
             sim.step();
-            let arrived = sim.history().events().rev().find_map(|event| match event.what {
-                What::Delivered { message } if message.kind == 1 && message.facts[1] == 0 => Some((event.id, message)),
+            let arrived = sim.history().events().rev().find_map(|event| match event.kind {
+                EventKind::Delivered { message } if message.kind == 1 && message.values[1] == 0 => {
+                    Some((event.id, message))
+                }
                 _ => None,
             });
             let Some((id, message)) = arrived else { continue };
-            let found = ask(sim.as_ref(), "raft", Question::Event(id));
-            assert_eq!(found.question, format!("Why did {} reject {}'s request?", message.from, message.to));
-            assert!(found.steps.len() >= 2);
+            let explanation = ask(sim.as_ref(), "raft", Question::Event(id));
+            assert_eq!(explanation.question, format!("Why did {} reject {}'s request?", message.from, message.to));
+            assert!(explanation.steps.len() >= 2);
             return;
         }
     }
-    panic!("no seed in which a vote was refused");
+    panic!("no seed in which a vote was denied");
 }
 
 #[test]
-fn nobody_leads_while_a_majority_is_down() {
-    let mut sim = raft();
-    settle(sim.as_mut());
-    let downs: Vec<EventId> =
-        [1, 2, 3].map(|node| act(sim.as_mut(), Fault::Crash(Who::At(Place::Node(node))))).to_vec();
+fn no_leader_is_explained_by_a_crashed_majority() {
+    let mut sim = raft_sim();
+    wait_for_leader(sim.as_mut());
+    let crashes: Vec<EventId> =
+        [1, 2, 3].map(|node| inject(sim.as_mut(), Fault::Crash(Target::Process(ProcessId::Node(node))))).to_vec();
     step_until(sim.as_mut(), "no leader", |sim| leader(sim).is_none());
-    assert_eq!(of_run(sim.as_ref()), Question::NobodyLeads);
-    let found = ask(sim.as_ref(), "raft", Question::NobodyLeads);
-    assert!(text(&found).starts_with("Only 2 of 5 nodes are up, and a quorum requires 3."));
-    assert!(cites(&found, 'R', 7));
-    assert!(downs.into_iter().all(|down| leads_to(&found, down)), "every crash is a step of it");
+    assert_eq!(run_question(sim.as_ref()), Question::NoLeader);
+    let explanation = ask(sim.as_ref(), "raft", Question::NoLeader);
+    assert!(full_text(&explanation).starts_with("Only 2 of 5 nodes are up, and a quorum requires 3."));
+    assert!(cites(&explanation, 'R', 7));
+    assert!(crashes.into_iter().all(|crash| links_to(&explanation, crash)), "each crash has a step");
 }
 
 #[test]
-fn nobody_leads_until_the_first_node_times_out() {
-    let mut sim = raft();
-    let old = settle(sim.as_mut());
-    let crash = act(sim.as_mut(), Fault::Crash(Who::At(old)));
-    let found = ask(sim.as_ref(), "raft", Question::NobodyLeads);
-    assert!(text(&found).contains("will start an election in "));
-    assert!(leads_to(&found, crash), "and how the last leader ended");
+fn no_leader_is_explained_by_the_pending_election_timeout() {
+    let mut sim = raft_sim();
+    let old = wait_for_leader(sim.as_mut());
+    let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
+    let explanation = ask(sim.as_ref(), "raft", Question::NoLeader);
+    assert!(full_text(&explanation).contains("will start an election in "));
+    assert!(links_to(&explanation, crash), "a step links to the leader's crash");
 }
 
 #[test]
-fn a_candidate_is_not_leader_for_want_of_votes_each_of_which_is_accounted_for() {
-    let mut sim = open("raft", |scenario| switch(scenario, "pre_vote", false));
-    let old = settle(sim.as_mut());
-    let crash = act(sim.as_mut(), Fault::Crash(Who::At(old)));
-    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Who::Candidate).is_some());
-    let runs = sim.kernel().resolve(Who::Candidate).expect("somebody runs");
-    let found = ask(sim.as_ref(), "raft", Question::NotLeader(runs));
-    assert_eq!(found.question, format!("Why isn't {runs} the leader yet?"));
-    assert!(text(&found).contains(" of the 3 votes it needs."), "{}", text(&found));
-    assert!(text(&found).contains("The message arrives in "), "what is under way is said");
-    assert!(leads_to(&found, crash));
+fn candidate_explanation_accounts_for_each_missing_vote() {
+    let mut sim = open_sim("raft", |scenario| set_flag(scenario, "pre_vote", false));
+    let old = wait_for_leader(sim.as_mut());
+    let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
+    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Target::Candidate).is_some());
+    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(candidate));
+    assert_eq!(explanation.question, format!("Why isn't {candidate} the leader yet?"));
+    assert!(full_text(&explanation).contains(" of the 3 votes it needs."), "{}", full_text(&explanation));
+    assert!(full_text(&explanation).contains("The message arrives in "), "mentions in-flight messages");
+    assert!(links_to(&explanation, crash));
 }
 
 #[test]
-fn a_dropped_request_is_why_a_vote_is_missing() {
-    let mut sim = open("raft", |scenario| switch(scenario, "pre_vote", false));
-    let old = settle(sim.as_mut());
-    act(sim.as_mut(), Fault::Crash(Who::At(old)));
-    let victim = sim.kernel().census.nodes().find(|&node| node != old).expect("another node");
-    let drop = Which::Every { kind: Some(0), from: None, to: Some(Who::At(victim)) };
-    let dropped = act(sim.as_mut(), Fault::Drop(drop));
+fn missing_vote_is_traced_to_a_dropped_request() {
+    let mut sim = open_sim("raft", |scenario| set_flag(scenario, "pre_vote", false));
+    let old = wait_for_leader(sim.as_mut());
+    inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
+    let victim = sim.kernel().topology.nodes().find(|&node| node != old).expect("another node");
+    let selector = MessageSelector::All { kind: Some(0), from: None, to: Some(Target::Process(victim)) };
+    let dropped = inject(sim.as_mut(), Fault::Drop(selector));
     step_until(sim.as_mut(), "a candidate", |sim| {
-        sim.kernel().resolve(Who::Candidate).is_some_and(|runs| runs != victim)
+        sim.kernel().resolve(Target::Candidate).is_some_and(|candidate| candidate != victim)
     });
-    let runs = sim.kernel().resolve(Who::Candidate).expect("somebody runs");
-    let found = ask(sim.as_ref(), "raft", Question::NotLeader(runs));
-    assert!(text(&found).contains("the message is dropped"), "{}", text(&found));
+    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(candidate));
+    assert!(full_text(&explanation).contains("the message is dropped"), "{}", full_text(&explanation));
     let _ = dropped;
 }
 
 #[test]
-fn a_leader_still_leads_because_nothing_tells_it_otherwise() {
-    let mut sim = open("raft", |scenario| switch(scenario, "check_quorum", false));
-    let old = settle(sim.as_mut());
-    let cut = act(sim.as_mut(), Fault::Isolate(Who::At(old)));
-    step_until(sim.as_mut(), "two leaders", |sim| sim.kernel().measures.several_lead());
-    let found = ask(sim.as_ref(), "raft", Question::Leads(old));
-    assert_eq!(found.question, format!("Why does {old} still think it's the leader?"));
-    assert!(text(&found).contains("CheckQuorum is off"));
-    assert!(text(&found).contains(&format!("No running node can reach {old}.")));
-    assert!(cites(&found, 'R', 21));
-    assert!(leads_to(&found, cut));
-    assert_eq!(of_run(sim.as_ref()), Question::SeveralLead);
-    let both = ask(sim.as_ref(), "raft", Question::SeveralLead);
-    assert!(text(&both).starts_with("Two nodes think they are the leader: "));
-    assert!(leads_to(&both, cut));
+fn stale_leader_is_explained_by_its_isolation() {
+    let mut sim = open_sim("raft", |scenario| set_flag(scenario, "check_quorum", false));
+    let old = wait_for_leader(sim.as_mut());
+    let isolation = inject(sim.as_mut(), Fault::Isolate(Target::Process(old)));
+    step_until(sim.as_mut(), "two leaders", |sim| sim.kernel().metrics.has_multiple_leaders());
+    let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
+    assert_eq!(explanation.question, format!("Why does {old} still think it's the leader?"));
+    assert!(full_text(&explanation).contains("CheckQuorum is off"));
+    assert!(full_text(&explanation).contains(&format!("No running node can reach {old}.")));
+    assert!(cites(&explanation, 'R', 21));
+    assert!(links_to(&explanation, isolation));
+    assert_eq!(run_question(sim.as_ref()), Question::MultipleLeaders);
+    let both = ask(sim.as_ref(), "raft", Question::MultipleLeaders);
+    assert!(full_text(&both).starts_with("Two nodes think they are the leader: "));
+    assert!(links_to(&both, isolation));
 }
 
 #[test]
-fn an_entry_is_not_committed_for_want_of_a_majority() {
-    let mut sim = open("raft", |scenario| switch(scenario, "check_quorum", false));
-    let old = settle(sim.as_mut());
-    let cut = act(sim.as_mut(), Fault::Isolate(Who::At(old)));
-    act(sim.as_mut(), Fault::Request(Word::new("x").expect("short"), Who::At(old)));
+fn uncommitted_entry_is_explained_by_the_missing_quorum() {
+    let mut sim = open_sim("raft", |scenario| set_flag(scenario, "check_quorum", false));
+    let old = wait_for_leader(sim.as_mut());
+    let isolation = inject(sim.as_mut(), Fault::Isolate(Target::Process(old)));
+    inject(sim.as_mut(), Fault::Write(ShortText::new("x").expect("short text"), Target::Process(old)));
     sim.run_until(sim.now() + 300 * MILLISECOND);
-    let open = of_place(&Words::of("raft"), sim.as_ref(), old);
-    let question = open.into_iter().find(|question| matches!(question, Question::NotCommitted(..)));
-    let found = ask(sim.as_ref(), "raft", question.expect("it has an entry that is open"));
-    assert!(text(&found).contains(&format!(" is stored on {old} (1 of 5). A quorum requires 3.")), "{}", text(&found));
-    assert!(cites(&found, 'R', 14));
-    assert!(leads_to(&found, cut));
+    let questions = node_questions(&Words::for_algorithm("raft"), sim.as_ref(), old);
+    let question = questions.into_iter().find(|question| matches!(question, Question::NotCommitted(..)));
+    let explanation = ask(sim.as_ref(), "raft", question.expect("an uncommitted entry"));
+    assert!(
+        full_text(&explanation).contains(&format!(" is stored on {old} (1 of 5). A quorum requires 3.")),
+        "{}",
+        full_text(&explanation)
+    );
+    assert!(cites(&explanation, 'R', 14));
+    assert!(links_to(&explanation, isolation));
 }
 
-/// Followers hear of it with the next message: until then the entry is committed, and they do not know it.
+/// Followers learn the commit index from the next message. Until then, the entry is committed but they don't know it.
 #[test]
-fn a_committed_entry_is_not_asked_why_it_is_not() {
-    let mut sim = raft();
-    let leader = settle(sim.as_mut());
-    let follower = sim.kernel().census.nodes().find(|&node| node != leader).expect("a follower");
-    act(sim.as_mut(), Fault::Request(Word::new("x").expect("short"), Who::At(leader)));
-    let written = |sim: &dyn Simulation| {
-        sim.history().events().any(|event| matches!(event.what, What::Answered { answer: Reply::Written { .. }, .. }))
+fn follower_unaware_of_a_commit_gets_a_different_question() {
+    let mut sim = raft_sim();
+    let leader = wait_for_leader(sim.as_mut());
+    let follower = sim.kernel().topology.nodes().find(|&node| node != leader).expect("a follower");
+    inject(sim.as_mut(), Fault::Write(ShortText::new("x").expect("short text"), Target::Process(leader)));
+    let is_acked = |sim: &dyn Simulation| {
+        sim.history()
+            .events()
+            .any(|event| matches!(event.kind, EventKind::ClientResponse { response: Reply::Written { .. }, .. }))
     };
-    step_until(sim.as_mut(), "a write", written);
-    let open = of_place(&Words::of("raft"), sim.as_ref(), follower);
-    let question = open.into_iter().find(|question| matches!(question, Question::NotCommitted(..)));
-    let found = ask(sim.as_ref(), "raft", question.expect("it has an entry that is open"));
-    assert!(found.question.starts_with(&format!("Why doesn't {follower} know that entry ")), "{}", found.question);
+    step_until(sim.as_mut(), "a write", is_acked);
+    let questions = node_questions(&Words::for_algorithm("raft"), sim.as_ref(), follower);
+    let question = questions.into_iter().find(|question| matches!(question, Question::NotCommitted(..)));
+    let explanation = ask(sim.as_ref(), "raft", question.expect("an uncommitted entry"));
+    assert!(
+        explanation.question.starts_with(&format!("Why doesn't {follower} know that entry ")),
+        "{}",
+        explanation.question
+    );
     let expected =
         format!("{leader} already knows that the entry is committed, but {follower} hasn't been notified yet.");
-    assert!(text(&found).contains(&expected), "{}", text(&found));
+    assert!(full_text(&explanation).contains(&expected), "{}", full_text(&explanation));
 }
 
 #[test]
-fn a_node_that_is_down_or_paused_says_so_and_who_did_it() {
-    let mut sim = raft();
-    let old = settle(sim.as_mut());
-    let paused = act(sim.as_mut(), Fault::Pause(Who::At(old)));
-    let found = ask(sim.as_ref(), "raft", Question::Leads(old));
-    assert!(text(&found).contains("is paused"));
-    assert!(leads_to(&found, paused));
-    let other = sim.kernel().census.nodes().find(|&node| node != old).expect("another");
-    let crash = act(sim.as_mut(), Fault::Crash(Who::At(other)));
-    let found = ask(sim.as_ref(), "raft", Question::NotLeader(other));
-    assert!(leads_to(&found, crash));
+fn down_or_paused_node_links_to_the_fault() {
+    let mut sim = raft_sim();
+    let old = wait_for_leader(sim.as_mut());
+    let paused = inject(sim.as_mut(), Fault::Pause(Target::Process(old)));
+    let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
+    assert!(full_text(&explanation).contains("is paused"));
+    assert!(links_to(&explanation, paused));
+    let other = sim.kernel().topology.nodes().find(|&node| node != old).expect("another node");
+    let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(other)));
+    let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(other));
+    assert!(links_to(&explanation, crash));
 }
 
 #[test]
-fn where_the_history_ends_the_answer_says_so() {
+fn explanation_says_when_the_cause_is_no_longer_in_the_history() {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
     let scenario = Scenario { seed: 3, ..Scenario::new(algorithm) };
-    let mut sim = scenario.open_with_history(64).expect("it opens");
-    settle(sim.as_mut());
+    let mut sim = scenario.open_with_history(64).expect("valid scenario");
+    wait_for_leader(sim.as_mut());
     sim.run_until(sim.now() + 5 * SECOND);
-    let lead = leader(sim.as_ref()).expect("a leader");
-    let found = ask(sim.as_ref(), "raft", Question::Leads(lead));
-    assert!(text(&found).contains("predates the oldest retained event"));
+    let leader_id = leader(sim.as_ref()).expect("a leader");
+    let explanation = ask(sim.as_ref(), "raft", Question::Leader(leader_id));
+    assert!(full_text(&explanation).contains("predates the oldest retained event"));
 }
 
-/// Whatever happens in whatever family, every question has an answer of whole sentences.
+/// After any fault in any protocol, every question has an answer in complete sentences.
 #[test]
-fn every_family_answers_every_question_whatever_happened() {
+fn every_question_has_an_answer_in_every_protocol() {
     for algorithm in Algorithm::all() {
-        let family = algorithm.id();
+        let protocol = algorithm.id();
         let mut scenario = Scenario { seed: 5, nodes: 5, ..Scenario::new(algorithm) };
-        scenario.work.job = Job::Database;
-        let mut player = Player::new(Recording::new(scenario)).expect("it opens");
-        let words = Words::of(family);
-        let acts = [
-            Fault::Crash(Who::Leader),
-            Fault::Isolate(Who::Leader),
-            Fault::Request(Word::new("x").expect("short"), Who::Leader),
-            Fault::Pause(Who::Leader),
+        scenario.workload.job = Job::Database;
+        let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
+        let words = Words::for_algorithm(protocol);
+        let faults = [
+            Fault::Crash(Target::Leader),
+            Fault::Isolate(Target::Leader),
+            Fault::Write(ShortText::new("x").expect("short text"), Target::Leader),
+            Fault::Pause(Target::Leader),
             Fault::Heal,
         ];
-        for fault in acts {
+        for fault in faults {
             player.advance(3 * SECOND);
-            player.intervene(fault);
-            for moment in 0..6 {
-                player.advance((1 + moment) * 40 * MILLISECOND);
+            player.apply_action(fault);
+            for round in 0..6 {
+                player.advance((1 + round) * 40 * MILLISECOND);
                 let sim = player.sim();
-                let mut questions = vec![of_run(sim), Question::NobodyLeads, Question::SeveralLead];
-                for place in sim.kernel().census.nodes() {
-                    questions.extend(of_place(&words, sim, place));
+                let mut questions = vec![run_question(sim), Question::NoLeader, Question::MultipleLeaders];
+                for process in sim.kernel().topology.nodes() {
+                    questions.extend(node_questions(&words, sim, process));
                 }
-                questions.extend((0..sim.properties().len()).map(Question::Promise));
+                questions.extend((0..sim.invariants().len()).map(Question::Invariant));
                 questions.extend(sim.history().events().rev().take(30).map(|event| Question::Event(event.id)));
                 for question in questions {
-                    ask(sim, family, question);
+                    ask(sim, protocol, question);
                 }
             }
         }
     }
 }
 
-/// What a family decides by its own rules is cited by them.
 #[test]
-fn every_family_says_by_which_rule_its_leader_came_to_lead() {
+fn every_protocol_cites_the_rule_that_elected_its_leader() {
     for algorithm in Algorithm::all() {
-        let family = algorithm.id();
-        let mut sim = open(family, |_| ());
+        let protocol = algorithm.id();
+        let mut sim = open_sim(protocol, |_| ());
         step_until(sim.as_mut(), "a leader", |sim| leader(sim).is_some());
-        let lead = leader(sim.as_ref()).expect("a leader");
-        let found = ask(sim.as_ref(), family, Question::Leads(lead));
-        let cited = found.steps.iter().filter_map(|step| step.rule).next();
-        assert!(cited.is_some(), "{family} cites no rule");
-        let slot = sim.kernel().census.slot(lead);
-        assert_eq!(sim.kernel().standings[slot].role, Role::Leader);
+        let leader_id = leader(sim.as_ref()).expect("a leader");
+        let explanation = ask(sim.as_ref(), protocol, Question::Leader(leader_id));
+        let cited = explanation.steps.iter().filter_map(|step| step.rule).next();
+        assert!(cited.is_some(), "{protocol} cites no rule");
+        let slot = sim.kernel().topology.slot(leader_id);
+        assert_eq!(sim.kernel().role_states[slot].role, Role::Leader);
         assert_eq!(sim.kernel().statuses[slot], Status::Up);
     }
 }
 
-/// Sets a setting of one node, or of all.
-fn tune(sim: &mut dyn Simulation, scope: Scope, id: &str, count: u64) {
-    let key = sim.fields().iter().find(|field| field.id == id).expect("it has this setting").key;
-    act(sim, Fault::Tune(scope, key, Value::Count(count)));
+/// Changes an integer setting for one node or for the whole cluster.
+fn set_count(sim: &mut dyn Simulation, scope: SettingScope, id: &str, count: u64) {
+    let key = sim.setting_fields().iter().find(|field| field.id == id).expect("known setting").key;
+    inject(sim, Fault::ChangeSetting(scope, key, Value::Count(count)));
 }
 
 #[test]
-fn a_node_that_lags_too_far_is_told_to_be_held_back_by_that() {
-    let mut sim = open("lease", |scenario| scenario.preset = "patroni");
-    let leader = settle(sim.as_mut());
-    let late = sim.kernel().census.nodes().find(|&node| node != leader).expect("another");
-    tune(sim.as_mut(), Scope::Node(late), "lag", 5_000_000);
-    for node in sim.kernel().census.nodes().filter(|&node| node != late) {
-        act(sim.as_mut(), Fault::Crash(Who::At(node)));
+fn lagging_node_is_explained_as_ineligible() {
+    let mut sim = open_sim("lease", |scenario| scenario.preset = "patroni");
+    let leader = wait_for_leader(sim.as_mut());
+    let lagging = sim.kernel().topology.nodes().find(|&node| node != leader).expect("another node");
+    set_count(sim.as_mut(), SettingScope::Node(lagging), "lag", 5_000_000);
+    for node in sim.kernel().topology.nodes().filter(|&node| node != lagging) {
+        inject(sim.as_mut(), Fault::Crash(Target::Process(node)));
     }
     let until = sim.now() + 90 * SECOND;
     sim.run_until(until);
     assert_eq!(self::leader(sim.as_ref()), None);
-    for question in [Question::NotLeader(late), Question::NobodyLeads] {
-        let found = text(&ask(sim.as_ref(), "lease", question));
-        assert!(found.contains("Its data lags too far behind"), "{found}");
+    for question in [Question::NotLeader(lagging), Question::NoLeader] {
+        let explanation = full_text(&ask(sim.as_ref(), "lease", question));
+        assert!(explanation.contains("Its data lags too far behind"), "{explanation}");
     }
 }
 
 #[test]
-fn where_a_quorum_is_wanted_too_few_answers_are_told_to_be_the_cause() {
-    let mut sim = open("bully", |_| ());
-    settle(sim.as_mut());
-    tune(sim.as_mut(), Scope::Protocol, "quorum", 3);
+fn bully_with_a_quorum_explains_too_few_responses() {
+    let mut sim = open_sim("bully", |_| ());
+    wait_for_leader(sim.as_mut());
+    set_count(sim.as_mut(), SettingScope::Protocol, "quorum", 3);
     for number in 3..=5 {
-        act(sim.as_mut(), Fault::Crash(Who::At(Place::Node(number))));
+        inject(sim.as_mut(), Fault::Crash(Target::Process(ProcessId::Node(number))));
     }
     let until = sim.now() + 5 * SECOND;
     sim.run_until(until);
-    let found = ask(sim.as_ref(), "bully", Question::NobodyLeads);
-    assert!(found.steps[0].text.contains("Too few nodes responded to form a quorum"), "{}", text(&found));
-    assert_eq!(found.steps[0].rule.map(|cited| cited.rule), Some(Rule::new('B', 10)));
+    let explanation = ask(sim.as_ref(), "bully", Question::NoLeader);
+    assert!(
+        explanation.steps[0].text.contains("Too few nodes responded to form a quorum"),
+        "{}",
+        full_text(&explanation)
+    );
+    assert_eq!(explanation.steps[0].rule.map(|cited| cited.rule), Some(Rule::new('B', 10)));
 }

@@ -1,135 +1,154 @@
-//! Why a store was harmed or spared, a promise broke, and a client was told what is not so.
+//! Explanations of fenced writes, store corruption, invariant violations, stale reads and lost writes.
 
-use crate::asking::{act, ask, cites, leader, leads_to, open, raft, settle, step_until, switch, text};
+use crate::asking::{
+    ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
+};
 use conclave::playback::player::Player;
 use conclave::playback::recording::Recording;
-use conclave::sim::event::{Event, What};
-use conclave::sim::fault::{Fault, Who};
-use conclave::sim::leader_work::is_refusal;
-use conclave::sim::place::Place;
-use conclave::sim::request::{Answer as Reply, Word};
+use conclave::sim::event::{Event, EventKind};
+use conclave::sim::fault::{Fault, Target};
+use conclave::sim::leader_work::is_store_rejection;
+use conclave::sim::place::ProcessId;
+use conclave::sim::request::{Response as Reply, ShortText};
 use conclave::sim::rule::Rule;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{Fencing, Job};
+use conclave::sim::store::{FencingMode, Job};
 use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::why::{Question, of_run};
+use conclave::words::why::{Question, run_question};
 
-/// A leader cut off from the others, but not from the store, until the store has seen what `reached` says.
-fn lonely_leader(fencing: Fencing, reached: impl Fn(&dyn Simulation) -> bool) -> (Box<dyn Simulation>, Place) {
-    let mut sim = open("raft", |scenario| {
-        scenario.work.job = Job::Database;
-        scenario.guard.fencing = fencing;
-        switch(scenario, "check_quorum", false);
+/// Cuts the leader off from the other nodes, but not from the store, and runs until `condition` holds.
+fn run_with_stale_leader(
+    fencing: FencingMode,
+    condition: impl Fn(&dyn Simulation) -> bool,
+) -> (Box<dyn Simulation>, ProcessId) {
+    let mut sim = open_sim("raft", |scenario| {
+        scenario.workload.job = Job::Database;
+        scenario.store.fencing = fencing;
+        set_flag(scenario, "check_quorum", false);
     });
-    let old = settle(sim.as_mut());
-    let others: Vec<Place> = sim.kernel().census.nodes().filter(|&node| node != old).collect();
+    let old = wait_for_leader(sim.as_mut());
+    let others: Vec<ProcessId> = sim.kernel().topology.nodes().filter(|&node| node != old).collect();
     for other in others {
-        act(sim.as_mut(), Fault::Cut { from: Who::At(old), to: Who::At(other), both: true });
+        inject(sim.as_mut(), Fault::CutLink { from: Target::Process(old), to: Target::Process(other), both: true });
     }
-    step_until(sim.as_mut(), "the store's word", reached);
+    step_until(sim.as_mut(), "the store's response", condition);
     (sim, old)
 }
 
 #[test]
-fn a_fenced_write_is_led_back_to_the_newer_token() {
-    let refused = |sim: &dyn Simulation| {
-        sim.history().events().any(|event| matches!(event.what, What::Sent { message, .. } if is_refusal(message.kind)))
+fn fenced_write_is_traced_to_the_newer_token() {
+    let has_rejection = |sim: &dyn Simulation| {
+        sim.history()
+            .events()
+            .any(|event| matches!(event.kind, EventKind::Sent { message, .. } if is_store_rejection(message.kind)))
     };
-    let (sim, old) = lonely_leader(Fencing::On, refused);
+    let (sim, old) = run_with_stale_leader(FencingMode::On, has_rejection);
     let new = leader(sim.as_ref()).expect("a new leader");
-    let found = ask(sim.as_ref(), "raft", Question::Fenced(old));
-    assert!(cites(&found, 'F', 2), "the store's rule");
-    assert!(text(&found).contains("This is when the store first saw token "));
-    assert!(text(&found).contains(&format!("{new} becomes the leader in ")), "{}", text(&found));
-    assert!(text(&found).contains(&format!("{old} hadn't learned that it was no longer the leader.")));
+    let explanation = ask(sim.as_ref(), "raft", Question::Fenced(old));
+    assert!(cites(&explanation, 'F', 2), "the store's rule");
+    assert!(full_text(&explanation).contains("This is when the store first saw token "));
+    assert!(full_text(&explanation).contains(&format!("{new} becomes the leader in ")), "{}", full_text(&explanation));
+    assert!(full_text(&explanation).contains(&format!("{old} hadn't learned that it was no longer the leader.")));
 }
 
 #[test]
-fn damage_is_led_back_to_the_write_that_the_store_took() {
-    let (sim, _) = lonely_leader(Fencing::Off, |sim| sim.kernel().store.worst.is_some());
-    assert_eq!(of_run(sim.as_ref()), Question::Damage);
-    let found = ask(sim.as_ref(), "raft", Question::Damage);
-    assert!(text(&found).contains("Fencing is off"), "{}", text(&found));
-    assert!(leads_to(&found, sim.kernel().store.worst.expect("damage").event), "{}", text(&found));
+fn corruption_is_traced_to_the_accepted_stale_write() {
+    let (sim, _) = run_with_stale_leader(FencingMode::Off, |sim| sim.kernel().store.last_corruption.is_some());
+    assert_eq!(run_question(sim.as_ref()), Question::Corruption);
+    let explanation = ask(sim.as_ref(), "raft", Question::Corruption);
+    assert!(full_text(&explanation).contains("Fencing is off"), "{}", full_text(&explanation));
+    assert!(
+        links_to(&explanation, sim.kernel().store.last_corruption.expect("damage").event),
+        "{}",
+        full_text(&explanation)
+    );
 }
 
 #[test]
-fn a_kept_promise_says_how_often_it_was_tested() {
-    let mut sim = raft();
-    settle(sim.as_mut());
-    let found = ask(sim.as_ref(), "raft", Question::Promise(0));
-    assert!(text(&found).contains("This property has been checked once in this run, and it held."));
-    let never = sim.properties().iter().position(|property| !property.promise.promised).expect("one is not promised");
-    let found = ask(sim.as_ref(), "raft", Question::Promise(never));
-    assert!(text(&found).contains("doesn't guarantee this property"));
+fn holding_invariant_reports_how_often_it_was_checked() {
+    let mut sim = raft_sim();
+    wait_for_leader(sim.as_mut());
+    let explanation = ask(sim.as_ref(), "raft", Question::Invariant(0));
+    assert!(full_text(&explanation).contains("This property has been checked once in this run, and it held."));
+    let not_guaranteed = sim
+        .invariants()
+        .iter()
+        .position(|status| !status.invariant.guaranteed)
+        .expect("an invariant that is not guaranteed");
+    let explanation = ask(sim.as_ref(), "raft", Question::Invariant(not_guaranteed));
+    assert!(full_text(&explanation).contains("doesn't guarantee this property"));
 }
 
 #[test]
-fn a_broken_promise_names_what_was_seen_and_what_led_there() {
-    // Bully promises that the highest live id leads only while no message is lost: that is suspended, then broken.
-    let mut sim = open("bully", |scenario| scenario.nodes = 3);
+fn suspended_invariant_is_explained() {
+    // Bully guarantees that the highest live id leads only while no messages are lost, so isolating the leader suspends
+    // that invariant.
+    let mut sim = open_sim("bully", |scenario| scenario.nodes = 3);
     step_until(sim.as_mut(), "a leader", |sim| leader(sim).is_some());
     sim.run_until(sim.now() + 300 * MILLISECOND);
-    let top = leader(sim.as_ref()).expect("a coordinator");
-    act(sim.as_mut(), Fault::Isolate(Who::At(top)));
+    let coordinator = leader(sim.as_ref()).expect("a coordinator");
+    inject(sim.as_mut(), Fault::Isolate(Target::Process(coordinator)));
     sim.run_until(sim.now() + 5 * SECOND);
-    for index in 0..sim.properties().len() {
-        ask(sim.as_ref(), "bully", Question::Promise(index));
+    for index in 0..sim.invariants().len() {
+        ask(sim.as_ref(), "bully", Question::Invariant(index));
     }
     let suspended = sim
-        .properties()
+        .invariants()
         .iter()
-        .position(|property| matches!(property.verdict, conclave::sim::property::Verdict::Suspended { .. }));
-    let found = ask(sim.as_ref(), "bully", Question::Promise(suspended.expect("a promise rests on the wires")));
-    assert!(text(&found).contains("This property isn't currently guaranteed: "));
+        .position(|status| matches!(status.verdict, conclave::sim::property::Verdict::Suspended { .. }));
+    let explanation = ask(sim.as_ref(), "bully", Question::Invariant(suspended.expect("a suspended invariant")));
+    assert!(full_text(&explanation).contains("This property isn't currently guaranteed: "));
 }
 
 #[test]
-fn a_stale_read_is_explained_by_what_speaks_against_it() {
-    let mut sim = open("raft", |scenario| {
+fn stale_read_is_explained_by_the_newer_acknowledged_write() {
+    let mut sim = open_sim("raft", |scenario| {
         scenario.nodes = 3;
         let reads = scenario.algorithm.fields().iter().find(|field| field.id == "reads").expect("a setting").key;
         scenario.settings.push((reads, Value::Choice(2)));
     });
-    let leader = settle(sim.as_mut());
-    let other = if leader == Place::Node(1) { Place::Node(2) } else { Place::Node(1) };
-    let word = |text| Word::new(text).expect("a short word");
-    let then = |sim: &mut dyn Simulation, fault| {
-        let id = act(sim, fault);
+    let leader = wait_for_leader(sim.as_mut());
+    let other = if leader == ProcessId::Node(1) { ProcessId::Node(2) } else { ProcessId::Node(1) };
+    let short_text = |text| ShortText::new(text).expect("short text");
+    let inject_and_run = |sim: &mut dyn Simulation, fault| {
+        let id = inject(sim, fault);
         sim.run_until(sim.now() + 300 * MILLISECOND);
         id
     };
-    then(sim.as_mut(), Fault::Request(word("x=1"), Who::At(leader)));
-    let cut = then(sim.as_mut(), Fault::Isolate(Who::At(other)));
-    then(sim.as_mut(), Fault::Request(word("x=2"), Who::At(leader)));
-    then(sim.as_mut(), Fault::Read(word("x"), Who::At(other)));
-    let is_read = |event: &&Event| matches!(event.what, What::Answered { answer: Reply::Read { .. }, .. });
-    let read = sim.history().events().rfind(is_read).expect("it is answered").id;
-    let found = ask(sim.as_ref(), "raft", Question::Event(read));
-    let first = &found.steps[0].text;
+    inject_and_run(sim.as_mut(), Fault::Write(short_text("x=1"), Target::Process(leader)));
+    let isolation = inject_and_run(sim.as_mut(), Fault::Isolate(Target::Process(other)));
+    inject_and_run(sim.as_mut(), Fault::Write(short_text("x=2"), Target::Process(leader)));
+    inject_and_run(sim.as_mut(), Fault::Read(short_text("x"), Target::Process(other)));
+    let is_read = |event: &&Event| matches!(event.kind, EventKind::ClientResponse { response: Reply::Read { .. }, .. });
+    let read = sim.history().events().rfind(is_read).expect("a read response").id;
+    let explanation = ask(sim.as_ref(), "raft", Question::Event(read));
+    let first = &explanation.steps[0].text;
     assert!(first.contains("returned x=1 at "), "{first}");
     assert!(first.contains(", but the write of x=2 had already been acknowledged at "), "{first}");
-    assert!(found.steps.iter().any(|step| step.event == Some(cut)), "{}", text(&found));
-    assert!(found.steps.iter().any(|step| step.rule.is_some_and(|rule| rule.rule == Rule::part('R', 16, 'c'))));
-    // A read that is as it should be is followed back like anything else.
-    then(sim.as_mut(), Fault::Read(word("x"), Who::At(leader)));
-    let read = sim.history().events().rfind(is_read).expect("it is answered").id;
-    assert!(!text(&ask(sim.as_ref(), "raft", Question::Event(read))).contains("A read from"));
+    assert!(explanation.steps.iter().any(|step| step.event == Some(isolation)), "{}", full_text(&explanation));
+    assert!(
+        explanation.steps.iter().any(|step| step.rule.is_some_and(|rule| rule.rule == Rule::with_suffix('R', 16, 'c')))
+    );
+    // A correct read is traced like any other event.
+    inject_and_run(sim.as_mut(), Fault::Read(short_text("x"), Target::Process(leader)));
+    let read = sim.history().events().rfind(is_read).expect("a read response").id;
+    assert!(!full_text(&ask(sim.as_ref(), "raft", Question::Event(read))).contains("A read from"));
 }
 
-/// Who leads is then the lesser question.
+/// A stale read or a lost write matters more than who the leader is.
 #[test]
-fn beside_the_headline_it_is_asked_why_a_client_was_told_what_is_not_so() {
-    for (story, until, told) in [
+fn headline_question_explains_a_stale_read_or_lost_write() {
+    for (id, seconds, expected) in [
         ("raft-slow-lease", 5, "returned x=1 at 1,718 ms, but the write of x=2"),
         ("raft-members-lost", 12, "The write \"goes on\" is lost."),
     ] {
-        let scenario = conclave::scenarios::catalogue::Story::by_id(story).expect("a story").scenario();
-        let mut played = Player::new(Recording::new(scenario)).expect("it opens");
-        played.advance(until * SECOND);
-        let found = ask(played.sim(), "raft", Question::Headline);
-        assert!(text(&found).contains(told), "{}\n{}", found.question, text(&found));
-        assert!(!found.question.contains("leader?"), "{}", found.question);
+        let scenario =
+            conclave::scenarios::catalogue::BuiltinScenario::by_id(id).expect("known built-in scenario").scenario();
+        let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
+        player.advance(seconds * SECOND);
+        let explanation = ask(player.sim(), "raft", Question::Headline);
+        assert!(full_text(&explanation).contains(expected), "{}\n{}", explanation.question, full_text(&explanation));
+        assert!(!explanation.question.contains("leader?"), "{}", explanation.question);
     }
 }

@@ -1,28 +1,28 @@
-//! Systems in the wild: every card is complete, and every failure it tells of happens in its run.
+//! Every real system's page is complete, and each failure that it describes occurs in its run.
 #![allow(
     clippy::disallowed_methods,
     clippy::print_stdout,
-    reason = "it reads the files of the page, and shows them on demand"
+    reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave::lessons::wild::{Card, System, read_index, read_system};
+use conclave::lessons::wild::{RealSystem, SystemSummary, parse_index, parse_system};
 use std::fs;
 
-const FOLDER: &str = "assets/wild";
+const DIR: &str = "assets/wild";
 
-fn index() -> Vec<Card> {
-    read_index(&fs::read_to_string(format!("{FOLDER}/index.en.json")).expect("the list")).expect("systems")
+fn load_index() -> Vec<SystemSummary> {
+    parse_index(&fs::read_to_string(format!("{DIR}/index.en.json")).expect("the index")).expect("systems")
 }
 
-fn system(id: &str) -> System {
-    let text = fs::read_to_string(format!("{FOLDER}/{id}.en.json")).unwrap_or_else(|error| panic!("{id}: {error}"));
-    read_system(&text).unwrap_or_else(|message| panic!("{id}: {message}"))
+fn load_system(id: &str) -> RealSystem {
+    let text = fs::read_to_string(format!("{DIR}/{id}.en.json")).unwrap_or_else(|error| panic!("{id}: {error}"));
+    parse_system(&text).unwrap_or_else(|message| panic!("{id}: {message}"))
 }
 
 #[test]
-fn the_systems_that_were_promised_are_there_and_complete() {
-    let ids: Vec<String> = index().into_iter().map(|card| card.id).collect();
-    let promised = [
+fn required_systems_are_present_and_complete() {
+    let ids: Vec<String> = load_index().into_iter().map(|summary| summary.id).collect();
+    let required = [
         "etcd",
         "cockroachdb",
         "tikv",
@@ -35,50 +35,50 @@ fn the_systems_that_were_promised_are_there_and_complete() {
         "hdfs-ha",
         "kubernetes",
     ];
-    for id in promised {
+    for id in required {
         assert!(ids.iter().any(|known| known == id), "{id} is missing");
     }
-    for card in index() {
-        let system = system(&card.id);
-        assert_eq!(system.title, card.title);
-        assert!(system.defaults.len() >= 2 && !system.stories.is_empty(), "{}", card.id);
-        assert!(!system.simplified.is_empty() && !system.sources.is_empty() && !system.as_read.is_empty());
-        let all = fs::read_to_string(format!("{FOLDER}/{}.en.json", card.id)).expect("text");
-        assert!(!all.contains("[recall]") && !all.contains("[derived]"), "{}: marks of the notes", card.id);
+    for summary in load_index() {
+        let system = load_system(&summary.id);
+        assert_eq!(system.title, summary.title);
+        assert!(system.defaults.len() >= 2 && !system.case_studies.is_empty(), "{}", summary.id);
+        assert!(!system.simplifications.is_empty() && !system.sources.is_empty() && !system.based_on.is_empty());
+        let text = fs::read_to_string(format!("{DIR}/{}.en.json", summary.id)).expect("text");
+        assert!(!text.contains("[recall]") && !text.contains("[derived]"), "{}: contains draft markers", summary.id);
     }
 }
 
 #[test]
-fn every_failure_happens_in_its_run() {
-    let show = std::env::var("SHOW").is_ok();
-    let mut wrong = Vec::new();
-    for card in index() {
-        for story in system(&card.id).stories {
-            let at = format!("{}, {}", card.id, story.title);
-            let stops = match story.walk.stops() {
+fn every_case_study_claim_holds_in_its_run() {
+    let verbose = std::env::var("SHOW").is_ok();
+    let mut problems = Vec::new();
+    for summary in load_index() {
+        for case_study in load_system(&summary.id).case_studies {
+            let context = format!("{}, {}", summary.id, case_study.title);
+            let stops = match case_study.walkthrough.resolve_stops() {
                 Ok(stops) => stops,
                 Err(message) => {
-                    wrong.push(format!("{at}: {message}"));
+                    problems.push(format!("{context}: {message}"));
                     continue;
                 }
             };
-            for (number, (stop, step)) in stops.iter().zip(&story.walk.steps).enumerate() {
-                if show {
+            for (index, (stop, step)) in stops.iter().zip(&case_study.walkthrough.steps).enumerate() {
+                if verbose {
                     println!(
-                        "{at} {}: {} us, {} events | {} | {}",
-                        number + 1,
+                        "{context} {}: {} us, {} events | {} | {}",
+                        index + 1,
                         stop.at,
                         stop.events,
                         stop.title,
                         stop.caption
                     );
                 }
-                wrong.extend(stop.wrong.iter().map(|claim| format!("{at}, step {}: {claim}", number + 1)));
+                problems.extend(stop.errors.iter().map(|claim| format!("{context}, step {}: {claim}", index + 1)));
                 if step.claims.is_empty() || stop.caption.split_whitespace().count() > 40 {
-                    wrong.push(format!("{at}, step {}: claims nothing, or is too long", number + 1));
+                    problems.push(format!("{context}, step {}: has no claims or is too long", index + 1));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

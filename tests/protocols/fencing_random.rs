@@ -1,133 +1,136 @@
-//! A million random events of every family with sound fencing, every fault but a lost disk: no token is ever accepted behind a
-//! newer one, and no leader destroys another's work.
+//! A million random events per protocol, with fencing on and every fault except disk loss. The store must never accept
+//! a token lower than an earlier one, and no leader may overwrite another's work.
 
-use crate::chaos::{Allowed, Chaos};
-use conclave::protocols::appointed::{self, AppointedSettings};
+use crate::chaos::{AllowedFaults, Chaos};
+use conclave::protocols::appointed::{self, KafkaSettings};
 use conclave::protocols::bully::{Bully, BullySettings};
 use conclave::protocols::lease::{self, LeaseSettings};
 use conclave::protocols::paxos::{Paxos, PaxosSettings};
 use conclave::protocols::raft::{Raft, Settings};
 use conclave::protocols::zab::{Zab, ZabSettings};
 use conclave::protocols::zookeeper::{self, RecipeSettings};
-use conclave::sim::fault::{By, Fault, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Initiator, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::protocol::Protocol;
-use conclave::sim::reign::Token;
+use conclave::sim::reign::FencingToken;
 use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{Fencing, Guard, Job, Outcome};
+use conclave::sim::store::{FencingMode, Job, StoreConfig, WriteOutcome};
 use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::Opening;
+use conclave::sim::world::WorldConfig;
 use std::collections::BTreeMap;
 
 const EVENTS: u64 = 1_000_000;
-const SLICE: u64 = 1_000;
+const BATCH_EVENTS: u64 = 1_000;
 
-struct Watched {
-    /// The highest token of an accepted write, as seen from outside.
-    accepted: Option<Token>,
-    holders: BTreeMap<Token, Place>,
-    rows: u64,
+struct LedgerChecker {
+    /// The highest token of an accepted write, tracked independently of the store.
+    highest_token: Option<FencingToken>,
+    holders: BTreeMap<FencingToken, ProcessId>,
+    rows_seen: u64,
     refused: u64,
 }
 
-impl Watched {
-    /// Reads the rows that are new since it last looked.
-    fn look<P: Protocol>(&mut self, chaos: &Chaos<P>) {
+impl LedgerChecker {
+    /// Checks the ledger rows added since the previous call.
+    fn check_new_rows<P: Protocol>(&mut self, chaos: &Chaos<P>) {
         let store = &chaos.world.kernel().store;
-        let fresh = (store.written - self.rows) as usize;
-        assert!(fresh <= store.rows.len(), "{fresh} rows in a slice are more than the ledger keeps");
-        for row in store.rows.iter().skip(store.rows.len() - fresh) {
+        let new_rows = (store.entry_count - self.rows_seen) as usize;
+        assert!(new_rows <= store.ledger.len(), "{new_rows} rows in one batch exceed the ledger's capacity");
+        for row in store.ledger.iter().skip(store.ledger.len() - new_rows) {
             match row.outcome {
-                Outcome::Accepted => {
-                    assert!(row.token >= self.accepted, "{row:?} after {:?}", self.accepted);
-                    self.accepted = row.token;
+                WriteOutcome::Accepted => {
+                    assert!(row.token >= self.highest_token, "{row:?} after {:?}", self.highest_token);
+                    self.highest_token = row.token;
                     let token = row.token.expect("a sound token source gives every writer a token");
                     assert_eq!(*self.holders.entry(token).or_insert(row.writer), row.writer, "F-3: {row:?}");
                 }
-                Outcome::Repeated => {}
-                Outcome::Refused => self.refused += 1,
-                Outcome::Stale | Outcome::Overwrote => panic!("{row:?}"),
+                WriteOutcome::Duplicate => {}
+                WriteOutcome::Rejected => self.refused += 1,
+                WriteOutcome::Stale | WriteOutcome::Overwrote => panic!("{row:?}"),
             }
         }
-        self.rows = store.written;
+        self.rows_seen = store.entry_count;
     }
 }
 
-fn a_million<P: Protocol>(settings: P::Settings, job: Job, grants_tokens: bool, nodes: u8, pace: Micros) {
-    let mut opening: Opening<P> = Opening::new(nodes, 11, settings);
-    opening.wires.latency = (MILLISECOND, 40 * MILLISECOND);
-    opening.wires.tail_chance = 10_000;
-    opening.wires.tail_latency = (MILLISECOND, 3_000 * MILLISECOND);
-    opening.wires.loss = 10_000;
-    opening.wires.duplicate = 20_000;
-    opening.wires.disk = (0, 5 * MILLISECOND);
-    opening.guard = Guard { fencing: Fencing::On, grants_tokens };
-    opening.work.job = job;
-    opening.work.pace = 60 * MILLISECOND;
-    opening.work.takes = 25 * MILLISECOND;
-    let mut chaos = Chaos::new(opening, 11, Allowed { wipe: false, ..Allowed::all() });
-    chaos.pace = pace;
-    let mut watched = Watched { accepted: None, holders: BTreeMap::new(), rows: 0, refused: 0 };
-    let mut slice = 0;
-    while chaos.world.events() < EVENTS {
-        let so_far = chaos.world.events();
-        chaos.run(so_far + SLICE);
-        watched.look(&chaos);
-        slice += 1;
-        // The store restarts now and then, and is away for a slice.
-        let store = Who::At(Place::Store);
-        match slice % 20 {
-            7 => drop(chaos.world.inject(By::Script, &Fault::Crash(store))),
-            8 => drop(chaos.world.inject(By::Script, &Fault::Restart(store))),
+fn check_fencing<P: Protocol>(settings: P::Settings, job: Job, grants_tokens: bool, nodes: u8, fault_interval: Micros) {
+    let mut config: WorldConfig<P> = WorldConfig::new(nodes, 11, settings);
+    config.network.latency = (MILLISECOND, 40 * MILLISECOND);
+    config.network.tail_probability = 10_000;
+    config.network.tail_latency = (MILLISECOND, 3_000 * MILLISECOND);
+    config.network.loss = 10_000;
+    config.network.duplicate = 20_000;
+    config.network.disk_latency = (0, 5 * MILLISECOND);
+    config.store = StoreConfig { fencing: FencingMode::On, grants_tokens };
+    config.workload.job = job;
+    config.workload.interval = 60 * MILLISECOND;
+    config.workload.duration = 25 * MILLISECOND;
+    let mut chaos = Chaos::new(config, 11, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    chaos.mean_interval = fault_interval;
+    let mut checker = LedgerChecker { highest_token: None, holders: BTreeMap::new(), rows_seen: 0, refused: 0 };
+    let mut batch = 0;
+    while chaos.world.event_count() < EVENTS {
+        let events = chaos.world.event_count();
+        chaos.run(events + BATCH_EVENTS);
+        checker.check_new_rows(&chaos);
+        batch += 1;
+        // Periodically crash the store for one batch.
+        let store = Target::Process(ProcessId::Store);
+        match batch % 20 {
+            7 => drop(chaos.world.inject(Initiator::Script, &Fault::Crash(store))),
+            8 => drop(chaos.world.inject(Initiator::Script, &Fault::Restart(store))),
             _ => {}
         }
     }
     let store = &chaos.world.kernel().store;
-    let damage = store.damage;
-    assert!(damage.accepted > 500 && watched.refused > 0 && watched.holders.len() > 10, "the run put it to the test");
-    assert_eq!((damage.corrupted, damage.lost_updates, damage.double_runs, damage.diverged), (0, 0, 0, 0));
-    let promise = chaos.world.properties().iter().find(|property| property.promise.id == "store_tokens_never_go_back");
-    assert_eq!(promise.map(|property| property.verdict), Some(Verdict::Kept));
+    let stats = store.stats;
+    assert!(
+        stats.accepted > 500 && checker.refused > 0 && checker.holders.len() > 10,
+        "the run did not exercise fencing"
+    );
+    assert_eq!((stats.corrupted, stats.lost_updates, stats.duplicate_runs, stats.diverged), (0, 0, 0, 0));
+    let invariant = chaos.world.invariants().iter().find(|status| status.invariant.id == "store_tokens_never_go_back");
+    assert_eq!(invariant.map(|status| status.verdict), Some(Verdict::Holds));
 }
 
 #[test]
 fn raft() {
-    a_million::<Raft>(Settings::paper(), Job::Database, false, 5, 150 * MILLISECOND);
+    check_fencing::<Raft>(Settings::paper(), Job::Database, false, 5, 150 * MILLISECOND);
 }
 
 #[test]
 fn paxos() {
-    a_million::<Paxos>(PaxosSettings::default(), Job::Partition, false, 5, 150 * MILLISECOND);
+    check_fencing::<Paxos>(PaxosSettings::default(), Job::Partition, false, 5, 150 * MILLISECOND);
 }
 
 #[test]
 fn zab() {
-    a_million::<Zab>(ZabSettings::quick(), Job::Scheduler, false, 5, 600 * MILLISECOND);
+    check_fencing::<Zab>(ZabSettings::quick(), Job::Scheduler, false, 5, 600 * MILLISECOND);
 }
 
 #[test]
-fn bully_with_tokens_from_the_store() {
-    a_million::<Bully>(BullySettings::default(), Job::Database, true, 5, 150 * MILLISECOND);
+fn bully_with_store_tokens() {
+    check_fencing::<Bully>(BullySettings::default(), Job::Database, true, 5, 150 * MILLISECOND);
 }
 
 #[test]
-fn recipe() {
-    a_million::<zookeeper::Process>(RecipeSettings::quick(), Job::Scheduler, false, 4, 600 * MILLISECOND);
+fn zookeeper_recipe() {
+    check_fencing::<zookeeper::Process>(RecipeSettings::quick(), Job::Scheduler, false, 4, 600 * MILLISECOND);
 }
 
 #[test]
-fn lease_with_tokens_from_the_store() {
-    a_million::<lease::Process>(LeaseSettings::quick(), Job::Scheduler, true, 4, 600 * MILLISECOND);
+fn lease_with_store_tokens() {
+    check_fencing::<lease::Process>(LeaseSettings::quick(), Job::Scheduler, true, 4, 600 * MILLISECOND);
 }
 
 #[test]
-fn lease_with_a_sequencer() {
+fn lease_with_sequencer() {
     let settings = LeaseSettings { sequencer: true, ..LeaseSettings::quick() };
-    a_million::<lease::Process>(settings, Job::Database, false, 4, 600 * MILLISECOND);
+    check_fencing::<lease::Process>(settings, Job::Database, false, 4, 600 * MILLISECOND);
 }
 
 #[test]
-fn appointed() {
-    a_million::<appointed::Process>(AppointedSettings::quick(), Job::Partition, false, 4, 400 * MILLISECOND);
+fn kafka() {
+    check_fencing::<appointed::Process>(KafkaSettings::quick(), Job::Partition, false, 4, 400 * MILLISECOND);
 }

@@ -1,5 +1,5 @@
-//! Every family does what its paper says: rule by rule, in stories, in documents, under random faults, and beside
-//! published and measured numbers.
+//! Checks each protocol against its specification: individual rules, failure scenarios, random faults, and published
+//! and measured results.
 
 #[path = "../helpers/chaos.rs"]
 mod chaos;

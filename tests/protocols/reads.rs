@@ -1,19 +1,19 @@
-//! Reads as clients see them: by the read index, under a lease, and from whoever is asked.
+//! Read consistency as clients see it, for ReadIndex, lease and local reads.
 
-use crate::chaos::{Allowed, Chaos};
-use crate::played::{Summary, play};
-use conclave::protocols::raft::{Raft, Reads, Settings};
-use conclave::sim::clients::Outcome;
-use conclave::sim::fault::{By, Fault, Who};
-use conclave::sim::linearizability::judge;
-use conclave::sim::place::Place;
+use crate::chaos::{AllowedFaults, Chaos};
+use crate::played::{SummaryJson, play};
+use conclave::protocols::raft::{Raft, ReadMode, Settings};
+use conclave::sim::clients::RequestOutcome;
+use conclave::sim::fault::{Fault, Initiator, Target};
+use conclave::sim::linearizability::check_linearizability;
+use conclave::sim::place::ProcessId;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::Opening;
+use conclave::sim::world::WorldConfig;
 
-/// Three servers of which N1 leads; then it is cut off, N2 leads, and `x=2` is written there. N1's clock runs at `rate`.
-fn old_leader(reads: &str, rate: &str, read_at: &str) -> Summary {
-    let document = format!(
+/// Isolates leader N1, whose clock drifts by `rate`, writes `x=2` at the new leader N2, then reads from both.
+fn run_stale_leader(reads: &str, rate: &str, read_at: &str) -> SummaryJson {
+    let json = format!(
         r#"{{ "algorithm": "raft", "nodes": 3, "wires": {{ "latency": "5ms" }},
         "settings": {{ "preset": "etcd", "reads": "{reads}", "tick": "0ms", "election_timeout": ["1s", "1900ms"] }},
         "initial": {{ "1": {{ "election_timeout": "900ms" }}, "2": {{ "election_timeout": "1s" }}, "3": {{ "election_timeout": "1900ms" }} }},
@@ -22,20 +22,20 @@ fn old_leader(reads: &str, rate: &str, read_at: &str) -> Summary {
         {{ "when": "elected", "heal": true }}, {{ "after": "0ms", "isolate": 1 }}, {{ "after": "20ms", "request": "x=2", "to": 2 }},
         {{ "after": "{read_at}", "read": "x", "of": 1 }}, {{ "after": "0ms", "read": "x", "of": 2 }} ] }}"#
     );
-    play(&document, 6_000)
+    play(&json, 6_000)
 }
 
 #[test]
-fn an_old_leader_that_asks_a_majority_answers_nothing() {
-    let run = old_leader("read_index", "-30%", "30ms");
-    assert_eq!((run.number("reads.answered"), run.at("linearizable")), (1, "true".into()));
-    run.keeps_its_promises();
+fn stale_leader_serves_no_read_index_reads() {
+    let run = run_stale_leader("read_index", "-30%", "30ms");
+    assert_eq!((run.number("reads.answered"), run.get("linearizable")), (1, "true".into()));
+    run.assert_no_violations();
 }
 
-/// N2 sleeps through two reigns of N1. It answers what the first one sent only when N1 leads again, and cut off later N1 must not
-/// take that for the answer to a read.
+/// N2 is paused across two of N1's terms and replies to a message from the first only during the second. When N1 is
+/// later isolated, it must not count that reply as confirming a read.
 #[test]
-fn an_answer_to_an_earlier_reign_confirms_no_read() {
+fn reply_from_earlier_term_does_not_confirm_read() {
     let run = play(
         r#"{ "algorithm": "raft", "nodes": 3, "seed": 8829, "settings": { "preset": "paper" },
         "script": [ { "at": "210ms", "request": "w1", "to": 1 },
@@ -46,146 +46,158 @@ fn an_answer_to_an_earlier_reign_confirms_no_read() {
         8_000,
     );
     assert_eq!(
-        (run.at("leaders.3.node"), run.at("leaders.3.reign")),
+        (run.get("leaders.3.node"), run.get("leaders.3.reign")),
         ("1".into(), "5".into()),
         "N1 leads for the third time"
     );
     assert_eq!((run.number("reads.answered"), run.number("reads.unanswered")), (0, 1));
-    run.keeps_its_promises();
+    run.assert_no_violations();
 }
 
 #[test]
-fn a_lease_answers_without_a_majority_and_ends_before_another_can_lead() {
-    let run = old_leader("lease", "+0%", "30ms");
-    // The read at the moment of the cut is answered by N1 alone, the one after N2 took over is not.
-    assert_eq!((run.number("reads.answered"), run.at("linearizable")), (2, "true".into()));
-    run.keeps_its_promises();
+fn lease_read_needs_no_quorum_and_lease_expires_before_failover() {
+    let run = run_stale_leader("lease", "+0%", "30ms");
+    // N1 serves the read at the start of the partition, but not the one after N2 has taken over.
+    assert_eq!((run.number("reads.answered"), run.get("linearizable")), (2, "true".into()));
+    run.assert_no_violations();
 }
 
 #[test]
-fn a_slow_clock_outlives_its_lease() {
-    let run = old_leader("lease", "-30%", "30ms");
-    assert_eq!((run.at("linearizable"), run.at("stale_reads.0.node")), ("false".into(), "1".into()));
-    assert_eq!((run.at("stale_reads.0.found"), run.at("stale_reads.0.against")), ("x=1".into(), "3".into()));
-    let why = run.at("stale_reads.0.why");
-    assert!(why.contains("returned x=1 at 4,994 ms, but the write of x=2 had already been acknowledged at"), "{why}");
-    // Nothing was promised of such reads.
-    assert_eq!((run.at("broken"), run.at("suspended.0.why")), (String::new(), "reads_trust_clocks".into()));
+fn slow_clock_causes_stale_lease_read() {
+    let run = run_stale_leader("lease", "-30%", "30ms");
+    assert_eq!((run.get("linearizable"), run.get("stale_reads.0.node")), ("false".into(), "1".into()));
+    assert_eq!((run.get("stale_reads.0.found"), run.get("stale_reads.0.against")), ("x=1".into(), "3".into()));
+    let explanation = run.get("stale_reads.0.why");
+    assert!(
+        explanation.contains("returned x=1 at 4,994 ms, but the write of x=2 had already been acknowledged at"),
+        "{explanation}"
+    );
+    // Lease reads rely on clocks, so the invariant is suspended, not violated.
+    assert_eq!((run.get("broken"), run.get("suspended.0.why")), (String::new(), "reads_trust_clocks".into()));
 }
 
 #[test]
-fn who_asks_nobody_answers_even_where_nobody_leads() {
+fn local_reads_are_served_without_leader_and_can_be_stale() {
     let run = play(
         r#"{ "algorithm": "raft", "nodes": 3, "settings": { "reads": "local" }, "wires": { "latency": "5ms" },
         "script": [ { "at": "2s", "request": "x=1" }, { "at": "3s", "isolate": "follower" }, { "at": "3100ms", "request": "x=2" },
         { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] }"#,
         5_000,
     );
-    assert_eq!((run.number("reads.answered"), run.at("stale_reads.0.found")), (3, "x=1".into()));
-    assert_eq!(run.at("stale_reads.1"), "");
+    assert_eq!((run.number("reads.answered"), run.get("stale_reads.0.found")), (3, "x=1".into()));
+    assert_eq!(run.get("stale_reads.1"), "");
 }
 
 #[test]
-fn every_family_that_keeps_a_log_says_what_reads_find() {
-    for (family, settings) in [("raft", ""), ("paxos", ""), ("zab", ""), ("appointed", r#""preset": "quick""#)] {
-        let document = format!(
-            r#"{{ "algorithm": "{family}", "nodes": 3, "settings": {{ {settings} }}, "script": [ {{ "when": "followed", "heal": true }},
+fn every_log_based_protocol_reports_read_values() {
+    for (algorithm, settings) in [("raft", ""), ("paxos", ""), ("zab", ""), ("appointed", r#""preset": "quick""#)] {
+        let json = format!(
+            r#"{{ "algorithm": "{algorithm}", "nodes": 3, "settings": {{ {settings} }}, "script": [ {{ "when": "followed", "heal": true }},
             {{ "after": "4s", "read": "x" }}, {{ "after": "1s", "request": "x=1" }}, {{ "after": "1s", "request": "y=1" }},
             {{ "after": "1s", "read": "x" }}, {{ "after": "0ms", "read": "z" }}, {{ "after": "0ms", "read": "" }} ] }}"#
         );
-        let run = play(&document, 20_000);
-        assert_eq!((run.number("reads.answered"), run.at("linearizable")), (4, "true".into()), "{family}");
-        let document = conclave::Run::read(&document).expect("a run").until(std::time::Duration::from_secs(20));
-        let events = document.events();
+        let run = play(&json, 20_000);
+        assert_eq!((run.number("reads.answered"), run.get("linearizable")), (4, "true".into()), "{algorithm}");
+        let finished = conclave::Run::read(&json).expect("a run").until(std::time::Duration::from_secs(20));
+        let events = finished.events();
         let found: Vec<&str> =
             events.split("\"found\":").skip(1).filter_map(|rest| rest.split([',', '}']).next()).collect();
-        assert_eq!(found, ["null", "\"x=1\"", "null", "\"y=1\""], "{family}");
+        assert_eq!(found, ["null", "\"x=1\"", "null", "\"y=1\""], "{algorithm}");
     }
 }
 
 #[test]
-fn zookeepers_reads_may_be_old_and_are_named() {
-    // A follower that is cut off serves its clients until it notices.
+fn stale_zookeeper_read_is_reported() {
+    // An isolated follower keeps serving clients until it detects the partition.
     let run = play(
         r#"{ "algorithm": "zab", "nodes": 3, "settings": { "preset": "zookeeper" }, "script": [ { "when": "followed", "heal": true },
         { "after": "5s", "request": "x=1" }, { "after": "1s", "isolate": 1 }, { "after": "100ms", "request": "x=2" },
         { "after": "1s", "read": "x", "of": 1 } ] }"#,
         20_000,
     );
-    assert_eq!((run.at("linearizable"), run.at("stale_reads.0.found")), ("false".into(), "x=1".into()));
-    run.keeps_its_promises();
+    assert_eq!((run.get("linearizable"), run.get("stale_reads.0.found")), ("false".into(), "x=1".into()));
+    run.assert_no_violations();
 }
 
 #[test]
-fn the_lab_counts_stale_reads_and_a_search_finds_one() {
+fn lab_counts_stale_reads_and_search_finds_one() {
     use conclave::lab::metric::Metric;
     use conclave::lab::search::{goal::Goal, round::Search};
-    use conclave::lab::trial::Bench;
-    use conclave::share::document::{goals::read_goal, read_document, read_experiment};
-    let experiment = read_experiment(
+    use conclave::lab::trial::TrialRunner;
+    use conclave::share::document::{goals::parse_search_goal, parse_experiment, parse_scenario};
+    let experiment = parse_experiment(
         r#"{ "base": { "algorithm": "raft", "nodes": 3, "script": [ { "at": "1s", "request": "a" }, { "at": "2s", "isolate": "follower" },
         { "at": "3s", "request": "b" }, { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] },
         "vary": { "settings.reads": ["read_index", "local"] }, "since": "start", "until": "end", "limit": "5s", "metrics": ["stale_reads"] }"#,
     )
     .expect("an experiment");
-    let counted = experiment.cases.iter().map(|case| Bench::new(case).expect("it opens").run(1).of(Metric::StaleReads));
-    assert_eq!(counted.collect::<Vec<u64>>(), [0, 1]);
-    assert_eq!(read_goal("stale read"), Ok(Goal::StaleRead));
-    let local = read_document(r#"{ "algorithm": "raft", "settings": { "reads": "local" } }"#).expect("a document");
+    let stale_counts = experiment
+        .cases
+        .iter()
+        .map(|case| TrialRunner::new(case).expect("a valid case").run(1).value(Metric::StaleReads));
+    assert_eq!(stale_counts.collect::<Vec<u64>>(), [0, 1]);
+    assert_eq!(parse_search_goal("stale read"), Ok(Goal::StaleRead));
+    let local = parse_scenario(r#"{ "algorithm": "raft", "settings": { "reads": "local" } }"#).expect("a document");
     let search = Search::new(local.scenario, Goal::StaleRead, Vec::new(), 1);
     assert!((0..4).any(|round| search.round(round, &|| true).is_some()));
 }
 
-/// The leader's clock runs so many parts per million slow and those of the two others fast; links are cut, messages come late, servers
-/// freeze. Nobody restarts, for who does forgets whom it heard. How many reads were answered, and how many of them too late.
-fn reads_under_leases(seed: u64, apart: i32) -> (usize, usize) {
-    let timing = (300 * MILLISECOND, 600 * MILLISECOND);
-    let settings = Settings { election_timeout: timing, check_quorum: true, reads: Reads::Lease, ..Settings::paper() };
-    let allowed = Allowed { crash: false, wipe: false, drift: false, ..Allowed::all() };
-    let mut chaos = Chaos::new(Opening::<Raft>::new(3, seed, settings), seed, allowed);
-    chaos.pace = 100 * MILLISECOND;
-    for turn in 1..=60 {
-        chaos.run(turn * 200);
-        let leader = chaos.world.kernel().resolve(Who::Leader);
-        for node in [1, 2, 3].map(Place::Node) {
-            let rate = if Some(node) == leader { -apart } else { apart };
-            chaos.world.inject(By::Script, &Fault::Drift(Who::At(node), rate));
+/// Runs lease reads under partitions, delays and pauses, with the leader's clock `drift_ppm` slow and the others
+/// equally fast. Crashes are excluded because a restarted server forgets its leader. Returns the number of answered and
+/// stale reads.
+fn reads_under_leases(seed: u64, drift_ppm: i32) -> (usize, usize) {
+    let timeout_range = (300 * MILLISECOND, 600 * MILLISECOND);
+    let settings = Settings {
+        election_timeout: timeout_range,
+        check_quorum: true,
+        read_mode: ReadMode::Lease,
+        ..Settings::paper()
+    };
+    let allowed = AllowedFaults { crash: false, wipe: false, drift: false, ..AllowedFaults::all() };
+    let mut chaos = Chaos::new(WorldConfig::<Raft>::new(3, seed, settings), seed, allowed);
+    chaos.mean_interval = 100 * MILLISECOND;
+    for round in 1..=60 {
+        chaos.run(round * 200);
+        let leader = chaos.world.kernel().resolve(Target::Leader);
+        for node in [1, 2, 3].map(ProcessId::Node) {
+            let rate = if Some(node) == leader { -drift_ppm } else { drift_ppm };
+            chaos.world.inject(Initiator::Script, &Fault::Drift(Target::Process(node), rate));
         }
     }
     let clients = &chaos.world.kernel().clients;
-    let answered = clients.all().filter(|(_, asked)| matches!(asked.outcome, Outcome::Read { .. })).count();
-    (answered, judge(clients).stale.len())
+    let answered = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { .. })).count();
+    (answered, check_linearizability(clients).stale_reads.len())
 }
 
 #[test]
-fn under_leases_reads_are_fresh_as_long_as_clocks_run_at_about_one_speed() {
+fn lease_reads_are_stale_only_with_large_clock_drift() {
     let runs: Vec<(usize, usize)> = (1..=20).map(|seed| reads_under_leases(seed, 50_000)).collect();
     assert!(runs.iter().all(|&(answered, stale)| answered > 20 && stale == 0), "{runs:?}");
-    // A lease ends a tenth before the others may vote again, and no clock is to be further off.
+    // A lease ends 10% before the followers may vote again, so it tolerates no more drift than that.
     let runs: Vec<(usize, usize)> = (1..=20).map(|seed| reads_under_leases(seed, 600_000)).collect();
     assert!(runs.iter().any(|&(_, stale)| stale > 0), "{runs:?}");
 }
 
 #[test]
-fn tikv_and_cockroachdb_answer_alone_and_etcd_asks_a_majority() {
-    // The leader is cut off; a moment later somebody reads there.
+fn tikv_and_cockroachdb_use_lease_reads_and_etcd_uses_read_index() {
+    // Isolate the leader, then read from it 10 ms later.
     for (preset, answered) in [("tikv", 1), ("cockroachdb", 1), ("etcd", 0), ("raft_rs", 0)] {
-        let document = format!(
+        let json = format!(
             r#"{{ "algorithm": "raft", "nodes": 3, "settings": {{ "preset": "{preset}" }}, "script": [ {{ "when": "followed", "heal": true }},
             {{ "after": "5s", "isolate": "leader" }}, {{ "after": "10ms", "read": "x" }} ] }}"#
         );
-        assert_eq!(play(&document, 30_000).number("reads.answered"), answered, "{preset}");
+        assert_eq!(play(&json, 30_000).number("reads.answered"), answered, "{preset}");
     }
 }
 
-/// 3 s of support from when the leader asked, of which the last half second is not used.
+/// Follower support lasts 3 s from the leader's request, and the leader does not use the last 0.5 s.
 #[test]
-fn cockroachdbs_leader_answers_alone_for_two_and_a_half_seconds() {
-    for (later, answered) in [("1400ms", 1), ("2510ms", 0)] {
-        let document = format!(
+fn cockroachdb_lease_lasts_two_and_a_half_seconds() {
+    for (delay, answered) in [("1400ms", 1), ("2510ms", 0)] {
+        let json = format!(
             r#"{{ "algorithm": "raft", "nodes": 3, "settings": {{ "preset": "cockroachdb" }}, "script": [ {{ "when": "followed", "heal": true }},
-            {{ "after": "5s", "isolate": "leader" }}, {{ "after": "{later}", "read": "x" }} ] }}"#
+            {{ "after": "5s", "isolate": "leader" }}, {{ "after": "{delay}", "read": "x" }} ] }}"#
         );
-        assert_eq!(play(&document, 30_000).number("reads.answered"), answered, "{later}");
+        assert_eq!(play(&json, 30_000).number("reads.answered"), answered, "{delay}");
     }
 }

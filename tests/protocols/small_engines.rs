@@ -1,87 +1,87 @@
-//! Stories of an appointed leader and of a lease as documents, the way `conclave-cli run` plays them.
+//! Black-box Kafka and lease tests that run scenario files and check the `conclave-cli run` summary.
 
-use crate::played::{Summary, play};
+use crate::played::{SummaryJson, play};
 
-fn appointed(fields: &str, until_ms: u64) -> Summary {
+fn run_kafka(fields: &str, until_ms: u64) -> SummaryJson {
     play(&format!(r#"{{ "algorithm": "appointed", "nodes": 3, {fields} }}"#), until_ms)
 }
 
-// ---- A-3, A-6: who is appointed has everything that is committed -----------------------------------------------
+// A-3, A-6: a new leader has every committed record.
 
 #[test]
-fn a_new_leader_takes_nobody_into_the_set_who_has_less_than_it_began_with() {
-    // Broker 1 restarts and has yet to learn how much is committed; broker 3 has nothing and hears nothing.
+fn new_leader_keeps_replica_behind_its_start_offset_out_of_isr() {
+    // Broker 1 restarts and does not know the high watermark yet. Broker 3 has an empty log and receives no records.
     let script = r#""script": [
         { "at": "100ms", "isolate": 3 }, { "at": "5s", "request": "x" }, { "at": "6s", "isolate": 2 },
         { "at": "6010ms", "crash": 1 }, { "at": "6020ms", "restart": 1 }, { "at": "6030ms", "rejoin": 3 },
         { "at": "6030ms", "drop": { "kind": "records", "to": 3, "every": true } },
         { "at": "10s", "crash": 1 }, { "at": "10s", "crash": 2 } ]"#;
-    let run = appointed(script, 15_000);
-    assert_eq!(run.keeps_its_promises().reigned(), [1, 1]);
-    assert_eq!(run.node(3, "title"), "out_of_sync");
+    let run = run_kafka(script, 15_000);
+    assert_eq!(run.assert_no_violations().leader_history(), [1, 1]);
+    assert_eq!(run.node_field(3, "title"), "out_of_sync");
 }
 
 #[test]
-fn the_first_epoch_lies_above_all_that_the_logs_hold() {
-    let run = appointed(
+fn first_epoch_exceeds_all_epochs_in_logs() {
+    let run = run_kafka(
         r#""initial": { "1": { "log": [1] }, "2": { "log": [1, 1] }, "3": { "log": [1, 1] } },
         "script": [ { "when": "leader", "request": "x" }, { "at": "3s", "crash": 1 } ]"#,
         10_000,
     );
-    assert_eq!(run.keeps_its_promises().reigned(), [1, 2]);
+    assert_eq!(run.assert_no_violations().leader_history(), [1, 2]);
     assert_eq!(
-        (run.at("leaders.0.reign"), run.node(2, "log"), run.node(3, "log")),
+        (run.get("leaders.0.reign"), run.node_field(2, "log"), run.node_field(3, "log")),
         ("2".into(), "1 2".into(), "1 2".into())
     );
 }
 
 #[test]
-fn a_controller_that_lost_its_disk_learns_from_the_brokers_what_was_decided() {
-    let run = appointed(
+fn wiped_controller_recovers_state_from_brokers() {
+    let run = run_kafka(
         r#""script": [ { "at": "1s", "crash": 3 }, { "at": "4s", "restart": 3 }, { "at": "8s", "wipe": "S1" },
         { "at": "8100ms", "restart": "S1" }, { "at": "10s", "crash": 1 } ]"#,
         13_000,
     );
-    assert_eq!(run.with_role("leader"), [2]);
-    assert_eq!(run.at("servers.0.leader"), "2");
+    assert_eq!(run.nodes_with_role("leader"), [2]);
+    assert_eq!(run.get("servers.0.leader"), "2");
 }
 
 #[test]
-fn a_leader_that_the_store_refused_leads_again_if_the_controller_wants_it() {
-    // A clock that runs ten times as fast gives broker 2 tokens that nobody after it can reach.
-    let run = appointed(
+fn fenced_leader_can_be_reappointed() {
+    // Broker 2's clock runs ten times as fast, so no later leader can match its clock-based tokens.
+    let run = run_kafka(
         r#""work": { "job": "database", "clock_token": true }, "script": [ { "at": "0ms", "drift": 2, "rate": "+900%" },
         { "at": "3s", "crash": 1 }, { "at": "9s", "crash": 2 } ]"#,
         20_000,
     );
-    let reigned = run.reigned();
-    assert!(reigned.iter().filter(|&&node| node == 3).count() > 1, "{reigned:?}");
+    let leaders = run.leader_history();
+    assert!(leaders.iter().filter(|&&node| node == 3).count() > 1, "{leaders:?}");
 }
 
 #[test]
-fn who_leads_already_is_not_appointed_again() {
-    let run = appointed(r#""script": [ { "at": "2s", "transfer": 1, "from": "S1" } ]"#, 4_000);
-    assert_eq!((run.reigned(), run.node(1, "epoch")), (vec![1], "1".into()));
+fn transfer_to_current_leader_is_a_no_op() {
+    let run = run_kafka(r#""script": [ { "at": "2s", "transfer": 1, "from": "S1" } ]"#, 4_000);
+    assert_eq!((run.leader_history(), run.node_field(1, "epoch")), (vec![1], "1".into()));
 }
 
-// ---- L-3: a free lease is taken --------------------------------------------------------------------------------
+// L-3: a free lease is acquired.
 
 #[test]
-fn a_lease_is_taken_anew_after_the_service_has_lost_its_disk() {
+fn lease_is_reacquired_after_service_is_wiped() {
     let run = play(
         r#"{ "algorithm": "lease", "nodes": 3,
         "script": [ { "at": "5s", "wipe": "S1" }, { "at": "5100ms", "restart": "S1" } ] }"#,
         20_000,
     );
-    assert_eq!(run.with_role("leader").len(), 1);
+    assert_eq!(run.nodes_with_role("leader").len(), 1);
 }
 
-// ---- L-5: a holder tries for its whole deadline ------------------------------------------------------------------
+// L-5: a holder retries until its renew deadline.
 
 #[test]
-fn a_service_that_is_away_for_less_than_the_deadline_costs_nobody_the_lease() {
+fn outage_shorter_than_renew_deadline_keeps_holder() {
     for seed in 1..=10 {
-        let away = |length: &str| {
+        let run_outage = |length: &str| {
             play(
                 &format!(
                     r#"{{ "algorithm": "lease", "nodes": 3, "seed": {seed}, "settings": {{ "preset": "kubernetes" }},
@@ -90,19 +90,19 @@ fn a_service_that_is_away_for_less_than_the_deadline_costs_nobody_the_lease() {
                 60_000,
             )
         };
-        // The deadline is 10 s, and a holder tries every 2 s.
-        assert_eq!(away("7900ms").reigned().len(), 1, "seed {seed}");
-        assert_eq!(away("12s").reigned().len(), 2, "seed {seed}");
+        // The renew deadline is 10 s, and the holder retries every 2 s.
+        assert_eq!(run_outage("7900ms").leader_history().len(), 1, "seed {seed}");
+        assert_eq!(run_outage("12s").leader_history().len(), 2, "seed {seed}");
     }
 }
 
-// ---- L-4, L-6: an answer is lost ---------------------------------------------------------------------------------
+// L-4, L-6: a reply is lost.
 
 #[test]
-fn a_holder_that_missed_the_answer_renews_at_the_next_try() {
-    // It tries every 2 s: a second one in vain would take 4 of its 10.
-    let lost = r#"{ "at": "20s", "drop": { "kind": "done" } }"#;
-    let at_23s = |script: &str| {
+fn holder_renews_on_next_attempt_after_lost_reply() {
+    // The holder retries every 2 s, so a second failed attempt would use 4 s of its 10 s deadline.
+    let drop_reply = r#"{ "at": "20s", "drop": { "kind": "done" } }"#;
+    let run_for_23s = |script: &str| {
         play(
             &format!(
                 r#"{{ "algorithm": "lease", "nodes": 2, "settings": {{ "preset": "kubernetes" }}, "script": [ {script} ] }}"#
@@ -110,35 +110,35 @@ fn a_holder_that_missed_the_answer_renews_at_the_next_try() {
             23_000,
         )
     };
-    let (calm, shaken) = (at_23s(r#"{ "at": "20s", "heal": true }"#), at_23s(lost));
-    assert_eq!(shaken.sent("conflict"), calm.sent("conflict") + 1);
-    assert_eq!(shaken.sent("done"), calm.sent("done"));
-    assert_eq!(shaken.at("servers.0.version"), calm.at("servers.0.version"));
+    let (baseline, with_loss) = (run_for_23s(r#"{ "at": "20s", "heal": true }"#), run_for_23s(drop_reply));
+    assert_eq!(with_loss.sent_count("conflict"), baseline.sent_count("conflict") + 1);
+    assert_eq!(with_loss.sent_count("done"), baseline.sent_count("done"));
+    assert_eq!(with_loss.get("servers.0.version"), baseline.get("servers.0.version"));
 }
 
 #[test]
-fn a_lease_is_released_though_the_last_answer_was_lost() {
+fn lease_is_released_despite_lost_reply() {
     let run = play(
         r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
         "script": [ { "at": "20s", "drop": { "kind": "done" } }, { "at": "21s", "resign": "leader" } ] }"#,
         27_000,
     );
-    assert_eq!(run.reigned().len(), 2, "the other one need not wait until it runs out");
+    assert_eq!(run.leader_history().len(), 2, "the successor should not wait for the lease to expire");
 }
 
 #[test]
-fn who_has_resigned_may_hold_the_lease_again_soon() {
+fn resigned_holder_can_soon_reacquire_lease() {
     let run = play(
         r#"{ "algorithm": "lease", "nodes": 2, "settings": { "preset": "kubernetes", "release": true },
         "script": [ { "at": "20s", "resign": "leader" }, { "at": "30s", "resign": "leader" } ] }"#,
         40_000,
     );
-    let reigned = run.reigned();
-    assert_eq!((reigned.len(), reigned[0]), (3, reigned[2]));
+    let leaders = run.leader_history();
+    assert_eq!((leaders.len(), leaders[0]), (3, leaders[2]));
 }
 
 #[test]
-fn a_lease_that_is_not_released_has_to_run_out() {
+fn unreleased_lease_must_expire() {
     for seed in 1..=10 {
         let run = play(
             &format!(
@@ -147,16 +147,14 @@ fn a_lease_that_is_not_released_has_to_run_out() {
             ),
             50_000,
         );
-        let reigned = run.reigned();
-        assert!(reigned.len() == 2 && reigned[0] != reigned[1], "seed {seed}: {reigned:?}");
-        assert!(run.at("leaders.1.from_us").parse::<u64>().unwrap() > 33_000_000);
+        let leaders = run.leader_history();
+        assert!(leaders.len() == 2 && leaders[0] != leaders[1], "seed {seed}: {leaders:?}");
+        assert!(run.get("leaders.1.from_us").parse::<u64>().unwrap() > 33_000_000);
     }
 }
 
-// ---- work --------------------------------------------------------------------------------------------------------
-
-/// What the store counts when leaders on both sides of a partition work.
-fn worked(fields: &str, script: &str) -> Vec<String> {
+/// The store's accepted writes and lost updates when Bully has a leader on each side of a partition.
+fn store_counts(fields: &str, script: &str) -> Vec<String> {
     let run = play(
         &format!(
             r#"{{ "algorithm": "bully", "store": {{ "fencing": "off" }}, {fields}
@@ -164,22 +162,22 @@ fn worked(fields: &str, script: &str) -> Vec<String> {
         ),
         6_000,
     );
-    ["accepted", "lost_updates"].map(|count| run.at(&format!("store.{count}"))).to_vec()
+    ["accepted", "lost_updates"].map(|count| run.get(&format!("store.{count}"))).to_vec()
 }
 
 #[test]
-fn a_job_may_be_given_and_taken_during_the_run() {
-    let from_the_start = worked(r#""work": { "job": "database" },"#, "");
-    let tuned = |at: &str, job: &str| format!(r#"{{ "at": "{at}", "tune": {{ "work.job": "{job}" }} }},"#);
-    assert_eq!(worked("", &tuned("0ms", "database")), from_the_start);
-    let for_a_second = tuned("500ms", "database") + &tuned("1500ms", "none");
-    let accepted: u32 = worked("", &for_a_second)[0].parse().expect("a count");
+fn job_can_be_started_and_stopped_mid_run() {
+    let from_the_start = store_counts(r#""work": { "job": "database" },"#, "");
+    let set_job = |at: &str, job: &str| format!(r#"{{ "at": "{at}", "tune": {{ "work.job": "{job}" }} }},"#);
+    assert_eq!(store_counts("", &set_job("0ms", "database")), from_the_start);
+    let for_a_second = set_job("500ms", "database") + &set_job("1500ms", "none");
+    let accepted: u32 = store_counts("", &for_a_second)[0].parse().expect("a count");
     assert!((5..=11).contains(&accepted), "one every 100 ms: {accepted}");
 }
 
 #[test]
-fn who_could_not_renew_its_lease_does_not_follow_itself() {
+fn holder_that_fails_to_renew_does_not_follow_itself() {
     let run = play(r#"{ "algorithm": "lease", "nodes": 1, "script": [ { "when": "leader", "isolate": 1 } ] }"#, 60_000);
-    assert_eq!((run.reigned(), run.with_role("leader")), (vec![1], vec![]));
-    assert_eq!((run.node(1, "holder"), run.node(1, "follows")), ("1".into(), "null".into()));
+    assert_eq!((run.leader_history(), run.nodes_with_role("leader")), (vec![1], vec![]));
+    assert_eq!((run.node_field(1, "holder"), run.node_field(1, "follows")), ("1".into(), "null".into()));
 }

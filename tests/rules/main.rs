@@ -1,5 +1,5 @@
-//! What each rule is for. Rules taken out: a promise breaks without them. Model checks: every order of events in small
-//! clusters; they take a minute and more, and `-- --skip models` leaves them out.
+//! Shows why each protocol rule is needed, and model-checks every event order in small clusters. The model checks take
+//! over a minute; skip them with `-- --skip models`.
 
 #[path = "../helpers/quiet.rs"]
 mod quiet;

@@ -1,4 +1,4 @@
-//! The world keeps its word: wires, crashes, pauses, clocks, connections, chance.
+//! Tests for the simulator core: the network, crashes, pauses, clocks, connections, determinism and the store.
 
 mod connections;
 mod lives;
@@ -8,13 +8,15 @@ mod store;
 mod toy;
 mod wires;
 
-use crate::toy::{BEAT, CONNECTED, Toy, ToySettings};
-use conclave::sim::disk::OwnDisk;
-use conclave::sim::event::{Event, Loss, MessageRef, What};
-use conclave::sim::fault::{By, Fault, LinkWires, MessageName, Scope, Waking, Which, Who};
+use crate::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
+use conclave::sim::disk::DiskConfig;
+use conclave::sim::event::{Event, EventKind, LossReason, MessageRef};
+use conclave::sim::fault::{
+    Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target,
+};
 use conclave::sim::flights::FlightState;
 use conclave::sim::measures::Status;
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::protocol::LinkChange;
 use conclave::sim::reign::Role;
@@ -22,58 +24,60 @@ use conclave::sim::rule::Reason;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{Opening, World};
+use conclave::sim::world::{World, WorldConfig};
 use proptest::prelude::*;
 
 fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-fn n(number: u8) -> Place {
-    Place::Node(number)
+fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
 }
 
-fn who(number: u8) -> Who {
-    Who::At(n(number))
+fn target(number: u8) -> Target {
+    Target::Process(n(number))
 }
 
-/// Nobody claims anything by itself; exact latency of 10 ms; history from the first boot on.
-fn still(nodes: u8, change: impl FnOnce(&mut Opening<Toy>)) -> World<Toy> {
-    let settings = ToySettings { patience: (HOUR, HOUR), ..ToySettings::default() };
-    let mut opening = Opening::new(nodes, 1, settings);
-    opening.wires.latency = (ms(10), ms(10));
-    change(&mut opening);
-    open(opening)
+/// A world with one-hour timeouts and a fixed 10 ms latency, so nothing happens until a test injects a fault.
+fn idle_world(nodes: u8, configure: impl FnOnce(&mut WorldConfig<Toy>)) -> World<Toy> {
+    let settings = ToySettings { election_timeout: (HOUR, HOUR), ..ToySettings::default() };
+    let mut config = WorldConfig::new(nodes, 1, settings);
+    config.network.latency = (ms(10), ms(10));
+    configure(&mut config);
+    open_world(config)
 }
 
-/// A world in which all claim when they lose patience, with much chance.
-fn lively(seed: u64) -> World<Toy> {
-    let mut opening = Opening::new(5, seed, ToySettings::default());
-    opening.wires.loss = 50_000;
-    opening.wires.duplicate = 50_000;
-    opening.wires.tail_chance = 10_000;
-    opening.wires.disk = (0, ms(4));
-    opening.pauses.every = SECOND;
-    open(opening)
+/// A five-node world with normal timeouts, an unreliable network, variable disk latency and random pauses.
+fn noisy_world(seed: u64) -> World<Toy> {
+    let mut config = WorldConfig::new(5, seed, ToySettings::default());
+    config.network.loss = 50_000;
+    config.network.duplicate = 50_000;
+    config.network.tail_probability = 10_000;
+    config.network.disk_latency = (0, ms(4));
+    config.pauses.interval = SECOND;
+    open_world(config)
 }
 
-fn open(opening: Opening<Toy>) -> World<Toy> {
-    let seed = opening.seed;
-    let mut world = World::new(opening);
-    world.keep_history(1 << 20);
+fn open_world(config: WorldConfig<Toy>) -> World<Toy> {
+    let seed = config.seed;
+    let mut world = World::new(config);
+    world.enable_history(1 << 20);
     world.restart(seed);
     world
 }
 
-fn act(world: &mut World<Toy>, fault: Fault) {
-    world.inject(By::Visitor, &fault);
-    assert_eq!(refusal(world), None, "{fault:?}");
+/// Injects a fault and asserts that it was applied.
+fn inject(world: &mut World<Toy>, fault: Fault) {
+    world.inject(Initiator::User, &fault);
+    assert_eq!(last_rejection(world), None, "{fault:?}");
 }
 
-/// Why the newest act was not carried out.
-fn refusal(world: &World<Toy>) -> Option<Reason> {
+/// Why the latest action was rejected, if it was.
+fn last_rejection(world: &World<Toy>) -> Option<Reason> {
     let events = world.history().events();
-    let newest = events.rev().take_while(|event| !event.leads_step).find(|event| event.what == What::NotActed)?;
+    let newest =
+        events.rev().take_while(|event| !event.starts_step).find(|event| event.kind == EventKind::ActionFailed)?;
     world.history().event(newest.cause.unwrap()).unwrap().reason
 }
 
@@ -82,30 +86,30 @@ fn events(world: &World<Toy>) -> impl DoubleEndedIterator<Item = &Event> {
 }
 
 fn delivered(world: &World<Toy>, from: u8, to: u8) -> Vec<(Micros, MessageRef)> {
-    let on_link = move |event: &Event| match event.what {
-        What::Delivered { message } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
+    let on_link = move |event: &Event| match event.kind {
+        EventKind::Delivered { message } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
         _ => None,
     };
     events(world).filter_map(on_link).collect()
 }
 
 fn sent(world: &World<Toy>, from: u8, to: u8) -> Vec<(Micros, MessageRef)> {
-    let on_link = move |event: &Event| match event.what {
-        What::Sent { message, .. } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
+    let on_link = move |event: &Event| match event.kind {
+        EventKind::Sent { message, .. } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
         _ => None,
     };
     events(world).filter_map(on_link).collect()
 }
 
-fn losses(world: &World<Toy>, why: Loss) -> usize {
-    let is_loss = |event: &&Event| match event.what {
-        What::Sent { lost, .. } => lost == Some(why),
-        What::Lost { why: other, .. } => other == why,
+fn loss_count(world: &World<Toy>, reason: LossReason) -> usize {
+    let is_loss = |event: &&Event| match event.kind {
+        EventKind::Sent { loss: lost, .. } => lost == Some(reason),
+        EventKind::Lost { reason: other, .. } => other == reason,
         _ => false,
     };
     events(world).filter(is_loss).count()
 }
 
 fn role(world: &World<Toy>, number: u8) -> Role {
-    world.kernel().standings[usize::from(number) - 1].role
+    world.kernel().role_states[usize::from(number) - 1].role
 }

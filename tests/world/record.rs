@@ -1,42 +1,45 @@
-//! Settings changed on the way, and the record of a run.
+//! The event history, determinism, and settings that change during a run.
 
 use super::*;
 
 #[test]
-fn tuning_acts_from_now_on_and_refuses_what_is_out_of_range() {
-    let mut world = still(3, |_| ());
-    act(&mut world, Fault::TimeOutNow(who(1)));
+fn setting_changes_apply_immediately_and_invalid_values_are_rejected() {
+    let mut world = idle_world(3, |_| ());
+    inject(&mut world, Fault::TimeoutNow(target(1)));
     world.run_until(ms(100));
-    act(&mut world, Fault::Tune(Scope::Wires, 0, Value::Range(ms(33), ms(33))));
+    inject(&mut world, Fault::ChangeSetting(SettingScope::Network, 0, Value::Range(ms(33), ms(33))));
     world.run_until(ms(300));
     let (at, message) = *sent(&world, 1, 2).iter().find(|&&(at, _)| at > ms(100)).unwrap();
     assert!(delivered(&world, 1, 2).contains(&(at + ms(33), message)));
-    act(&mut world, Fault::Tune(Scope::Node(n(1)), BEAT, Value::Span(ms(7))));
-    assert_eq!((world.setting(n(1), BEAT), world.setting(n(2), BEAT)), (Value::Span(ms(7)), Value::Span(ms(75))));
-    act(&mut world, Fault::Tune(Scope::Protocol, CONNECTED, Value::Switch(true)));
-    assert_eq!(world.setting(n(3), CONNECTED), Value::Switch(true));
+    inject(&mut world, Fault::ChangeSetting(SettingScope::Node(n(1)), HEARTBEAT, Value::Duration(ms(7))));
+    assert_eq!(
+        (world.setting(n(1), HEARTBEAT), world.setting(n(2), HEARTBEAT)),
+        (Value::Duration(ms(7)), Value::Duration(ms(75)))
+    );
+    inject(&mut world, Fault::ChangeSetting(SettingScope::Protocol, CONNECTED, Value::Bool(true)));
+    assert_eq!(world.setting(n(3), CONNECTED), Value::Bool(true));
     for (scope, key, value) in [
-        (Scope::Wires, 0, Value::Range(0, 0)),
-        (Scope::Wires, 99, Value::Switch(true)),
-        (Scope::Protocol, BEAT, Value::Switch(true)),
-        (Scope::Pauses, 1, Value::Range(5, 4)),
+        (SettingScope::Network, 0, Value::Range(0, 0)),
+        (SettingScope::Network, 99, Value::Bool(true)),
+        (SettingScope::Protocol, HEARTBEAT, Value::Bool(true)),
+        (SettingScope::Pauses, 1, Value::Range(5, 4)),
     ] {
-        world.inject(By::Visitor, &Fault::Tune(scope, key, value));
-        assert_eq!(refusal(&world), Some(Reason("bad_value")));
+        world.inject(Initiator::User, &Fault::ChangeSetting(scope, key, value));
+        assert_eq!(last_rejection(&world), Some(Reason("bad_value")));
     }
-    world.inject(By::Visitor, &Fault::Crash(Who::At(n(9))));
-    assert_eq!(refusal(&world), Some(Reason("nobody_fits")));
+    world.inject(Initiator::User, &Fault::Crash(Target::Process(n(9))));
+    assert_eq!(last_rejection(&world), Some(Reason("nobody_fits")));
 }
 
 #[test]
-fn every_delivery_is_caused_by_its_sending() {
-    let mut world = lively(3);
+fn every_delivery_is_caused_by_its_send_event() {
+    let mut world = noisy_world(3);
     world.run_until(5 * SECOND);
     let mut checked = 0;
     for event in events(&world) {
-        if let What::Delivered { message } = event.what {
+        if let EventKind::Delivered { message } = event.kind {
             let cause = world.history().event(event.cause.unwrap()).unwrap();
-            assert!(matches!(cause.what, What::Sent { message: same, lost: None, .. } if same == message));
+            assert!(matches!(cause.kind, EventKind::Sent { message: same, loss: None, .. } if same == message));
             checked += 1;
         }
     }
@@ -44,60 +47,60 @@ fn every_delivery_is_caused_by_its_sending() {
 }
 
 #[test]
-fn what_is_sent_is_delivered_lost_or_under_way() {
-    let mut world = lively(4);
-    act(&mut world, Fault::Tune(Scope::Wires, 4, Value::Chance(0)));
+fn every_sent_message_is_delivered_lost_or_in_flight() {
+    let mut world = noisy_world(4);
+    inject(&mut world, Fault::ChangeSetting(SettingScope::Network, 4, Value::Probability(0)));
     let mut checked = 0;
     for second in 1..=30 {
         world.run_until(second * SECOND);
         for kind in 0..2 {
-            let under_way = |flight: &&conclave::sim::flights::Flight| {
+            let is_in_flight = |flight: &&conclave::sim::flights::Flight| {
                 let is_free = matches!(flight.state, FlightState::Free | FlightState::Lost(_));
                 !is_free && flight.message.kind == kind
             };
-            let under_way = world.kernel().flights.iter().filter(under_way).count() as u64;
-            let tally = world.kernel().tally_of(kind);
-            assert_eq!(tally.sent, tally.delivered + tally.lost + under_way, "{tally:?}");
-            checked += tally.sent;
+            let in_flight = world.kernel().flights.iter().filter(is_in_flight).count() as u64;
+            let counts = world.kernel().message_counts(kind);
+            assert_eq!(counts.sent, counts.delivered + counts.lost + in_flight, "{counts:?}");
+            checked += counts.sent;
         }
     }
     assert!(checked > 10_000);
 }
 
 #[test]
-fn starting_anew_is_like_a_new_world() {
-    let mut again = lively(8);
-    again.run_until(3 * SECOND);
-    again.restart(9);
-    let mut fresh = lively(9);
-    again.run_until(3 * SECOND);
+fn restarted_world_matches_a_new_world() {
+    let mut restarted = noisy_world(8);
+    restarted.run_until(3 * SECOND);
+    restarted.restart(9);
+    let mut fresh = noisy_world(9);
+    restarted.run_until(3 * SECOND);
     fresh.run_until(3 * SECOND);
-    assert_eq!(again.history().digest(), fresh.history().digest());
-    assert!(again.history().events().eq(fresh.history().events()));
+    assert_eq!(restarted.history().digest(), fresh.history().digest());
+    assert!(restarted.history().events().eq(fresh.history().events()));
 }
 
 #[test]
-fn a_run_does_not_depend_on_whether_it_is_written_down() {
-    let mut kept = lively(5);
-    let mut forgotten = lively(5);
-    forgotten.keep_history(0);
-    forgotten.judge_promises(false);
-    forgotten.restart(5);
-    kept.run_until(20 * SECOND);
-    forgotten.run_until(20 * SECOND);
-    assert_eq!(kept.events(), forgotten.events());
-    assert_eq!(kept.kernel().standings, forgotten.kernel().standings);
-    assert_eq!(kept.kernel().measures.tenures, forgotten.kernel().measures.tenures);
+fn history_and_invariant_checks_do_not_affect_the_run() {
+    let mut recorded = noisy_world(5);
+    let mut unrecorded = noisy_world(5);
+    unrecorded.enable_history(0);
+    unrecorded.set_invariant_checks(false);
+    unrecorded.restart(5);
+    recorded.run_until(20 * SECOND);
+    unrecorded.run_until(20 * SECOND);
+    assert_eq!(recorded.event_count(), unrecorded.event_count());
+    assert_eq!(recorded.kernel().role_states, unrecorded.kernel().role_states);
+    assert_eq!(recorded.kernel().metrics.tenures, unrecorded.kernel().metrics.tenures);
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_slicing_is_the_same_run(seed in 0u64..1_000, slices in prop::collection::vec(1u64..700_000, 1..20)) {
-        let mut whole = lively(seed);
+    fn step_sizes_do_not_affect_the_run(seed in 0u64..1_000, slices in prop::collection::vec(1u64..700_000, 1..20)) {
+        let mut whole = noisy_world(seed);
         whole.run_until(3 * SECOND);
-        let mut sliced = lively(seed);
+        let mut sliced = noisy_world(seed);
         for slice in slices {
             sliced.run_until((sliced.now() + slice).min(3 * SECOND));
             if sliced.next_event_at().is_some_and(|at| at <= 3 * SECOND) {
@@ -106,17 +109,17 @@ proptest! {
         }
         sliced.run_until(3 * SECOND);
         prop_assert_eq!(whole.history().digest(), sliced.history().digest());
-        prop_assert_eq!(whole.kernel().measures.leaderless, sliced.kernel().measures.leaderless);
+        prop_assert_eq!(whole.kernel().metrics.leaderless, sliced.kernel().metrics.leaderless);
     }
 
     #[test]
-    fn a_checkpoint_goes_on_as_the_world_does(seed in 0u64..1_000, at in 0u64..2_000_000) {
-        let mut world = lively(seed);
+    fn checkpoint_continues_like_the_original(seed in 0u64..1_000, at in 0u64..2_000_000) {
+        let mut world = noisy_world(seed);
         world.run_until(at);
         let mut copy = world.checkpoint();
         world.run_until(3 * SECOND);
         copy.run_until(3 * SECOND);
-        prop_assert_eq!(world.events(), copy.events());
-        prop_assert_eq!(&world.kernel().standings, &copy.kernel().standings);
+        prop_assert_eq!(world.event_count(), copy.event_count());
+        prop_assert_eq!(&world.kernel().role_states, &copy.kernel().role_states);
     }
 }

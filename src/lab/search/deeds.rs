@@ -1,310 +1,346 @@
-//! What a search does to a cluster: single faults, and those that belong together, aimed at whoever matters at the moment.
+//! Generates the random faults that a search injects, singly or in combinations.
 
-use super::whom::{any, leading, one_of, process, side, telling, under_way};
-use crate::sim::disk::OwnDisk;
-use crate::sim::fault::{Fault, Waking, Which, Who};
+use super::whom::{pick, pick_in_flight, pick_leaders, pick_node, pick_process, pick_subset, pick_victim};
+use crate::sim::disk::DiskConfig;
+use crate::sim::fault::{Fault, MessageSelector, ResumeOrder, Target};
 use crate::sim::flights::FlightState;
 use crate::sim::kernel::Kernel;
 use crate::sim::measures::Status;
-use crate::sim::members::Step;
-use crate::sim::place::Place;
-use crate::sim::request::Word;
+use crate::sim::members::MembershipChange;
+use crate::sim::place::ProcessId;
+use crate::sim::request::ShortText;
 use crate::sim::rng::Pcg;
 use crate::sim::time::{MILLISECOND, Micros};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Deed {
+enum Pattern {
     Campaign,
     Crash,
     Restart,
-    /// Crash and restart at once: what was not on disk is gone.
-    Forget,
-    /// The same, and it stands for election at once.
-    ComeBack,
-    /// Several lose their memory at the same moment.
-    Outage,
+    /// Crashes and immediately restarts a node, which loses its volatile state.
+    Reboot,
+    /// Reboots a node and makes it start an election.
+    RebootAndCampaign,
+    /// Reboots several nodes at once.
+    RebootMany,
     Write,
-    /// More writes at once than a message carries, often to somebody whom nobody hears.
-    Rush,
+    /// Sends more writes than fit in one message, often to an isolated leader.
+    WriteBurst,
     Read,
-    /// Of anybody.
-    ReadAnywhere,
-    /// Only some hear each other.
-    Divide,
-    /// Only some hear each other, and one of them stands for election.
-    Elect,
-    /// The leader is cut off, all others lose their memory, and one of them stands for election.
-    Succeed,
+    ReadAnyNode,
+    Partition,
+    /// Partitions the cluster and makes one node start an election.
+    PartitionAndCampaign,
+    /// Isolates the leader, reboots all other nodes and makes one of them start an election.
+    DeposeLeader,
     CutOneWay,
     Heal,
-    Late,
-    Twice,
-    Lose,
-    /// Whatever somebody is sent is late from now on.
-    SlowWay,
-    /// What is on its way to somebody, late or not, is the last that it hears.
-    LastWord,
+    Delay,
+    Duplicate,
+    Drop,
+    /// Delays all future messages to one process.
+    DelayInbound,
+    /// Isolates a node that has messages in flight to it, and may delay those messages.
+    IsolateReceiver,
     SlowDisk,
-    /// Every disk takes its time, or none does.
+    /// Toggles write latency on every disk.
     SlowDisks,
     Pause,
     Resume,
-    Resign,
-    HandOver,
-    Drift,
-    Join,
-    Leave,
-    /// Several join or leave at once.
-    Replace,
+    StepDown,
+    Transfer,
+    ClockDrift,
+    AddMember,
+    RemoveMember,
+    /// Adds and removes several voters at once.
+    ReplaceVoters,
 }
 
-/// Deeds of one kind, how often each is chosen, and the chance, in parts per million, that a round uses the kind at
-/// all. What is only true of calm networks, or of disks that take their time, is found in rounds that leave the others
-/// out.
-const KINDS: &[(u32, &[(Deed, u32)])] = &[
+/// Groups of weighted patterns, each with the probability (ppm) that a round uses the group. Omitting groups (swarm
+/// testing) finds bugs that only show on a calm network or with slow disks, for example.
+const PATTERN_GROUPS: &[(u32, &[(Pattern, u32)])] = &[
     (
         1_000_000,
         &[
-            (Deed::Campaign, 4),
-            (Deed::Crash, 3),
-            (Deed::Restart, 4),
-            (Deed::Forget, 3),
-            (Deed::ComeBack, 2),
-            (Deed::Outage, 1),
+            (Pattern::Campaign, 4),
+            (Pattern::Crash, 3),
+            (Pattern::Restart, 4),
+            (Pattern::Reboot, 3),
+            (Pattern::RebootAndCampaign, 2),
+            (Pattern::RebootMany, 1),
         ],
     ),
-    (800_000, &[(Deed::Write, 5), (Deed::Read, 3)]),
-    (300_000, &[(Deed::Rush, 4)]),
-    (650_000, &[(Deed::Divide, 4), (Deed::Elect, 6), (Deed::Succeed, 2), (Deed::CutOneWay, 2), (Deed::Heal, 3)]),
-    (450_000, &[(Deed::Late, 5), (Deed::Twice, 2), (Deed::Lose, 3), (Deed::SlowWay, 2), (Deed::LastWord, 3)]),
-    (350_000, &[(Deed::SlowDisk, 3), (Deed::SlowDisks, 2)]),
-    (300_000, &[(Deed::Pause, 3), (Deed::Resume, 4)]),
-    (200_000, &[(Deed::Resign, 2), (Deed::HandOver, 2)]),
-    (100_000, &[(Deed::Drift, 2)]),
+    (800_000, &[(Pattern::Write, 5), (Pattern::Read, 3)]),
+    (300_000, &[(Pattern::WriteBurst, 4)]),
+    (
+        650_000,
+        &[
+            (Pattern::Partition, 4),
+            (Pattern::PartitionAndCampaign, 6),
+            (Pattern::DeposeLeader, 2),
+            (Pattern::CutOneWay, 2),
+            (Pattern::Heal, 3),
+        ],
+    ),
+    (
+        450_000,
+        &[
+            (Pattern::Delay, 5),
+            (Pattern::Duplicate, 2),
+            (Pattern::Drop, 3),
+            (Pattern::DelayInbound, 2),
+            (Pattern::IsolateReceiver, 3),
+        ],
+    ),
+    (350_000, &[(Pattern::SlowDisk, 3), (Pattern::SlowDisks, 2)]),
+    (300_000, &[(Pattern::Pause, 3), (Pattern::Resume, 4)]),
+    (200_000, &[(Pattern::StepDown, 2), (Pattern::Transfer, 2)]),
+    (100_000, &[(Pattern::ClockDrift, 2)]),
 ];
 
-/// Where members come and go, these are among the deeds of every round.
-const OF_MEMBERS: &[(Deed, u32)] = &[(Deed::Join, 5), (Deed::Leave, 4), (Deed::Replace, 2)];
+/// Used in every round when membership changes are enabled.
+const MEMBERSHIP_PATTERNS: &[(Pattern, u32)] =
+    &[(Pattern::AddMember, 5), (Pattern::RemoveMember, 4), (Pattern::ReplaceVoters, 2)];
 
-/// Where nodes that do not lead may answer, these are.
-const OF_READERS: &[(Deed, u32)] = &[(Deed::ReadAnywhere, 3)];
+/// Used in every round when followers may serve reads.
+const FOLLOWER_READ_PATTERNS: &[(Pattern, u32)] = &[(Pattern::ReadAnyNode, 3)];
 
-/// What is allowed by itself: everything but the loss of a disk, after which hardly anything is promised.
-const NOT_BY_ITSELF: &str = "wipe";
-/// Clients ask, whatever goes wrong; and whoever cuts a link may mend it.
-const ALWAYS: [&str; 4] = ["request", "requests", "read", "heal"];
-/// So many clients come at once, where they do.
-const RUSH: u16 = 70;
-/// With so few acts to choose from, every round uses all of them.
-const FEW_ACTS: usize = 8;
-/// So often it is drawn again if something is drawn that is not allowed.
-const DRAWS: usize = 8;
+/// The only action that is off by default, because few guarantees survive the loss of a disk.
+const OPT_IN_ACTION: &str = "wipe";
+/// Client requests and healing the network are allowed in every search.
+const ALWAYS_ALLOWED: [&str; 4] = ["request", "requests", "read", "heal"];
+/// Number of concurrent client writes in a burst.
+const BURST_SIZE: u16 = 70;
+/// If at most this many actions are allowed, every round uses all pattern groups.
+const SMALL_ACTION_SET: usize = 8;
+/// Attempts to draw a pattern that consists of allowed actions.
+const MAX_DRAWS: usize = 8;
 
-/// The deeds of one round.
+/// The weighted fault patterns of one search round.
 #[derive(Clone, Debug)]
-pub struct Deeds {
-    deeds: Vec<Deed>,
-    /// Ids of acts; empty if everything is allowed that usually is.
+pub struct FaultGenerator {
+    patterns: Vec<Pattern>,
+    /// IDs of the allowed actions. Empty means all but `OPT_IN_ACTION`.
     allowed: Vec<&'static str>,
 }
 
-impl Deeds {
-    pub fn draw(allowed: &[&'static str], members_change: bool, anybody_is_asked: bool, chance: &mut Pcg) -> Deeds {
-        let mut deeds = Vec::new();
-        let mut add = |kind: &[(Deed, u32)]| {
-            kind.iter().for_each(|&(deed, weight)| deeds.extend(std::iter::repeat_n(deed, weight as usize)));
+impl FaultGenerator {
+    pub fn new(allowed: &[&'static str], change_members: bool, follower_reads: bool, rng: &mut Pcg) -> FaultGenerator {
+        let mut patterns = Vec::new();
+        let mut add = |group: &[(Pattern, u32)]| {
+            group.iter().for_each(|&(pattern, weight)| patterns.extend(std::iter::repeat_n(pattern, weight as usize)));
         };
-        let chosen = allowed.iter().filter(|act| !ALWAYS.contains(act)).count();
-        let few = !allowed.is_empty() && chosen <= FEW_ACTS;
-        for (often, kind) in KINDS {
-            if chance.happens(*often) || few {
-                add(kind);
+        let chosen = allowed.iter().filter(|action| !ALWAYS_ALLOWED.contains(action)).count();
+        let use_all_groups = !allowed.is_empty() && chosen <= SMALL_ACTION_SET;
+        for (probability_ppm, group) in PATTERN_GROUPS {
+            if rng.bernoulli(*probability_ppm) || use_all_groups {
+                add(group);
             }
         }
-        if members_change {
-            add(OF_MEMBERS);
+        if change_members {
+            add(MEMBERSHIP_PATTERNS);
         }
-        if anybody_is_asked {
-            add(OF_READERS);
+        if follower_reads {
+            add(FOLLOWER_READ_PATTERNS);
         }
-        Deeds { deeds, allowed: allowed.to_vec() }
+        FaultGenerator { patterns, allowed: allowed.to_vec() }
     }
 
-    /// What is done before anything happens: where disks matter, they often take their time from the start.
-    pub fn first(&self, kernel: &Kernel, chance: &mut Pcg) -> Vec<Fault> {
-        let wanted = self.deeds.contains(&Deed::SlowDisks) && chance.happens(700_000);
-        self.permitted(if wanted { faults(Deed::SlowDisks, kernel, chance) } else { None })
+    /// Faults to inject at time zero. Rounds that use slow disks usually start with them.
+    pub fn initial_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
+        let slow_disks = self.patterns.contains(&Pattern::SlowDisks) && rng.bernoulli(700_000);
+        self.filter_allowed(if slow_disks { expand(Pattern::SlowDisks, kernel, rng) } else { None })
     }
 
-    /// What is done next: one act or a few at the same moment; none if what was drawn makes no sense now.
-    pub fn next(&self, kernel: &Kernel, chance: &mut Pcg) -> Vec<Fault> {
-        let draws = if self.allowed.is_empty() { 1 } else { DRAWS };
+    /// Draws the next faults to inject together. Empty if the drawn pattern does not apply to the current state.
+    pub fn next_faults(&self, kernel: &Kernel, rng: &mut Pcg) -> Vec<Fault> {
+        let draws = if self.allowed.is_empty() { 1 } else { MAX_DRAWS };
         let mut drawn = (0..draws).map(|_| {
-            let deed = self.deeds[chance.between(0, self.deeds.len() as u64 - 1) as usize];
-            self.permitted(faults(deed, kernel, chance))
+            let pattern = self.patterns[rng.between(0, self.patterns.len() as u64 - 1) as usize];
+            self.filter_allowed(expand(pattern, kernel, rng))
         });
         drawn.find(|faults| !faults.is_empty()).unwrap_or_default()
     }
 
-    fn permitted(&self, faults: Option<Vec<Fault>>) -> Vec<Fault> {
+    fn filter_allowed(&self, faults: Option<Vec<Fault>>) -> Vec<Fault> {
         faults.filter(|faults| faults.iter().all(|fault| self.allows(fault.id()))).unwrap_or_default()
     }
 
-    fn allows(&self, act: &str) -> bool {
+    fn allows(&self, action: &str) -> bool {
         match self.allowed.as_slice() {
-            [] => act != NOT_BY_ITSELF,
-            allowed => allowed.contains(&act) || ALWAYS.contains(&act),
+            [] => action != OPT_IN_ACTION,
+            allowed => allowed.contains(&action) || ALWAYS_ALLOWED.contains(&action),
         }
     }
 }
 
-/// `None` if there is nobody, or nothing, to do it to.
-fn faults(deed: Deed, kernel: &Kernel, chance: &mut Pcg) -> Option<Vec<Fault>> {
-    let up = |place: Place| kernel.statuses[kernel.census.slot(place)] == Status::Up;
-    let has = |status: Status| move |place: Place| kernel.statuses[kernel.census.slot(place)] == status;
-    let at = |place: Option<Place>| place.map(Who::At);
-    Some(match deed {
-        Deed::Campaign => vec![Fault::TimeOutNow(at(any(kernel, chance, up))?)],
-        Deed::Crash => vec![Fault::Crash(at(telling(kernel, chance))?)],
-        Deed::Restart => vec![Fault::Restart(at(any(kernel, chance, has(Status::Down)))?)],
-        Deed::Forget => {
-            let who = at(telling(kernel, chance))?;
-            vec![Fault::Crash(who), Fault::Restart(who)]
+/// Turns a pattern into concrete faults, or `None` if it has no suitable target.
+fn expand(pattern: Pattern, kernel: &Kernel, rng: &mut Pcg) -> Option<Vec<Fault>> {
+    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    let has_status =
+        |status: Status| move |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == status;
+    let to_target = |process: Option<ProcessId>| process.map(Target::Process);
+    Some(match pattern {
+        Pattern::Campaign => vec![Fault::TimeoutNow(to_target(pick_node(kernel, rng, is_up))?)],
+        Pattern::Crash => vec![Fault::Crash(to_target(pick_victim(kernel, rng))?)],
+        Pattern::Restart => vec![Fault::Restart(to_target(pick_node(kernel, rng, has_status(Status::Down)))?)],
+        Pattern::Reboot => {
+            let target = to_target(pick_victim(kernel, rng))?;
+            vec![Fault::Crash(target), Fault::Restart(target)]
         }
-        Deed::ComeBack => {
-            let who = at(telling(kernel, chance))?;
-            vec![Fault::Crash(who), Fault::Restart(who), Fault::TimeOutNow(who)]
+        Pattern::RebootAndCampaign => {
+            let target = to_target(pick_victim(kernel, rng))?;
+            vec![Fault::Crash(target), Fault::Restart(target), Fault::TimeoutNow(target)]
         }
-        Deed::Outage => {
-            let gone = side(kernel, chance);
-            gone.iter().flat_map(|&who| [Fault::Crash(who), Fault::Restart(who)]).collect()
+        Pattern::RebootMany => {
+            let victims = pick_subset(kernel, rng);
+            victims.iter().flat_map(|&target| [Fault::Crash(target), Fault::Restart(target)]).collect()
         }
-        Deed::Write => {
-            let word = Word::new(&format!("w{}", kernel.clients.count() + 1)).unwrap_or_default();
-            leading(kernel, chance).into_iter().map(|place| Fault::Request(word, Who::At(place))).collect()
+        Pattern::Write => {
+            let value = ShortText::new(&format!("w{}", kernel.clients.count() + 1)).unwrap_or_default();
+            pick_leaders(kernel, rng).into_iter().map(|process| Fault::Write(value, Target::Process(process))).collect()
         }
-        Deed::Rush => {
-            let who = at(leading(kernel, chance).pop())?;
-            let rush = Fault::Requests(RUSH, who);
-            if chance.happens(500_000) { after_mending(kernel, [Fault::Isolate(who), rush]) } else { vec![rush] }
+        Pattern::WriteBurst => {
+            let target = to_target(pick_leaders(kernel, rng).pop())?;
+            let burst = Fault::ConcurrentWrites(BURST_SIZE, target);
+            if rng.bernoulli(500_000) { heal_then(kernel, [Fault::Isolate(target), burst]) } else { vec![burst] }
         }
-        Deed::Read => leading(kernel, chance)
+        Pattern::Read => pick_leaders(kernel, rng)
             .into_iter()
-            .map(|place| Fault::Read(Word::new("x").unwrap_or_default(), Who::At(place)))
+            .map(|process| Fault::Read(ShortText::new("x").unwrap_or_default(), Target::Process(process)))
             .collect(),
-        Deed::ReadAnywhere => {
-            vec![Fault::Read(Word::new("x").unwrap_or_default(), at(any(kernel, chance, up))?)]
+        Pattern::ReadAnyNode => {
+            vec![Fault::Read(ShortText::new("x").unwrap_or_default(), to_target(pick_node(kernel, rng, is_up))?)]
         }
-        Deed::Divide => after_mending(kernel, [Fault::Partition(vec![Vec::new(), side(kernel, chance)])]),
-        Deed::Elect => {
-            let away = side(kernel, chance);
-            let who = any(kernel, chance, |place| up(place) && !away.contains(&Who::At(place)));
-            after_mending(kernel, [Fault::Partition(vec![Vec::new(), away]), Fault::TimeOutNow(at(who)?)])
+        Pattern::Partition => heal_then(kernel, [Fault::Partition(vec![Vec::new(), pick_subset(kernel, rng)])]),
+        Pattern::PartitionAndCampaign => {
+            let separated = pick_subset(kernel, rng);
+            let target =
+                pick_node(kernel, rng, |process| is_up(process) && !separated.contains(&Target::Process(process)));
+            heal_then(kernel, [Fault::Partition(vec![Vec::new(), separated]), Fault::TimeoutNow(to_target(target)?)])
         }
-        Deed::Succeed => {
-            let old = leading(kernel, chance).pop()?;
-            let others: Vec<Who> = kernel.census.nodes().filter(|&node| node != old).map(Who::At).collect();
-            let who = any(kernel, chance, |place| place != old)?;
-            let forget = others.into_iter().flat_map(|who| [Fault::Crash(who), Fault::Restart(who)]);
-            let alone = [Fault::Isolate(Who::At(old))];
-            after_mending(kernel, alone.into_iter().chain(forget).chain([Fault::TimeOutNow(Who::At(who))]))
+        Pattern::DeposeLeader => {
+            let old_leader = pick_leaders(kernel, rng).pop()?;
+            let others: Vec<Target> =
+                kernel.topology.nodes().filter(|&node| node != old_leader).map(Target::Process).collect();
+            let target = pick_node(kernel, rng, |process| process != old_leader)?;
+            let reboots = others.into_iter().flat_map(|target| [Fault::Crash(target), Fault::Restart(target)]);
+            let isolation = [Fault::Isolate(Target::Process(old_leader))];
+            heal_then(kernel, isolation.into_iter().chain(reboots).chain([Fault::TimeoutNow(Target::Process(target))]))
         }
-        Deed::CutOneWay => {
-            let from = any(kernel, chance, |_| true)?;
-            let to = process(kernel, chance).filter(|&to| to != from)?;
-            vec![Fault::Cut { from: Who::At(from), to: Who::At(to), both: false }]
+        Pattern::CutOneWay => {
+            let from = pick_node(kernel, rng, |_| true)?;
+            let to = pick_process(kernel, rng).filter(|&to| to != from)?;
+            vec![Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: false }]
         }
-        Deed::Heal => Some(after_mending(kernel, [])).filter(|mended| !mended.is_empty())?,
-        Deed::Late => {
-            let late = span(100 * MILLISECOND, 6, chance);
-            let which = under_way(kernel, chance)?;
-            match which {
-                // Now and then all of its kind from now on.
-                Which::Like { kind, from, to } if chance.happens(200_000) => {
-                    vec![Fault::Delay(Which::Every { kind, from, to }, late)]
+        Pattern::Heal => Some(heal_then(kernel, [])).filter(|healing| !healing.is_empty())?,
+        Pattern::Delay => {
+            let delay = random_duration(100 * MILLISECOND, 6, rng);
+            let selector = pick_in_flight(kernel, rng)?;
+            match selector {
+                // Sometimes delay all future messages of this kind on the link.
+                MessageSelector::Matching { kind, from, to } if rng.bernoulli(200_000) => {
+                    vec![Fault::Delay(MessageSelector::All { kind, from, to }, delay)]
                 }
-                which => vec![Fault::Delay(which, late)],
+                selector => vec![Fault::Delay(selector, delay)],
             }
         }
-        Deed::SlowWay => {
-            let to = at(telling(kernel, chance))?;
-            let late = span(100 * MILLISECOND, 5, chance);
-            vec![Fault::Delay(Which::Every { kind: None, from: None, to: Some(to) }, late)]
+        Pattern::DelayInbound => {
+            let to = to_target(pick_victim(kernel, rng))?;
+            let delay = random_duration(100 * MILLISECOND, 5, rng);
+            vec![Fault::Delay(MessageSelector::All { kind: None, from: None, to: Some(to) }, delay)]
         }
-        Deed::LastWord => {
-            let flying = kernel.flights.iter().filter(|flight| flight.state == FlightState::Flying);
-            let hearing: Vec<Place> = flying.map(|flight| flight.message.to).filter(|to| to.is_node()).collect();
-            // What a leader hears last is what it goes on by.
-            let leader = leading(kernel, chance).pop().filter(|leader| hearing.contains(leader));
-            let who = at(leader.filter(|_| chance.happens(500_000)).or_else(|| one_of(&hearing, chance)))?;
-            let delay =
-                Fault::Delay(Which::Like { kind: None, from: None, to: Some(who) }, span(100 * MILLISECOND, 5, chance));
-            let is_late = chance.happens(500_000);
-            is_late.then_some(delay).into_iter().chain([Fault::Isolate(who)]).collect()
+        Pattern::IsolateReceiver => {
+            let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+            let receivers: Vec<ProcessId> =
+                in_flight.map(|flight| flight.message.to).filter(|to| to.is_node()).collect();
+            // Prefer the leader, which keeps acting on the last messages that it received.
+            let leader = pick_leaders(kernel, rng).pop().filter(|leader| receivers.contains(leader));
+            let target = to_target(leader.filter(|_| rng.bernoulli(500_000)).or_else(|| pick(&receivers, rng)))?;
+            let delay = Fault::Delay(
+                MessageSelector::Matching { kind: None, from: None, to: Some(target) },
+                random_duration(100 * MILLISECOND, 5, rng),
+            );
+            let is_delayed = rng.bernoulli(500_000);
+            is_delayed.then_some(delay).into_iter().chain([Fault::Isolate(target)]).collect()
         }
-        Deed::Twice => vec![Fault::Duplicate(under_way(kernel, chance)?)],
-        Deed::Lose => vec![Fault::Drop(under_way(kernel, chance)?)],
-        Deed::SlowDisk => {
-            let who = process(kernel, chance)?;
-            let is_slow = kernel.bodies[kernel.census.slot(who)].disk.time.is_some();
-            let time = (!is_slow).then(|| span(10 * MILLISECOND, 5, chance)).map(|time| (time, time));
-            vec![Fault::SlowDisk(Who::At(who), OwnDisk { time, ..OwnDisk::default() })]
+        Pattern::Duplicate => vec![Fault::Duplicate(pick_in_flight(kernel, rng)?)],
+        Pattern::Drop => vec![Fault::Drop(pick_in_flight(kernel, rng)?)],
+        Pattern::SlowDisk => {
+            let target = pick_process(kernel, rng)?;
+            let is_slow = kernel.runtimes[kernel.topology.slot(target)].disk.latency.is_some();
+            let time = (!is_slow).then(|| random_duration(10 * MILLISECOND, 5, rng)).map(|time| (time, time));
+            vec![Fault::SlowDisk(Target::Process(target), DiskConfig { latency: time, ..DiskConfig::default() })]
         }
-        Deed::SlowDisks => {
-            let is_slow = kernel.bodies.iter().any(|body| body.disk.time.is_some());
-            let time = (!is_slow).then(|| span(10 * MILLISECOND, 4, chance)).map(|time| (time, time));
-            let all = (0..kernel.census.processes()).map(|slot| Who::At(kernel.census.place(slot)));
-            all.map(|who| Fault::SlowDisk(who, OwnDisk { time, ..OwnDisk::default() })).collect()
+        Pattern::SlowDisks => {
+            let is_slow = kernel.runtimes.iter().any(|body| body.disk.latency.is_some());
+            let time = (!is_slow).then(|| random_duration(10 * MILLISECOND, 4, rng)).map(|time| (time, time));
+            let targets =
+                (0..kernel.topology.process_count()).map(|slot| Target::Process(kernel.topology.process_at(slot)));
+            targets
+                .map(|target| Fault::SlowDisk(target, DiskConfig { latency: time, ..DiskConfig::default() }))
+                .collect()
         }
-        Deed::Pause => {
-            let who = at(telling(kernel, chance))?;
-            // What has been sent to it by now is then the first that it reads when it wakes.
-            let alone = chance.happens(400_000).then_some(Fault::Isolate(who));
-            [Fault::Pause(who)].into_iter().chain(alone).collect()
+        Pattern::Pause => {
+            let target = to_target(pick_victim(kernel, rng))?;
+            // If isolated, the process sees only old messages when it resumes.
+            let isolation = rng.bernoulli(400_000).then_some(Fault::Isolate(target));
+            [Fault::Pause(target)].into_iter().chain(isolation).collect()
         }
-        Deed::Resume => {
-            let waking = if chance.happens(500_000) { Waking::InboxFirst } else { Waking::TimersFirst };
-            let who = at(any(kernel, chance, has(Status::Paused)))?;
-            // What it believes tells by what it answers at once.
-            let read = chance.happens(500_000).then(|| Fault::Read(Word::new("x").unwrap_or_default(), who));
-            [Fault::Resume(who, waking)].into_iter().chain(read).collect()
+        Pattern::Resume => {
+            let wake_order = if rng.bernoulli(500_000) { ResumeOrder::InboxFirst } else { ResumeOrder::TimersFirst };
+            let target = to_target(pick_node(kernel, rng, has_status(Status::Paused)))?;
+            // An immediate read exposes stale state.
+            let read = rng.bernoulli(500_000).then(|| Fault::Read(ShortText::new("x").unwrap_or_default(), target));
+            [Fault::Resume(target, wake_order)].into_iter().chain(read).collect()
         }
-        Deed::Resign => vec![Fault::Resign(at(leading(kernel, chance).pop())?)],
-        Deed::HandOver => {
-            vec![Fault::Transfer { from: at(leading(kernel, chance).pop())?, to: at(any(kernel, chance, up)) }]
+        Pattern::StepDown => vec![Fault::Resign(to_target(pick_leaders(kernel, rng).pop())?)],
+        Pattern::Transfer => {
+            vec![Fault::Transfer {
+                from: to_target(pick_leaders(kernel, rng).pop())?,
+                to: to_target(pick_node(kernel, rng, is_up)),
+            }]
         }
-        Deed::Join => {
-            let who = at(any(kernel, chance, |place| !kernel.members.may_vote(place)))?;
-            let by = at(one_of(&leading(kernel, chance), chance))?;
-            vec![Fault::Member(if chance.happens(800_000) { Step::Add } else { Step::Learn }, who, by)]
+        Pattern::AddMember => {
+            let target = to_target(pick_node(kernel, rng, |process| !kernel.members.may_vote(process)))?;
+            let via = to_target(pick(&pick_leaders(kernel, rng), rng))?;
+            vec![Fault::ChangeMember(
+                if rng.bernoulli(800_000) { MembershipChange::Add } else { MembershipChange::AddLearner },
+                target,
+                via,
+            )]
         }
-        Deed::Leave => {
-            let votes = |place: Place| kernel.members.may_vote(place);
-            let telling = telling(kernel, chance).filter(|&place| votes(place));
-            let who = at(telling.or_else(|| any(kernel, chance, votes)))?;
-            vec![Fault::Member(Step::Remove, who, at(one_of(&leading(kernel, chance), chance))?)]
+        Pattern::RemoveMember => {
+            let is_voter = |process: ProcessId| kernel.members.may_vote(process);
+            let victim = pick_victim(kernel, rng).filter(|&process| is_voter(process));
+            let target = to_target(victim.or_else(|| pick_node(kernel, rng, is_voter)))?;
+            vec![Fault::ChangeMember(
+                MembershipChange::Remove,
+                target,
+                to_target(pick(&pick_leaders(kernel, rng), rng))?,
+            )]
         }
-        Deed::Replace => {
-            let nodes = side(kernel, chance).into_iter().filter_map(|who| kernel.resolve(who)).collect();
-            vec![Fault::Voters(Step::Replace, nodes, at(one_of(&leading(kernel, chance), chance))?)]
+        Pattern::ReplaceVoters => {
+            let nodes = pick_subset(kernel, rng).into_iter().filter_map(|target| kernel.resolve(target)).collect();
+            vec![Fault::SetVoters(MembershipChange::Replace, nodes, to_target(pick(&pick_leaders(kernel, rng), rng))?)]
         }
-        Deed::Drift => {
-            let rate = if chance.happens(500_000) { 200_000 } else { -200_000 };
-            vec![Fault::Drift(at(any(kernel, chance, |_| true))?, rate)]
+        Pattern::ClockDrift => {
+            let rate = if rng.bernoulli(500_000) { 200_000 } else { -200_000 };
+            vec![Fault::Drift(to_target(pick_node(kernel, rng, |_| true))?, rate)]
         }
     })
 }
 
-/// These, in a network that is whole again.
-fn after_mending(kernel: &Kernel, acts: impl IntoIterator<Item = Fault>) -> Vec<Fault> {
-    let is_whole = kernel.network.cuts == 0 && kernel.drops.is_empty() && kernel.delays.is_empty();
-    (!is_whole).then_some(Fault::Heal).into_iter().chain(acts).collect()
+/// Prepends a heal to `actions` if the network has faults.
+fn heal_then(kernel: &Kernel, actions: impl IntoIterator<Item = Fault>) -> Vec<Fault> {
+    let is_healthy = kernel.network.cut_count == 0 && kernel.drop_filters.is_empty() && kernel.delay_filters.is_empty();
+    (!is_healthy).then_some(Fault::Heal).into_iter().chain(actions).collect()
 }
 
-/// A time of this length or longer, up to two to that power times: short ones as often as long ones.
-pub fn span(least: Micros, doublings: u64, chance: &mut Pcg) -> Micros {
-    let about = least << chance.between(0, doublings);
-    let exact = chance.between(about, 2 * about);
-    // As people would write it.
-    exact / MILLISECOND * MILLISECOND
+/// Draws a roughly log-uniform duration between `min` and `min << (doublings + 1)`.
+pub fn random_duration(min: Micros, doublings: u64, rng: &mut Pcg) -> Micros {
+    let scale = min << rng.between(0, doublings);
+    let duration = rng.between(scale, 2 * scale);
+    // Whole milliseconds keep the script readable.
+    duration / MILLISECOND * MILLISECOND
 }

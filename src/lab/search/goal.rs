@@ -1,120 +1,121 @@
-//! What a run is searched for, and whether it has happened.
+//! Search goals, and the monitor that detects when a run reaches one.
 
-use crate::scenarios::cue::Cue;
-use crate::sim::clients::{Asked, Outcome as ClientOutcome};
+use crate::scenarios::cue::Condition;
+use crate::sim::clients::{ClientRequest, RequestOutcome as ClientOutcome};
 use crate::sim::kernel::Kernel;
-use crate::sim::linearizability::judge;
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::measures::{Status, Tenure};
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::property::Verdict;
-use crate::sim::reign::Reign;
+use crate::sim::reign::Term;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::Outcome;
+use crate::sim::store::WriteOutcome;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
-    /// What a script can wait for.
-    Cue(Cue),
-    /// A promise breaks while it is made.
-    BrokenPromise,
-    /// A write is gone that a client was told is written.
+    /// A script condition holds.
+    Condition(Condition),
+    /// An invariant is violated while its assumptions hold.
+    Violation,
+    /// An acknowledged write is lost.
     LostWrite,
-    /// A read is answered as no order of what clients did allows.
+    /// A read violates linearizability.
     StaleRead,
-    /// The store has taken a write of each of two leaders since both lead.
+    /// The store accepts writes from two leaders while their tenures overlap.
     TwoWriters,
-    /// Nobody leads for so long, though a majority runs and nothing is cut or dropped.
+    /// There is no leader for this long, although a majority is running and no links are cut or dropping messages.
     LeaderlessFor(Micros),
-    /// Votes are split in so many reigns.
+    /// This many terms have a split vote.
     SplitVotes(u32),
 }
 
 impl Goal {
-    /// Whether leaders have to be at work for it to happen.
-    pub fn needs_work(self) -> bool {
-        matches!(self, Goal::TwoWriters | Goal::Cue(Cue::AtWork(_)))
+    /// Whether the goal requires leaders to write to the store.
+    pub fn needs_workload(self) -> bool {
+        matches!(self, Goal::TwoWriters | Goal::Condition(Condition::Working(_)))
     }
 }
 
-/// Looks at a run as it goes on.
+/// Checks a run against a goal after each step.
 #[derive(Clone, Debug)]
-pub struct Lookout {
+pub struct GoalMonitor {
     goal: Goal,
     last_change: Micros,
-    /// Since when nobody leads, though somebody should.
+    /// Since when there has been no leader although an election was possible.
     leaderless_since: Option<Micros>,
-    /// The last reign in which votes were split, and how many there were.
-    split: (Option<Reign>, u32),
-    /// How many reads were answered when they were last judged.
-    reads: usize,
+    /// The last term with a split vote, and the number of such terms.
+    split_votes: (Option<Term>, u32),
+    /// Number of answered reads at the last linearizability check.
+    answered_reads: usize,
 }
 
-impl Lookout {
-    pub fn new(goal: Goal) -> Lookout {
-        Lookout { goal, last_change: 0, leaderless_since: None, split: (None, 0), reads: 0 }
+impl GoalMonitor {
+    pub fn new(goal: Goal) -> GoalMonitor {
+        GoalMonitor { goal, last_change: 0, leaderless_since: None, split_votes: (None, 0), answered_reads: 0 }
     }
 
-    /// To be told of everything done. True if what is looked for is the case.
-    pub fn sees(&mut self, simulation: &dyn Simulation, touched: &Touched) -> bool {
+    /// Returns true if the goal is reached. Call this after every step.
+    pub fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
         let kernel = simulation.kernel();
         match self.goal {
-            Goal::BrokenPromise => touched.promises && breaks_a_promise(simulation),
-            Goal::LostWrite => touched.changes && kernel.clients.tally().lost > 0,
+            Goal::Violation => changes.verdicts && has_violation(simulation),
+            Goal::LostWrite => changes.leadership && kernel.clients.write_counts().lost > 0,
             Goal::StaleRead => {
-                let is_answered = |asked: &Asked| matches!(asked.outcome, ClientOutcome::Read { .. });
-                let reads = kernel.clients.all().filter(|(_, asked)| is_answered(asked)).count();
-                std::mem::replace(&mut self.reads, reads) < reads && !judge(&kernel.clients).stale.is_empty()
+                let is_answered = |request: &ClientRequest| matches!(request.outcome, ClientOutcome::Read { .. });
+                let reads = kernel.clients.all().filter(|(_, request)| is_answered(request)).count();
+                std::mem::replace(&mut self.answered_reads, reads) < reads
+                    && !check_linearizability(&kernel.clients).stale_reads.is_empty()
             }
-            Goal::TwoWriters => kernel.measures.several_lead() && two_write(kernel),
-            Goal::Cue(Cue::Quiet(span)) => {
-                let was_quiet = kernel.now - self.last_change >= span;
-                if touched.changes {
+            Goal::TwoWriters => kernel.metrics.has_multiple_leaders() && has_two_writers(kernel),
+            Goal::Condition(Condition::Quiet(duration)) => {
+                let was_quiet = kernel.now - self.last_change >= duration;
+                if changes.leadership {
                     self.last_change = kernel.now;
                 }
                 was_quiet
             }
-            Goal::Cue(cue) => cue.is_true(simulation, 0),
-            Goal::LeaderlessFor(span) => {
-                let lasted = self.leaderless_since.is_some_and(|since| kernel.now - since >= span);
-                let is_leaderless = Cue::Leaderless.is_true(simulation, 0) && could_elect(kernel);
+            Goal::Condition(condition) => condition.holds(simulation, 0),
+            Goal::LeaderlessFor(duration) => {
+                let lasted = self.leaderless_since.is_some_and(|since| kernel.now - since >= duration);
+                let is_leaderless = Condition::Leaderless.holds(simulation, 0) && could_elect(kernel);
                 self.leaderless_since = is_leaderless.then(|| self.leaderless_since.unwrap_or(kernel.now));
                 lasted
             }
-            Goal::SplitVotes(times) => {
-                if Cue::SplitVote.is_true(simulation, 0) {
-                    let reign = kernel.standings.iter().map(|standing| standing.reign).max().flatten();
-                    if self.split.1 == 0 || self.split.0 != reign {
-                        self.split = (reign, self.split.1 + 1);
+            Goal::SplitVotes(count) => {
+                if Condition::SplitVote.holds(simulation, 0) {
+                    let term = kernel.role_states.iter().map(|role_state| role_state.term).max().flatten();
+                    if self.split_votes.1 == 0 || self.split_votes.0 != term {
+                        self.split_votes = (term, self.split_votes.1 + 1);
                     }
                 }
-                self.split.1 >= times
+                self.split_votes.1 >= count
             }
         }
     }
 }
 
-/// What was not promised at the time is no broken promise.
-fn breaks_a_promise(simulation: &dyn Simulation) -> bool {
-    simulation.properties().iter().any(|property| matches!(property.verdict, Verdict::Broken(_)))
+/// Ignores violations that occurred while the invariant's assumptions did not hold.
+fn has_violation(simulation: &dyn Simulation) -> bool {
+    simulation.invariants().iter().any(|status| matches!(status.verdict, Verdict::Violated(_)))
 }
 
 fn could_elect(kernel: &Kernel) -> bool {
-    let is_up = |&node: &Place| kernel.statuses[kernel.census.slot(node)] == Status::Up;
-    kernel.members.is_majority(kernel.census.nodes().filter(is_up).collect())
-        && kernel.network.cuts == 0
-        && kernel.drops.is_empty()
+    let is_up = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == Status::Up;
+    kernel.members.is_majority(kernel.topology.nodes().filter(is_up).collect())
+        && kernel.network.cut_count == 0
+        && kernel.drop_filters.is_empty()
 }
 
-fn two_write(kernel: &Kernel) -> bool {
-    let now: Vec<&Tenure> = kernel.measures.tenures.iter().filter(|tenure| tenure.until.is_none()).collect();
+fn has_two_writers(kernel: &Kernel) -> bool {
+    let open_tenures: Vec<&Tenure> = kernel.metrics.tenures.iter().filter(|tenure| tenure.until.is_none()).collect();
     let wrote = |tenure: &Tenure, since: Micros| {
-        let rows = kernel.store.rows.iter().rev().take_while(|row| row.at >= since);
-        rows.filter(|row| row.outcome != Outcome::Refused).any(|row| row.writer == tenure.place)
+        let rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= since);
+        rows.filter(|row| row.outcome != WriteOutcome::Rejected).any(|row| row.writer == tenure.process)
     };
-    now.iter().enumerate().any(|(index, one)| {
-        now[..index].iter().any(|other| {
+    open_tenures.iter().enumerate().any(|(index, one)| {
+        open_tenures[..index].iter().any(|other| {
             let since = one.from.max(other.from);
             wrote(one, since) && wrote(other, since)
         })

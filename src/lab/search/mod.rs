@@ -1,11 +1,7 @@
-//! Finding a run in which something happens.
+//! Randomized search for a run that reaches a goal, such as an invariant violation, and minimization of that
+//! counterexample.
 //!
-//! [`goal`] says what is looked for, [`walk`] is a run on its way, [`deeds`] are the faults that are tried at telling moments, and
-//! [`whom`] says to which nodes. [`round`] searches: it returns again and again to states that it has not met before ([`state`]),
-//! and goes on from there. [`shorten`] makes what was found short, and [`odds`] tells until when it could have gone well.
-//!
-//! A round draws everything from its number and the seed: whoever searches with the same ones, on one core or on twenty, finds
-//! the same run.
+//! Each round depends only on the seed and the round number, so a search finds the same run on any number of cores.
 
 pub mod deeds;
 pub mod goal;

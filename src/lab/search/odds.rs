@@ -1,62 +1,62 @@
-//! Until when a run that was found could still have gone well: from many of its moments it goes on with other chances, and
-//! nothing more befalls it.
+//! Finds the point of no return in a counterexample by continuing it from many points with new seeds and no more
+//! faults.
 
 use super::goal::Goal;
-use super::walk::Walk;
-use crate::playback::director::Director;
+use super::walk::MonitoredRun;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Trigger;
 use crate::sim::time::{Micros, SECOND};
 
-/// So many futures are tried from each moment.
-pub const FUTURES: u32 = 16;
-/// So many moments are tried, besides those at which something befalls the cluster.
-const MOMENTS: u64 = 24;
-/// So long after the run's own end it may still happen.
-const LATER: Micros = 3 * SECOND;
+/// Number of continuations simulated from each point.
+pub const ROLLOUTS: u32 = 16;
+/// Number of evenly spaced points, in addition to those around each fault.
+const SAMPLE_TIMES: u64 = 24;
+/// How long a rollout continues past the end of the original run.
+const GRACE: Micros = 3 * SECOND;
 
-/// In how many of [`FUTURES`] it happens nonetheless if the cluster is left alone from this moment on.
+/// How many of the `ROLLOUTS` from time `at` reach the goal without further faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Odds {
+pub struct Likelihood {
     pub at: Micros,
-    pub happens: u32,
+    pub hits: u32,
 }
 
-/// The odds of the run from its start up to the moment at which it happens.
-pub fn odds(scenario: &Scenario, goal: Goal, end: Micros) -> Vec<Odds> {
-    let Ok(mut walk) = Walk::begin(scenario, goal) else { return Vec::new() };
-    let alone = Director::new(&Recording::new(Scenario { script: Vec::new(), ..scenario.clone() }));
-    let mut moments: Vec<Micros> = (0..MOMENTS).map(|part| end * part / MOMENTS).collect();
+/// Estimates the likelihood of reaching `goal` at points from the start of the run to `end`.
+pub fn estimate_likelihoods(scenario: &Scenario, goal: Goal, end: Micros) -> Vec<Likelihood> {
+    let Ok(mut run) = MonitoredRun::new(scenario, goal) else { return Vec::new() };
+    let unscripted = Scheduler::new(&Recording::new(Scenario { script: Vec::new(), ..scenario.clone() }));
+    let mut times: Vec<Micros> = (0..SAMPLE_TIMES).map(|index| end * index / SAMPLE_TIMES).collect();
     for entry in &scenario.script {
         if let Trigger::At(at, _) = entry.trigger {
-            moments.extend([at.saturating_sub(1), at]);
+            times.extend([at.saturating_sub(1), at]);
         }
     }
-    moments.push(end);
-    moments.retain(|&at| at <= end);
-    moments.sort_unstable();
-    moments.dedup();
-    let mut found = Vec::new();
-    for at in moments {
-        walk.run_until(at);
-        let happens = match walk.found {
-            Some(_) => FUTURES,
-            None => {
-                (1..=FUTURES).filter(|&seed| happens(walk.left_to(&alone, seed.into()), end + LATER)).count() as u32
-            }
+    times.push(end);
+    times.retain(|&at| at <= end);
+    times.sort_unstable();
+    times.dedup();
+    let mut likelihoods = Vec::new();
+    for at in times {
+        run.run_until(at);
+        let hits = match run.reached_at {
+            Some(_) => ROLLOUTS,
+            None => (1..=ROLLOUTS)
+                .filter(|&seed| reaches_goal(run.fork_with(&unscripted, seed.into()), end + GRACE))
+                .count() as u32,
         };
-        found.push(Odds { at, happens });
+        likelihoods.push(Likelihood { at, hits });
     }
-    found
+    likelihoods
 }
 
-fn happens(mut future: Walk, until: Micros) -> bool {
-    future.run_until(until);
-    future.found.is_some()
+fn reaches_goal(mut rollout: MonitoredRun, until: Micros) -> bool {
+    rollout.run_until(until);
+    rollout.reached_at.is_some()
 }
 
-/// The last moment from which it could still have gone well; `None` if there was none.
-pub fn turning_point(odds: &[Odds]) -> Option<Micros> {
-    odds.iter().rfind(|odds| odds.happens < FUTURES).map(|odds| odds.at)
+/// The last time at which some rollout avoided the goal, if any did.
+pub fn turning_point(likelihoods: &[Likelihood]) -> Option<Micros> {
+    likelihoods.iter().rfind(|likelihood| likelihood.hits < ROLLOUTS).map(|likelihood| likelihood.at)
 }

@@ -1,143 +1,159 @@
-//! Makes a run that was found short: faults, nodes and time go as long as it still happens.
+//! Minimizes a counterexample by removing faults, nodes and time while it still reaches the goal.
 
-use super::deeds::span;
+use super::deeds::random_duration;
 use super::goal::Goal;
-use super::round::{Search, patience};
-use super::walk::Walk;
+use super::round::{Search, luby};
+use super::walk::MonitoredRun;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::{Entry, Trigger};
-use crate::sim::acts::Slot;
-use crate::sim::fault::{Fault, Which, Who};
-use crate::sim::place::Place;
+use crate::sim::acts::FieldRef;
+use crate::sim::fault::{Fault, MessageSelector, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::rng::Pcg;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 
-/// So many other chances, times and targets are tried before all that is left counts as needed.
-const VARIATIONS: usize = 1_500;
-/// So many entries are long for a story.
-pub(super) const LONG: usize = 6;
-/// With fewer nodes a cluster is none that anybody runs.
-const FEWEST_NODES: u8 = 3;
-/// Whom a fault may be aimed at in place of a node.
-const ROLES: [Who; 4] = [Who::Leader, Who::OldLeader, Who::Candidate, Who::Follower];
-/// So many times at most it looks for a shorter one, and each time goes on from so many states.
-const TURNS: u64 = 200;
-const TRIES: u64 = 3_000;
-/// It looks in vain once for each entry that is left, up to so many: of fewer acts there are fewer runs.
-const IN_VAIN: usize = 6;
-/// And as often as comes to so many steps of simulation for each of them: where little happens, looking is quick.
-const STEPS_IN_VAIN: u64 = 200_000;
-/// So many times as many states at most, where many entries are left.
-const MOST_PATIENT: u64 = 4;
-/// With so few entries it is short enough.
-const FEW: usize = 1;
-/// Steps of simulation that are spent on one run, all tries together.
-const STEPS: u64 = 25_000_000;
-/// So long after the last fault it may take at most, beyond what it took.
+/// Variations of seed, timing and targets to try before concluding that every remaining entry is needed.
+const MAX_MUTATIONS: usize = 1_500;
+/// A counterexample with more entries than this gets extra effort.
+pub(super) const LONG_SCRIPT: usize = 6;
+/// Smaller clusters are not realistic.
+const MIN_NODES: u8 = 3;
+/// Roles that a mutation may target instead of a specific node.
+const ROLE_TARGETS: [Target; 4] = [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower];
+/// Limit on the searches for a shorter counterexample.
+const MAX_ATTEMPTS: u64 = 200;
+const BASE_EXPANSIONS: u64 = 3_000;
+/// Caps the effort, which is one failed search per remaining entry, because fewer entries allow fewer runs.
+const MAX_EFFORT: usize = 6;
+/// Steps to simulate per unit of effort before giving up, so that cheap scenarios get more searches.
+const STEPS_PER_EFFORT: u64 = 200_000;
+/// Caps the multiplier of `BASE_EXPANSIONS` for long counterexamples.
+const MAX_LUBY_FACTOR: u64 = 4;
+/// A counterexample this short is not minimized further.
+const MINIMAL_ENTRIES: usize = 1;
+/// Limit on the steps that one `Minimizer` simulates across all candidates.
+const STEP_BUDGET: u64 = 25_000_000;
+/// How much longer than the current best a candidate may take to reach the goal after its last fault.
 const GRACE: Micros = SECOND;
-/// Times are rounded to one of these, if it happens then too.
-const ROUND: [Micros; 7] = [1_000, 500, 100, 50, 10, 5, 1];
+/// Units to round entry times to, coarsest first.
+const ROUNDING_UNITS_MS: [Micros; 7] = [1_000, 500, 100, 50, 10, 5, 1];
 
-/// When it happens in this run, if it does by then.
-pub fn reaches(scenario: &Scenario, goal: Goal, until: Micros) -> Option<Micros> {
-    let mut walk = Walk::begin(scenario, goal).ok()?;
-    walk.run_until(until);
-    walk.found
+/// The time at which `scenario` reaches `goal`, if it does by `until`.
+pub fn time_to_goal(scenario: &Scenario, goal: Goal, until: Micros) -> Option<Micros> {
+    let mut run = MonitoredRun::new(scenario, goal).ok()?;
+    run.run_until(until);
+    run.reached_at
 }
 
 impl Search {
-    /// The shortest run like the one that was found, and when it happens in it. The scenario's own script stays as it is.
-    pub fn shorten(&self, found: Scenario) -> (Scenario, Micros) {
-        let length = |work: &Shortening| (work.best.script.len(), work.end);
-        let mut best = Shortening::begin(found, self.kept(), self.goal(), 0);
+    /// Returns the shortest counterexample found and the time at which it reaches the goal. The original script is
+    /// preserved.
+    pub fn minimize(&self, counterexample: Scenario) -> (Scenario, Micros) {
+        let cost = |minimizer: &Minimizer| (minimizer.scenario.script.len(), minimizer.end);
+        let mut best = Minimizer::new(counterexample, self.fixed_entries(), self.goal(), 0);
         best.finish();
-        let (mut in_vain, mut steps) = (0, 0);
-        for turn in 0..TURNS {
-            let few = best.own().min(IN_VAIN);
-            // The longer it is, the likelier there is a shorter one.
-            let is_enough = in_vain >= few.max(best.own() * best.own() / 3) && steps >= STEPS_IN_VAIN * few as u64;
-            if is_enough || best.own() <= FEW {
+        let (mut failures, mut steps) = (0, 0);
+        for attempt in 0..MAX_ATTEMPTS {
+            let effort = best.generated_len().min(MAX_EFFORT);
+            // A longer counterexample is more likely to have a shorter equivalent.
+            let should_stop = failures >= effort.max(best.generated_len() * best.generated_len() / 3)
+                && steps >= STEPS_PER_EFFORT * effort as u64;
+            if should_stop || best.generated_len() <= MINIMAL_ENTRIES {
                 break;
             }
-            in_vain += 1;
-            let tries = if best.own() > LONG { TRIES * patience(turn + 1).min(MOST_PATIENT) } else { TRIES };
-            let Some(next) = self.shorter(&best.best, turn).look(turn, tries, &mut steps, &|| true) else { continue };
-            let mut next = Shortening::begin(next, self.kept(), self.goal(), turn);
+            failures += 1;
+            let expansions = if best.generated_len() > LONG_SCRIPT {
+                BASE_EXPANSIONS * luby(attempt + 1).min(MAX_LUBY_FACTOR)
+            } else {
+                BASE_EXPANSIONS
+            };
+            let Some(next) = self.narrowed(&best.scenario, attempt).explore(attempt, expansions, &mut steps, &|| true)
+            else {
+                continue;
+            };
+            let mut next = Minimizer::new(next, self.fixed_entries(), self.goal(), attempt);
             steps += next.steps;
-            // The rest takes long, and is for what is shorter already.
-            if next.own() >= best.own() {
+            // The remaining passes are slow, so only run them on a candidate that is already shorter.
+            if next.generated_len() >= best.generated_len() {
                 continue;
             }
             next.finish();
-            if length(&next) < length(&best) {
-                (best, in_vain, steps) = (next, 0, 0);
+            if cost(&next) < cost(&best) {
+                (best, failures, steps) = (next, 0, 0);
             }
         }
-        (best.best, best.end)
+        (best.scenario, best.end)
     }
 }
 
-struct Shortening {
+struct Minimizer {
     goal: Goal,
-    kept: usize,
-    chance: Pcg,
+    fixed_entries: usize,
+    rng: Pcg,
     steps: u64,
-    best: Scenario,
-    /// When it happens in the best.
+    scenario: Scenario,
+    /// When `scenario` reaches the goal.
     end: Micros,
 }
 
-impl Shortening {
-    /// Drops what is quickly seen to have no part in it.
-    fn begin(found: Scenario, kept: usize, goal: Goal, turn: u64) -> Shortening {
-        let end = last(&found) + 20 * SECOND;
-        let mut work = Shortening { goal, kept, chance: Pcg::new(found.seed, 7 + turn), steps: 0, end, best: found };
-        let as_it_is = work.best.clone();
-        work.holds(as_it_is);
-        work.drop_many();
-        work
+impl Minimizer {
+    /// Starts minimizing with the fast pass, which removes chunks of entries.
+    fn new(counterexample: Scenario, fixed_entries: usize, goal: Goal, attempt: u64) -> Minimizer {
+        let end = last_entry_time(&counterexample) + 20 * SECOND;
+        let mut minimizer = Minimizer {
+            goal,
+            fixed_entries,
+            rng: Pcg::new(counterexample.seed, 7 + attempt),
+            steps: 0,
+            end,
+            scenario: counterexample,
+        };
+        let original = minimizer.scenario.clone();
+        minimizer.try_accept(original);
+        minimizer.remove_chunks();
+        minimizer
     }
 
-    /// Drops all else that may go.
+    /// Runs the slow passes, which remove nodes and single entries and simplify the timing.
     fn finish(&mut self) {
-        // Whatever is tried from now on takes less time.
-        self.hasten();
-        while self.drop_a_node() || self.drop_one() {}
-        self.hasten();
+        // Compressing time first makes every later candidate cheaper to simulate.
+        self.compress_time();
+        while self.remove_node() || self.remove_entry() {}
+        self.compress_time();
         self.round_times();
     }
 
-    /// Takes the candidate up if it still happens in it.
-    fn holds(&mut self, mut candidate: Scenario) -> bool {
-        if self.steps > STEPS {
+    /// Adopts `candidate` if it still reaches the goal.
+    fn try_accept(&mut self, mut candidate: Scenario) -> bool {
+        if self.steps > STEP_BUDGET {
             return false;
         }
-        let Ok(mut walk) = Walk::begin(&candidate, self.goal) else { return false };
-        let wait = self.end.saturating_sub(last(&self.best)) + GRACE;
-        walk.run_until(last(&candidate) + wait);
-        self.steps += walk.simulation.kernel().steps + 20;
-        let Some(end) = walk.found else { return false };
-        // What comes afterwards has no part in it.
-        let own = candidate.script.split_off(self.kept);
-        candidate.script.extend(own.into_iter().filter(|entry| at(entry) <= end));
-        (self.best, self.end) = (candidate, end);
+        let Ok(mut run) = MonitoredRun::new(&candidate, self.goal) else { return false };
+        let wait = self.end.saturating_sub(last_entry_time(&self.scenario)) + GRACE;
+        run.run_until(last_entry_time(&candidate) + wait);
+        self.steps += run.simulation.kernel().steps + 20;
+        let Some(end) = run.reached_at else { return false };
+        // Entries after the goal is reached are irrelevant.
+        let generated = candidate.script.split_off(self.fixed_entries);
+        candidate.script.extend(generated.into_iter().filter(|entry| entry_time(entry) <= end));
+        (self.scenario, self.end) = (candidate, end);
         true
     }
 
-    fn own(&self) -> usize {
-        self.best.script.len() - self.kept
+    fn generated_len(&self) -> usize {
+        self.scenario.script.len() - self.fixed_entries
     }
 
-    /// Half of the entries at once, then a quarter, and so on.
-    fn drop_many(&mut self) {
-        let mut size = self.own() / 2;
+    /// Delta debugging: tries removing halves of the script, then quarters, and so on.
+    fn remove_chunks(&mut self) {
+        let mut size = self.generated_len() / 2;
         while size > 0 {
-            let mut first = self.kept;
-            while first < self.best.script.len() {
-                let mut fewer = self.best.clone();
-                let end = (first + size).min(fewer.script.len());
-                fewer.script.drain(first..end);
-                if !self.holds(fewer) {
+            let mut first = self.fixed_entries;
+            while first < self.scenario.script.len() {
+                let mut candidate = self.scenario.clone();
+                let end = (first + size).min(candidate.script.len());
+                candidate.script.drain(first..end);
+                if !self.try_accept(candidate) {
                     first += size;
                 }
             }
@@ -145,18 +161,18 @@ impl Shortening {
         }
     }
 
-    /// One entry less, with other chances and at other times if need be.
-    fn drop_one(&mut self) -> bool {
-        // A long one hangs by more threads: it is worth more tries.
-        let own = self.own().max(1);
-        for variation in 0..VARIATIONS * (1 + own / LONG) / own {
-            for index in (self.kept..self.best.script.len()).rev() {
-                let mut fewer = self.best.clone();
-                fewer.script.remove(index);
-                if variation > 0 {
-                    self.vary(&mut fewer);
+    /// Tries to remove one entry, mutating the rest if needed.
+    fn remove_entry(&mut self) -> bool {
+        // Long scripts are more fragile, so they get more mutations.
+        let generated = self.generated_len().max(1);
+        for mutation in 0..MAX_MUTATIONS * (1 + generated / LONG_SCRIPT) / generated {
+            for index in (self.fixed_entries..self.scenario.script.len()).rev() {
+                let mut candidate = self.scenario.clone();
+                candidate.script.remove(index);
+                if mutation > 0 {
+                    self.mutate(&mut candidate);
                 }
-                if self.holds(fewer) {
+                if self.try_accept(candidate) {
                     return true;
                 }
             }
@@ -164,27 +180,27 @@ impl Shortening {
         false
     }
 
-    fn drop_a_node(&mut self) -> bool {
-        if self.kept > 0
-            || !self.best.initial.is_empty()
-            || !self.best.links.is_empty()
-            || self.best.nodes <= FEWEST_NODES
+    fn remove_node(&mut self) -> bool {
+        if self.fixed_entries > 0
+            || !self.scenario.initial.is_empty()
+            || !self.scenario.links.is_empty()
+            || self.scenario.nodes <= MIN_NODES
         {
             return false;
         }
-        for variation in 0..VARIATIONS / 100 {
-            for gone in (1..=self.best.nodes).rev() {
-                let mut smaller = self.best.clone();
-                smaller.nodes -= 1;
-                smaller.script = smaller
+        for mutation in 0..MAX_MUTATIONS / 100 {
+            for removed in (1..=self.scenario.nodes).rev() {
+                let mut candidate = self.scenario.clone();
+                candidate.nodes -= 1;
+                candidate.script = candidate
                     .script
                     .into_iter()
-                    .filter_map(|entry| without_node(&entry.act, gone).map(|act| Entry { act, ..entry }))
+                    .filter_map(|entry| without_node(&entry.action, removed).map(|action| Entry { action, ..entry }))
                     .collect();
-                if variation > 0 {
-                    self.vary(&mut smaller);
+                if mutation > 0 {
+                    self.mutate(&mut candidate);
                 }
-                if self.holds(smaller) {
+                if self.try_accept(candidate) {
                     return true;
                 }
             }
@@ -192,62 +208,63 @@ impl Shortening {
         false
     }
 
-    /// The same faults, but sooner.
-    fn hasten(&mut self) {
-        for _ in 0..VARIATIONS / 6 {
-            let mut sooner = self.best.clone();
-            self.vary(&mut sooner);
+    /// Looks for mutations that reach the goal sooner.
+    fn compress_time(&mut self) {
+        for _ in 0..MAX_MUTATIONS / 6 {
+            let mut candidate = self.scenario.clone();
+            self.mutate(&mut candidate);
             let limit = self.end - self.end / 8;
-            if last(&sooner) < limit && reaches(&sooner, self.goal, limit).is_some() {
-                self.holds(sooner);
+            if last_entry_time(&candidate) < limit && time_to_goal(&candidate, self.goal, limit).is_some() {
+                self.try_accept(candidate);
             }
         }
     }
 
-    /// Another seed, other times between the entries, and now and then another target.
-    fn vary(&mut self, scenario: &mut Scenario) {
-        if self.chance.happens(600_000) {
-            scenario.seed = self.chance.between(1, 999);
+    /// Randomly changes the seed, the gaps between entries and occasionally a target.
+    fn mutate(&mut self, scenario: &mut Scenario) {
+        if self.rng.bernoulli(600_000) {
+            scenario.seed = self.rng.between(1, 999);
         }
-        let (mut before, mut now) = (0, 0);
-        for entry in &mut scenario.script[self.kept..] {
-            let gap = at(entry) - before;
-            before = at(entry);
-            now += match self.chance.between(0, 7) {
+        let (mut previous, mut now) = (0, 0);
+        for entry in &mut scenario.script[self.fixed_entries..] {
+            let gap = entry_time(entry) - previous;
+            previous = entry_time(entry);
+            now += match self.rng.between(0, 7) {
                 0 => 0,
                 1 => gap / 2,
                 2 => gap * 2,
-                3 => span(MILLISECOND, 10, &mut self.chance),
+                3 => random_duration(MILLISECOND, 10, &mut self.rng),
                 _ => gap,
             };
             entry.trigger = Trigger::At(now, now);
-            if self.chance.happens(80_000) {
-                let node = self.chance.between(1, scenario.nodes.into()) as u8;
-                let role = ROLES.get(self.chance.between(0, 2 * ROLES.len() as u64 - 1) as usize);
-                entry.act = entry.act.at(role.copied().unwrap_or(Who::At(Place::Node(node))));
+            if self.rng.bernoulli(80_000) {
+                let node = self.rng.between(1, scenario.nodes.into()) as u8;
+                let role = ROLE_TARGETS.get(self.rng.between(0, 2 * ROLE_TARGETS.len() as u64 - 1) as usize);
+                entry.action =
+                    entry.action.with_target(role.copied().unwrap_or(Target::Process(ProcessId::Node(node))));
             }
         }
     }
 
-    /// Times as people would write them, and no longer waits than needed.
+    /// Moves each entry to the time of the previous one, or else to the roundest time that still reaches the goal.
     fn round_times(&mut self) {
-        for index in self.kept..self.best.script.len() {
-            let before = if index == self.kept { 0 } else { at(&self.best.script[index - 1]) };
-            let now = at(&self.best.script[index]);
-            let at_once = (before > 0).then_some(before);
-            let rounded = ROUND.iter().flat_map(|unit| {
+        for index in self.fixed_entries..self.scenario.script.len() {
+            let previous = if index == self.fixed_entries { 0 } else { entry_time(&self.scenario.script[index - 1]) };
+            let now = entry_time(&self.scenario.script[index]);
+            let simultaneous = (previous > 0).then_some(previous);
+            let rounded = ROUNDING_UNITS_MS.iter().flat_map(|unit| {
                 let unit = unit * MILLISECOND;
                 [now / unit * unit, now.div_ceil(unit) * unit]
             });
-            let candidates: Vec<Micros> = at_once.into_iter().chain(rounded).filter(|&time| time >= before).collect();
-            for time in candidates {
-                let mut plain = self.best.clone();
-                // What follows comes as long after it as before.
-                for entry in &mut plain.script[index..] {
-                    let later = at(entry) - now + time;
-                    entry.trigger = Trigger::At(later, later);
+            let times: Vec<Micros> = simultaneous.into_iter().chain(rounded).filter(|&time| time >= previous).collect();
+            for time in times {
+                let mut candidate = self.scenario.clone();
+                // Shift the later entries by the same amount.
+                for entry in &mut candidate.script[index..] {
+                    let shifted = entry_time(entry) - now + time;
+                    entry.trigger = Trigger::At(shifted, shifted);
                 }
-                if time == now || self.holds(plain) {
+                if time == now || self.try_accept(candidate) {
                     break;
                 }
             }
@@ -255,48 +272,53 @@ impl Shortening {
     }
 }
 
-/// When an entry of a search runs.
-fn at(entry: &Entry) -> Micros {
+/// The time of a generated entry, or 0 for an entry without a fixed time.
+fn entry_time(entry: &Entry) -> Micros {
     if let Trigger::At(at, _) = entry.trigger { at } else { 0 }
 }
 
-fn last(scenario: &Scenario) -> Micros {
-    scenario.script.iter().map(at).max().unwrap_or(0)
+fn last_entry_time(scenario: &Scenario) -> Micros {
+    scenario.script.iter().map(entry_time).max().unwrap_or(0)
 }
 
-/// The act in a cluster without this node, where those above it have moved up; `None` if it was about the node.
-fn without_node(act: &Fault, gone: u8) -> Option<Fault> {
-    let moved = |who: &mut Who| match who {
-        Who::At(Place::Node(node)) if *node == gone => false,
-        Who::At(Place::Node(node)) => {
-            *node -= u8::from(*node > gone);
+/// Renumbers the nodes in `action` for a cluster without node `removed`. Returns `None` if the action depends on that
+/// node.
+fn without_node(action: &Fault, removed: u8) -> Option<Fault> {
+    let renumber = |target: &mut Target| match target {
+        Target::Process(ProcessId::Node(node)) if *node == removed => false,
+        Target::Process(ProcessId::Node(node)) => {
+            *node -= u8::from(*node > removed);
             true
         }
         _ => true,
     };
-    let mut act = act.clone();
-    for field in act.describe().fields {
-        let stays = match field.slot {
-            Slot::Who(who) | Slot::Successor(Some(who)) => moved(who),
-            Slot::Ends(from, to, _) => moved(from) && moved(to),
-            Slot::Groups(groups) => {
-                groups.iter_mut().for_each(|group| group.retain_mut(|who| moved(who)));
+    let mut action = action.clone();
+    for field in action.describe().fields {
+        let is_valid = match field.value {
+            FieldRef::Target(target) | FieldRef::Successor(Some(target)) => renumber(target),
+            FieldRef::Endpoints(from, to, _) => renumber(from) && renumber(to),
+            FieldRef::Groups(groups) => {
+                groups.iter_mut().for_each(|group| group.retain_mut(|target| renumber(target)));
                 groups.iter().skip(1).any(|group| !group.is_empty())
             }
-            Slot::Messages(Which::Like { from, to, .. } | Which::Every { from, to, .. }, _) => {
-                [from, to].into_iter().flatten().all(moved)
-            }
-            Slot::Messages(Which::One(_), _) => false,
-            Slot::Nodes(nodes) => {
-                let left = nodes.nodes().map(Who::At).filter_map(|mut who| moved(&mut who).then_some(who));
-                *nodes = left.filter_map(|who| if let Who::At(place) = who { Some(place) } else { None }).collect();
+            FieldRef::Messages(
+                MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. },
+                _,
+            ) => [from, to].into_iter().flatten().all(renumber),
+            FieldRef::Messages(MessageSelector::One(_), _) => false,
+            FieldRef::Nodes(nodes) => {
+                let remaining =
+                    nodes.nodes().map(Target::Process).filter_map(|mut target| renumber(&mut target).then_some(target));
+                *nodes = remaining
+                    .filter_map(|target| if let Target::Process(process) = target { Some(process) } else { None })
+                    .collect();
                 !nodes.is_empty()
             }
             _ => true,
         };
-        if !stays {
+        if !is_valid {
             return None;
         }
     }
-    Some(act)
+    Some(action)
 }

@@ -1,120 +1,131 @@
-//! What a state comes down to, so that a search can tell whether it has been there. Reigns count by their order, and times do
-//! not count.
+//! Hashes a simulation state so that the search can recognize it. Terms are reduced to their rank, and times are
+//! ignored.
 
 use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Cell, Inspection};
+use crate::sim::inspection::{Inspection, LogCell};
 use crate::sim::kernel::Kernel;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::property::Verdict;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::reign::{Role, Term};
 use crate::sim::simulation::Simulation;
 
-/// So many of the newest entries of each process are told apart.
-const ENTRIES: usize = 5;
+/// Number of trailing log entries hashed per process.
+const LOG_TAIL_LEN: usize = 5;
 
-/// A message that takes so many times as long as usual is late, and may do harm yet.
-const LATE: u64 = 3;
+/// A message is late if its remaining delay exceeds this multiple of the maximum latency. It may still cause harm.
+const LATE_FACTOR: u64 = 3;
 
-/// Alike states have the same numbers.
+/// Hashes of a state at two levels of abstraction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Essence {
-    /// Who stands how, whom each voted for, and whose entries are whose.
+pub struct Fingerprint {
+    /// Covers each process's role, vote and the terms of its latest log entries.
     pub exact: u64,
-    /// From afar, whichever node is which: whose entries the logs end with, and whose is settled; and who believes that it leads,
-    /// with how many voters.
-    pub outline: u64,
+    /// Ignores node identity. Covers the terms of the last and last committed entries, the leaders and their voter
+    /// counts.
+    pub coarse: u64,
 }
 
-pub fn essence(simulation: &dyn Simulation) -> Essence {
+pub fn fingerprint(simulation: &dyn Simulation) -> Fingerprint {
     let kernel = simulation.kernel();
-    let pages: Vec<Inspection> =
-        (0..kernel.census.processes()).map(|slot| simulation.inspect(kernel.census.place(slot))).collect();
-    let late = late(kernel);
-    let unsure = simulation.properties().iter().filter(|property| property.verdict != Verdict::Kept).count();
-    let exact = mix(mix(exact(kernel, &pages), late), (unsure as u64) << 32 | u64::from(kernel.network.cuts));
-    Essence { exact, outline: mix(outline(kernel, &pages), u64::from(late > 0)) }
+    let inspections: Vec<Inspection> =
+        (0..kernel.topology.process_count()).map(|slot| simulation.inspect(kernel.topology.process_at(slot))).collect();
+    let late_hash = late_messages_hash(kernel);
+    let not_holding = simulation.invariants().iter().filter(|status| status.verdict != Verdict::Holds).count();
+    let exact = mix(
+        mix(exact_hash(kernel, &inspections), late_hash),
+        (not_holding as u64) << 32 | u64::from(kernel.network.cut_count),
+    );
+    Fingerprint { exact, coarse: mix(coarse_hash(kernel, &inspections), u64::from(late_hash > 0)) }
 }
 
-fn newest(page: &Inspection) -> &[Cell] {
-    &page.strip[page.strip.len().saturating_sub(ENTRIES)..]
+fn log_tail(inspection: &Inspection) -> &[LogCell] {
+    &inspection.log[inspection.log.len().saturating_sub(LOG_TAIL_LEN)..]
 }
 
-fn in_order<T: Ord>(all: impl Iterator<Item = T>) -> Vec<T> {
-    let mut all: Vec<T> = all.collect();
-    all.sort_unstable();
-    all.dedup();
-    all
+fn sorted_unique<T: Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
+    let mut sorted: Vec<T> = values.collect();
+    sorted.sort_unstable();
+    sorted.dedup();
+    sorted
 }
 
-fn rank<T: Ord>(all: &[T], one: &T) -> u64 {
-    all.binary_search(one).map_or(0, |place| place as u64 + 1)
+fn rank<T: Ord>(sorted: &[T], value: &T) -> u64 {
+    sorted.binary_search(value).map_or(0, |index| index as u64 + 1)
 }
 
-fn exact(kernel: &Kernel, pages: &[Inspection]) -> u64 {
-    let written = pages.iter().flat_map(|page| newest(page).iter().map(|cell| cell.reign));
-    let voted = pages.iter().filter_map(|page| page.slip.map(|slip| slip.reign));
-    let believed = kernel.standings.iter().filter_map(|standing| standing.reign);
-    let reigns: Vec<Reign> = in_order(written.chain(voted).chain(believed));
-    let lengths = in_order(pages.iter().map(length));
+fn exact_hash(kernel: &Kernel, inspections: &[Inspection]) -> u64 {
+    let log_terms = inspections.iter().flat_map(|inspection| log_tail(inspection).iter().map(|cell| cell.term));
+    let vote_terms = inspections.iter().filter_map(|inspection| inspection.vote.map(|vote| vote.term));
+    let current_terms = kernel.role_states.iter().filter_map(|role_state| role_state.term);
+    let terms: Vec<Term> = sorted_unique(log_terms.chain(vote_terms).chain(current_terms));
+    let lengths = sorted_unique(inspections.iter().map(log_len));
     let mut hash = 0;
-    for (slot, page) in pages.iter().enumerate() {
-        let standing = &kernel.standings[slot];
-        // It shows more while something is not on its disk yet.
-        hash = mix(hash, u64::from(kernel.bodies[slot].disk.time.is_some()) | (page.rows.len() as u64) << 1);
-        hash =
-            mix(hash, kernel.statuses[slot] as u64 | (standing.role as u64) << 2 | (standing.title.len() as u64) << 4);
-        hash = mix(hash, code(standing.follows) << 8 | standing.reign.map_or(0, |reign| rank(&reigns, &reign)));
-        hash = mix(hash, page.slip.map_or(0, |slip| code(Some(slip.to)) << 8 | rank(&reigns, &slip.reign)));
-        hash = mix(hash, rank(&lengths, &length(page)));
-        for cell in newest(page) {
-            hash = mix(hash, rank(&reigns, &cell.reign) << 1 | u64::from(cell.settled));
+    for (slot, inspection) in inspections.iter().enumerate() {
+        let role_state = &kernel.role_states[slot];
+        // A process shows extra rows while a disk write is pending.
+        hash = mix(hash, u64::from(kernel.runtimes[slot].disk.latency.is_some()) | (inspection.rows.len() as u64) << 1);
+        hash = mix(
+            hash,
+            kernel.statuses[slot] as u64 | (role_state.role as u64) << 2 | (role_state.label_id.len() as u64) << 4,
+        );
+        hash = mix(hash, process_code(role_state.leader) << 8 | role_state.term.map_or(0, |term| rank(&terms, &term)));
+        hash = mix(
+            hash,
+            inspection.vote.map_or(0, |vote| process_code(Some(vote.candidate)) << 8 | rank(&terms, &vote.term)),
+        );
+        hash = mix(hash, rank(&lengths, &log_len(inspection)));
+        for cell in log_tail(inspection) {
+            hash = mix(hash, rank(&terms, &cell.term) << 1 | u64::from(cell.settled));
         }
     }
     hash
 }
 
-fn outline(kernel: &Kernel, pages: &[Inspection]) -> u64 {
-    let last = |page: &Inspection| page.strip.last().map(|cell| cell.reign);
-    let settled = |page: &Inspection| page.strip.iter().rfind(|cell| cell.settled).map(|cell| cell.reign);
-    let reigns = in_order(pages.iter().flat_map(|page| [last(page), settled(page)]));
-    let seen_from_afar = pages.iter().enumerate().map(|(slot, page)| {
-        // One who sleeps may wake, and still believe that it leads.
+fn coarse_hash(kernel: &Kernel, inspections: &[Inspection]) -> u64 {
+    let last_term = |inspection: &Inspection| inspection.log.last().map(|cell| cell.term);
+    let committed_term =
+        |inspection: &Inspection| inspection.log.iter().rfind(|cell| cell.settled).map(|cell| cell.term);
+    let terms =
+        sorted_unique(inspections.iter().flat_map(|inspection| [last_term(inspection), committed_term(inspection)]));
+    let process_hashes = inspections.iter().enumerate().map(|(slot, inspection)| {
+        // A paused leader counts, because it may resume and keep acting as leader.
         let status = kernel.statuses[slot];
-        let mut hash = rank(&reigns, &last(page)) << 8 | rank(&reigns, &settled(page)) << 4 | status as u64;
-        if status != Status::Down && kernel.standings[slot].role == Role::Leader {
-            // What it shows is how long it may lead without a word from others, if that is limited.
-            let voters = page.bench.as_ref().map_or(0, |bench| bench.seats.len() as u64);
-            hash = mix(hash, (2 + u64::from(page.ring.is_some())) | (voters << 2));
+        let mut hash =
+            rank(&terms, &last_term(inspection)) << 8 | rank(&terms, &committed_term(inspection)) << 4 | status as u64;
+        if status != Status::Down && kernel.role_states[slot].role == Role::Leader {
+            // A leader only has a timer ring if it must step down without contact from its followers.
+            let voters = inspection.quorum.as_ref().map_or(0, |tally| tally.voters.len() as u64);
+            hash = mix(hash, (2 + u64::from(inspection.timer_progress.is_some())) | (voters << 2));
         }
         hash
     });
-    let mut all: Vec<u64> = seen_from_afar.collect();
-    all.sort_unstable();
-    all.into_iter().fold(0, mix)
+    let mut hashes: Vec<u64> = process_hashes.collect();
+    hashes.sort_unstable();
+    hashes.into_iter().fold(0, mix)
 }
 
-/// What is late, in whatever order it is kept; 0 for nothing.
-fn late(kernel: &Kernel) -> u64 {
-    let late = LATE * kernel.network.wires.latency.1;
-    let flying = kernel.flights.iter().filter(|flight| flight.state == FlightState::Flying);
-    flying.filter(|flight| flight.arrives_at > kernel.now + late).fold(0, |all: u64, flight| {
+/// Order-independent hash of the late messages, or 0 if there are none.
+fn late_messages_hash(kernel: &Kernel) -> u64 {
+    let threshold = LATE_FACTOR * kernel.network.config.latency.1;
+    let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+    in_flight.filter(|flight| flight.arrives_at > kernel.now + threshold).fold(0, |hash: u64, flight| {
         let message = &flight.message;
-        let name = code(Some(message.from)) << 32 | code(Some(message.to)) << 16 | u64::from(message.kind);
-        all.wrapping_add(mix(1, name))
+        let name =
+            process_code(Some(message.from)) << 32 | process_code(Some(message.to)) << 16 | u64::from(message.kind);
+        hash.wrapping_add(mix(1, name))
     })
 }
 
-/// How many entries it has.
-fn length(page: &Inspection) -> u64 {
-    page.strip_start + page.strip.len() as u64
+fn log_len(inspection: &Inspection) -> u64 {
+    inspection.log_start + inspection.log.len() as u64
 }
 
-fn code(place: Option<Place>) -> u64 {
-    place.map_or(0, |place| u64::from(place.code()))
+fn process_code(process: Option<ProcessId>) -> u64 {
+    process.map_or(0, |process| u64::from(process.code()))
 }
 
-fn mix(hash: u64, part: u64) -> u64 {
-    let mixed = (hash ^ part).wrapping_add(0x9e37_79b9_7f4a_7c15).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+fn mix(hash: u64, value: u64) -> u64 {
+    let mixed = (hash ^ value).wrapping_add(0x9e37_79b9_7f4a_7c15).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     mixed ^ mixed >> 29
 }

@@ -1,82 +1,82 @@
-//! A run on its way, watched for what is searched.
+//! A run that stops when it reaches a search goal.
 
-use super::goal::{Goal, Lookout};
-use crate::playback::director::Director;
+use super::goal::{Goal, GoalMonitor};
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
-use crate::scenarios::scenario::{OpenError, Scenario};
-use crate::sim::fault::{By, Fault};
+use crate::scenarios::scenario::{Scenario, ScenarioError};
+use crate::sim::fault::{Fault, Initiator};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
-pub struct Walk {
+pub struct MonitoredRun {
     pub simulation: Box<dyn Simulation>,
-    director: Director,
-    lookout: Lookout,
-    /// When what is looked for happened. Nothing happens after it.
-    pub found: Option<Micros>,
+    scheduler: Scheduler,
+    monitor: GoalMonitor,
+    /// When the goal was reached. The run does not continue after that.
+    pub reached_at: Option<Micros>,
 }
 
-impl Walk {
+impl MonitoredRun {
     /// # Errors
-    /// The scenario cannot be opened.
-    pub fn begin(scenario: &Scenario, goal: Goal) -> Result<Walk, OpenError> {
+    /// Fails if the scenario is invalid.
+    pub fn new(scenario: &Scenario, goal: Goal) -> Result<MonitoredRun, ScenarioError> {
         let simulation = scenario.open()?;
-        let director = Director::new(&Recording::new(scenario.clone()));
-        Ok(Walk { simulation, director, lookout: Lookout::new(goal), found: None })
+        let scheduler = Scheduler::new(&Recording::new(scenario.clone()));
+        Ok(MonitoredRun { simulation, scheduler, monitor: GoalMonitor::new(goal), reached_at: None })
     }
 
-    /// The same run, to go on otherwise.
-    pub fn copy(&mut self) -> Walk {
-        Walk {
+    /// An independent copy of the run in its current state.
+    pub fn fork(&mut self) -> MonitoredRun {
+        MonitoredRun {
             simulation: self.simulation.checkpoint(),
-            director: self.director.clone(),
-            lookout: self.lookout.clone(),
-            found: self.found,
+            scheduler: self.scheduler.clone(),
+            monitor: self.monitor.clone(),
+            reached_at: self.reached_at,
         }
     }
 
-    /// The same state with other chances, and from now on nobody acts but this director.
-    pub fn left_to(&mut self, director: &Director, seed: u64) -> Walk {
-        let mut walk = Walk { director: director.clone(), ..self.copy() };
-        walk.simulation.draw_anew(seed);
-        walk
+    /// Forks the run with a new seed and a different scheduler.
+    pub fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
+        let mut run = MonitoredRun { scheduler: scheduler.clone(), ..self.fork() };
+        run.simulation.reseed(seed);
+        run
     }
 
     pub fn now(&self) -> Micros {
         self.simulation.now()
     }
 
-    /// The next thing that happens, if it does by then.
-    pub fn step(&mut self, until: Micros) -> Option<Touched> {
-        let next = self.director.next(self.simulation.as_ref(), &[]).filter(|&(at, _)| at <= until)?;
-        let touched = self.director.take(self.simulation.as_mut(), &[], next);
-        self.look(&touched);
-        Some(touched)
+    /// Executes the next step if it is due by `until`.
+    pub fn step(&mut self, until: Micros) -> Option<Changes> {
+        let next = self.scheduler.peek(self.simulation.as_ref(), &[]).filter(|&(at, _)| at <= until)?;
+        let changes = self.scheduler.execute(self.simulation.as_mut(), &[], next);
+        self.check_goal(&changes);
+        Some(changes)
     }
 
-    /// Everything until then, or until what is looked for happens.
+    /// Runs to time `until`, or until the goal is reached.
     pub fn run_until(&mut self, until: Micros) {
-        while self.found.is_none() {
+        while self.reached_at.is_none() {
             if self.step(until).is_none() {
-                return self.simulation.wait_until(until.max(self.now()));
+                return self.simulation.advance_to(until.max(self.now()));
             }
         }
     }
 
-    /// Acts as an entry of a script does: once everything that is due at this moment has happened.
-    pub fn act(&mut self, fault: &Fault) {
+    /// Injects `fault` as a script entry would, after all events due at the current time.
+    pub fn inject(&mut self, fault: &Fault) {
         self.run_until(self.now());
-        if self.found.is_none() {
-            let touched = self.simulation.inject(By::Script, fault);
-            self.director.acted(&touched, self.simulation.now());
-            self.look(&touched);
+        if self.reached_at.is_none() {
+            let changes = self.simulation.inject(Initiator::Script, fault);
+            self.scheduler.record_action(&changes, self.simulation.now());
+            self.check_goal(&changes);
         }
     }
 
-    fn look(&mut self, touched: &Touched) {
-        if self.lookout.sees(self.simulation.as_ref(), touched) {
-            self.found = Some(self.simulation.now());
+    fn check_goal(&mut self, changes: &Changes) {
+        if self.monitor.observe(self.simulation.as_ref(), changes) {
+            self.reached_at = Some(self.simulation.now());
         }
     }
 }

@@ -1,59 +1,70 @@
-//! Whom a search does something to: whoever matters at the moment, more often than others.
+//! Picks random targets for faults, with a bias toward leaders and candidates.
 
-use crate::sim::fault::{Which, Who};
+use crate::sim::fault::{MessageSelector, Target};
 use crate::sim::flights::FlightState;
 use crate::sim::kernel::Kernel;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::rng::Pcg;
 
-pub(super) fn one_of<T: Copy>(all: &[T], chance: &mut Pcg) -> Option<T> {
-    let last = all.len().checked_sub(1)?;
-    Some(all[chance.between(0, last as u64) as usize])
+pub(super) fn pick<T: Copy>(candidates: &[T], rng: &mut Pcg) -> Option<T> {
+    let last = candidates.len().checked_sub(1)?;
+    Some(candidates[rng.between(0, last as u64) as usize])
 }
 
-/// A node that fits.
-pub(super) fn any(kernel: &Kernel, chance: &mut Pcg, fits: impl Fn(Place) -> bool) -> Option<Place> {
-    let all: Vec<Place> = kernel.census.nodes().filter(|&place| fits(place)).collect();
-    one_of(&all, chance)
+/// Picks a node that satisfies `predicate`.
+pub(super) fn pick_node(kernel: &Kernel, rng: &mut Pcg, predicate: impl Fn(ProcessId) -> bool) -> Option<ProcessId> {
+    let candidates: Vec<ProcessId> = kernel.topology.nodes().filter(|&process| predicate(process)).collect();
+    pick(&candidates, rng)
 }
 
-/// A node, or now and then a server of the service behind them.
-pub(super) fn process(kernel: &Kernel, chance: &mut Pcg) -> Option<Place> {
-    let all: Vec<Place> = (0..kernel.census.processes()).map(|slot| kernel.census.place(slot)).collect();
-    one_of(&all, chance)
+/// Picks a node or a server of the coordination service.
+pub(super) fn pick_process(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
+    let candidates: Vec<ProcessId> =
+        (0..kernel.topology.process_count()).map(|slot| kernel.topology.process_at(slot)).collect();
+    pick(&candidates, rng)
 }
 
-/// Somebody who runs: half the time one who leads or wants to.
-pub(super) fn telling(kernel: &Kernel, chance: &mut Pcg) -> Option<Place> {
-    let runs = |place: Place| kernel.statuses[kernel.census.slot(place)] == Status::Up;
-    let stands = |place: Place| runs(place) && kernel.standings[kernel.census.slot(place)].role != Role::Follower;
-    let found = if chance.happens(500_000) { any(kernel, chance, stands) } else { process(kernel, chance) };
-    found.filter(|&place| runs(place))
+/// Picks a running process. Half of the draws are limited to leaders and candidates.
+pub(super) fn pick_victim(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
+    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    let is_contender =
+        |process: ProcessId| is_up(process) && kernel.role_states[kernel.topology.slot(process)].role != Role::Follower;
+    let picked = if rng.bernoulli(500_000) { pick_node(kernel, rng, is_contender) } else { pick_process(kernel, rng) };
+    picked.filter(|&process| is_up(process))
 }
 
-/// Those who believe that they lead, or one of them; where nobody does, anybody.
-pub(super) fn leading(kernel: &Kernel, chance: &mut Pcg) -> Vec<Place> {
-    let runs = |place: Place| kernel.statuses[kernel.census.slot(place)] == Status::Up;
-    let leads = |place: Place| runs(place) && kernel.standings[kernel.census.slot(place)].role == Role::Leader;
-    if chance.happens(500_000) {
-        return kernel.census.nodes().filter(|&place| leads(place)).collect();
+/// Returns either all running leaders or one of them. The single pick falls back to any running node.
+pub(super) fn pick_leaders(kernel: &Kernel, rng: &mut Pcg) -> Vec<ProcessId> {
+    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    let is_leader =
+        |process: ProcessId| is_up(process) && kernel.role_states[kernel.topology.slot(process)].role == Role::Leader;
+    if rng.bernoulli(500_000) {
+        return kernel.topology.nodes().filter(|&process| is_leader(process)).collect();
     }
-    any(kernel, chance, leads).or_else(|| any(kernel, chance, runs)).into_iter().collect()
+    pick_node(kernel, rng, is_leader).or_else(|| pick_node(kernel, rng, is_up)).into_iter().collect()
 }
 
-/// A few nodes to be parted from all others: never all, nor none.
-pub(super) fn side(kernel: &Kernel, chance: &mut Pcg) -> Vec<Who> {
-    let nodes = u64::from(kernel.census.nodes);
-    let bits = chance.between(1, ((1 << nodes) - 2).max(1));
-    (0..nodes).filter(|node| bits >> node & 1 == 1).map(|node| Who::At(Place::Node(node as u8 + 1))).collect()
+/// Picks a nonempty proper subset of the nodes.
+pub(super) fn pick_subset(kernel: &Kernel, rng: &mut Pcg) -> Vec<Target> {
+    let nodes = u64::from(kernel.topology.nodes);
+    let mask = rng.between(1, ((1 << nodes) - 2).max(1));
+    (0..nodes)
+        .filter(|node| mask >> node & 1 == 1)
+        .map(|node| Target::Process(ProcessId::Node(node as u8 + 1)))
+        .collect()
 }
 
-/// Messages of one kind on one link, one of which is under way.
-pub(super) fn under_way(kernel: &Kernel, chance: &mut Pcg) -> Option<Which> {
-    let flying = kernel.flights.iter().filter(|flight| flight.state == FlightState::Flying);
-    let messages: Vec<_> = flying.map(|flight| (flight.message.kind, flight.message.from, flight.message.to)).collect();
-    let (kind, from, to) = one_of(&messages, chance)?;
-    Some(Which::Like { kind: Some(kind), from: Some(Who::At(from)), to: Some(Who::At(to)) })
+/// Picks a message in flight and returns a selector for its kind and link.
+pub(super) fn pick_in_flight(kernel: &Kernel, rng: &mut Pcg) -> Option<MessageSelector> {
+    let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+    let messages: Vec<_> =
+        in_flight.map(|flight| (flight.message.kind, flight.message.from, flight.message.to)).collect();
+    let (kind, from, to) = pick(&messages, rng)?;
+    Some(MessageSelector::Matching {
+        kind: Some(kind),
+        from: Some(Target::Process(from)),
+        to: Some(Target::Process(to)),
+    })
 }

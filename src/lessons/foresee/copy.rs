@@ -1,78 +1,86 @@
-//! A copy of a run at a moment, free to run on.
+//! An independent copy of a run that can simulate ahead without affecting the original.
 
 use super::{Choice, Moment, Question};
-use crate::playback::director::Director;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner;
 use crate::sim::event::{Event, EventId};
-use crate::sim::history::BOUND;
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::words::event_line::event_line;
+use crate::words::event_line::describe_event;
 use crate::words::lookup::Words;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use crate::words::why;
 
-/// As much of a chain of causes as is read after an answer.
-const MOST_STEPS: usize = 6;
+/// Maximum length of the causal chain shown after an answer.
+const MAX_CAUSES: usize = 6;
 
-pub struct Copy {
+pub struct Fork {
     pub sim: Box<dyn Simulation>,
-    director: Director,
+    scheduler: Scheduler,
     recording: Recording,
     pub moment: Moment,
     pub words: Words,
 }
 
-impl Copy {
-    /// Opens the recording anew and goes to the moment.
-    pub fn at(recording: &Recording, moment: Moment) -> Result<Copy, String> {
-        let mut sim = recording.scenario.open_with_history(BOUND).map_err(|error| cannot_open(&error))?;
-        let mut director = Director::new(recording);
-        if sim.events() < moment.events {
-            let acts = &recording.interventions;
-            runner::run(sim.as_mut(), &mut director, acts, moment.at, |sim| sim.events() < moment.events);
+impl Fork {
+    /// Replays the recording from the start up to `moment`.
+    pub fn at(recording: &Recording, moment: Moment) -> Result<Fork, String> {
+        let mut sim =
+            recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+        let mut scheduler = Scheduler::new(recording);
+        if sim.event_count() < moment.events {
+            let actions = &recording.actions;
+            runner::run(sim.as_mut(), &mut scheduler, actions, moment.at, |sim| sim.event_count() < moment.events);
         }
-        sim.wait_until(moment.at);
-        let words = Words::of(recording.scenario.algorithm.id());
-        Ok(Copy { sim, director, recording: recording.clone(), moment, words })
+        sim.advance_to(moment.at);
+        let words = Words::for_algorithm(recording.scenario.algorithm.id());
+        Ok(Fork { sim, scheduler, recording: recording.clone(), moment, words })
     }
 
-    /// Runs on until `enough`, for so long at most. False if it never was.
-    pub fn run_on(&mut self, for_at_most: Micros, mut enough: impl FnMut(&dyn Simulation) -> bool) -> bool {
+    /// Simulates until `is_done` returns true, or until `limit` after the fork point. Returns false on timeout.
+    pub fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
         let mut reached = false;
-        let until = self.moment.at.saturating_add(for_at_most);
-        let acts = &self.recording.interventions;
-        runner::run(self.sim.as_mut(), &mut self.director, acts, until, |sim| {
-            reached = enough(sim);
+        let until = self.moment.at.saturating_add(limit);
+        let actions = &self.recording.actions;
+        runner::run(self.sim.as_mut(), &mut self.scheduler, actions, until, |sim| {
+            reached = is_done(sim);
             !reached
         });
         reached
     }
 
-    /// What happened since the moment, oldest first.
-    pub fn since(&self) -> impl DoubleEndedIterator<Item = &Event> {
+    /// Events since the fork point, oldest first.
+    pub fn new_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         let from = self.moment.events;
         self.sim.history().events().filter(move |event| event.id >= from)
     }
 
-    /// The event that led the step of this one.
-    fn step_of(&self, event: EventId) -> EventId {
+    /// The first event of the simulation step that contains `event`.
+    fn step_start(&self, event: EventId) -> EventId {
         let history = self.sim.history();
-        let leads = |id: &EventId| history.event(*id).is_none_or(|event| event.leads_step);
-        (history.first()..=event).rev().find(leads).unwrap_or(event)
+        let starts_step = |id: &EventId| history.event(*id).is_none_or(|event| event.starts_step);
+        (history.first()..=event).rev().find(starts_step).unwrap_or(event)
     }
 
-    /// The question as a whole, decided by this event if by any.
-    pub fn question(self, ask: String, choices: Vec<Choice>, right: usize, decided: Option<EventId>) -> Question {
-        let decisive = decided.map(|event| self.step_of(event));
-        let event = decisive.and_then(|id| self.sim.history().event(id));
-        let line = event.map_or_else(String::new, |event| event_line(&self.words, self.sim.as_ref(), event).text);
-        let chain = decided.map_or_else(Vec::new, |event| {
-            why::answer(&self.words, self.sim.as_ref(), why::Question::Event(event)).steps
+    /// Assembles the question, taking the explanation from the causes of `deciding_event`.
+    pub fn into_question(
+        self,
+        prompt: String,
+        choices: Vec<Choice>,
+        correct: usize,
+        deciding_event: Option<EventId>,
+    ) -> Question {
+        let deciding_step = deciding_event.map(|event| self.step_start(event));
+        let event = deciding_step.and_then(|id| self.sim.history().event(id));
+        let event_text =
+            event.map_or_else(String::new, |event| describe_event(&self.words, self.sim.as_ref(), event).text);
+        let causes = deciding_event.map_or_else(Vec::new, |event| {
+            why::explain(&self.words, self.sim.as_ref(), why::Question::Event(event)).steps
         });
-        let rule = chain.first().and_then(|step| step.rule);
-        let chain = chain.into_iter().take(MOST_STEPS).map(|step| (step.event, step.text)).collect();
-        Question { ask, choices, right, decisive, line, rule, chain, until: self.sim.now() }
+        let rule = causes.first().and_then(|step| step.rule);
+        let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text)).collect();
+        Question { prompt, choices, correct, deciding_step, event_text, rule, causes, resolved_at: self.sim.now() }
     }
 }

@@ -1,90 +1,94 @@
-//! What can be seen of a node before the answer, and what became of it after.
+//! Selects the nodes to offer as choices, and writes the text shown for each before and after the answer.
 
-use super::copy::Copy;
+use super::copy::Fork;
 use crate::lessons::lookup::status;
-use crate::sim::event::What;
-use crate::sim::inspection::Shown;
+use crate::sim::event::EventKind;
+use crate::sim::inspection::DisplayValue;
 use crate::sim::measures::Status;
 use crate::sim::message::Purpose;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::time::MILLISECOND;
 use crate::words::catalog;
-use crate::words::event_line::kind_of;
-use crate::words::numbers::{grouped, instant, span};
+use crate::words::event_line::message_kind;
+use crate::words::numbers::{format_duration, format_instant, format_number};
 
 /// Formats a prediction message. The id `ask.winner` names `predict-ask-winner` in the catalog.
-pub fn say(id: &str, values: &[(&str, String)]) -> String {
+pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
     let id = format!("predict-{}", id.replace('.', "-"));
-    let value = |key: &str| values.iter().find(|(known, _)| *known == key).map(|(_, value)| value.clone());
+    let value = |key: &str| values.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
     catalog::find(&id).map_or(id, |message| message.format(value))
 }
 
-/// The small line below a node's name: what the picture shows of it now.
-pub fn seen(copy: &Copy, node: Place) -> String {
-    let sim = copy.sim.as_ref();
+/// Summarizes a node's visible state (status, timer and log length) for the line under its name.
+pub fn node_detail(fork: &Fork, node: ProcessId) -> String {
+    let sim = fork.sim.as_ref();
     match status(sim, node) {
-        Status::Down => return say("choice.node.down", &[]),
-        Status::Paused => return say("choice.node.paused", &[]),
+        Status::Down => return format_message("choice.node.down", &[]),
+        Status::Paused => return format_message("choice.node.paused", &[]),
         Status::Up => {}
     }
-    let page = sim.inspect(node);
-    if page.standing.role == Role::Leader {
-        return say("choice.node.leads", &[]);
+    let inspection = sim.inspect(node);
+    if inspection.role_state.role == Role::Leader {
+        return format_message("choice.node.leads", &[]);
     }
     let mut parts = Vec::new();
-    if let Some(ring) = page.ring.filter(|ring| ring.due_at > sim.now()) {
-        let left = (ring.due_at - sim.now()) / MILLISECOND * MILLISECOND;
-        parts.push(say("choice.node.timer", &[("span", span(left))]));
+    if let Some(timer) = inspection.timer_progress.filter(|timer| timer.due_at > sim.now()) {
+        let remaining = (timer.due_at - sim.now()) / MILLISECOND * MILLISECOND;
+        parts.push(format_message("choice.node.timer", &[("span", format_duration(remaining))]));
     }
-    // Not the strip: a server that looks for a leader shows its vote there.
-    let log = page.rows.iter().find(|row| row.id == "log").map(|row| &row.value);
-    if let Some(Shown::Numbers(entries)) = log
+    // Use the log row, not the log strip, where a server that is LOOKING shows its vote instead.
+    let log = inspection.rows.iter().find(|row| row.id == "log").map(|row| &row.value);
+    if let Some(DisplayValue::Numbers(entries)) = log
         && !entries.is_empty()
     {
-        parts.push(say("choice.node.log", &[("count", grouped(entries.len() as u64))]));
+        parts.push(format_message("choice.node.log", &[("count", format_number(entries.len() as u64))]));
     }
     parts.join(" ")
 }
 
-/// Live nodes worth choosing among: the given ones, the one with the highest number, which is often taken for the
-/// strongest, then by number; so many at most.
-pub fn worth_choosing(copy: &Copy, first: &[Option<Place>], most: usize) -> Vec<Place> {
-    let mut chosen: Vec<Place> = Vec::new();
-    let nodes = || copy.sim.kernel().census.nodes();
-    for place in first.iter().flatten().copied().chain(nodes().last()).chain(nodes()) {
-        if chosen.len() < most && place.is_node() && !chosen.contains(&place) {
-            chosen.push(place);
+/// Picks up to `max` nodes as choices: first the `preferred` ones, then the highest-numbered node (learners often
+/// expect it to win), then the rest in order.
+pub fn pick_nodes(fork: &Fork, preferred: &[Option<ProcessId>], max: usize) -> Vec<ProcessId> {
+    let mut chosen: Vec<ProcessId> = Vec::new();
+    let nodes = || fork.sim.kernel().topology.nodes();
+    for process in preferred.iter().flatten().copied().chain(nodes().last()).chain(nodes()) {
+        if chosen.len() < max && process.is_node() && !chosen.contains(&process) {
+            chosen.push(process);
         }
     }
     chosen.sort_unstable();
     chosen
 }
 
-/// Why this node did not win, from what happened since the question.
-pub fn why_not(copy: &Copy, node: Place) -> String {
-    let who = node.to_string();
-    let stood = copy.since().find(|event| {
-        event.place == node && matches!(event.what, What::Became(standing) if standing.role == Role::Candidate)
+/// Explains why `node` did not win, based on the events since the fork point.
+pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
+    let name = node.to_string();
+    let candidacy = fork.new_events().find(|event| {
+        event.process == node
+            && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate)
     });
-    let refusal = copy.since().find_map(|event| match event.what {
-        What::Delivered { message } if message.from == node && event.place != node && asks(copy, message.kind) => {
-            event.reason.filter(|_| stood.is_some()).map(|reason| (event.place, reason))
+    let refusal = fork.new_events().find_map(|event| match event.kind {
+        EventKind::Delivered { message }
+            if message.from == node && event.process != node && is_vote_request(fork, message.kind) =>
+        {
+            event.reason.filter(|_| candidacy.is_some()).map(|reason| (event.process, reason))
         }
         _ => None,
     });
-    let down = copy.sim.kernel().statuses[copy.sim.kernel().census.slot(node)] == Status::Down;
-    match (down, refusal, stood) {
-        (true, _, None) => say("why.down", &[("who", who)]),
-        (_, Some((by, reason)), _) => {
-            say("why.refused", &[("who", who), ("by", by.to_string()), ("reason", copy.words.name("reason", reason.0))])
-        }
-        (_, None, Some(event)) => say("why.lost", &[("who", who), ("at", instant(event.at))]),
-        _ => say("why.not_candidate", &[("who", who)]),
+    let is_down = fork.sim.kernel().statuses[fork.sim.kernel().topology.slot(node)] == Status::Down;
+    match (is_down, refusal, candidacy) {
+        (true, _, None) => format_message("why.down", &[("who", name)]),
+        (_, Some((voter, reason)), _) => format_message(
+            "why.refused",
+            &[("who", name), ("by", voter.to_string()), ("reason", fork.words.name("reason", reason.0))],
+        ),
+        (_, None, Some(event)) => format_message("why.lost", &[("who", name), ("at", format_instant(event.at))]),
+        _ => format_message("why.not_candidate", &[("who", name)]),
     }
 }
 
-/// Whether a message of this kind asks for support, so that a reason given to it is a refusal.
-fn asks(copy: &Copy, kind: u8) -> bool {
-    kind_of(copy.sim.as_ref(), kind).is_some_and(|kind| kind.is_for(Purpose::Candidacy))
+/// Whether this message kind requests a vote, in which case a reason recorded on delivery means a rejection.
+fn is_vote_request(fork: &Fork, kind: u8) -> bool {
+    message_kind(fork.sim.as_ref(), kind).is_some_and(|kind| kind.has_purpose(Purpose::Candidacy))
 }

@@ -1,319 +1,358 @@
-//! One function per kind of question: what is asked, what may be answered, what the copy did.
+//! Builders for each kind of prediction question except `read`.
 
-use super::copy::Copy;
-use super::nodes::{say, seen, why_not, worth_choosing};
-use super::{Choice, HORIZON, MOST_CHOICES, Question};
-use crate::lessons::lookup::{impatient, with_role};
-use crate::share::document::parse_span;
-use crate::sim::event::{EventId, What};
-use crate::sim::fault::Who;
+use super::copy::Fork;
+use super::nodes::{explain_loss, format_message, node_detail, pick_nodes};
+use super::{Choice, HORIZON, MAX_CHOICES, Question};
+use crate::lessons::lookup::{next_to_time_out, nodes_with_role};
+use crate::share::document::parse_duration;
+use crate::sim::event::{EventId, EventKind};
+use crate::sim::fault::Target;
 use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Bench, Seat};
-use crate::sim::place::Place;
+use crate::sim::inspection::{QuorumCount, VoterStatus};
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
-use crate::sim::request::{Answer, Word};
-use crate::sim::store::Outcome;
+use crate::sim::request::{Response, ShortText};
+use crate::sim::store::WriteOutcome;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
-use crate::words::event_line::kind_of;
-use crate::words::numbers::{instant, listed, span};
+use crate::words::event_line::message_kind;
+use crate::words::numbers::{format_duration, format_instant, format_nodes};
 
-pub(super) type Asked = Result<Question, String>;
+pub(super) type QuestionResult = Result<Question, String>;
 
-/// A client waits no longer than this.
-pub(super) const CLIENT_WAITS: Micros = 20 * SECOND;
+/// How long a simulated client waits for a response.
+pub(super) const CLIENT_TIMEOUT: Micros = 20 * SECOND;
 
-pub(super) fn choice(name: String, small: String, verdict: String) -> Choice {
-    Choice { name, small, verdict }
+pub(super) fn choice(label: String, detail: String, feedback: String) -> Choice {
+    Choice { label, detail, feedback }
 }
 
-/// The node whose event made the answer, and nobody, as choices.
-fn who(mut copy: Copy, kind: &str, role: Role, enough: impl Fn(&Copy) -> Option<(Place, EventId, Micros)>) -> Asked {
-    let favourite = impatient(copy.sim.as_ref());
-    let known = copy.sim.kernel().measures.tenures.last().map(|tenure| tenure.place);
-    let before: Vec<(Place, String)> = copy.sim.kernel().census.nodes().map(|node| (node, seen(&copy, node))).collect();
-    let from = copy.moment.events;
-    copy.run_on(HORIZON, |sim| {
-        let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.leads_step);
-        events.any(|event| matches!(event.what, What::Became(standing) if standing.role == role))
+/// Asks which node takes on `role` next. The choices are a few nodes and "none".
+fn which_node(
+    mut fork: Fork,
+    kind: &str,
+    role: Role,
+    find_transition: impl Fn(&Fork) -> Option<(ProcessId, EventId, Micros)>,
+) -> QuestionResult {
+    let next_timeout = next_to_time_out(fork.sim.as_ref());
+    let last_leader = fork.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
+    let details: Vec<(ProcessId, String)> =
+        fork.sim.kernel().topology.nodes().map(|node| (node, node_detail(&fork, node))).collect();
+    let from = fork.moment.events;
+    fork.run_until(HORIZON, |sim| {
+        let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.starts_step);
+        events.any(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))
     });
-    let found = enough(&copy);
-    let nodes = worth_choosing(&copy, &[found.map(|(place, ..)| place), favourite, known], MOST_CHOICES - 1);
-    let small = |node: Place| before.iter().find(|(at, _)| *at == node).map_or("", |(_, small)| small).to_owned();
-    let horizon = || ("span", span(HORIZON));
-    let won = |place: Place, at: Micros| {
+    let transition = find_transition(&fork);
+    let nodes =
+        pick_nodes(&fork, &[transition.map(|(process, ..)| process), next_timeout, last_leader], MAX_CHOICES - 1);
+    let detail =
+        |node: ProcessId| details.iter().find(|(other, _)| *other == node).map_or("", |(_, detail)| detail).to_owned();
+    let horizon = || ("span", format_duration(HORIZON));
+    let win_feedback = |process: ProcessId, at: Micros| {
         let id = if role == Role::Leader { "why.elected" } else { "why.first" };
-        say(id, &[("who", place.to_string()), ("at", instant(at))])
+        format_message(id, &[("who", process.to_string()), ("at", format_instant(at))])
     };
     let mut choices: Vec<Choice> = nodes
         .iter()
         .map(|&node| {
-            let verdict = match found {
-                Some((place, _, at)) if place == node => won(place, at),
-                _ => why_not(&copy, node),
+            let feedback = match transition {
+                Some((process, _, at)) if process == node => win_feedback(process, at),
+                _ => explain_loss(&fork, node),
             };
-            choice(node.to_string(), small(node), verdict)
+            choice(node.to_string(), detail(node), feedback)
         })
         .collect();
-    let none = if role == Role::Leader { "why.no_leader" } else { "why.no_election" };
-    let verdict = match found {
-        Some((place, _, at)) => won(place, at),
-        None => say(none, &[horizon()]),
+    let none_key = if role == Role::Leader { "why.no_leader" } else { "why.no_election" };
+    let feedback = match transition {
+        Some((process, _, at)) => win_feedback(process, at),
+        None => format_message(none_key, &[horizon()]),
     };
-    let nobody = say(&format!("choice.{kind}.none"), &[]);
-    choices.push(choice(nobody, say(&format!("choice.{kind}.none.small"), &[horizon()]), verdict));
-    let right = match found {
-        Some((place, ..)) => nodes.iter().position(|&node| node == place),
+    let none_label = format_message(&format!("choice.{kind}.none"), &[]);
+    choices.push(choice(none_label, format_message(&format!("choice.{kind}.none.small"), &[horizon()]), feedback));
+    let correct = match transition {
+        Some((process, ..)) => nodes.iter().position(|&node| node == process),
         None => Some(nodes.len()),
     };
-    let decided = found.map(|(_, event, _)| event);
-    let ask = say(&format!("ask.{kind}"), &[]);
-    Ok(copy.question(ask, choices, right.unwrap_or(0), decided))
+    let deciding_event = transition.map(|(_, event, _)| event);
+    let prompt = format_message(&format!("ask.{kind}"), &[]);
+    Ok(fork.into_question(prompt, choices, correct.unwrap_or(0), deciding_event))
 }
 
-fn became(copy: &Copy, role: Role) -> Option<(Place, EventId, Micros)> {
-    let mut events = copy.since();
-    let event = events.find(|event| matches!(event.what, What::Became(standing) if standing.role == role))?;
-    Some((event.place, event.id, event.at))
+fn first_transition(fork: &Fork, role: Role) -> Option<(ProcessId, EventId, Micros)> {
+    let mut events = fork.new_events();
+    let event =
+        events.find(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))?;
+    Some((event.process, event.id, event.at))
 }
 
-pub fn winner(copy: Copy) -> Asked {
-    who(copy, "winner", Role::Leader, |copy| became(copy, Role::Leader))
+/// Asks which node becomes leader next.
+pub fn winner(fork: Fork) -> QuestionResult {
+    which_node(fork, "winner", Role::Leader, |fork| first_transition(fork, Role::Leader))
 }
 
-pub fn first(copy: Copy) -> Asked {
-    if with_role(copy.sim.as_ref(), Role::Candidate).next().is_some() {
+/// Asks which node starts an election first.
+pub fn first(fork: Fork) -> QuestionResult {
+    if nodes_with_role(fork.sim.as_ref(), Role::Candidate).next().is_some() {
         return Err(t!("predict-error-election-running").into());
     }
-    who(copy, "first", Role::Candidate, |copy| became(copy, Role::Candidate))
+    which_node(fork, "first", Role::Candidate, |fork| first_transition(fork, Role::Candidate))
 }
 
-/// The write that waits for its answer, or the next one asked for.
-pub fn write(mut copy: Copy) -> Asked {
-    let answered = |copy: &Copy, id: u32| {
-        copy.sim.history().events().any(|event| matches!(event.what, What::Answered { id: known, .. } if known == id))
+/// Asks for the outcome of the pending write, or of the next write if none is pending.
+pub fn write(mut fork: Fork) -> QuestionResult {
+    let is_answered = |fork: &Fork, id: u32| {
+        fork.sim
+            .history()
+            .events()
+            .any(|event| matches!(event.kind, EventKind::ClientResponse { id: other, .. } if other == id))
     };
-    let mut pending = copy.sim.history().events().rev().filter_map(|event| match event.what {
-        What::Asked { id, read: false, .. } => Some(id),
+    let mut write_ids = fork.sim.history().events().rev().filter_map(|event| match event.kind {
+        EventKind::ClientRequest { id, is_read: false, .. } => Some(id),
         _ => None,
     });
-    let waiting = pending.next().filter(|&id| !answered(&copy, id));
-    drop(pending);
-    let mut wanted = waiting;
-    copy.run_on(CLIENT_WAITS, |sim| {
-        let last = sim.history().events().rev().take_while(|event| !event.leads_step);
-        let newest: Vec<What> = last.map(|event| event.what).collect();
-        let first = sim.history().event(sim.kernel().step_event()).map(|event| event.what);
-        for what in newest.into_iter().chain(first) {
-            if let (None, What::Asked { id, read: false, .. }) = (wanted, what) {
-                wanted = Some(id);
+    let pending = write_ids.next().filter(|&id| !is_answered(&fork, id));
+    drop(write_ids);
+    let mut write_id = pending;
+    fork.run_until(CLIENT_TIMEOUT, |sim| {
+        let step_events = sim.history().events().rev().take_while(|event| !event.starts_step);
+        let kinds: Vec<EventKind> = step_events.map(|event| event.kind).collect();
+        let first_kind = sim.history().event(sim.kernel().step_event()).map(|event| event.kind);
+        for kind in kinds.into_iter().chain(first_kind) {
+            if let (None, EventKind::ClientRequest { id, is_read: false, .. }) = (write_id, kind) {
+                write_id = Some(id);
             }
         }
-        let given = sim.history().events().rev().take(64);
-        let mut answers = given.filter_map(|event| match event.what {
-            What::Answered { id, .. } => Some(id),
+        let recent = sim.history().events().rev().take(64);
+        let mut answered_ids = recent.filter_map(|event| match event.kind {
+            EventKind::ClientResponse { id, .. } => Some(id),
             _ => None,
         });
-        wanted.is_some_and(|wanted| answers.any(|id| id == wanted))
+        write_id.is_some_and(|write_id| answered_ids.any(|id| id == write_id))
     });
-    let Some(wanted) = wanted else { return Err(t!("predict-error-no-write").into()) };
-    let answer = copy.sim.history().events().find_map(|event| match event.what {
-        What::Answered { id, answer } if id == wanted => Some((event.id, event.place, event.at, answer)),
+    let Some(write_id) = write_id else { return Err(t!("predict-error-no-write").into()) };
+    let response = fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientResponse { id, response } if id == write_id => {
+            Some((event.id, event.process, event.at, response))
+        }
         _ => None,
     });
-    let value = copy.sim.history().events().find_map(|event| match event.what {
-        What::Asked { id, value, .. } if id == wanted => Some(Word::from_number(value).to_string()),
+    let value = fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientRequest { id, value, .. } if id == write_id => Some(ShortText::from_u64(value).to_string()),
         _ => None,
     });
-    let waits = || ("span", span(CLIENT_WAITS));
-    let (right, verdict, decided) = match answer {
-        Some((event, place, at, Answer::Refused(reason))) => {
-            let reason = copy.words.name("reason", reason.0);
-            let values = [("who", place.to_string()), ("at", instant(at)), ("reason", reason)];
-            (1, say("why.client_refused", &values), Some(event))
+    let timeout_arg = || ("span", format_duration(CLIENT_TIMEOUT));
+    let (correct, feedback, deciding_event) = match response {
+        Some((event, process, at, Response::Rejected(reason))) => {
+            let reason = fork.words.name("reason", reason.0);
+            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
+            (1, format_message("why.client_refused", &values), Some(event))
         }
-        Some((event, place, at, Answer::Unknown(reason))) => {
-            let reason = copy.words.name("reason", reason.0);
-            let values = [("who", place.to_string()), ("at", instant(at)), ("reason", reason)];
-            (2, say("why.unknown", &values), Some(event))
+        Some((event, process, at, Response::Unknown(reason))) => {
+            let reason = fork.words.name("reason", reason.0);
+            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
+            (2, format_message("why.unknown", &values), Some(event))
         }
-        Some((event, place, at, _)) => {
-            let values = [("who", place.to_string()), ("at", instant(at))];
-            (0, say("why.written", &values), Some(event))
+        Some((event, process, at, _)) => {
+            let values = [("who", process.to_string()), ("at", format_instant(at))];
+            (0, format_message("why.written", &values), Some(event))
         }
-        None => (3, say("why.silence", &[waits()]), None),
+        None => (3, format_message("why.silence", &[timeout_arg()]), None),
     };
-    let one = |id: &str| {
+    let make_choice = |id: &str| {
         let key = format!("choice.write.{id}");
-        choice(say(&key, &[]), say(&format!("{key}.small"), &[waits()]), verdict.clone())
+        choice(format_message(&key, &[]), format_message(&format!("{key}.small"), &[timeout_arg()]), feedback.clone())
     };
-    let choices = vec![one("written"), one("refused"), one("unknown"), one("silence")];
-    let ask = say("ask.write", &[("value", value.unwrap_or_default())]);
-    Ok(copy.question(ask, choices, right, decided))
+    let choices = vec![make_choice("written"), make_choice("refused"), make_choice("unknown"), make_choice("silence")];
+    let prompt = format_message("ask.write", &[("value", value.unwrap_or_default())]);
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
 }
 
-/// How far the candidate gets.
-pub fn votes(mut copy: Copy) -> Asked {
-    let Some(candidate) = copy.sim.kernel().resolve(Who::Candidate) else {
+/// Asks how many votes the current candidate gets.
+pub fn votes(mut fork: Fork) -> QuestionResult {
+    let Some(candidate) = fork.sim.kernel().resolve(Target::Candidate) else {
         return Err(t!("predict-error-no-candidate").into());
     };
-    let page = copy.sim.inspect(candidate);
-    let Some(bench) = page.bench.filter(|bench| bench.binding) else { return Err(t!("predict-error-no-votes").into()) };
-    let (reign, needed) = (page.standing.reign, usize::from(bench.needed));
-    let taken = |bench: &Bench| bench.seats.iter().filter(|(_, seat)| *seat == Seat::Taken).count();
-    let mut most = taken(&bench).max(1);
-    let mut last = None;
-    copy.run_on(HORIZON, |sim| {
-        let page = sim.inspect(candidate);
-        let goes_on = page.standing.role == Role::Candidate && page.standing.reign == reign;
-        if !goes_on {
-            if page.standing.role == Role::Leader && page.standing.reign == reign {
-                most = needed.max(most);
+    let inspection = fork.sim.inspect(candidate);
+    let Some(tally) = inspection.quorum.filter(|tally| tally.binding) else {
+        return Err(t!("predict-error-no-votes").into());
+    };
+    let (term, needed) = (inspection.role_state.term, usize::from(tally.needed));
+    let count_votes =
+        |tally: &QuorumCount| tally.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count();
+    let mut max_votes = count_votes(&tally).max(1);
+    let mut last_vote = None;
+    fork.run_until(HORIZON, |sim| {
+        let inspection = sim.inspect(candidate);
+        let is_campaigning = inspection.role_state.role == Role::Candidate && inspection.role_state.term == term;
+        if !is_campaigning {
+            if inspection.role_state.role == Role::Leader && inspection.role_state.term == term {
+                max_votes = needed.max(max_votes);
             }
             return true;
         }
-        let count = page.bench.as_ref().map_or(0, taken);
-        if count > most {
-            most = count;
-            last = Some(sim.kernel().step_event());
+        let count = inspection.quorum.as_ref().map_or(0, count_votes);
+        if count > max_votes {
+            max_votes = count;
+            last_vote = Some(sim.kernel().step_event());
         }
         false
     });
-    let verdict = say("why.votes", &[("at", instant(copy.sim.now())), ("count", most.to_string())]);
-    let one = |id: &str, count: usize| {
+    let feedback =
+        format_message("why.votes", &[("at", format_instant(fork.sim.now())), ("count", max_votes.to_string())]);
+    let make_choice = |id: &str, count: usize| {
         let values = [("count", count.to_string()), ("needed", needed.to_string())];
-        choice(say(id, &values), say(&format!("{id}.small"), &values), verdict.clone())
+        choice(format_message(id, &values), format_message(&format!("{id}.small"), &values), feedback.clone())
     };
-    // All counts that are enough are one answer: nobody counts on once it has won.
-    let low = most.min(needed.saturating_sub(MOST_CHOICES - 1)).max(1);
-    let too_few = low..needed.min(low + MOST_CHOICES - 1);
-    let right = if most < needed { most - low } else { too_few.len() };
-    let mut choices: Vec<Choice> = too_few.map(|count| one("choice.votes.few", count)).collect();
-    choices.push(one("choice.votes.enough", needed));
-    let ask = say("ask.votes", &[("who", candidate.to_string())]);
-    let won = became(&copy, Role::Leader).map(|(_, event, _)| event);
-    let decided = if most < needed { last } else { won };
-    Ok(copy.question(ask, choices, right, decided))
+    // All winning counts share one choice, because a candidate stops counting once it has a quorum.
+    let low = max_votes.min(needed.saturating_sub(MAX_CHOICES - 1)).max(1);
+    let too_few = low..needed.min(low + MAX_CHOICES - 1);
+    let correct = if max_votes < needed { max_votes - low } else { too_few.len() };
+    let mut choices: Vec<Choice> = too_few.map(|count| make_choice("choice.votes.few", count)).collect();
+    choices.push(make_choice("choice.votes.enough", needed));
+    let prompt = format_message("ask.votes", &[("who", candidate.to_string())]);
+    let win_event = first_transition(&fork, Role::Leader).map(|(_, event, _)| event);
+    let deciding_event = if max_votes < needed { last_vote } else { win_event };
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
 }
 
-/// Among messages that can be seen flying.
-pub fn next(mut copy: Copy) -> Asked {
+/// Asks which in-flight message is delivered first.
+pub fn next(mut fork: Fork) -> QuestionResult {
     let mut flights: Vec<_> =
-        copy.sim.kernel().flights.iter().filter(|f| f.state == FlightState::Flying).copied().collect();
+        fork.sim.kernel().flights.iter().filter(|f| f.state == FlightState::InFlight).copied().collect();
     flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
-    flights.truncate(MOST_CHOICES);
+    flights.truncate(MAX_CHOICES);
     if flights.len() < 2 {
         return Err(t!("predict-error-few-messages").into());
     }
-    let names: Vec<(Place, Place, u32)> =
+    let keys: Vec<(ProcessId, ProcessId, u32)> =
         flights.iter().map(|f| (f.message.from, f.message.to, f.message.nth)).collect();
-    let from = copy.moment.events;
+    let from = fork.moment.events;
     let arrival = |sim: &dyn crate::sim::simulation::Simulation| {
-        sim.history().events().rev().take_while(|event| event.id >= from).find_map(|event| match event.what {
-            What::Delivered { message } => {
-                names.iter().position(|&name| name == (message.from, message.to, message.nth)).map(|i| (i, event.id))
+        sim.history().events().rev().take_while(|event| event.id >= from).find_map(|event| match event.kind {
+            EventKind::Delivered { message } => {
+                keys.iter().position(|&key| key == (message.from, message.to, message.nth)).map(|i| (i, event.id))
             }
             _ => None,
         })
     };
-    copy.run_on(HORIZON, |sim| arrival(sim).is_some());
-    let Some((index, event)) = arrival(copy.sim.as_ref()) else { return Err(t!("predict-error-no-delivery").into()) };
-    let described = |index: usize| {
+    fork.run_until(HORIZON, |sim| arrival(sim).is_some());
+    let Some((index, event)) = arrival(fork.sim.as_ref()) else { return Err(t!("predict-error-no-delivery").into()) };
+    let describe = |index: usize| {
         let message = flights[index].message;
-        let name = kind_of(copy.sim.as_ref(), message.kind).map_or("", |kind| kind.id);
-        (copy.words.name("message", name), message.from, message.to)
+        let name = message_kind(fork.sim.as_ref(), message.kind).map_or("", |kind| kind.id);
+        (fork.words.name("message", name), message.from, message.to)
     };
-    let at = copy.sim.history().event(event).map_or(0, |event| event.at);
-    let (message, from, to) = described(index);
-    let values = [("at", instant(at)), ("message", message), ("from", from.to_string()), ("to", to.to_string())];
-    let verdict = say("why.delivered", &values);
+    let at = fork.sim.history().event(event).map_or(0, |event| event.at);
+    let (message, from, to) = describe(index);
+    let values = [("at", format_instant(at)), ("message", message), ("from", from.to_string()), ("to", to.to_string())];
+    let feedback = format_message("why.delivered", &values);
     let mut order: Vec<usize> = (0..flights.len()).collect();
-    order.sort_by_key(|&index| names[index]);
+    order.sort_by_key(|&index| keys[index]);
     let choices = order
         .iter()
         .map(|&index| {
-            let (message, from, to) = described(index);
+            let (message, from, to) = describe(index);
             choice(
                 crate::words::lookup::sentence_case(&message),
                 t!("predict-choice-message-route", from, to),
-                verdict.clone(),
+                feedback.clone(),
             )
         })
         .collect();
-    let right = order.iter().position(|&other| other == index).unwrap_or(0);
-    Ok(copy.question(say("ask.next", &[]), choices, right, Some(event)))
+    let correct = order.iter().position(|&other| other == index).unwrap_or(0);
+    Ok(fork.into_question(format_message("ask.next", &[]), choices, correct, Some(event)))
 }
 
-/// Counted so long after the moment.
-pub fn leaders(mut copy: Copy, after: &str) -> Asked {
-    let after = if after.is_empty() { SECOND } else { parse_span(after)? };
-    copy.run_on(after, |_| false);
-    let leading: Vec<Place> = with_role(copy.sim.as_ref(), Role::Leader).collect();
-    let from = copy.moment.at;
-    let tenures = &copy.sim.kernel().measures.tenures;
-    let changes = tenures.iter().flat_map(|t| [Some((t.from, t.place)), t.until.map(|until| (until, t.place))]);
-    let last = changes.flatten().filter(|&(at, _)| at > from).max();
-    let event = last.and_then(|(at, place)| {
-        let of_office = |what: &What| matches!(what, What::Became(_) | What::Crashed);
-        copy.since().rev().find(|event| event.at == at && event.place == place && of_office(&event.what))
+/// Asks how many nodes act as leader once the duration `after` (default one second) has passed.
+pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
+    let after = if after.is_empty() { SECOND } else { parse_duration(after)? };
+    fork.run_until(after, |_| false);
+    let current_leaders: Vec<ProcessId> = nodes_with_role(fork.sim.as_ref(), Role::Leader).collect();
+    let from = fork.moment.at;
+    let tenures = &fork.sim.kernel().metrics.tenures;
+    let changes = tenures.iter().flat_map(|t| [Some((t.from, t.process)), t.until.map(|until| (until, t.process))]);
+    let last_change = changes.flatten().filter(|&(at, _)| at > from).max();
+    let event = last_change.and_then(|(at, process)| {
+        let changes_leadership = |kind: &EventKind| matches!(kind, EventKind::RoleChanged(_) | EventKind::Crashed);
+        fork.new_events()
+            .rev()
+            .find(|event| event.at == at && event.process == process && changes_leadership(&event.kind))
     });
-    let decided = event.map(|event| event.id);
-    let verdict = t!("predict-why-leaders", span = span(after), count = leading.len(), who = listed(&leading));
+    let deciding_event = event.map(|event| event.id);
+    let feedback = t!(
+        "predict-why-leaders",
+        span = format_duration(after),
+        count = current_leaders.len(),
+        who = format_nodes(&current_leaders)
+    );
     let choices: Vec<Choice> =
-        (0..MOST_CHOICES).map(|count| choice(count.to_string(), String::new(), verdict.clone())).collect();
-    let right = leading.len().min(MOST_CHOICES - 1);
-    Ok(copy.question(say("ask.leaders", &[("span", span(after))]), choices, right, decided))
+        (0..MAX_CHOICES).map(|count| choice(count.to_string(), String::new(), feedback.clone())).collect();
+    let correct = current_leaders.len().min(MAX_CHOICES - 1);
+    Ok(fork.into_question(
+        format_message("ask.leaders", &[("span", format_duration(after))]),
+        choices,
+        correct,
+        deciding_event,
+    ))
 }
 
-/// The next line of the ledger.
-pub fn store(mut copy: Copy) -> Asked {
-    let counted = |sim: &dyn crate::sim::simulation::Simulation| {
-        let damage = &sim.kernel().store.damage;
-        damage.accepted + damage.refused
+/// Asks what the store does with the next write.
+pub fn store(mut fork: Fork) -> QuestionResult {
+    let write_count = |sim: &dyn crate::sim::simulation::Simulation| {
+        let damage = &sim.kernel().store.stats;
+        damage.accepted + damage.rejected
     };
-    let before = counted(copy.sim.as_ref());
-    if !copy.run_on(HORIZON, |sim| counted(sim) > before) {
+    let before = write_count(fork.sim.as_ref());
+    if !fork.run_until(HORIZON, |sim| write_count(sim) > before) {
         return Err(t!("predict-error-no-store-write").into());
     }
-    let store = &copy.sim.kernel().store;
-    let Some(row) = store.rows.back() else { return Err(t!("predict-error-store-empty").into()) };
-    let (right, id) = match row.outcome {
-        Outcome::Accepted | Outcome::Repeated => (0, "accepted"),
-        Outcome::Refused => (1, "refused"),
-        Outcome::Stale | Outcome::Overwrote => (2, "damage"),
+    let store = &fork.sim.kernel().store;
+    let Some(row) = store.ledger.back() else { return Err(t!("predict-error-store-empty").into()) };
+    let (correct, id) = match row.outcome {
+        WriteOutcome::Accepted | WriteOutcome::Duplicate => (0, "accepted"),
+        WriteOutcome::Rejected => (1, "refused"),
+        WriteOutcome::Stale | WriteOutcome::Overwrote => (2, "damage"),
     };
-    let token = store.highest.map_or_else(String::new, |token| token.to_string());
-    let values = [("at", instant(row.at)), ("who", row.writer.to_string()), ("token", token)];
-    let verdict = say(&format!("why.store.{id}"), &values);
-    let one = |id: &str| {
+    let token = store.highest_token.map_or_else(String::new, |token| token.to_string());
+    let values = [("at", format_instant(row.at)), ("who", row.writer.to_string()), ("token", token)];
+    let feedback = format_message(&format!("why.store.{id}"), &values);
+    let make_choice = |id: &str| {
         let key = format!("choice.store.{id}");
-        choice(say(&key, &[]), say(&format!("{key}.small"), &[]), verdict.clone())
+        choice(format_message(&key, &[]), format_message(&format!("{key}.small"), &[]), feedback.clone())
     };
-    let choices = vec![one("accepted"), one("refused"), one("damage")];
-    let event = copy.sim.kernel().step_event();
-    Ok(copy.question(say("ask.store", &[]), choices, right, Some(event)))
+    let choices = vec![make_choice("accepted"), make_choice("refused"), make_choice("damage")];
+    let event = fork.sim.kernel().step_event();
+    Ok(fork.into_question(format_message("ask.store", &[]), choices, correct, Some(event)))
 }
 
-/// Spans to choose among: each reaches from one step of this ladder to the next.
-const LADDER: [Micros; 9] =
+/// Boundaries of the duration ranges that `how_long` offers as choices.
+const BUCKET_BOUNDS: [Micros; 9] =
     [0, 30 * MILLISECOND, 100 * MILLISECOND, 300 * MILLISECOND, SECOND, 3 * SECOND, 10 * SECOND, 30 * SECOND, HORIZON];
 
-pub fn how_long(mut copy: Copy) -> Asked {
-    let from = copy.moment.at;
-    let seed = copy.sim.kernel().seed;
-    let before = copy.sim.kernel().measures.tenures.len();
-    copy.run_on(HORIZON, |sim| sim.kernel().measures.tenures.len() > before);
-    let found = became(&copy, Role::Leader);
-    let Some((place, event, at)) = found else { return Err(t!("predict-error-no-leader").into()) };
-    let took = at - from;
-    let rung = (0..LADDER.len() - 1).find(|&rung| took < LADDER[rung + 1]).unwrap_or(LADDER.len() - 2);
-    // Where the right answer stands among the four is up to the seed.
-    let lowest = rung.saturating_sub((seed % 4) as usize).min(LADDER.len() - 1 - MOST_CHOICES);
-    let verdict = say("why.how_long", &[("who", place.to_string()), ("span", span(took / MILLISECOND * MILLISECOND))]);
-    let one = |rung: usize| {
-        let values = [("low", span(LADDER[rung])), ("high", span(LADDER[rung + 1]))];
-        let id = if rung == 0 { "choice.how_long.under" } else { "choice.how_long.between" };
-        choice(say(id, &values), String::new(), verdict.clone())
+/// Asks how long it takes to elect the next leader.
+pub fn how_long(mut fork: Fork) -> QuestionResult {
+    let from = fork.moment.at;
+    let seed = fork.sim.kernel().seed;
+    let before = fork.sim.kernel().metrics.tenures.len();
+    fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
+    let transition = first_transition(&fork, Role::Leader);
+    let Some((process, event, at)) = transition else { return Err(t!("predict-error-no-leader").into()) };
+    let elapsed = at - from;
+    let bucket = (0..BUCKET_BOUNDS.len() - 1)
+        .find(|&bucket| elapsed < BUCKET_BOUNDS[bucket + 1])
+        .unwrap_or(BUCKET_BOUNDS.len() - 2);
+    // The seed varies the position of the correct answer among the four choices.
+    let lowest = bucket.saturating_sub((seed % 4) as usize).min(BUCKET_BOUNDS.len() - 1 - MAX_CHOICES);
+    let feedback = format_message(
+        "why.how_long",
+        &[("who", process.to_string()), ("span", format_duration(elapsed / MILLISECOND * MILLISECOND))],
+    );
+    let make_choice = |bucket: usize| {
+        let values =
+            [("low", format_duration(BUCKET_BOUNDS[bucket])), ("high", format_duration(BUCKET_BOUNDS[bucket + 1]))];
+        let id = if bucket == 0 { "choice.how_long.under" } else { "choice.how_long.between" };
+        choice(format_message(id, &values), String::new(), feedback.clone())
     };
-    let choices = (lowest..lowest + MOST_CHOICES).map(one).collect();
-    Ok(copy.question(say("ask.how_long", &[]), choices, rung - lowest, Some(event)))
+    let choices = (lowest..lowest + MAX_CHOICES).map(make_choice).collect();
+    Ok(fork.into_question(format_message("ask.how_long", &[]), choices, bucket - lowest, Some(event)))
 }

@@ -1,85 +1,95 @@
-//! What a client that reads is told.
+//! The prediction question about a client read.
 
-use super::copy::Copy;
-use super::nodes::say;
-use super::outcomes::{Asked, CLIENT_WAITS, choice};
-use super::{Choice, MOST_CHOICES};
-use crate::sim::clients::{Clients, Outcome};
-use crate::sim::event::{EventId, What};
-use crate::sim::linearizability::judge;
-use crate::sim::request::{Answer, RequestId, Word};
+use super::copy::Fork;
+use super::nodes::format_message;
+use super::outcomes::{CLIENT_TIMEOUT, QuestionResult, choice};
+use super::{Choice, MAX_CHOICES};
+use crate::sim::clients::{ClientHistory, RequestOutcome};
+use crate::sim::event::{EventId, EventKind};
+use crate::sim::linearizability::check_linearizability;
+use crate::sim::request::{RequestId, Response, ShortText};
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
-use crate::words::numbers::{instant, span};
-use crate::words::reads::{found, stale_read};
+use crate::words::numbers::{format_duration, format_instant};
+use crate::words::reads::{describe_stale_read, read_value};
 
-/// The read that waits for its answer, or the next one asked.
-pub fn read(mut copy: Copy) -> Asked {
-    let clients = &copy.sim.kernel().clients;
+/// Asks what the pending read returns, or the next read if none is pending.
+pub fn read(mut fork: Fork) -> QuestionResult {
+    let clients = &fork.sim.kernel().clients;
     let before = clients.count();
-    let waiting = clients.all().filter(|(_, asked)| asked.is_read && asked.outcome == Outcome::Waits).last();
-    let waiting = waiting.map(|(id, _)| id);
-    let wanted = |clients: &Clients| {
-        let next = || clients.all().find(|&(id, asked)| id > before && asked.is_read).map(|(id, _)| id);
-        waiting.or_else(next)
+    let pending =
+        clients.all().filter(|(_, request)| request.is_read && request.outcome == RequestOutcome::Pending).last();
+    let pending = pending.map(|(id, _)| id);
+    let find_read = |clients: &ClientHistory| {
+        let next = || clients.all().find(|&(id, request)| id > before && request.is_read).map(|(id, _)| id);
+        pending.or_else(next)
     };
-    copy.run_on(CLIENT_WAITS, |sim| {
+    fork.run_until(CLIENT_TIMEOUT, |sim| {
         let clients = &sim.kernel().clients;
-        wanted(clients).and_then(|id| clients.request(id)).is_some_and(|asked| asked.answered.is_some())
+        find_read(clients).and_then(|id| clients.request(id)).is_some_and(|request| request.completed.is_some())
     });
-    let clients = &copy.sim.kernel().clients;
-    let Some((id, asked)) = wanted(clients).and_then(|id| Some((id, *clients.request(id)?))) else {
+    let clients = &fork.sim.kernel().clients;
+    let Some((id, request)) = find_read(clients).and_then(|id| Some((id, *clients.request(id)?))) else {
         return Err(t!("predict-error-no-read").into());
     };
-    let found = found(&asked);
-    let values = values(clients, Word::from_number(asked.value), found.as_deref());
-    let at = asked.answered.map_or_else(String::new, |(at, _)| instant(at));
-    let answered = [("who", asked.place.to_string()), ("at", at)];
-    let (right, verdict) = match &found {
-        Some(found) => {
-            let judged = judge(clients).stale.into_iter().find(|stale| stale.read == id);
-            let fresh = || say("why.read", &[answered.as_slice(), &[("value", found.clone())]].concat());
-            let right = values.iter().position(|(value, _)| value == found);
-            (right.unwrap_or(0), judged.map_or_else(fresh, |stale| stale_read(clients, &stale)))
+    let returned = read_value(&request);
+    let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref());
+    let at = request.completed.map_or_else(String::new, |(at, _)| format_instant(at));
+    let response_args = [("who", request.process.to_string()), ("at", at)];
+    let (correct, feedback) = match &returned {
+        Some(returned) => {
+            let violation = check_linearizability(clients).stale_reads.into_iter().find(|stale| stale.read == id);
+            let fresh_feedback =
+                || format_message("why.read", &[response_args.as_slice(), &[("value", returned.clone())]].concat());
+            let correct = values.iter().position(|(value, _)| value == returned);
+            (correct.unwrap_or(0), violation.map_or_else(fresh_feedback, |stale| describe_stale_read(clients, &stale)))
         }
-        None if asked.answered.is_some() => {
-            let reason = refusal(&copy, id).map_or_else(String::new, |reason| copy.words.name("reason", reason.0));
-            (values.len(), say("why.client_refused", &[answered.as_slice(), &[("reason", reason)]].concat()))
+        None if request.completed.is_some() => {
+            let reason =
+                failure_reason(&fork, id).map_or_else(String::new, |reason| fork.words.name("reason", reason.0));
+            (
+                values.len(),
+                format_message("why.client_refused", &[response_args.as_slice(), &[("reason", reason)]].concat()),
+            )
         }
-        None => (values.len() + 1, say("why.silence", &[("span", span(CLIENT_WAITS))])),
+        None => (values.len() + 1, format_message("why.silence", &[("span", format_duration(CLIENT_TIMEOUT))])),
     };
-    let value = |(value, written): &(String, Option<Micros>)| {
-        let small = written.map_or_else(String::new, |at| say("choice.read.value.small", &[("at", instant(at))]));
-        choice(value.clone(), small, verdict.clone())
+    let value = |(value, written_at): &(String, Option<Micros>)| {
+        let detail = written_at
+            .map_or_else(String::new, |at| format_message("choice.read.value.small", &[("at", format_instant(at))]));
+        choice(value.clone(), detail, feedback.clone())
     };
     let mut choices: Vec<Choice> = values.iter().map(value).collect();
     for id in ["choice.read.refused", "choice.read.silence"] {
-        let small = say(&format!("{id}.small"), &[("span", span(CLIENT_WAITS))]);
-        choices.push(choice(say(id, &[]), small, verdict.clone()));
+        let detail = format_message(&format!("{id}.small"), &[("span", format_duration(CLIENT_TIMEOUT))]);
+        choices.push(choice(format_message(id, &[]), detail, feedback.clone()));
     }
-    let ask = say("ask.read", &[("who", asked.place.to_string())]);
-    let decided: Option<EventId> = asked.answered.map(|(_, event)| event);
-    Ok(copy.question(ask, choices, right, decided))
+    let prompt = format_message("ask.read", &[("who", request.process.to_string())]);
+    let deciding_event: Option<EventId> = request.completed.map(|(_, event)| event);
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
 }
 
-/// What could be found, and when it was written: the last two words, or the one that was found and the last.
-fn values(clients: &Clients, name: Word, found: Option<&str>) -> Vec<(String, Option<Micros>)> {
-    let writes = clients.all().filter(|(_, asked)| !asked.is_read && Word::from_number(asked.value).is_seen_by(name));
+/// Values to offer as choices, with their write times: the last two written, or the returned value and the last one.
+fn candidate_values(clients: &ClientHistory, key: ShortText, returned: Option<&str>) -> Vec<(String, Option<Micros>)> {
+    let writes =
+        clients.all().filter(|(_, request)| !request.is_read && ShortText::from_u64(request.value).is_visible_to(key));
     let mut values: Vec<(String, Option<Micros>)> =
-        writes.map(|(_, asked)| (Word::from_number(asked.value).to_string(), Some(asked.asked.0))).collect();
-    if found == Some(t!("read-no-value")) {
+        writes.map(|(_, request)| (ShortText::from_u64(request.value).to_string(), Some(request.invoked.0))).collect();
+    if returned == Some(t!("read-no-value")) {
         values.insert(0, (t!("read-no-value").into(), None));
     }
-    while values.len() > MOST_CHOICES - 2 {
-        let spared = values[0].0.as_str();
-        values.remove(usize::from(found == Some(spared)));
+    while values.len() > MAX_CHOICES - 2 {
+        let oldest = values[0].0.as_str();
+        values.remove(usize::from(returned == Some(oldest)));
     }
     values
 }
 
-fn refusal(copy: &Copy, wanted: RequestId) -> Option<Reason> {
-    copy.sim.history().events().find_map(|event| match event.what {
-        What::Answered { id, answer: Answer::Refused(reason) | Answer::Unknown(reason) } if id == wanted => {
+fn failure_reason(fork: &Fork, request_id: RequestId) -> Option<Reason> {
+    fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientResponse { id, response: Response::Rejected(reason) | Response::Unknown(reason) }
+            if id == request_id =>
+        {
             Some(reason)
         }
         _ => None,

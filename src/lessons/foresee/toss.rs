@@ -1,19 +1,19 @@
-//! Questions that nobody can answer, because chance decides.
+//! Detects questions that a learner can only guess, because the outcome depends on future random draws.
 
-use super::{Moment, Question, ask_with_other_luck};
+use super::{Moment, Question, build_question_reseeded};
 use crate::playback::recording::Recording;
 
-/// So many other futures are looked at.
-const FUTURES: u64 = 3;
-/// The kinds of question that chance can decide.
-const BY_CHANCE: [&str; 2] = ["winner", "how_long"];
+/// Number of alternative seeds to try.
+const RESEED_COUNT: u64 = 3;
+/// Question kinds whose answer can depend on randomness.
+const RANDOM_KINDS: [&str; 2] = ["winner", "how_long"];
 
-/// Whether the answer is another one where chance falls otherwise from the question on.
-pub fn is_a_toss(recording: &Recording, moment: Moment, kind: &str, question: &Question) -> bool {
-    let right = |question: &Question| question.choices[question.right].name.clone();
-    BY_CHANCE.contains(&kind)
-        && (1..=FUTURES).any(|luck| {
-            let other = ask_with_other_luck(recording, moment, kind, recording.scenario.seed ^ luck << 32);
-            !other.is_ok_and(|other| right(&other) == right(question))
+/// Whether reseeding the RNG at `moment` changes the correct answer.
+pub fn depends_on_randomness(recording: &Recording, moment: Moment, kind: &str, question: &Question) -> bool {
+    let correct_label = |question: &Question| question.choices[question.correct].label.clone();
+    RANDOM_KINDS.contains(&kind)
+        && (1..=RESEED_COUNT).any(|index| {
+            let other = build_question_reseeded(recording, moment, kind, recording.scenario.seed ^ index << 32);
+            !other.is_ok_and(|other| correct_label(&other) == correct_label(question))
         })
 }

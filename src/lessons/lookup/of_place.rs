@@ -1,108 +1,108 @@
-//! Facts of one place, and the places that names stand for.
+//! Facts about a single process, and the names (`N3`, `leader`) that refer to processes.
 
-use super::{Fact, list, nodes, number, place, reign, rounded, status, text};
+use super::{Fact, floor_to_ms, list, nodes, number, process, status, term, text};
 use crate::lessons::verdicts;
-use crate::sim::fault::Who;
-use crate::sim::inspection::{Inspection, Seat, Shown};
+use crate::sim::fault::Target;
+use crate::sim::inspection::{DisplayValue, Inspection, VoterStatus};
 use crate::sim::measures::Status;
-use crate::sim::place::{Census, Place};
+use crate::sim::place::{ProcessId, Topology};
 use crate::sim::simulation::Simulation;
-use crate::words::numbers::span;
+use crate::words::numbers::format_duration;
 
-/// The place that a name stands for now: `N3`, `leader`, `winner` (who took office last), `target` (of the last
-/// act), `target2` (of the second). `Some(None)` if the role is vacant.
-pub fn named(sim: &dyn Simulation, name: &str) -> Option<Option<Place>> {
+/// Resolves a name such as `N3`, `leader`, `winner` (the last node elected), `target` (of the last action) or `target2`
+/// (of the second action). Returns `Some(None)` if no process has that role now.
+pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId>> {
     let kernel = sim.kernel();
-    let census: Census = kernel.census;
+    let topology: Topology = kernel.topology;
     let nth = |prefix: &str| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
-    let found = match name {
-        "leader" => kernel.resolve(Who::Leader),
-        "old_leader" => kernel.resolve(Who::OldLeader),
-        "candidate" => kernel.resolve(Who::Candidate),
-        "follower" => kernel.resolve(Who::Follower),
-        "followed" => kernel.resolve(Who::Followed),
-        "winner" => kernel.measures.tenures.last().map(|tenure| tenure.place),
-        "target" => sim.history().acts.iter().rev().find_map(|act| act.target),
+    let resolved = match name {
+        "leader" => kernel.resolve(Target::Leader),
+        "old_leader" => kernel.resolve(Target::OldLeader),
+        "candidate" => kernel.resolve(Target::Candidate),
+        "follower" => kernel.resolve(Target::Follower),
+        "followed" => kernel.resolve(Target::MostFollowed),
+        "winner" => kernel.metrics.tenures.last().map(|tenure| tenure.process),
+        "target" => sim.history().actions.iter().rev().find_map(|action| action.target),
         "highest" => nodes(sim).filter(|&node| status(sim, node) != Status::Down).max(),
-        "impatient" => impatient(sim),
+        "impatient" => next_to_time_out(sim),
         _ => {
             if let Some(index) = nth("winner") {
-                kernel.measures.tenures.get(index).map(|tenure| tenure.place)
+                kernel.metrics.tenures.get(index).map(|tenure| tenure.process)
             } else if let Some(index) = nth("target") {
-                sim.history().acts.get(index).and_then(|act| act.target)
+                sim.history().actions.get(index).and_then(|action| action.target)
             } else {
-                let place = crate::scenarios::who::parse_place(name)?;
-                Some(place).filter(|&place| census.contains(place))
+                let process = crate::scenarios::who::parse_process(name)?;
+                Some(process).filter(|&process| topology.contains(process))
             }
         }
     };
-    Some(found)
+    Some(resolved)
 }
 
-/// The running node whose ring runs out first.
-pub fn impatient(sim: &dyn Simulation) -> Option<Place> {
-    let waiting = nodes(sim).filter(|&node| status(sim, node) == Status::Up);
-    let rings = waiting.filter_map(|node| sim.inspect(node).ring.map(|ring| (ring.due_at, node)));
-    rings.filter(|&(due, _)| due >= sim.now()).min().map(|(_, node)| node)
+/// The running node whose timer expires first.
+pub fn next_to_time_out(sim: &dyn Simulation) -> Option<ProcessId> {
+    let running = nodes(sim).filter(|&node| status(sim, node) == Status::Up);
+    let deadlines = running.filter_map(|node| sim.inspect(node).timer_progress.map(|timer| (timer.due_at, node)));
+    deadlines.filter(|&(due, _)| due >= sim.now()).min().map(|(_, node)| node)
 }
 
-pub(super) fn of_place(sim: &dyn Simulation, name: &str, what: &str) -> Option<Fact> {
-    let found = named(sim, name)?;
-    if what.is_empty() {
-        return Some(place(found));
+pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Option<Fact> {
+    let resolved = resolve_name(sim, name)?;
+    if key.is_empty() {
+        return Some(process(resolved));
     }
-    let Some(at) = found else { return Some(Fact::Nothing) };
+    let Some(target) = resolved else { return Some(Fact::Empty) };
     let kernel = sim.kernel();
-    if at == Place::Store {
+    if target == ProcessId::Store {
         return None;
     }
-    let page = sim.inspect(at);
-    let up = status(sim, at) != Status::Down;
-    match what {
-        "status" => text(verdicts::status_id(status(sim, at)).into()),
-        "role" if !up => text("down".into()),
-        "role" => text(verdicts::role_id(page.standing.role).into()),
-        "title" => text(page.standing.title.into()),
-        "follows" => Some(place(page.standing.follows.filter(|_| up))),
-        "reign" => reign(page.standing.reign),
-        "token" => reign(page.standing.token),
-        "votes" => number(seats(&page, Seat::Taken)),
-        "refusals" => number(seats(&page, Seat::Refused)),
-        "needed" => Some(page.bench.as_ref().map_or(Fact::Nothing, |bench| Fact::Number(u64::from(bench.needed)))),
-        "voted_for" => Some(place(page.slip.filter(|slip| slip.binding).map(|slip| slip.to))),
-        "patience" => Some(match page.ring {
-            Some(ring) => Fact::Text(span(rounded(ring.due_at.saturating_sub(sim.now())))),
-            None => Fact::Nothing,
+    let inspection = sim.inspect(target);
+    let is_alive = status(sim, target) != Status::Down;
+    match key {
+        "status" => text(verdicts::status_id(status(sim, target)).into()),
+        "role" if !is_alive => text("down".into()),
+        "role" => text(verdicts::role_id(inspection.role_state.role).into()),
+        "title" => text(inspection.role_state.label_id.into()),
+        "follows" => Some(process(inspection.role_state.leader.filter(|_| is_alive))),
+        "reign" => term(inspection.role_state.term),
+        "token" => term(inspection.role_state.token),
+        "votes" => number(count_votes(&inspection, VoterStatus::Counted)),
+        "refusals" => number(count_votes(&inspection, VoterStatus::Rejected)),
+        "needed" => Some(inspection.quorum.as_ref().map_or(Fact::Empty, |tally| Fact::Number(u64::from(tally.needed)))),
+        "voted_for" => Some(process(inspection.vote.filter(|vote| vote.binding).map(|vote| vote.candidate))),
+        "patience" => Some(match inspection.timer_progress {
+            Some(timer) => Fact::Text(format_duration(floor_to_ms(timer.due_at.saturating_sub(sim.now())))),
+            None => Fact::Empty,
         }),
-        "drift" => text(kernel.drift(kernel.census.slot(at)).to_string()),
-        "strip" => text(page.strip.iter().map(|cell| cell.number.to_string()).collect::<Vec<_>>().join(" ")),
-        "strip.length" => number(page.strip_start.saturating_sub(1) + page.strip.len() as u64),
-        "zombie" => text(span(rounded(kernel.measures.zombie(at, sim.now())))),
-        _ => row(&page, what),
+        "drift" => text(kernel.drift(kernel.topology.slot(target)).to_string()),
+        "strip" => text(inspection.log.iter().map(|cell| cell.number.to_string()).collect::<Vec<_>>().join(" ")),
+        "strip.length" => number(inspection.log_start.saturating_sub(1) + inspection.log.len() as u64),
+        "zombie" => text(format_duration(floor_to_ms(kernel.metrics.stale_leader_time(target, sim.now())))),
+        _ => row_fact(&inspection, key),
     }
 }
 
-fn seats(page: &Inspection, wanted: Seat) -> u64 {
-    page.bench.as_ref().map_or(0, |bench| bench.seats.iter().filter(|(_, seat)| *seat == wanted).count() as u64)
+fn count_votes(inspection: &Inspection, state: VoterStatus) -> u64 {
+    inspection.quorum.as_ref().map_or(0, |tally| tally.voters.iter().filter(|(_, seat)| *seat == state).count() as u64)
 }
 
-/// `log` is the list, `log.length` and `log.last` what they say.
-fn row(page: &Inspection, what: &str) -> Option<Fact> {
-    let (id, part) = what.split_once('.').unwrap_or((what, ""));
-    let shown = &page.rows.iter().chain(&page.card).find(|row| row.id == id)?.value;
-    match (shown, part) {
-        (Shown::Number(value), "") => number(*value),
-        (Shown::Numbers(values), "") => text(values.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")),
-        (Shown::Numbers(values), "length") => number(values.len() as u64),
-        (Shown::Numbers(values), "last") => Some(values.last().map_or(Fact::Nothing, |&last| Fact::Number(last))),
-        (Shown::Place(at), "") => Some(place(Some(*at))),
-        (Shown::Places(places), "") => list(places.iter().copied()),
-        (Shown::Places(places), "length") => number(places.len() as u64),
-        (Shown::Reign(value), "") => reign(Some(*value)),
-        (Shown::Flag(on), "") => text(if *on { "yes" } else { "no" }.into()),
-        (Shown::Id(id), "") => text((*id).into()),
-        (Shown::Text(shown), "") => text(shown.clone()),
-        (Shown::Nothing, _) => Some(Fact::Nothing),
+/// A fact from the process's inspector rows. List values also support `.length` and `.last`, as in `log.last`.
+fn row_fact(inspection: &Inspection, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
+    let row_value = &inspection.rows.iter().chain(&inspection.card).find(|row| row.id == id)?.value;
+    match (row_value, suffix) {
+        (DisplayValue::Number(value), "") => number(*value),
+        (DisplayValue::Numbers(values), "") => text(values.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")),
+        (DisplayValue::Numbers(values), "length") => number(values.len() as u64),
+        (DisplayValue::Numbers(values), "last") => Some(values.last().map_or(Fact::Empty, |&last| Fact::Number(last))),
+        (DisplayValue::Process(target), "") => Some(process(Some(*target))),
+        (DisplayValue::Processes(processes), "") => list(processes.iter().copied()),
+        (DisplayValue::Processes(processes), "length") => number(processes.len() as u64),
+        (DisplayValue::Term(value), "") => term(Some(*value)),
+        (DisplayValue::Bool(on), "") => text(if *on { "yes" } else { "no" }.into()),
+        (DisplayValue::CatalogId(id), "") => text((*id).into()),
+        (DisplayValue::Text(value), "") => text(value.clone()),
+        (DisplayValue::Empty, _) => Some(Fact::Empty),
         _ => None,
     }
 }

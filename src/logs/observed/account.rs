@@ -1,39 +1,39 @@
-//! A moment of an observed run as the page around a frame is told of it.
+//! The status of an observed run at one moment, as reported to a page that embeds the web app.
 
-use super::known::Known;
-use super::run::Observed;
-use crate::share::account::{Account, Leader, Refusal};
+use super::known::MemberState;
+use super::run::ObservedRun;
+use crate::share::account::{Leader, RejectedWrite, RunStatus};
 use crate::sim::time::Micros;
 
-pub struct Moment<'a> {
-    pub run: &'a Observed,
-    pub known: &'a [Known],
+pub struct ObservedStatus<'a> {
+    pub run: &'a ObservedRun,
+    pub states: &'a [MemberState],
     pub now: Micros,
 }
 
-impl Account for Moment<'_> {
+impl RunStatus for ObservedStatus<'_> {
     fn now(&self) -> Micros {
         self.now
     }
 
     fn leaders(&self) -> Option<Vec<Leader>> {
-        if self.known.iter().all(|member| member.role.is_none()) {
+        if self.states.iter().all(|member| member.role.is_none()) {
             return None;
         }
-        let members = self.known.iter().zip(&self.run.members);
-        let leader = |(member, name): (&Known, &String)| Leader {
+        let members = self.states.iter().zip(&self.run.members);
+        let leader = |(member, name): (&MemberState, &String)| Leader {
             name: name.clone(),
-            reign: member.reign.map(|reign| reign.to_string()),
+            term: member.term.map(|term| term.to_string()),
         };
-        Some(members.filter(|(member, _)| member.leads()).map(leader).collect())
+        Some(members.filter(|(member, _)| member.is_leader()).map(leader).collect())
     }
 
-    fn only_one_may_lead(&self) -> bool {
-        !self.run.has_many_leaders()
+    fn expects_single_leader(&self) -> bool {
+        !self.run.is_sharded()
     }
 
-    /// Stores write logs of their own.
-    fn refusal(&self) -> Option<Refusal> {
+    /// Rejected writes appear only in the storage service's own logs.
+    fn last_rejected_write(&self) -> Option<RejectedWrite> {
         None
     }
 }

@@ -1,76 +1,76 @@
-//! Who led, stood, was silent or down when: the lanes of all members, along real time.
+//! The timeline of an observed run: one lane per member that shows when it was leader, candidate, unresponsive or down.
 
-use super::known::{self, Known, note};
-use super::run::Observed;
-use crate::logs::times::{clock, day, has_date};
-use crate::picture::phrases::shortened;
-use crate::playback::spacetime::lanes::{Lanes, Life, Span};
-use crate::share::spacetime::chronicle::Chronicle;
-use crate::share::spacetime::draw::draw_lanes;
-use crate::share::spacetime::frame::{self, Frame, Lane};
-use crate::share::spacetime::picture::Picture;
-use crate::sim::reign::{Reign, Role};
+use super::known::{self, MemberState, apply_event};
+use super::run::ObservedRun;
+use crate::logs::times::{format_clock, format_date, has_date};
+use crate::picture::phrases::truncate_start;
+use crate::playback::spacetime::lanes::{LaneState, Lanes, Span};
+use crate::share::spacetime::chronicle::LaneSource;
+use crate::share::spacetime::draw::draw_lanes_only;
+use crate::share::spacetime::frame::{self, Lane, TimelineLayout};
+use crate::share::spacetime::picture::DisplayList;
+use crate::sim::reign::{Role, Term};
 use crate::sim::time::{HOUR, MINUTE, Micros, SECOND};
-use crate::words::messages::logs::{Terms, terms};
+use crate::words::messages::logs::{Vocabulary, vocabulary};
 
-/// The stretch of time that is shown.
+/// The visible part of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Window {
+pub struct TimeRange {
     pub from: Micros,
     pub length: Micros,
 }
 
-impl Window {
+impl TimeRange {
     pub fn until(self) -> Micros {
         self.from + self.length
     }
 
-    /// The same moment in the middle, as far as the run goes.
-    pub fn around(at: Micros, length: Micros, whole: Micros) -> Window {
-        let length = length.clamp(SHORTEST.min(whole), whole.max(1));
-        Window { from: at.saturating_sub(length / 2).min(whole.saturating_sub(length)), length }
+    /// A range centered on `at` and clamped to the run.
+    pub fn around(at: Micros, length: Micros, run_length: Micros) -> TimeRange {
+        let length = length.clamp(MIN_RANGE.min(run_length), run_length.max(1));
+        TimeRange { from: at.saturating_sub(length / 2).min(run_length.saturating_sub(length)), length }
     }
 }
 
-const SHORTEST: Micros = 50_000;
+const MIN_RANGE: Micros = 50_000;
 const DAY: Micros = 24 * HOUR;
 
-impl Observed {
-    /// How every member lived.
+impl ObservedRun {
+    /// Each member's states over time.
     pub fn lanes(&self) -> Lanes {
-        let mut members = vec![Known::default(); self.members.len()];
+        let mut members = vec![MemberState::default(); self.members.len()];
         let mut lanes: Vec<Vec<Span>> = vec![Vec::new(); self.members.len()];
-        let mut several = Vec::new();
-        let mut reigns = 0;
-        let term = terms(&self.system).term;
+        let mut split_brain = Vec::new();
+        let mut tenure_count = 0;
+        let term_word = vocabulary(&self.system).term;
         for (event, id) in self.events.iter().zip(0..) {
-            note(&mut members, event, &mut reigns, self.has_judges());
+            apply_event(&mut members, event, &mut tenure_count, self.has_sentinels());
             let (Some(member), Some(lane)) = (members.get(event.node), lanes.get_mut(event.node)) else { continue };
-            let Some(span) = span(member, (id, event.at), term) else { continue };
+            let Some(span) = lane_span(member, (id, event.at), term_word) else { continue };
             if lane.last().is_some_and(|last| Span { event: id, at: event.at, ..*last } == span) {
                 continue;
             }
             lane.push(span);
-            let is_several = !self.has_many_leaders() && members.iter().filter(|member| member.leads()).count() > 1;
-            if several.last().map_or(is_several, |&(_, _, before)| before != is_several) {
-                several.push((id, event.at, is_several));
+            let is_split_brain = !self.is_sharded() && members.iter().filter(|member| member.is_leader()).count() > 1;
+            if split_brain.last().map_or(is_split_brain, |&(_, _, was_split_brain)| was_split_brain != is_split_brain) {
+                split_brain.push((id, event.at, is_split_brain));
             }
         }
-        Lanes::new(lanes, several)
+        Lanes::new(lanes, split_brain)
     }
 
-    /// Just after the first change: what came before is the rule.
-    pub fn first_moment(&self) -> Micros {
+    /// The time to show first: just after the first leader change, or the end if there is none.
+    pub fn initial_time(&self) -> Micros {
         let first = self.causes.iter().filter_map(|(since, _)| *since).min();
         first.map_or(self.length, |first| first + 1)
     }
 
-    /// All changes of leadership, with room around them; the whole where they fill most of it.
-    pub fn first_window(&self) -> Window {
-        let whole = Window { from: 0, length: self.length };
+    /// A padded range around all leader changes, or the whole run if they span most of it.
+    pub fn initial_range(&self) -> TimeRange {
+        let whole = TimeRange { from: 0, length: self.length };
         let changes = self.events.iter().filter(|event| {
-            use super::run::Tale::{Down, Leads, Silent, StepsDown};
-            matches!(event.tale, Leads { already: false, .. } | Down | Silent | StepsDown(_))
+            use super::run::ObservedKind::{BecameLeader, Down, SteppedDown, Unresponsive};
+            matches!(event.kind, BecameLeader { already: false, .. } | Down | Unresponsive | SteppedDown(_))
         });
         let (Some(first), Some(last)) =
             (changes.clone().map(|event| event.at).min(), changes.map(|event| event.at).max())
@@ -81,62 +81,61 @@ impl Observed {
         if 5 * length > 3 * self.length {
             whole
         } else {
-            Window::around(first + (last - first) / 2, length, self.length)
+            TimeRange::around(first + (last - first) / 2, length, self.length)
         }
     }
 
-    /// Where the lanes lie in a picture of this width, with a unit of type of this size.
-    pub fn frame(&self, width: f64, rem: f64, window: Window) -> Frame {
+    /// Lays out the timeline for the given width and font size.
+    pub fn timeline_layout(&self, width: f64, rem: f64, window: TimeRange) -> TimelineLayout {
         let count = self.members.len();
-        // Members are told apart by their rows: there may be more than numbers of nodes.
+        // Lanes are identified by row, because there may be more members than node ids.
         let lanes = vec![Lane::Node(0); count];
         let longest = self.members.iter().map(|name| name.chars().count()).max().unwrap_or(2) as f64;
-        let names = (longest * 0.46 * rem + 1.1 * rem).clamp(2.5 * rem, (width * 0.22).max(3.0 * rem));
-        let window = frame::Window { from: window.from as f64, length: window.length.max(1) as f64 };
-        let bare = Frame { width, height: 0.0, rem, window, lanes, names, slim: false };
-        // Many members share the height that ten have.
+        let name_width = (longest * 0.46 * rem + 1.1 * rem).clamp(2.5 * rem, (width * 0.22).max(3.0 * rem));
+        let window = frame::TimeWindow { from: window.from as f64, length: window.length.max(1) as f64 };
+        let base = TimelineLayout { width, height: 0.0, rem, window, lanes, label_width: name_width, slim: false };
+        // Rows shrink once there are about ten members.
         let rows = count as f64 * (12.5 / count.max(1) as f64).clamp(0.82, 1.5) * rem;
-        // Parts of a pixel would blur it.
-        Frame { height: (bare.top() - bare.bottom() + rows).ceil(), ..bare }
+        // A fractional height would blur the image.
+        TimelineLayout { height: (base.top() - base.bottom() + rows).ceil(), ..base }
     }
 
-    pub fn band(&self, lanes: &Lanes, frame: &Frame) -> Picture {
-        let lanes = lanes.coarse(frame.ends(), frame.grain() as Micros);
-        draw_lanes(&Band { run: self, terms: terms(&self.system), lanes, frame })
+    pub fn render_timeline(&self, lanes: &Lanes, frame: &TimelineLayout) -> DisplayList {
+        let lanes = lanes.downsample(frame.time_range(), frame.micros_per_px() as Micros);
+        draw_lanes_only(&ObservedLanes { run: self, vocab: vocabulary(&self.system), lanes, frame })
     }
 }
 
-/// Of a member that is known. Where nobody knows the number of its reign there is no word for it either: its wax alone tells
-/// it from others.
-fn span(member: &Known, (event, at): (u64, Micros), term: &'static str) -> Option<Span> {
-    let life = match (member.life, member.role) {
-        (known::Life::Unknown, _) => return None,
-        (known::Life::Down, _) => Life::Down,
-        (known::Life::Silent, _) => Life::Paused,
-        (known::Life::Up, Some(Role::Leader)) => Life::Leads,
-        (known::Life::Up, Some(Role::Candidate)) => Life::Runs,
-        (known::Life::Up, _) => Life::Up,
+/// A member's lane span, or `None` if its state is unknown. A tenure without a term number has a color but no label.
+fn lane_span(member: &MemberState, (event, at): (u64, Micros), term_word: &'static str) -> Option<Span> {
+    let life = match (member.liveness, member.role) {
+        (known::Liveness::Unknown, _) => return None,
+        (known::Liveness::Down, _) => LaneState::Down,
+        (known::Liveness::Unresponsive, _) => LaneState::Paused,
+        (known::Liveness::Up, Some(Role::Leader)) => LaneState::Leader,
+        (known::Liveness::Up, Some(Role::Candidate)) => LaneState::Candidate,
+        (known::Liveness::Up, _) => LaneState::Up,
     };
     let role = member.role.unwrap_or_default();
-    // Followers differ in nothing that is drawn.
-    let wax = member.wax.filter(|_| role != Role::Follower);
-    let title = if wax.is_some() && member.reign.is_some() { term } else { "" };
-    Some(Span { event, at, life, role, reign: wax.map(Reign::counted), title })
+    // All followers are drawn alike.
+    let term_color = member.term_color.filter(|_| role != Role::Follower);
+    let title = if term_color.is_some() && member.term.is_some() { term_word } else { "" };
+    Some(Span { event, at, state: life, role, term: term_color.map(Term::new), title })
 }
 
-struct Band<'a> {
-    run: &'a Observed,
-    terms: Terms,
+struct ObservedLanes<'a> {
+    run: &'a ObservedRun,
+    vocab: Vocabulary,
     lanes: Lanes,
-    frame: &'a Frame,
+    frame: &'a TimelineLayout,
 }
 
-impl Chronicle for Band<'_> {
-    fn frame(&self) -> &Frame {
+impl LaneSource for ObservedLanes<'_> {
+    fn layout(&self) -> &TimelineLayout {
         self.frame
     }
 
-    fn known(&self) -> f64 {
+    fn known_x(&self) -> f64 {
         self.frame.x(self.run.length as f64).min(self.frame.width)
     }
 
@@ -144,35 +143,35 @@ impl Chronicle for Band<'_> {
         &self.lanes
     }
 
-    fn before(&self) -> Option<Life> {
+    fn initial_state(&self) -> Option<LaneState> {
         None
     }
 
-    fn name(&self, row: usize) -> String {
-        let letters = (self.frame.gutter() / self.frame.rem - 0.9) / 0.45;
-        shortened(&self.run.members[row], letters as usize)
+    fn lane_name(&self, row: usize) -> String {
+        let max_chars = (self.frame.gutter() / self.frame.rem - 0.9) / 0.45;
+        truncate_start(&self.run.members[row], max_chars as usize)
     }
 
-    fn on_bar(&self, _row: usize, span: &Span) -> [String; 2] {
-        let leader = self.terms.leader;
-        match span.reign.filter(|_| !span.title.is_empty()) {
-            Some(reign) => [format!("{leader}, {} {reign}", span.title), format!("{} {reign}", span.title)],
+    fn bar_labels(&self, _row: usize, span: &Span) -> [String; 2] {
+        let leader = self.vocab.leader;
+        match span.term.filter(|_| !span.title.is_empty()) {
+            Some(term) => [format!("{leader}, {} {term}", span.title), format!("{} {term}", span.title)],
             None => [leader.into(), String::new()],
         }
     }
 
-    fn began(&self) -> Micros {
-        self.run.began.try_into().unwrap_or(0)
+    fn clock_offset(&self) -> Micros {
+        self.run.start_time.try_into().unwrap_or(0)
     }
 
-    fn moment(&self, at: Micros, step: Micros) -> String {
-        let at = self.run.unix(at);
-        let whole = clock(at);
+    fn format_tick(&self, at: Micros, step: Micros) -> String {
+        let at = self.run.to_unix(at);
+        let full = format_clock(at);
         match step {
-            DAY.. if has_date(at) => day(at).rsplit_once(' ').map_or(whole, |it| it.0.into()),
-            MINUTE.. => whole[..5].into(),
-            SECOND.. => whole[..8].into(),
-            _ => whole,
+            DAY.. if has_date(at) => format_date(at).rsplit_once(' ').map_or(full, |parts| parts.0.into()),
+            MINUTE.. => full[..5].into(),
+            SECOND.. => full[..8].into(),
+            _ => full,
         }
     }
 }

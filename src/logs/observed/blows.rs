@@ -1,146 +1,155 @@
-//! What befell the members, and how long nobody led after it: enough to let the same befall a simulated cluster.
+//! Infers the faults that members suffered, so that the same faults can be injected into a simulated cluster.
 
-use super::run::{Observed, Tale};
-use crate::playback::spacetime::lanes::Life;
-use crate::sim::fault::{Fault, Waking, Who};
-use crate::sim::place::Place;
+use super::run::{ObservedKind, ObservedRun};
+use crate::playback::spacetime::lanes::LaneState;
+use crate::sim::fault::{Fault, ResumeOrder, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::time::{Micros, SECOND};
 use std::collections::BTreeSet;
 
-/// Quiet times are cut to this.
-const QUIET: Micros = 12 * SECOND;
-const MOST: usize = 40;
-/// No more time than this is played.
-const LONGEST: Micros = 120 * SECOND;
+/// Longer quiet periods are shortened to this.
+const MAX_QUIET: Micros = 12 * SECOND;
+const MAX_FAULTS: usize = 40;
+const MAX_SCHEDULE_LENGTH: Micros = 120 * SECOND;
 
-/// Does it to somebody.
-type Act = fn(Who) -> Fault;
+/// Builds a fault for a given target.
+type MakeFault = fn(Target) -> Fault;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Blow {
-    /// In time as it is played: quiet times are shorter.
+pub struct InferredFault {
+    /// The time in the schedule, in which quiet periods are shortened.
     pub at: Micros,
-    /// None: the service that keeps the lock.
+    /// `None` means the lock service.
     pub member: Option<usize>,
-    pub act: Act,
-    /// Who led just before.
+    pub make_fault: MakeFault,
+    /// The leader just before the fault.
     pub leader: Option<usize>,
 }
 
-impl Blow {
-    /// `parts`: who plays each member.
-    pub fn fault(&self, parts: &[Place]) -> Fault {
-        (self.act)(Who::At(self.member.map_or(Place::Server(1), |member| parts[member])))
+impl InferredFault {
+    /// `processes` maps each member to the simulated process that stands in for it.
+    pub fn to_fault(&self, processes: &[ProcessId]) -> Fault {
+        (self.make_fault)(Target::Process(self.member.map_or(ProcessId::Server(1), |member| processes[member])))
     }
 }
 
-/// All that is played, counted from the first blow.
+/// The faults to inject, timed from the first one.
 #[derive(Clone, Debug, Default)]
-pub struct Blows {
-    pub all: Vec<Blow>,
+pub struct FaultSchedule {
+    pub faults: Vec<InferredFault>,
     pub length: Micros,
-    /// How long nobody led in that time.
+    /// The observed time without a leader during the schedule.
     pub leaderless: Micros,
 }
 
-/// Somebody led.
-struct Led {
+struct LeaderSpan {
     from: Micros,
     until: Micros,
     leader: usize,
 }
 
-impl Observed {
-    /// What befell the first so many members from a moment on.
-    pub fn blows(&self, members: usize, since: Micros) -> Blows {
-        let mut found: Vec<(Micros, Option<usize>, Act)> = Vec::new();
-        let mut led: Vec<Led> = Vec::new();
+impl ObservedRun {
+    /// The faults inferred for the first `member_count` members at or after `since`.
+    pub fn inferred_faults(&self, member_count: usize, since: Micros) -> FaultSchedule {
+        let mut faults: Vec<(Micros, Option<usize>, MakeFault)> = Vec::new();
+        let mut leader_spans: Vec<LeaderSpan> = Vec::new();
         let lanes = self.lanes();
-        for member in 0..members.min(self.members.len()) {
-            let (lane, mut before) = (lanes.of(member), Life::Up);
-            for (place, span) in lane.iter().enumerate() {
-                let life = if matches!(span.life, Life::Runs | Life::Leads) { Life::Up } else { span.life };
-                let act: Option<Act> = match (before, life) {
-                    (Life::Up | Life::Paused, Life::Down) => Some(Fault::Crash),
-                    (Life::Down, Life::Up) => Some(Fault::Restart),
-                    (Life::Up, Life::Paused) => Some(Fault::Pause),
-                    (Life::Paused, Life::Up) => Some(|who| Fault::Resume(who, Waking::Either)),
+        for member in 0..member_count.min(self.members.len()) {
+            let (lane, mut previous) = (lanes.spans(member), LaneState::Up);
+            for (index, span) in lane.iter().enumerate() {
+                let state = if matches!(span.state, LaneState::Candidate | LaneState::Leader) {
+                    LaneState::Up
+                } else {
+                    span.state
+                };
+                let make_fault: Option<MakeFault> = match (previous, state) {
+                    (LaneState::Up | LaneState::Paused, LaneState::Down) => Some(Fault::Crash),
+                    (LaneState::Down, LaneState::Up) => Some(Fault::Restart),
+                    (LaneState::Up, LaneState::Paused) => Some(Fault::Pause),
+                    (LaneState::Paused, LaneState::Up) => Some(|target| Fault::Resume(target, ResumeOrder::Random)),
                     _ => None,
                 };
-                // Whoever is down is silent too.
-                if (before, life) != (Life::Down, Life::Paused) {
-                    before = life;
+                // A member that is down stays down when it is also reported as unresponsive.
+                if (previous, state) != (LaneState::Down, LaneState::Paused) {
+                    previous = state;
                 }
-                found.extend(act.map(|act| (span.at, Some(member), act)));
-                if span.life == Life::Leads {
-                    let until = lane.get(place + 1).map_or(self.length, |next| next.at);
-                    led.push(Led { from: span.at, until, leader: member });
+                faults.extend(make_fault.map(|make_fault| (span.at, Some(member), make_fault)));
+                if span.state == LaneState::Leader {
+                    let until = lane.get(index + 1).map_or(self.length, |next| next.at);
+                    leader_spans.push(LeaderSpan { from: span.at, until, leader: member });
                 }
             }
         }
-        let rivals: BTreeSet<(Micros, usize)> = self.rivals(&led).collect();
-        found.extend(rivals.iter().map(|&(at, rival)| (at, Some(rival), Fault::TimeOutNow as Act)));
-        for cut in self.cuts(&rivals) {
-            // Whatever it did meanwhile came of that.
-            found.retain(|&(at, member, _)| !cut.covers(member, at));
-            found.push((cut.from, cut.member, Fault::Isolate));
-            found.extend(cut.until.map(|until| (until, cut.member, Fault::Rejoin as Act)));
+        let disruptions: BTreeSet<(Micros, usize)> = self.disruptions(&leader_spans).collect();
+        faults.extend(disruptions.iter().map(|&(at, rival)| (at, Some(rival), Fault::TimeoutNow as MakeFault)));
+        for isolation in self.inferred_partitions(&disruptions) {
+            // The isolation explains any other fault inferred for that member meanwhile.
+            faults.retain(|&(at, member, _)| !isolation.covers(member, at));
+            faults.push((isolation.from, isolation.member, Fault::Isolate));
+            faults.extend(isolation.until.map(|until| (until, isolation.member, Fault::Rejoin as MakeFault)));
         }
-        found.retain(|(_, member, _)| member.is_none_or(|member| member < members));
-        found.retain(|(at, ..)| *at >= since);
-        found.sort_by_key(|(at, ..)| *at);
-        found.truncate(MOST);
-        led.sort_by_key(|led| led.from);
-        let mut blows = self.as_played(&found, &led);
-        // What befell them before the first line stands there; how long nobody led until then is in the sum alone.
-        if found.first().is_some_and(|(at, ..)| *at == 0) {
-            let told = self.leaderless_ms.saturating_mul(1000);
-            blows.leaderless += told.saturating_sub(without_leader(&led, 0, self.length).0).min(LONGEST);
+        faults.retain(|(_, member, _)| member.is_none_or(|member| member < member_count));
+        faults.retain(|(at, ..)| *at >= since);
+        faults.sort_by_key(|(at, ..)| *at);
+        faults.truncate(MAX_FAULTS);
+        leader_spans.sort_by_key(|span| span.from);
+        let mut schedule = self.schedule_faults(&faults, &leader_spans);
+        // Faults from before the first line are placed at time 0. Only the summary's total includes the leaderless time
+        // before it.
+        if faults.first().is_some_and(|(at, ..)| *at == 0) {
+            let reported = self.leaderless_ms.saturating_mul(1000);
+            schedule.leaderless +=
+                reported.saturating_sub(leaderless_and_quiet(&leader_spans, 0, self.length).0).min(MAX_SCHEDULE_LENGTH);
         }
-        blows
+        schedule
     }
 
-    /// Who stood though somebody led, and so ended that reign: its patience ran out.
-    fn rivals(&self, led: &[Led]) -> impl Iterator<Item = (Micros, usize)> {
-        let ends: BTreeSet<(usize, Micros)> = led.iter().map(|led| (led.leader, led.until)).collect();
+    /// The (time, candidate) of each election that deposed a live leader. These are replayed as forced timeouts.
+    fn disruptions(&self, leader_spans: &[LeaderSpan]) -> impl Iterator<Item = (Micros, usize)> {
+        let ends: BTreeSet<(usize, Micros)> = leader_spans.iter().map(|span| (span.leader, span.until)).collect();
         self.events.iter().filter_map(move |event| {
             let rival = self.events.get(event.cause?)?;
-            let ends = ends.contains(&(event.node, event.at));
-            let is_rival = rival.tale == Tale::Stands { only_asks: false } && rival.node != event.node;
-            (ends && is_rival).then_some((event.at, rival.node))
+            let ends_tenure = ends.contains(&(event.node, event.at));
+            let is_rival = rival.kind == ObservedKind::BecameCandidate { pre_vote: false } && rival.node != event.node;
+            (ends_tenure && is_rival).then_some((event.at, rival.node))
         })
     }
 
-    fn as_played(&self, found: &[(Micros, Option<usize>, Act)], led: &[Led]) -> Blows {
-        let mut blows = Blows::default();
-        for (place, &(at, member, act)) in found.iter().enumerate() {
-            let leader = led.iter().rev().find(|led| led.from <= at && at <= led.until).map(|led| led.leader);
-            blows.all.push(Blow { at: blows.length, member, act, leader });
-            let next = found.get(place + 1).map_or(self.length, |next| next.0);
-            let (without, calm) = without_leader(led, at, next);
-            let left = LONGEST - blows.length;
-            blows.leaderless += without.min(left);
-            blows.length += (next - at - calm + calm.min(QUIET)).min(left);
-            if blows.length == LONGEST {
+    fn schedule_faults(
+        &self,
+        faults: &[(Micros, Option<usize>, MakeFault)],
+        leader_spans: &[LeaderSpan],
+    ) -> FaultSchedule {
+        let mut schedule = FaultSchedule::default();
+        for (index, &(at, member, make_fault)) in faults.iter().enumerate() {
+            let leader =
+                leader_spans.iter().rev().find(|span| span.from <= at && at <= span.until).map(|span| span.leader);
+            schedule.faults.push(InferredFault { at: schedule.length, member, make_fault, leader });
+            let next = faults.get(index + 1).map_or(self.length, |next| next.0);
+            let (leaderless, quiet) = leaderless_and_quiet(leader_spans, at, next);
+            let remaining = MAX_SCHEDULE_LENGTH - schedule.length;
+            schedule.leaderless += leaderless.min(remaining);
+            schedule.length += (next - at - quiet + quiet.min(MAX_QUIET)).min(remaining);
+            if schedule.length == MAX_SCHEDULE_LENGTH {
                 break;
             }
         }
-        blows
+        schedule
     }
 }
 
-/// How long nobody led in this time, and for how long somebody did at its end.
-fn without_leader(led: &[Led], from: Micros, until: Micros) -> (Micros, Micros) {
-    let (mut without, mut known, mut since) = (0, from, from);
-    for led in led.iter().filter(|led| led.until > from && led.from < until) {
-        if led.from > known {
-            without += led.from - known;
-            since = led.from;
+/// The time without a leader in an interval, and the length of the period with a leader at its end.
+fn leaderless_and_quiet(leader_spans: &[LeaderSpan], from: Micros, until: Micros) -> (Micros, Micros) {
+    let (mut leaderless, mut covered, mut since) = (0, from, from);
+    for span in leader_spans.iter().filter(|span| span.until > from && span.from < until) {
+        if span.from > covered {
+            leaderless += span.from - covered;
+            since = span.from;
         }
-        known = known.max(led.until);
+        covered = covered.max(span.until);
     }
-    match known < until {
-        true => (without + until - known, 0),
-        false => (without, until - since),
+    match covered < until {
+        true => (leaderless + until - covered, 0),
+        false => (leaderless, until - since),
     }
 }

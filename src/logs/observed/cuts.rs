@@ -1,165 +1,188 @@
-//! What failed between members that all went on: one that was cut off from the others, and a service that answered nobody.
+//! Infers failures in which all members kept running: an isolated member or an unreachable lock service.
 
-use super::run::{Observed, Tale};
+use super::run::{ObservedKind, ObservedRun};
 use crate::sim::time::{Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Somebody was out of reach.
+/// A period during which a member or the lock service was unreachable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Cut {
-    /// None: the service that keeps the lock.
+pub(super) struct Partition {
+    /// `None` means the lock service.
     pub member: Option<usize>,
     pub from: Micros,
-    /// None: to the end of the logs.
+    /// `None` if the partition lasts to the end of the logs.
     pub until: Option<Micros>,
 }
 
-impl Cut {
+impl Partition {
     pub fn covers(&self, member: Option<usize>, at: Micros) -> bool {
         self.member == member && self.from <= at && self.until.is_none_or(|until| at <= until)
     }
 }
 
-/// From the first to the last time that somebody wrote of its own accord.
+/// The first and last time that a member logged something unprompted.
 #[derive(Clone, Copy, Default)]
-struct Awake(Option<(Micros, Micros)>);
+struct ActivitySpan(Option<(Micros, Micros)>);
 
-impl Awake {
-    fn note(&mut self, at: Micros) {
+impl ActivitySpan {
+    fn record(&mut self, at: Micros) {
         let (first, _) = self.0.unwrap_or((at, at));
         self.0 = Some((first, at));
     }
 
-    /// Whoever was frozen meanwhile writes all at once.
-    fn is_sure(self) -> bool {
+    /// Whether the activity lasted over a second. A process that resumes from a pause logs in one burst.
+    fn is_sustained(self) -> bool {
         self.0.is_some_and(|(first, last)| last - first > SECOND)
     }
 }
 
-/// Whoever wakes hears of the others at once; whoever is cut off does not.
-const AT_ONCE: Micros = 3 * SECOND / 2;
+/// A resumed process hears from its peers within this time. An isolated one does not.
+const CATCH_UP_TIME: Micros = 3 * SECOND / 2;
 
-/// A leader that was silent for the others, and gave up by itself.
-struct Alone {
+/// A leader that was unresponsive to its peers and may have stepped down on its own.
+struct UnresponsiveLeader {
     since: Micros,
-    gave_up: Option<Micros>,
-    stood: Option<Micros>,
+    stepped_down_at: Option<Micros>,
+    election_at: Option<Micros>,
 }
 
-impl Alone {
-    /// It tried for long before it heard of the others at this time.
-    fn is_cut(&self, at: Micros, sees_leader: bool) -> bool {
-        let for_long = |since: Option<Micros>| since.is_some_and(|since| at - since > AT_ONCE);
-        for_long(self.stood) || sees_leader && for_long(self.gave_up)
+impl UnresponsiveLeader {
+    /// Whether it had been active for too long to have just resumed when it heard from its peers at `at`.
+    fn was_isolated(&self, at: Micros, sees_leader: bool) -> bool {
+        let is_long_ago = |since: Option<Micros>| since.is_some_and(|since| at - since > CATCH_UP_TIME);
+        is_long_ago(self.election_at) || sees_leader && is_long_ago(self.stepped_down_at)
     }
 }
 
-/// What is known of one member's connections so far.
+/// What is known so far about one member's connections.
 #[derive(Default)]
-struct Reach {
-    /// Others it does not reach, and others who do not reach it, each since when.
-    not_reached: BTreeMap<usize, Micros>,
-    not_reaching: BTreeMap<usize, Micros>,
-    is_awake: Awake,
-    are_others_awake: Awake,
+struct Connectivity {
+    /// The peers that the member lost, and when. `lost_by` has the peers that lost the member.
+    lost_peers: BTreeMap<usize, Micros>,
+    lost_by: BTreeMap<usize, Micros>,
+    own_activity: ActivitySpan,
+    peer_activity: ActivitySpan,
 }
 
-impl Reach {
-    /// Since when it has been alone, if it has, though `others` are there.
-    fn alone(&self, others: &BTreeSet<usize>) -> Option<Micros> {
-        let is_alone = others.iter().all(|other| self.not_reached.contains_key(other)) && !self.not_reaching.is_empty();
-        let first = self.not_reached.values().chain(self.not_reaching.values()).min().copied();
-        first.filter(|_| is_alone && !others.is_empty() && self.is_awake.is_sure() && self.are_others_awake.is_sure())
+impl Connectivity {
+    /// Since when the member has been isolated from `others`, the peers that are running.
+    fn isolated_since(&self, others: &BTreeSet<usize>) -> Option<Micros> {
+        let is_isolated = others.iter().all(|other| self.lost_peers.contains_key(other)) && !self.lost_by.is_empty();
+        let first = self.lost_peers.values().chain(self.lost_by.values()).min().copied();
+        first.filter(|_| {
+            is_isolated && !others.is_empty() && self.own_activity.is_sustained() && self.peer_activity.is_sustained()
+        })
     }
 }
 
-impl Observed {
-    /// Somebody wrote nothing for a while, and no line tells why.
-    pub fn has_silence(&self) -> bool {
-        self.events.iter().any(|event| event.tale == Tale::Silent)
+impl ObservedRun {
+    /// Whether any member stopped logging for a while without explanation.
+    pub fn has_unresponsive_member(&self) -> bool {
+        self.events.iter().any(|event| event.kind == ObservedKind::Unresponsive)
     }
 
-    /// Whoever reached nobody, and was reached by nobody, while it stood in vain. Where a log is silent meanwhile, its member may
-    /// as well have been frozen. `rivals`: who ended whose reign, and when: they reached somebody.
-    pub(super) fn cuts(&self, rivals: &BTreeSet<(Micros, usize)>) -> Vec<Cut> {
-        let mut cuts: Vec<Cut> = (0..self.members.len()).flat_map(|member| self.cuts_of(member, rivals)).collect();
-        cuts.extend(self.silences());
-        cuts
+    /// Finds lock service outages, and members that lost contact in both directions while they kept losing elections. A
+    /// member with a silent log is left out, because it may have been paused. `disruptions` lists the (time, candidate)
+    /// of elections that deposed a leader, which proves contact.
+    pub(super) fn inferred_partitions(&self, disruptions: &BTreeSet<(Micros, usize)>) -> Vec<Partition> {
+        let mut partitions: Vec<Partition> =
+            (0..self.members.len()).flat_map(|member| self.partitions_of(member, disruptions)).collect();
+        partitions.extend(self.lock_service_outages());
+        partitions
     }
 
-    fn cuts_of(&self, member: usize, rivals: &BTreeSet<(Micros, usize)>) -> Vec<Cut> {
-        let mut cuts: Vec<Cut> = Vec::new();
+    fn partitions_of(&self, member: usize, disruptions: &BTreeSet<(Micros, usize)>) -> Vec<Partition> {
+        let mut partitions: Vec<Partition> = Vec::new();
         let mut others: BTreeSet<usize> = (0..self.members.len()).filter(|&other| other != member).collect();
-        let mut reach = Reach::default();
-        let mut alone: Option<Alone> = None;
+        let mut connectivity = Connectivity::default();
+        let mut unresponsive: Option<UnresponsiveLeader> = None;
         for event in &self.events {
             let (at, is_own) = (event.at, event.node == member);
             let peer = event.peer.filter(|&peer| peer != event.node && (is_own || peer == member));
-            let mut reached = rivals.contains(&(at, member));
-            match (event.tale, peer) {
-                (Tale::Down | Tale::Started, _) if is_own => reached = true,
-                (Tale::Down, _) => drop(others.remove(&event.node)),
-                (Tale::Started, _) => drop(others.insert(event.node)),
-                (Tale::LosesPeer | Tale::LosesLeader, Some(peer)) => {
-                    let (lost, who) = match is_own {
-                        true => (&mut reach.not_reached, peer),
-                        false => (&mut reach.not_reaching, event.node),
+            let mut had_contact = disruptions.contains(&(at, member));
+            match (event.kind, peer) {
+                (ObservedKind::Down | ObservedKind::Started, _) if is_own => had_contact = true,
+                (ObservedKind::Down, _) => drop(others.remove(&event.node)),
+                (ObservedKind::Started, _) => drop(others.insert(event.node)),
+                (ObservedKind::LostPeer | ObservedKind::LostLeader, Some(peer)) => {
+                    let (lost, other) = match is_own {
+                        true => (&mut connectivity.lost_peers, peer),
+                        false => (&mut connectivity.lost_by, event.node),
                     };
-                    lost.entry(who).or_insert(at);
+                    lost.entry(other).or_insert(at);
                 }
-                (Tale::FindsPeer | Tale::Votes { .. }, Some(_)) => reached = true,
-                // Others may take it for the leader for a while though they do not hear it.
-                (Tale::SeesLeader, _) | (Tale::Follows, Some(_)) if is_own => reached = true,
-                // Whoever stands votes for itself, again and again.
-                (Tale::Stands { .. } | Tale::StepsDown(_) | Tale::Votes { .. }, _) if is_own => reach.is_awake.note(at),
+                (ObservedKind::FoundPeer | ObservedKind::Voted { .. }, Some(_)) => had_contact = true,
+                // Only its own events count, because peers may still name it as leader without hearing from it.
+                (ObservedKind::SawLeader, _) | (ObservedKind::BecameFollower, Some(_)) if is_own => had_contact = true,
+                // An isolated candidate keeps starting elections and voting for itself.
+                (
+                    ObservedKind::BecameCandidate { .. } | ObservedKind::SteppedDown(_) | ObservedKind::Voted { .. },
+                    _,
+                ) if is_own => connectivity.own_activity.record(at),
                 _ => {}
             }
-            match (event.tale, &mut alone) {
-                (Tale::Silent, _) if is_own => alone = Some(Alone { since: at, gave_up: None, stood: None }),
-                (_, Some(_)) if reached => {
-                    let cut = alone.take().filter(|alone| alone.is_cut(at, is_own && event.tale == Tale::SeesLeader));
-                    cuts.extend(cut.map(|alone| Cut { member: Some(member), from: alone.since, until: Some(at) }));
+            match (event.kind, &mut unresponsive) {
+                (ObservedKind::Unresponsive, _) if is_own => {
+                    unresponsive = Some(UnresponsiveLeader { since: at, stepped_down_at: None, election_at: None })
                 }
-                (Tale::Follows, Some(alone)) if is_own => drop(alone.gave_up.get_or_insert(at)),
-                (Tale::Stands { .. }, Some(alone)) if is_own => drop(alone.stood.get_or_insert(at)),
-                (Tale::StepsDown(_), _) if is_own => alone = None,
+                (_, Some(_)) if had_contact => {
+                    let partition = unresponsive.take().filter(|unresponsive| {
+                        unresponsive.was_isolated(at, is_own && event.kind == ObservedKind::SawLeader)
+                    });
+                    partitions.extend(partition.map(|unresponsive| Partition {
+                        member: Some(member),
+                        from: unresponsive.since,
+                        until: Some(at),
+                    }));
+                }
+                (ObservedKind::BecameFollower, Some(unresponsive)) if is_own => {
+                    drop(unresponsive.stepped_down_at.get_or_insert(at))
+                }
+                (ObservedKind::BecameCandidate { .. }, Some(unresponsive)) if is_own => {
+                    drop(unresponsive.election_at.get_or_insert(at))
+                }
+                (ObservedKind::SteppedDown(_), _) if is_own => unresponsive = None,
                 _ => {}
             }
             if !is_own && !event.inferred {
-                reach.are_others_awake.note(at);
+                connectivity.peer_activity.record(at);
             }
-            match cuts.last_mut().filter(|cut| cut.until.is_none()) {
-                Some(cut) if reached => cut.until = Some(at),
+            match partitions.last_mut().filter(|partition| partition.until.is_none()) {
+                Some(partition) if had_contact => partition.until = Some(at),
                 Some(_) => continue,
-                None => cuts.extend(reach.alone(&others).map(|from| Cut { member: Some(member), from, until: None })),
+                None => partitions.extend(connectivity.isolated_since(&others).map(|from| Partition {
+                    member: Some(member),
+                    from,
+                    until: None,
+                })),
             }
-            if reached {
-                reach = Reach::default();
+            if had_contact {
+                connectivity = Connectivity::default();
             }
         }
-        cuts
+        partitions
     }
 
-    /// When the service that keeps the lock answered nobody: several members say so, and no other does meanwhile. One alone may
-    /// have lost its way to it.
-    fn silences(&self) -> Vec<Cut> {
-        if !self.known_system().is_some_and(|system| system.by_lock) {
+    /// The periods in which several members reported store failures and none made progress. A single report may only
+    /// mean that one member lost its connection.
+    fn lock_service_outages(&self) -> Vec<Partition> {
+        if !self.known_system().is_some_and(|system| system.uses_lock) {
             return Vec::new();
         }
-        let mut silences = Vec::new();
+        let mut outages = Vec::new();
         let (mut failing, mut from) = (BTreeSet::new(), 0);
         for event in &self.events {
-            match event.tale {
-                Tale::StoreFails => {
+            match event.kind {
+                ObservedKind::StoreFailed => {
                     if failing.is_empty() {
                         from = event.at;
                     }
                     failing.insert(event.node);
                 }
-                Tale::Follows if event.peer.is_none() => {}
-                Tale::Leads { .. } | Tale::SeesLeader | Tale::Follows => {
+                ObservedKind::BecameFollower if event.peer.is_none() => {}
+                ObservedKind::BecameLeader { .. } | ObservedKind::SawLeader | ObservedKind::BecameFollower => {
                     if failing.len() > 1 {
-                        silences.push(Cut { member: None, from, until: Some(event.at) });
+                        outages.push(Partition { member: None, from, until: Some(event.at) });
                     }
                     failing.clear();
                 }
@@ -167,8 +190,8 @@ impl Observed {
             }
         }
         if failing.len() > 1 {
-            silences.push(Cut { member: None, from, until: None });
+            outages.push(Partition { member: None, from, until: None });
         }
-        silences
+        outages
     }
 }

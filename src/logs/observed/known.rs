@@ -1,118 +1,125 @@
-//! What is known of every member after so many events. Whatever no event tells stays unknown.
+//! Folds events into each member's state. Anything that no event shows stays unknown.
 
-use super::run::{Happening, Observed, Tale};
+use super::run::{ObservedEvent, ObservedKind, ObservedRun};
 use crate::sim::reign::Role;
 use crate::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Life {
+pub enum Liveness {
     #[default]
     Unknown,
     Up,
-    /// Frozen or cut off; it believes what it believed.
-    Silent,
+    /// Paused or isolated. The member keeps its role.
+    Unresponsive,
     Down,
 }
 
-/// The last vote that a member gave.
+/// The last vote that a member cast.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Vote {
     pub to: usize,
-    pub reign: Option<u64>,
-    pub only_asked: bool,
+    pub term: Option<u64>,
+    pub pre_vote: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Known {
-    pub life: Life,
+pub struct MemberState {
+    pub liveness: Liveness,
     pub role: Option<Role>,
-    /// The number of its reign, where the log has it.
-    pub reign: Option<u64>,
-    /// What tells reigns apart by colour: the same number, or which reign it is.
-    pub wax: Option<u64>,
+    /// The member's term, if the log gives it.
+    pub term: Option<u64>,
+    /// Selects the tenure's color: the term if known, otherwise the tenure's ordinal.
+    pub term_color: Option<u64>,
     pub follows: Option<usize>,
     pub vote: Option<Vote>,
-    /// Its life is inferred from what others say.
+    /// `liveness` was inferred from peers' logs.
     pub inferred: bool,
-    /// Since when it has lived like this.
+    /// When `liveness` last changed.
     pub since: Micros,
 }
 
-impl Known {
-    /// Whether a silent one still leads nobody knows.
-    pub fn leads(&self) -> bool {
-        self.life == Life::Up && self.role == Some(Role::Leader)
+impl MemberState {
+    /// False for an unresponsive leader, which may or may not still lead.
+    pub fn is_leader(&self) -> bool {
+        self.liveness == Liveness::Up && self.role == Some(Role::Leader)
     }
 }
 
-impl Observed {
-    pub fn known(&self, events: usize) -> Vec<Known> {
-        let mut members = vec![Known::default(); self.members.len()];
-        let mut reigns = 0;
-        for event in &self.events[..events.min(self.events.len())] {
-            note(&mut members, event, &mut reigns, self.has_judges());
+impl ObservedRun {
+    pub fn member_states(&self, event_count: usize) -> Vec<MemberState> {
+        let mut members = vec![MemberState::default(); self.members.len()];
+        let mut tenure_count = 0;
+        for event in &self.events[..event_count.min(self.events.len())] {
+            apply_event(&mut members, event, &mut tenure_count, self.has_sentinels());
         }
         members
     }
 }
 
-/// `reigns` counts those that there were. Judges choose who leads, and follow nobody.
-pub(super) fn note(members: &mut [Known], event: &Happening, reigns: &mut u64, has_judges: bool) {
-    // Others say so, whether it lives or not.
-    if matches!(event.tale, Tale::Joins { .. } | Tale::Leaves) {
+/// Updates `members` with one event and counts new tenures in `tenure_count`. Sentinels monitor a leader without
+/// following it.
+pub(super) fn apply_event(
+    members: &mut [MemberState],
+    event: &ObservedEvent,
+    tenure_count: &mut u64,
+    has_sentinels: bool,
+) {
+    // Peers log membership changes whether or not the member is running.
+    if matches!(event.kind, ObservedKind::Joined { .. } | ObservedKind::Left) {
         return;
     }
-    let led_by = |members: &[Known], leader: Option<usize>| {
+    let term_of_leader = |members: &[MemberState], leader: Option<usize>| {
         let leader = members.get(leader?)?;
-        (leader.role == Some(Role::Leader)).then_some((leader.reign, leader.wax))
+        (leader.role == Some(Role::Leader)).then_some((leader.term, leader.term_color))
     };
-    let leader = led_by(members, event.peer);
+    let leader_term = term_of_leader(members, event.peer);
     let Some(member) = members.get_mut(event.node) else { return };
-    let life = match event.tale {
-        Tale::Down => Life::Down,
-        Tale::Silent => Life::Silent,
-        _ => Life::Up,
+    let liveness = match event.kind {
+        ObservedKind::Down => Liveness::Down,
+        ObservedKind::Unresponsive => Liveness::Unresponsive,
+        _ => Liveness::Up,
     };
-    // What others say of a member does not show that it is awake.
-    let is_own = !event.inferred || matches!(event.tale, Tale::Down | Tale::Silent | Tale::Leads { .. });
-    if member.life != life && is_own {
-        (member.life, member.inferred, member.since) = (life, event.inferred, event.at);
+    // A peer's report does not prove that the member is running.
+    let shows_liveness = !event.inferred
+        || matches!(event.kind, ObservedKind::Down | ObservedKind::Unresponsive | ObservedKind::BecameLeader { .. });
+    if member.liveness != liveness && shows_liveness {
+        (member.liveness, member.inferred, member.since) = (liveness, event.inferred, event.at);
     }
-    match event.tale {
-        Tale::Started | Tale::Down => {
+    match event.kind {
+        ObservedKind::Started | ObservedKind::Down => {
             (member.role, member.follows, member.vote) = (None, None, None);
         }
-        Tale::Leads { .. } => {
-            // Whoever wakes and still leads is in the same reign.
-            let goes_on = event.reign.is_none() && member.role == Some(Role::Leader);
-            if !goes_on {
-                *reigns += 1;
-                (member.reign, member.wax) = (event.reign, event.reign.or(Some(*reigns)));
+        ObservedKind::BecameLeader { .. } => {
+            // A leader that resumes continues its tenure.
+            let is_same_tenure = event.term.is_none() && member.role == Some(Role::Leader);
+            if !is_same_tenure {
+                *tenure_count += 1;
+                (member.term, member.term_color) = (event.term, event.term.or(Some(*tenure_count)));
             }
             member.role = Some(Role::Leader);
             member.follows = Some(event.node);
         }
-        Tale::Follows | Tale::StepsDown(_) => {
+        ObservedKind::BecameFollower | ObservedKind::SteppedDown(_) => {
             member.role = Some(Role::Follower);
             member.follows = event.peer;
-            (member.reign, member.wax) = leader.unwrap_or((event.reign, event.reign));
+            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
         }
-        Tale::Stands { .. } => {
+        ObservedKind::BecameCandidate { .. } => {
             member.role = Some(Role::Candidate);
             member.follows = None;
-            (member.reign, member.wax) = (event.reign, event.reign);
+            (member.term, member.term_color) = (event.term, event.term);
         }
-        Tale::SeesLeader if has_judges && member.role != Some(Role::Follower) => {
+        ObservedKind::SawLeader if has_sentinels && member.role != Some(Role::Follower) => {
             (member.role, member.follows) = (None, event.peer);
         }
-        Tale::SeesLeader if event.peer != Some(event.node) => {
+        ObservedKind::SawLeader if event.peer != Some(event.node) => {
             member.role = Some(Role::Follower);
             member.follows = event.peer;
-            (member.reign, member.wax) = leader.unwrap_or((event.reign, event.reign));
+            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
         }
-        Tale::LosesLeader if member.role == Some(Role::Follower) => member.follows = None,
-        Tale::Votes { only_asked } => {
-            member.vote = event.peer.map(|to| Vote { to, reign: event.reign, only_asked });
+        ObservedKind::LostLeader if member.role == Some(Role::Follower) => member.follows = None,
+        ObservedKind::Voted { pre_vote } => {
+            member.vote = event.peer.map(|to| Vote { to, term: event.term, pre_vote });
         }
         _ => {}
     }

@@ -1,13 +1,13 @@
-//! The lines in which [`crate::logs::trace`] and [`crate::logs::summary`] tell of logs, read back.
+//! The JSON lines of a trace and its summary, in the form in which they are read back.
 
-use crate::logs::summary::Unix;
+use crate::logs::summary::UnixTime;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// An event: what its line does not say is none.
+/// An event line. Missing fields get their defaults.
 #[derive(Deserialize, Default)]
 #[serde(default)]
-pub struct Line<'a> {
+pub struct EventJson<'a> {
     pub at_us: u64,
     pub event: u64,
     #[serde(borrow)]
@@ -17,22 +17,24 @@ pub struct Line<'a> {
     #[serde(borrow)]
     pub role: Cow<'a, str>,
     #[serde(borrow)]
-    pub tale: Cow<'a, str>,
-    pub reign: Option<u64>,
+    #[serde(rename = "tale")]
+    pub name: Cow<'a, str>,
+    #[serde(rename = "reign")]
+    pub term: Option<u64>,
     pub numbers: [u64; 3],
     pub peer: Option<String>,
     pub follows: Option<String>,
     pub reason: Option<String>,
     pub already: bool,
-    pub own_reign: bool,
+    #[serde(rename = "own_reign")]
+    pub own_term: bool,
     pub pre_vote: bool,
     pub inferred: bool,
     pub cause: Option<u64>,
 }
 
-/// What is said of all of it.
 #[derive(Deserialize)]
-pub struct Summary {
+pub struct SummaryJson {
     pub system: String,
     pub version: Option<String>,
     #[serde(default)]
@@ -42,22 +44,25 @@ pub struct Summary {
     #[serde(default)]
     pub leaderless_ms: u64,
     #[serde(default)]
-    pub cause: Vec<String>,
+    #[serde(rename = "cause")]
+    pub causes: Vec<String>,
     #[serde(default)]
-    pub cause_unix: Vec<Option<Unix>>,
+    pub cause_unix: Vec<Option<UnixTime>>,
     #[serde(default)]
-    pub story: Vec<String>,
+    #[serde(rename = "story")]
+    pub report: Vec<String>,
     #[serde(default)]
-    pub unread_lines: u64,
-    pub first_unix: Unix,
-    pub last_unix: Unix,
+    #[serde(rename = "unread_lines")]
+    pub unparsed_lines: u64,
+    pub first_unix: UnixTime,
+    pub last_unix: UnixTime,
     #[serde(default)]
     pub timeout_ms: Option<u64>,
 }
 
-/// The first lines of the logs that could not be read.
+/// Samples of the log lines that could not be parsed.
 #[derive(Serialize, Deserialize)]
-pub struct Unread<'a> {
+pub struct UnparsedJson<'a> {
     pub kind: Cow<'a, str>,
     pub lines: Cow<'a, [String]>,
 }

@@ -1,77 +1,86 @@
-//! A stretch of time as one picture that moves by itself, without script. Every change is seen equally long, for what matters
-//! may be over in a second, after hours of quiet: the hand on the lanes says when it was.
+//! Exports a time range as a script-free animated SVG. Every change is shown equally long, because a failover may take
+//! a second after hours of quiet. The playhead shows the real time.
 
-use super::band::Window;
-use super::picture::{Look, STAGE, hand};
-use super::run::Observed;
-use crate::picture::defs::DEFS;
-use crate::picture::geometry::short;
-use crate::share::export::sheet::Sheets;
-use crate::share::export::snapshot::{HEAD, head};
-use crate::share::export::timeline::{Cell, Clock, Writer};
+use super::band::TimeRange;
+use super::picture::{STAGE_HEIGHT_PX, Snapshot, render_playhead};
+use super::run::ObservedRun;
+use crate::picture::defs::SVG_DEFS;
+use crate::picture::geometry::fmt_num;
+use crate::share::export::sheet::Stylesheets;
+use crate::share::export::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
+use crate::share::export::timeline::{AnimationClock, AnimationWriter, Layer};
 use crate::share::theme::Theme;
 use crate::sim::time::Micros;
 use std::fmt::Write;
 
-/// A picture holds so many changes: it ends with the last of them.
-const MOST: usize = 120;
-/// How long each is seen, and how long the end is held before it begins anew, in milliseconds.
-const EACH: u64 = 900;
-const HOLD: u64 = 2_000;
+/// The animation ends after this many changes.
+const MAX_KEYFRAMES: usize = 120;
+/// How long each change is shown.
+const KEYFRAME_MS: u64 = 900;
+const FINAL_HOLD_MS: u64 = 2_000;
 
-impl Observed {
-    pub fn moving_picture(&self, window: Window, sheets: &Sheets, theme: Theme) -> String {
-        let changes = self.changes(window);
-        let last = changes.len().saturating_sub(1);
-        let until = if changes.len() < MOST { window.until() } else { changes[last].0 };
-        let window = Window { length: (until - window.from).max(1), ..window };
-        let to = changes.len() as Micros;
-        let mut w = Writer::new(Clock { from: 0, to, plays: EACH * to, holds: HOLD });
-        // The headline, the time, and all on the stage.
-        let mut cells: Vec<Cell> = Vec::new();
+impl ObservedRun {
+    pub fn export_animation(&self, window: TimeRange, sheets: &Stylesheets, theme: Theme) -> String {
+        let keyframes = self.keyframes(window);
+        let last = keyframes.len().saturating_sub(1);
+        let until = if keyframes.len() < MAX_KEYFRAMES { window.until() } else { keyframes[last].0 };
+        let window = TimeRange { length: (until - window.from).max(1), ..window };
+        let count = keyframes.len() as Micros;
+        let mut writer = AnimationWriter::new(AnimationClock {
+            from: 0,
+            to: count,
+            play_ms: KEYFRAME_MS * count,
+            hold_ms: FINAL_HOLD_MS,
+        });
+        // One layer each for the headline, the time and every stage element.
+        let mut layers: Vec<Layer> = Vec::new();
         let mut steps = String::new();
-        let frame = self.frame_under(window);
-        let x = |at: Micros| short(frame.x(at as f64));
-        for (place, (at, look)) in changes.iter().enumerate() {
-            let time =
-                format!("<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>", short(STAGE - 12.0), self.clock(*at));
-            let parts = [head(&look.said), time].into_iter().chain(look.stage.iter().cloned());
-            cells.resize_with(2 + look.stage.len(), Cell::default);
-            cells.iter_mut().zip(parts).for_each(|(cell, part)| cell.note(place as Micros, part));
-            let _ = write!(steps, "{}{{transform:translateX({}px)}}", w.clock.percent(place as Micros), x(*at));
+        let frame = self.export_layout(window);
+        let x = |at: Micros| fmt_num(frame.x(at as f64));
+        for (index, (at, snapshot)) in keyframes.iter().enumerate() {
+            let time = format!(
+                "<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>",
+                fmt_num(STAGE_HEIGHT_PX - 12.0),
+                self.format_time(*at)
+            );
+            let parts =
+                [render_desktop_headline(&snapshot.headline), time].into_iter().chain(snapshot.stage.iter().cloned());
+            layers.resize_with(2 + snapshot.stage.len(), Layer::default);
+            layers.iter_mut().zip(parts).for_each(|(layer, part)| layer.record(index as Micros, part));
+            let _ = write!(steps, "{}{{transform:translateX({}px)}}", writer.clock.percent(index as Micros), x(*at));
         }
-        let mut body = format!("<defs>{DEFS}</defs>\n");
-        for (place, cell) in cells.iter().enumerate() {
-            if place == 1 {
-                let _ = writeln!(body, "<g transform=\"translate(0 {})\">", short(HEAD));
+        let mut body = format!("<defs>{SVG_DEFS}</defs>\n");
+        for (index, layer) in layers.iter().enumerate() {
+            if index == 1 {
+                let _ = writeln!(body, "<g transform=\"translate(0 {})\">", fmt_num(HEADER_HEIGHT_PX));
             }
-            w.cell(&mut body, cell);
+            writer.layer(&mut body, layer);
         }
-        let follow = w.follow(&steps);
-        let moved = format!(
+        let follow = writer.add_keyframes(&steps);
+        let playhead_svg = format!(
             "<g class=\"s\" {follow} transform=\"translate({} 0)\">{}</g>",
-            x(changes[last].0),
-            hand(&frame, 0.0)
+            x(keyframes[last].0),
+            render_playhead(&frame, 0.0)
         );
-        let _ = write!(body, "</g>\n{}", self.lanes_under(&frame, &moved));
-        let when = t!("logs-time-range", from = self.clock(window.from), until = self.clock(until));
-        self.framed((sheets, theme), &when, &changes[last].1.said, &w.style(""), &body)
+        let _ = write!(body, "</g>\n{}", self.render_export_timeline(&frame, &playhead_svg));
+        let time_label = t!("logs-time-range", from = self.format_time(window.from), until = self.format_time(until));
+        self.wrap_document((sheets, theme), &time_label, &keyframes[last].1.headline, &writer.stylesheet(""), &body)
     }
 
-    /// Every moment at which something looks different than before, and what.
-    fn changes(&self, window: Window) -> Vec<(Micros, Look)> {
-        let (mut at, mut events) = (window.from, self.events_until(window.from));
-        let mut changes = vec![(at, self.look((at, events)))];
-        while changes.len() < MOST
-            && let Some(next) = self.events.get(events).filter(|next| next.at <= window.until())
+    /// The times at which the image changes, each with its snapshot.
+    fn keyframes(&self, window: TimeRange) -> Vec<(Micros, Snapshot)> {
+        let (mut at, mut event_count) = (window.from, self.events_until(window.from));
+        let mut keyframes = vec![(at, self.snapshot((at, event_count)))];
+        while keyframes.len() < MAX_KEYFRAMES
+            && let Some(next) = self.events.get(event_count).filter(|next| next.at <= window.until())
         {
             at = next.at;
-            events = self.events_until(at);
-            let look = self.look((at, events));
-            if changes.last().is_some_and(|(_, before)| *before != look) {
-                changes.push((at, look));
+            event_count = self.events_until(at);
+            let snapshot = self.snapshot((at, event_count));
+            if keyframes.last().is_some_and(|(_, previous)| *previous != snapshot) {
+                keyframes.push((at, snapshot));
             }
         }
-        changes
+        keyframes
     }
 }

@@ -1,144 +1,163 @@
-//! The same members and faults as a simulated run, to go on from.
+//! Converts an observed run to a simulated one with the same members and faults, which the user can continue.
 
-use super::blows::{Blow, Blows};
-use super::run::{Observed, Tale};
-use super::scene::{MOST, place};
-use crate::playback::recording::{Intervention, Recording};
+use super::blows::{FaultSchedule, InferredFault};
+use super::run::{ObservedKind, ObservedRun};
+use super::scene::{MAX_DRAWN_MEMBERS, process_id};
+use crate::playback::recording::{Recording, UserAction};
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::scenario::{Initial, Scenario};
-use crate::sim::datum::Datum;
-use crate::sim::fault::{Fault, Who};
-use crate::sim::place::Place;
+use crate::scenarios::scenario::{InitialState, Scenario};
+use crate::sim::datum::DataValue;
+use crate::sim::fault::{Fault, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::settings::{Value, field_by_id};
 use crate::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
 
-/// The first leader has so long to win.
-pub const CALM: Micros = 4 * SECOND;
+/// The time that the first leader gets to win its election before any fault.
+pub const WARM_UP: Micros = 4 * SECOND;
 
-/// What a system is simulated as.
+/// The algorithm and settings with which a real system is simulated.
 #[derive(Clone, Copy, Debug)]
-pub struct Simulated {
-    pub family: &'static str,
+pub struct SimulationProfile {
+    pub algorithm_id: &'static str,
     pub preset: &'static str,
-    /// What the system has otherwise than the preset, by the names of documents.
-    pub own: &'static [(&'static str, Value)],
-    pub disk: Disk,
-    /// How long members bear silence if nobody sets it otherwise, and the settings that change with it.
-    pub patience: Micros,
-    pub timeouts: &'static [&'static str],
-    /// The setting of asking before standing.
-    pub pre_vote: Option<&'static str>,
+    /// The settings that differ from the preset, by their scenario file names.
+    pub overrides: &'static [(&'static str, Value)],
+    pub durable_state: DurableState,
+    /// The system's default timeout. `timeout_settings` lists the settings that scale with it.
+    pub timeout: Micros,
+    pub timeout_settings: &'static [&'static str],
+    /// The name of the setting that enables pre-vote.
+    pub pre_vote_setting: Option<&'static str>,
 }
 
-/// What decides who leads in which reign, in the words of documents.
+/// The persistent field, by its scenario file name, that determines who leads in which term.
 #[derive(Clone, Copy, Debug)]
-pub enum Disk {
+pub enum DurableState {
     Nothing,
-    /// The number of the last reign.
+    /// The last term.
     Term(&'static str),
-    /// A history `[epoch, count]`: the longest leads.
+    /// A zxid `[epoch, count]`. The highest one wins.
     History(&'static str),
 }
 
-impl Disk {
-    /// Of a member that leads next, or does not, after the reign with this number.
-    fn field(self, before: u64, leads: bool) -> Option<(String, Datum)> {
+impl DurableState {
+    /// The field's initial value for a node after `previous_term`.
+    fn initial_field(self, previous_term: u64, is_next_leader: bool) -> Option<(String, DataValue)> {
         match self {
-            Disk::Term(name) if before > 0 => Some((name.into(), Datum::Number(before))),
-            Disk::History(name) => {
-                let zxid = [before.max(1), if leads { 2 } else { 1 }].map(Datum::Number);
-                Some((name.into(), Datum::List(zxid.into())))
+            DurableState::Term(name) if previous_term > 0 => Some((name.into(), DataValue::Number(previous_term))),
+            DurableState::History(name) => {
+                let zxid = [previous_term.max(1), if is_next_leader { 2 } else { 1 }].map(DataValue::Number);
+                Some((name.into(), DataValue::List(zxid.into())))
             }
             _ => None,
         }
     }
 }
 
-impl Observed {
-    /// The family that fits, if there is one.
-    pub fn family(&self) -> Option<Algorithm> {
-        Algorithm::by_id(self.simulated()?.family)
+impl ObservedRun {
+    /// The algorithm that simulates this system, if any.
+    pub fn algorithm(&self) -> Option<Algorithm> {
+        Algorithm::by_id(self.simulation_profile()?.algorithm_id)
     }
 
-    pub(super) fn simulated(&self) -> Option<Simulated> {
-        self.known_system()?.simulated
+    pub(super) fn simulation_profile(&self) -> Option<SimulationProfile> {
+        self.known_system()?.simulation
     }
 
-    /// The run, and the moment just before its first fault. The family must be here.
-    pub fn onward(&self) -> Option<(Recording, Micros)> {
-        let nodes = self.members.len().min(MOST);
-        let (mut recording, blows) = self.calm(nodes as u8)?;
-        let parts: Vec<Place> = (0..nodes).map(place).collect();
-        let intervention = |blow: &Blow| Intervention { at: CALM + blow.at, after: 0, fault: blow.fault(&parts) };
-        recording.interventions.extend(blows.all.iter().map(intervention));
-        Some((recording, CALM - SECOND / 2))
+    /// The simulated run and a time just before its first fault. The algorithm's chunk must be loaded.
+    pub fn to_recording(&self) -> Option<(Recording, Micros)> {
+        let nodes = self.members.len().min(MAX_DRAWN_MEMBERS);
+        let (mut recording, schedule) = self.warm_up_recording(nodes as u8)?;
+        let processes: Vec<ProcessId> = (0..nodes).map(process_id).collect();
+        let to_action = |inferred: &InferredFault| UserAction {
+            at: WARM_UP + inferred.at,
+            after_steps: 0,
+            fault: inferred.to_fault(&processes),
+        };
+        recording.actions.extend(schedule.faults.iter().map(to_action));
+        Some((recording, WARM_UP - SECOND / 2))
     }
 
-    /// So many nodes, at first as the members were before anything befell them, and what did.
-    pub(super) fn calm(&self, nodes: u8) -> Option<(Recording, Blows)> {
-        let simulated = self.simulated()?;
-        let members = self.members.len().min(usize::from(nodes));
-        let first =
-            self.events.iter().find(|event| matches!(event.tale, Tale::Leads { .. }) && event.node < members)?;
-        let mut scenario = Scenario::new(self.family()?);
-        (scenario.preset, scenario.nodes) = (simulated.preset, nodes);
-        for (name, value) in simulated.own {
-            set(&mut scenario, name, |_| *value);
+    /// A recording in which `nodes` nodes reach the observed initial state, and the faults to inject afterward.
+    pub(super) fn warm_up_recording(&self, nodes: u8) -> Option<(Recording, FaultSchedule)> {
+        let profile = self.simulation_profile()?;
+        let member_count = self.members.len().min(usize::from(nodes));
+        let first = self
+            .events
+            .iter()
+            .find(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.node < member_count)?;
+        let mut scenario = Scenario::new(self.algorithm()?);
+        (scenario.preset, scenario.nodes) = (profile.preset, nodes);
+        for (name, value) in profile.overrides {
+            update_setting(&mut scenario, name, |_| *value);
         }
-        if let Some(patience) = self.patience {
-            change_timeouts(&mut scenario, &simulated, (patience, simulated.patience));
+        if let Some(timeout) = self.timeout {
+            scale_timeouts(&mut scenario, &profile, (timeout, profile.timeout));
         }
-        if let (Some(name), Some(asks)) = (simulated.pre_vote, self.asks_first()) {
-            set(&mut scenario, name, |_| Value::Switch(asks));
+        if let (Some(name), Some(enabled)) = (profile.pre_vote_setting, self.uses_pre_vote()) {
+            update_setting(&mut scenario, name, |_| Value::Bool(enabled));
         }
-        // It asks for votes at once, and so leads this very reign.
-        let before = first.reign.unwrap_or(1).saturating_sub(1);
+        // The first leader starts an election immediately, so it wins the observed term.
+        let previous_term = first.term.unwrap_or(1).saturating_sub(1);
         let nodes = 0..usize::from(nodes);
         let initial = |node: usize| {
-            let disk = simulated.disk.field(before, node == first.node)?;
-            Some(Initial { disk: vec![disk], ..Initial::new(place(node)) })
+            let field = profile.durable_state.initial_field(previous_term, node == first.node)?;
+            Some(InitialState { disk: vec![field], ..InitialState::new(process_id(node)) })
         };
         scenario.initial = nodes.clone().filter_map(initial).collect();
-        let mut interventions =
-            vec![Intervention { at: MILLISECOND, after: 0, fault: Fault::TimeOutNow(Who::At(place(first.node))) }];
-        // Where nothing on a disk decides, the first to come leads.
-        if matches!(simulated.disk, Disk::Nothing) {
+        let mut actions = vec![UserAction {
+            at: MILLISECOND,
+            after_steps: 0,
+            fault: Fault::TimeoutNow(Target::Process(process_id(first.node))),
+        }];
+        // Without durable state, the first node to start becomes leader.
+        if matches!(profile.durable_state, DurableState::Nothing) {
             for other in nodes.filter(|&node| node != first.node) {
-                scenario.initial.push(Initial { down: true, ..Initial::new(place(other)) });
-                interventions.push(Intervention { at: SECOND, after: 0, fault: Fault::Restart(Who::At(place(other))) });
+                scenario.initial.push(InitialState { down: true, ..InitialState::new(process_id(other)) });
+                actions.push(UserAction {
+                    at: SECOND,
+                    after_steps: 0,
+                    fault: Fault::Restart(Target::Process(process_id(other))),
+                });
             }
         }
-        Some((Recording { scenario, interventions }, self.blows(members, first.at)))
+        Some((Recording { scenario, actions }, self.inferred_faults(member_count, first.at)))
     }
 
-    /// Whether members ask before they stand, as far as any stood.
-    pub(super) fn asks_first(&self) -> Option<bool> {
-        let asked = self.events.iter().filter_map(|event| match event.tale {
-            Tale::Stands { only_asks } => Some(only_asks),
+    /// Whether the members use pre-vote, or `None` if the logs show no election.
+    pub(super) fn uses_pre_vote(&self) -> Option<bool> {
+        let pre_votes = self.events.iter().filter_map(|event| match event.kind {
+            ObservedKind::BecameCandidate { pre_vote } => Some(pre_vote),
             _ => None,
         });
-        asked.max()
+        pre_votes.max()
     }
 }
 
-/// Changes a setting that has this name in documents.
-pub(super) fn set(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
+/// Changes a setting, given by its scenario file name. Ignores unknown names and invalid values.
+pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
     let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
-    let Some(value) = scenario.setting(field.key).map(change).filter(|&value| field.kind.admits(value)) else { return };
+    let Some(value) = scenario.setting(field.key).map(change).filter(|&value| field.kind.accepts(value)) else {
+        return;
+    };
     scenario.settings.retain(|(key, _)| *key != field.key);
     scenario.settings.push((field.key, value));
 }
 
-/// Makes all time-outs so much longer or shorter.
-pub(super) fn change_timeouts(scenario: &mut Scenario, simulated: &Simulated, (by, of): (Micros, Micros)) {
-    let span = |span: Micros| (u128::from(span) * u128::from(by) / u128::from(of.max(1))) as Micros;
-    if by > 10 * MINUTE {
+/// Scales all timeout settings by `numerator / denominator`. Does nothing if `numerator` exceeds 10 minutes.
+pub(super) fn scale_timeouts(
+    scenario: &mut Scenario,
+    profile: &SimulationProfile,
+    (numerator, denominator): (Micros, Micros),
+) {
+    let scale = |scale: Micros| (u128::from(scale) * u128::from(numerator) / u128::from(denominator.max(1))) as Micros;
+    if numerator > 10 * MINUTE {
         return;
     }
-    for name in simulated.timeouts {
-        set(scenario, name, |value| match value {
-            Value::Span(usual) => Value::Span(span(usual)),
-            Value::Range(low, high) => Value::Range(span(low), span(high)),
+    for name in profile.timeout_settings {
+        update_setting(scenario, name, |value| match value {
+            Value::Duration(duration) => Value::Duration(scale(duration)),
+            Value::Range(low, high) => Value::Range(scale(low), scale(high)),
             other => other,
         });
     }

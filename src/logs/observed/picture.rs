@@ -1,85 +1,118 @@
-//! A moment as a picture by itself: the headline, the stage, and the lanes of all members around it.
+//! Exports one moment as a standalone SVG with the headline, the stage and the timeline.
 
-use super::band::Window;
-use super::run::Observed;
-use crate::picture::defs::DEFS;
-use crate::picture::geometry::short;
-use crate::picture::layout::{Layout, View};
-use crate::share::export::frame::{FOOT, Mount, mounted};
-use crate::share::export::lanes::{REM, write_shapes};
-use crate::share::export::sheet::Sheets;
-use crate::share::export::snapshot::{HEAD, head};
-use crate::share::export::stage::{WIDTH, standing};
-use crate::share::spacetime::frame::Frame;
+use super::band::TimeRange;
+use super::run::ObservedRun;
+use crate::picture::defs::SVG_DEFS;
+use crate::picture::geometry::fmt_num;
+use crate::picture::layout::{Layout, StageConfig};
+use crate::share::export::frame::{DocumentInfo, FOOTER_HEIGHT_PX, render_document_with};
+use crate::share::export::lanes::{REM_PX, write_shapes};
+use crate::share::export::sheet::Stylesheets;
+use crate::share::export::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
+use crate::share::export::stage::{STAGE_WIDTH_PX, render_static_stage};
+use crate::share::spacetime::frame::TimelineLayout;
 use crate::share::theme::Theme;
 use crate::sim::time::Micros;
 use crate::words::headline::Headline;
 
-/// The height of the stage.
-pub const STAGE: f64 = 400.0;
-/// Left and right of the lanes.
-const SIDE: f64 = 20.0;
+pub const STAGE_HEIGHT_PX: f64 = 400.0;
+const TIMELINE_MARGIN_PX: f64 = 20.0;
 
-/// What a moment looks like.
+/// The headline and the rendered stage at one moment.
 #[derive(PartialEq)]
-pub(super) struct Look {
-    pub said: Headline,
-    /// What lies under the members, and each of them.
+pub(super) struct Snapshot {
+    pub headline: Headline,
+    /// SVG fragments for the background and for each member.
     pub stage: Vec<String>,
 }
 
-impl Observed {
-    /// As it stands after so many events, at this time. `window` is what the lanes show.
-    pub fn picture(&self, (at, events): (Micros, usize), window: Window, sheets: &Sheets, look: Theme) -> String {
-        let Look { said, stage } = self.look((at, events));
-        let frame = self.frame_under(window);
-        let body = format!(
-            "<defs>{DEFS}</defs>\n{}\n<g transform=\"translate(0 {})\">{}\n</g>\n{}",
-            head(&said),
-            short(HEAD),
-            stage.join("\n"),
-            self.lanes_under(&frame, &hand(&frame, frame.x(at.clamp(window.from, window.until()) as f64)))
-        );
-        self.framed((sheets, look), &self.clock(at), &said, "", &body)
-    }
-
-    pub(super) fn look(&self, (at, events): (Micros, usize)) -> Look {
-        let known = self.known(events);
-        let scene = self.scene(&known);
-        let nodes = u8::try_from(scene.nodes.len()).unwrap_or(u8::MAX);
-        let layout = Layout::alone(View { width: WIDTH, height: STAGE, nodes, ..View::default() });
-        Look { said: self.headline(&known, at), stage: standing(&scene, &layout) }
-    }
-
-    pub(super) fn frame_under(&self, window: Window) -> Frame {
-        self.frame(WIDTH - 2.0 * SIDE, REM, window)
-    }
-
-    /// The lanes below the stage, with the hand that shows the moment.
-    pub(super) fn lanes_under(&self, frame: &Frame, hand: &str) -> String {
-        let mut lanes = format!("<g transform=\"translate({} {})\">", short(SIDE), short(HEAD + STAGE - frame.top()));
-        write_shapes(&mut lanes, &self.band(&self.lanes(), frame));
-        lanes + hand + "</g>"
-    }
-
-    /// The whole picture. `when` says which time it shows.
-    pub(super) fn framed(
+impl ObservedRun {
+    /// Renders the state at time `at`, after `event_count` events. The timeline shows `window`.
+    pub fn export_snapshot(
         &self,
-        (sheets, look): (&Sheets, Theme),
-        when: &str,
-        said: &Headline,
+        (at, event_count): (Micros, usize),
+        window: TimeRange,
+        sheets: &Stylesheets,
+        theme: Theme,
+    ) -> String {
+        let Snapshot { headline, stage } = self.snapshot((at, event_count));
+        let frame = self.export_layout(window);
+        let body = format!(
+            "<defs>{SVG_DEFS}</defs>\n{}\n<g transform=\"translate(0 {})\">{}\n</g>\n{}",
+            render_desktop_headline(&headline),
+            fmt_num(HEADER_HEIGHT_PX),
+            stage.join("\n"),
+            self.render_export_timeline(
+                &frame,
+                &render_playhead(&frame, frame.x(at.clamp(window.from, window.until()) as f64))
+            )
+        );
+        self.wrap_document((sheets, theme), &self.format_time(at), &headline, "", &body)
+    }
+
+    pub(super) fn snapshot(&self, (at, event_count): (Micros, usize)) -> Snapshot {
+        let states = self.member_states(event_count);
+        let scene = self.scene(&states);
+        let nodes = u8::try_from(scene.nodes.len()).unwrap_or(u8::MAX);
+        let layout = Layout::without_side_column(StageConfig {
+            width: STAGE_WIDTH_PX,
+            height: STAGE_HEIGHT_PX,
+            nodes,
+            ..StageConfig::default()
+        });
+        Snapshot { headline: self.headline(&states, at), stage: render_static_stage(&scene, &layout) }
+    }
+
+    pub(super) fn export_layout(&self, window: TimeRange) -> TimelineLayout {
+        self.timeline_layout(STAGE_WIDTH_PX - 2.0 * TIMELINE_MARGIN_PX, REM_PX, window)
+    }
+
+    /// Renders the timeline below the stage, with the given playhead.
+    pub(super) fn render_export_timeline(&self, frame: &TimelineLayout, playhead: &str) -> String {
+        let mut lanes = format!(
+            "<g transform=\"translate({} {})\">",
+            fmt_num(TIMELINE_MARGIN_PX),
+            fmt_num(HEADER_HEIGHT_PX + STAGE_HEIGHT_PX - frame.top())
+        );
+        write_shapes(&mut lanes, &self.render_timeline(&self.lanes(), frame));
+        lanes + playhead + "</g>"
+    }
+
+    /// Wraps `body` in a complete SVG document with a footer.
+    pub(super) fn wrap_document(
+        &self,
+        (sheets, theme): (&Stylesheets, Theme),
+        time_label: &str,
+        headline: &Headline,
         style: &str,
         body: &str,
     ) -> String {
-        let mount = Mount { signature: t!("logs-image-credit", cluster = self.recognised()), link: "", sheets, look };
-        let frame = self.frame_under(Window::default());
-        let lanes = frame.height - frame.top();
-        let told = format!("{}. {}", said.title, said.why);
-        mounted(&mount, (WIDTH, HEAD + STAGE + lanes + FOOT), when, &told, style, body)
+        let info = DocumentInfo {
+            signature: t!("logs-image-credit", cluster = self.describe_cluster()),
+            link: "",
+            sheets,
+            theme,
+        };
+        let frame = self.export_layout(TimeRange::default());
+        let timeline_height = frame.height - frame.top();
+        let description = format!("{}. {}", headline.title, headline.details);
+        render_document_with(
+            &info,
+            (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + STAGE_HEIGHT_PX + timeline_height + FOOTER_HEIGHT_PX),
+            time_label,
+            &description,
+            style,
+            body,
+        )
     }
 }
 
-/// What shows the moment on the lanes.
-pub(super) fn hand(frame: &Frame, x: f64) -> String {
-    format!("<path class=\"tick\" d=\"M{} {}V{}\"/>", short(x), short(frame.top() - 4.0), short(frame.bottom() + 4.0))
+/// The vertical line that marks the current time on the timeline.
+pub(super) fn render_playhead(frame: &TimelineLayout, x: f64) -> String {
+    format!(
+        "<path class=\"tick\" d=\"M{} {}V{}\"/>",
+        fmt_num(x),
+        fmt_num(frame.top() - 4.0),
+        fmt_num(frame.bottom() + 4.0)
+    )
 }

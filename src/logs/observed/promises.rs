@@ -1,83 +1,85 @@
-//! What every election promises, checked on what was observed, as far as it is known.
+//! Checks an observed run for one leader per term, one vote per term and one committed entry per index.
 
-use super::run::{Observed, Tale};
+use super::run::{ObservedKind, ObservedRun};
 use crate::words::messages::{logs, observed as say};
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Promise {
+pub struct ObservedInvariant {
     pub text: String,
-    /// How many events put it to the test.
+    /// How many events were checked.
     pub checks: u64,
-    /// What broke it; None: it was kept.
-    pub broken: Option<String>,
-    /// The events that did, in order of time: since the second it was broken.
-    pub broken_by: Vec<usize>,
+    /// A description of the violation, or `None` if the invariant held.
+    pub violation: Option<String>,
+    /// The conflicting events in time order. The violation begins with the second.
+    pub violating_events: Vec<usize>,
 }
 
-/// By what there may be but one of: all that there were, and the first event that says so.
-type Only<K, V = usize> = BTreeMap<K, BTreeMap<V, usize>>;
+/// For each key that should have one value, all the values seen and the first event that shows each.
+type FirstSeen<K, V = usize> = BTreeMap<K, BTreeMap<V, usize>>;
 
-impl Observed {
-    /// Those that can be checked: without numbers of reigns there are none.
-    pub fn promises(&self) -> Vec<Promise> {
-        let counts = self.known_system().is_some_and(|system| system.by_terms && !system.many_leaders);
-        if !counts {
+impl ObservedRun {
+    /// Checks the invariants that the events allow. None apply to sharded systems or to systems without terms.
+    pub fn check_invariants(&self) -> Vec<ObservedInvariant> {
+        let has_unique_terms = self.known_system().is_some_and(|system| system.uses_terms && !system.is_sharded);
+        if !has_unique_terms {
             return Vec::new();
         }
-        let term = logs::terms(&self.system).term;
+        let term_word = logs::vocabulary(&self.system).term;
         let name = |member: usize| self.members.get(member).map_or("", String::as_str);
-        let names = |all: &BTreeMap<usize, usize>| all.keys().map(|&member| name(member)).collect::<Vec<&str>>();
-        let (mut leaders, mut votes) = (Only::<u64>::new(), Only::<(u64, usize)>::new());
-        // What is committed at an index: the term in which it was written, and its value.
-        let mut entries = Only::<u64, (Option<u64>, u64)>::new();
-        let (mut led, mut voted, mut committed) = (0, 0, 0);
+        let names = |values: &BTreeMap<usize, usize>| values.keys().map(|&member| name(member)).collect::<Vec<&str>>();
+        let (mut leaders, mut votes) = (FirstSeen::<u64>::new(), FirstSeen::<(u64, usize)>::new());
+        // Maps each log index to the (term, value) pairs committed there.
+        let mut entries = FirstSeen::<u64, (Option<u64>, u64)>::new();
+        let (mut leader_checks, mut vote_checks, mut commit_checks) = (0, 0, 0);
         for (index, event) in self.events.iter().enumerate() {
-            match (event.tale, event.reign, event.peer) {
-                (Tale::Leads { own_reign: false, .. }, Some(reign), _) => {
-                    led += 1;
-                    leaders.entry(reign).or_default().entry(event.node).or_insert(index);
+            match (event.kind, event.term, event.peer) {
+                (ObservedKind::BecameLeader { own_term: false, .. }, Some(term), _) => {
+                    leader_checks += 1;
+                    leaders.entry(term).or_default().entry(event.node).or_insert(index);
                 }
-                (Tale::Votes { only_asked: false }, Some(reign), Some(peer)) => {
-                    voted += 1;
-                    votes.entry((reign, event.node)).or_default().entry(peer).or_insert(index);
+                (ObservedKind::Voted { pre_vote: false }, Some(term), Some(peer)) => {
+                    vote_checks += 1;
+                    votes.entry((term, event.node)).or_default().entry(peer).or_insert(index);
                 }
-                (Tale::Decides { index: at, value }, reign, _) => {
-                    committed += 1;
-                    entries.entry(at).or_default().entry((reign, value)).or_insert(index);
+                (ObservedKind::Committed { index: log_index, value }, term, _) => {
+                    commit_checks += 1;
+                    entries.entry(log_index).or_default().entry((term, value)).or_insert(index);
                 }
                 _ => {}
             }
         }
-        let one_leader = (led > 0).then(|| {
-            let told = |reign: &u64, leaders: &_| say::two_leaders_in_term(&names(leaders), term, *reign);
-            promise(t!("logs-safety-one-leader", term), led, &leaders, told)
+        let one_leader = (leader_checks > 0).then(|| {
+            let describe = |term: &u64, leaders: &_| say::two_leaders_in_term(&names(leaders), term_word, *term);
+            check_unique(t!("logs-safety-one-leader", term = term_word), leader_checks, &leaders, describe)
         });
-        let one_vote = (voted > 0).then(|| {
-            let told =
-                |(reign, voter): &(u64, usize), all: &_| say::voted_twice(name(*voter), &names(all), term, *reign);
-            promise(t!("logs-safety-one-vote", term), voted, &votes, told)
-        });
-        let one_entry = (committed > 0).then(|| {
-            let by = |event: &usize| name(self.events[*event].node);
-            let told = |at: &u64, all: &BTreeMap<(Option<u64>, u64), usize>| {
-                let who: Vec<_> = all.iter().map(|((reign, _), event)| (by(event), *reign)).collect();
-                say::conflicting_commits(*at, term, &who)
+        let one_vote = (vote_checks > 0).then(|| {
+            let describe = |(term, voter): &(u64, usize), values: &_| {
+                say::voted_twice(name(*voter), &names(values), term_word, *term)
             };
-            promise(t!("logs-safety-one-entry").into(), committed, &entries, told)
+            check_unique(t!("logs-safety-one-vote", term = term_word), vote_checks, &votes, describe)
+        });
+        let one_entry = (commit_checks > 0).then(|| {
+            let member_of = |event: &usize| name(self.events[*event].node);
+            let describe = |log_index: &u64, values: &BTreeMap<(Option<u64>, u64), usize>| {
+                let commits: Vec<_> = values.iter().map(|((term, _), event)| (member_of(event), *term)).collect();
+                say::conflicting_commits(*log_index, term_word, &commits)
+            };
+            check_unique(t!("logs-safety-one-entry").into(), commit_checks, &entries, describe)
         });
         one_leader.into_iter().chain(one_vote).chain(one_entry).collect()
     }
 }
 
-fn promise<K, V>(
+fn check_unique<K, V>(
     text: String,
     checks: u64,
-    all: &Only<K, V>,
-    told: impl Fn(&K, &BTreeMap<V, usize>) -> String,
-) -> Promise {
-    let several = all.iter().find(|(_, all)| all.len() > 1);
-    let mut broken_by: Vec<usize> = several.map_or_else(Vec::new, |(_, all)| all.values().copied().collect());
-    broken_by.sort_unstable();
-    Promise { text, checks, broken: several.map(|(key, all)| told(key, all)), broken_by }
+    seen: &FirstSeen<K, V>,
+    describe: impl Fn(&K, &BTreeMap<V, usize>) -> String,
+) -> ObservedInvariant {
+    let conflict = seen.iter().find(|(_, values)| values.len() > 1);
+    let mut violating_events: Vec<usize> =
+        conflict.map_or_else(Vec::new, |(_, values)| values.values().copied().collect());
+    violating_events.sort_unstable();
+    ObservedInvariant { text, checks, violation: conflict.map(|(key, values)| describe(key, values)), violating_events }
 }

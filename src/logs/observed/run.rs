@@ -1,102 +1,101 @@
-//! What happened, and what is said of all of it.
+//! The events and summary of a real cluster's run, parsed from a trace.
 
-use super::lines::{self, Line, Unread};
-use crate::logs::record::Record;
-use crate::logs::reigns::{Reign, reigns};
-use crate::logs::stamp::At;
-use crate::logs::story::{Story, story};
-use crate::logs::summary::{Summary, Unix};
+use super::lines::{self, EventJson, UnparsedJson};
+use crate::logs::record::ClusterLog;
+use crate::logs::reigns::{Tenure, find_tenures};
+use crate::logs::stamp::LogTime;
+use crate::logs::story::{Report, build_report};
+use crate::logs::summary::{LogSummary, UnixTime};
 use crate::logs::systems::system::{SYSTEMS, System};
-use crate::logs::trace::trace;
-use crate::share::json::line::add_line;
+use crate::logs::trace::trace_lines;
+use crate::share::json::line::append_json_line;
 use crate::sim::time::Micros;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Observed {
-    /// As the summary names it.
+pub struct ObservedRun {
+    /// The system's id in the summary.
     pub system: String,
-    /// Empty if no line says it.
+    /// Empty if the logs do not state a version.
     pub version: String,
     pub members: Vec<String>,
-    /// In order of time.
-    pub events: Vec<Happening>,
-    /// The first line, in microseconds of Unix time; 0 where there is no date.
-    pub began: At,
-    /// From the first to the last line.
+    /// In time order.
+    pub events: Vec<ObservedEvent>,
+    /// The Unix time of the first line in microseconds, or 0 if the logs have no date.
+    pub start_time: LogTime,
+    /// The time from the first line to the last.
     pub length: Micros,
-    /// Why leadership changed, and since when that is so; without a moment what is true of all the time.
+    /// Why leadership changed, and when each cause took effect (`None` if it applies throughout).
     pub causes: Vec<(Option<Micros>, String)>,
-    pub story: Vec<String>,
+    pub report: Vec<String>,
     pub elections: u64,
     pub leaderless_ms: u64,
-    /// How long members bear silence, if their logs say it.
-    pub patience: Option<Micros>,
-    pub unread_lines: u64,
-    /// The first of them.
-    pub unread: Vec<String>,
+    /// The election timeout or lease duration, if the logs state it.
+    pub timeout: Option<Micros>,
+    pub unparsed_lines: u64,
+    /// The first few unparsed lines.
+    pub unparsed_samples: Vec<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Happening {
+pub struct ObservedEvent {
     pub at: Micros,
-    /// Whose it is, counted from 0.
+    /// The zero-based index of the member that the event is about.
     pub node: usize,
-    pub tale: Tale,
-    pub reign: Option<u64>,
-    /// Whom else it is about.
+    pub kind: ObservedKind,
+    pub term: Option<u64>,
+    /// The other member involved.
     pub peer: Option<usize>,
-    /// No line says so.
+    /// The event was inferred rather than logged.
     pub inferred: bool,
-    /// What led to it, by its place among the events.
+    /// The index of the event that caused this one.
     pub cause: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tale {
+pub enum ObservedKind {
     Started,
     Down,
-    Silent,
-    /// `already`: before the first line. `own_reign`: nobody else can lead in it.
-    Leads {
+    Unresponsive,
+    /// `already`: the member led before the first line. `own_term`: no other member can lead in this term.
+    BecameLeader {
         already: bool,
-        own_reign: bool,
+        own_term: bool,
     },
-    Follows,
-    StepsDown(Option<Reason>),
-    Stands {
-        only_asks: bool,
+    BecameFollower,
+    SteppedDown(Option<Reason>),
+    BecameCandidate {
+        pre_vote: bool,
     },
-    Votes {
-        only_asked: bool,
+    Voted {
+        pre_vote: bool,
     },
-    Refuses(Option<Reason>),
-    SeesLeader,
-    LosesLeader,
-    LosesPeer,
-    FindsPeer,
-    HandsOver,
-    /// It knows what is decided at this index; the reign is the one in which that was written.
-    Decides {
+    RefusedVote(Option<Reason>),
+    SawLeader,
+    LostLeader,
+    LostPeer,
+    FoundPeer,
+    Handover,
+    /// The member learned that the entry at `index` is committed. The event's term is the entry's term.
+    Committed {
         index: u64,
         value: u64,
     },
-    AskedToStop,
-    /// It cannot go on.
-    Breaks(Option<Reason>),
-    /// `learns`: without a vote.
-    Joins {
-        learns: bool,
+    ShutdownRequested,
+    FatalError(Option<Reason>),
+    /// A learner has no vote.
+    Joined {
+        is_learner: bool,
     },
-    Leaves,
-    StoreFails,
+    Left,
+    StoreFailed,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reason {
-    NoMajority,
-    NewerTerm,
+    LostQuorum,
+    HigherTerm,
     StoreFailed,
     Stopped,
     HasLeader,
@@ -104,131 +103,132 @@ pub enum Reason {
     DiskFull,
 }
 
-/// The lines of a record as [`Observed::read`] takes them: its trace, the first lines that could not be read, its summary.
-pub fn lines_of(record: &Record) -> String {
-    let reigns = reigns(record);
-    lines_with(record, &reigns, &story(record, &reigns))
+/// Renders the input of `ObservedRun::parse`: the trace, samples of unparsed lines and the summary.
+pub fn render_trace(log: &ClusterLog) -> String {
+    let tenures = find_tenures(log);
+    render_trace_with(log, &tenures, &build_report(log, &tenures))
 }
 
-/// The same where who led when is known already.
-pub fn lines_with(record: &Record, reigns: &[Reign], story: &Story) -> String {
+/// Like `render_trace`, but reuses tenures and a report that were already computed.
+pub fn render_trace_with(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> String {
     let mut lines = Vec::new();
-    trace(record, reigns).for_each(|event| add_line(&event, &mut lines));
-    add_line(&Unread { kind: "unread".into(), lines: Cow::Borrowed(&record.unread) }, &mut lines);
-    add_line(&Summary::of(record, reigns, story), &mut lines);
+    trace_lines(log, tenures).for_each(|event| append_json_line(&event, &mut lines));
+    append_json_line(&UnparsedJson { kind: "unread".into(), lines: Cow::Borrowed(&log.unparsed_samples) }, &mut lines);
+    append_json_line(&LogSummary::new(log, tenures, report), &mut lines);
     String::from_utf8(lines).unwrap_or_default()
 }
 
-impl Observed {
-    /// The system whose logs they are.
+impl ObservedRun {
+    /// The registry entry of the system that wrote the logs.
     pub fn known_system(&self) -> Option<&'static System> {
         SYSTEMS.iter().find(|system| system.id == self.system)
     }
 
-    /// Reads the lines of a trace, with its summary as the last; None without one.
-    pub fn read(text: &str) -> Option<Observed> {
+    /// Parses a trace. Returns `None` if it has no summary line.
+    pub fn parse(text: &str) -> Option<ObservedRun> {
         let summary = text.lines().rev().find(|line| line.starts_with("{\"kind\":\"summary\""))?;
-        let summary: lines::Summary = serde_json::from_str(summary).ok()?;
-        let Unix(began) = summary.first_unix;
-        let since = |Unix(at): Unix| Micros::try_from(at - began).ok();
-        let times = summary.cause_unix.into_iter().map(|at| at.and_then(since));
-        let unread = text.lines().find(|line| line.starts_with("{\"kind\":\"unread\""));
-        let unread: Option<Unread> = unread.and_then(|line| serde_json::from_str(line).ok());
-        Some(Observed {
+        let summary: lines::SummaryJson = serde_json::from_str(summary).ok()?;
+        let UnixTime(start_time) = summary.first_unix;
+        let to_offset = |UnixTime(at): UnixTime| Micros::try_from(at - start_time).ok();
+        let times = summary.cause_unix.into_iter().map(|at| at.and_then(to_offset));
+        let unparsed_samples = text.lines().find(|line| line.starts_with("{\"kind\":\"unread\""));
+        let unparsed_samples: Option<UnparsedJson> = unparsed_samples.and_then(|line| serde_json::from_str(line).ok());
+        Some(ObservedRun {
             system: summary.system,
             version: summary.version.unwrap_or_default(),
-            events: happenings(text, &summary.members),
-            began,
-            length: since(summary.last_unix)?.max(1),
-            causes: times.chain(std::iter::repeat(None)).zip(summary.cause).collect(),
-            story: summary.story,
+            events: parse_events(text, &summary.members),
+            start_time,
+            length: to_offset(summary.last_unix)?.max(1),
+            causes: times.chain(std::iter::repeat(None)).zip(summary.causes).collect(),
+            report: summary.report,
             elections: summary.elections,
             leaderless_ms: summary.leaderless_ms,
-            patience: summary.timeout_ms.map(|timeout| timeout.saturating_mul(1000)),
-            unread_lines: summary.unread_lines,
-            unread: unread.map_or(Vec::new(), |unread| unread.lines.into_owned()),
+            timeout: summary.timeout_ms.map(|timeout| timeout.saturating_mul(1000)),
+            unparsed_lines: summary.unparsed_lines,
+            unparsed_samples: unparsed_samples
+                .map_or(Vec::new(), |unparsed_samples| unparsed_samples.lines.into_owned()),
             members: summary.members,
         })
     }
 
-    /// An event and what led to it, the last first.
-    pub fn why(&self, event: usize) -> Vec<usize> {
-        // What led to something came before it.
-        let before = |&event: &usize| self.events.get(event)?.cause.filter(|&cause| cause < event);
-        std::iter::successors(Some(event), before).collect()
+    /// An event followed by its causes, most recent first.
+    pub fn cause_chain(&self, event: usize) -> Vec<usize> {
+        // Requiring an earlier index rules out cycles.
+        let cause_of = |&event: &usize| self.events.get(event)?.cause.filter(|&cause| cause < event);
+        std::iter::successors(Some(event), cause_of).collect()
     }
 
-    /// How many events have happened at this time.
+    /// The number of events up to and including time `at`.
     pub fn events_until(&self, at: Micros) -> usize {
         self.events.partition_point(|event| event.at <= at)
     }
 
-    /// In microseconds of Unix time.
-    pub fn unix(&self, at: Micros) -> At {
-        self.began.saturating_add(At::try_from(at).unwrap_or(At::MAX))
+    /// Converts a time in the run to Unix microseconds.
+    pub fn to_unix(&self, at: Micros) -> LogTime {
+        self.start_time.saturating_add(LogTime::try_from(at).unwrap_or(LogTime::MAX))
     }
 }
 
-fn happenings(text: &str, members: &[String]) -> Vec<Happening> {
-    let places: BTreeMap<&str, usize> =
-        members.iter().enumerate().map(|(place, name)| (name.as_str(), place)).collect();
-    let (mut numbers, mut events) = (Vec::new(), Vec::new());
+fn parse_events(text: &str, members: &[String]) -> Vec<ObservedEvent> {
+    let member_indices: BTreeMap<&str, usize> =
+        members.iter().enumerate().map(|(index, name)| (name.as_str(), index)).collect();
+    let (mut event_numbers, mut events) = (Vec::new(), Vec::new());
     for line in text.lines().filter(|line| line.starts_with("{\"at_us\"")) {
-        let Ok(line) = serde_json::from_str::<Line>(line) else { continue };
-        let Some(mut event) = happening(&line, &places) else { continue };
-        event.cause = line.cause.and_then(|cause| numbers.binary_search(&cause).ok());
-        numbers.push(line.event);
+        let Ok(line) = serde_json::from_str::<EventJson>(line) else { continue };
+        let Some(mut event) = parse_event(&line, &member_indices) else { continue };
+        event.cause = line.cause.and_then(|cause| event_numbers.binary_search(&cause).ok());
+        event_numbers.push(line.event);
         events.push(event);
     }
     events
 }
 
-fn happening(line: &Line, places: &BTreeMap<&str, usize>) -> Option<Happening> {
-    let place = |name: &Option<String>| places.get(name.as_deref()?).copied();
-    let reason = line.reason.as_deref().map(reason);
-    let tale = match &*line.kind {
-        "booted" => Tale::Started,
-        "crashed" => Tale::Down,
-        "paused" => Tale::Silent,
+fn parse_event(line: &EventJson, member_indices: &BTreeMap<&str, usize>) -> Option<ObservedEvent> {
+    let index_of = |name: &Option<String>| member_indices.get(name.as_deref()?).copied();
+    let reason = line.reason.as_deref().map(parse_reason);
+    let kind = match &*line.kind {
+        "booted" => ObservedKind::Started,
+        "crashed" => ObservedKind::Down,
+        "paused" => ObservedKind::Unresponsive,
         "became" => match &*line.role {
-            "leader" => Tale::Leads { already: line.already, own_reign: line.own_reign },
-            "candidate" => Tale::Stands { only_asks: line.pre_vote },
-            _ => reason.map_or(Tale::Follows, Tale::StepsDown),
+            "leader" => ObservedKind::BecameLeader { already: line.already, own_term: line.own_term },
+            "candidate" => ObservedKind::BecameCandidate { pre_vote: line.pre_vote },
+            _ => reason.map_or(ObservedKind::BecameFollower, ObservedKind::SteppedDown),
         },
-        "told" => match &*line.tale {
-            "voted" => Tale::Votes { only_asked: line.pre_vote },
-            "refused_vote" => Tale::Refuses(reason.flatten()),
-            "sees_leader" => Tale::SeesLeader,
-            "lost_leader" => Tale::LosesLeader,
-            "lost_peer" => Tale::LosesPeer,
-            "found_peer" => Tale::FindsPeer,
-            "hands_over" => Tale::HandsOver,
-            "committed" | "chosen" => Tale::Decides { index: line.numbers[0], value: line.numbers[2] },
-            "asked_to_stop" => Tale::AskedToStop,
-            "breaks" => Tale::Breaks(reason.flatten()),
-            "joins" => Tale::Joins { learns: false },
-            "learns" => Tale::Joins { learns: true },
-            "leaves" => Tale::Leaves,
-            "store_fails" => Tale::StoreFails,
+        "told" => match &*line.name {
+            "voted" => ObservedKind::Voted { pre_vote: line.pre_vote },
+            "refused_vote" => ObservedKind::RefusedVote(reason.flatten()),
+            "sees_leader" => ObservedKind::SawLeader,
+            "lost_leader" => ObservedKind::LostLeader,
+            "lost_peer" => ObservedKind::LostPeer,
+            "found_peer" => ObservedKind::FoundPeer,
+            "hands_over" => ObservedKind::Handover,
+            "committed" | "chosen" => ObservedKind::Committed { index: line.numbers[0], value: line.numbers[2] },
+            "asked_to_stop" => ObservedKind::ShutdownRequested,
+            "breaks" => ObservedKind::FatalError(reason.flatten()),
+            "joins" => ObservedKind::Joined { is_learner: false },
+            "learns" => ObservedKind::Joined { is_learner: true },
+            "leaves" => ObservedKind::Left,
+            "store_fails" => ObservedKind::StoreFailed,
             _ => return None,
         },
         _ => return None,
     };
-    Some(Happening {
+    Some(ObservedEvent {
         at: line.at_us,
-        node: *places.get(&*line.member)?,
-        tale,
-        reign: line.reign.or(Some(line.numbers[1]).filter(|&term| term > 0)),
-        peer: place(&line.peer).or_else(|| place(&line.follows)),
+        node: *member_indices.get(&*line.member)?,
+        kind,
+        term: line.term.or(Some(line.numbers[1]).filter(|&term| term > 0)),
+        peer: index_of(&line.peer).or_else(|| index_of(&line.follows)),
         inferred: line.inferred,
         cause: None,
     })
 }
 
-fn reason(id: &str) -> Option<Reason> {
+fn parse_reason(id: &str) -> Option<Reason> {
     Some(match id {
-        "no_majority" => Reason::NoMajority,
-        "newer_term" => Reason::NewerTerm,
+        "no_majority" => Reason::LostQuorum,
+        "newer_term" => Reason::HigherTerm,
         "store_failed" => Reason::StoreFailed,
         "stopped" => Reason::Stopped,
         "has_leader" => Reason::HasLeader,

@@ -1,73 +1,83 @@
-//! A stretch of time as a sequence diagram: who voted for whom, and what came of it, row by row. Drawn, or as Mermaid text.
+//! Exports the votes and role changes in a time range as a sequence diagram, in SVG or Mermaid.
 
-use super::band::Window;
-use super::run::{Happening, Observed, Tale};
-use super::scene::{MOST as MEMBERS, place};
-use crate::picture::phrases::shortened;
-use crate::share::export::frame::{Mount, mounted};
+use super::band::TimeRange;
+use super::run::{ObservedEvent, ObservedKind, ObservedRun};
+use super::scene::{MAX_DRAWN_MEMBERS as MEMBERS, process_id};
+use crate::picture::phrases::truncate_start;
+use crate::share::export::frame::{DocumentInfo, render_document_with};
 use crate::share::export::mermaid;
-use crate::share::export::sequence::{Arrow, Diagram, Row, RowKind};
-use crate::share::export::sequence_drawing::{Sides, drawn};
-use crate::share::export::sheet::Sheets;
+use crate::share::export::sequence::{Arrow, RowKind, SequenceDiagram, SequenceRow};
+use crate::share::export::sequence_drawing::{SequenceOptions, render_sequence};
+use crate::share::export::sheet::Stylesheets;
 use crate::share::theme::Theme;
-use crate::sim::reign::Reign;
+use crate::sim::reign::Term;
 
-/// As many events as one diagram holds.
-const MOST: usize = 240;
+const MAX_EVENTS: usize = 240;
 
-impl Observed {
-    pub fn sequence(&self, window: Window, sheets: &Sheets, look: Theme) -> String {
-        let diagram = self.diagram(window);
-        let names = self.members.iter().take(MEMBERS).map(|name| shortened(name, 14)).collect();
-        let clock = |at| self.clock(at);
-        let (size, body) = drawn(&diagram, &Sides { left: 110.0, names, clock: &clock, unit: "" });
-        let mount = Mount { signature: t!("logs-image-credit", cluster = self.recognised()), link: "", sheets, look };
+impl ObservedRun {
+    pub fn export_sequence_diagram(&self, window: TimeRange, sheets: &Stylesheets, theme: Theme) -> String {
+        let diagram = self.build_diagram(window);
+        let names = self.members.iter().take(MEMBERS).map(|name| truncate_start(name, 14)).collect();
+        let format_time = |at| self.format_time(at);
+        let (size, body) = render_sequence(
+            &diagram,
+            &SequenceOptions { left_margin: 110.0, names, format_time: &format_time, unit: "" },
+        );
+        let info = DocumentInfo {
+            signature: t!("logs-image-credit", cluster = self.describe_cluster()),
+            link: "",
+            sheets,
+            theme,
+        };
         let until = diagram.rows.last().map_or(window.from, |last| last.at);
-        mounted(
-            &mount,
+        render_document_with(
+            &info,
             size,
-            &t!("logs-time-range", from = self.clock(window.from), until = self.clock(until)),
+            &t!("logs-time-range", from = self.format_time(window.from), until = self.format_time(until)),
             "",
             "",
             &body,
         )
     }
 
-    /// The same as text, which many wikis and GitHub draw by themselves.
-    pub fn mermaid(&self, window: Window) -> String {
-        let title = t!("logs-image-credit", cluster = self.recognised());
-        let clock = |at| self.clock(at);
-        let sides = mermaid::Sides { title: &title, names: &self.members, clock: &clock, link: "" };
-        mermaid::written(&self.diagram(window), &sides)
+    /// The diagram as Mermaid text, which GitHub and many wikis render.
+    pub fn export_mermaid(&self, window: TimeRange) -> String {
+        let title = t!("logs-image-credit", cluster = self.describe_cluster());
+        let format_time = |at| self.format_time(at);
+        let options =
+            mermaid::MermaidOptions { title: &title, names: &self.members, format_time: &format_time, link: "" };
+        mermaid::format_mermaid(&self.build_diagram(window), &options)
     }
 
-    fn diagram(&self, window: Window) -> Diagram {
-        let places = (0..self.members.len().min(MEMBERS)).map(place).collect();
-        let mut diagram = Diagram { places, ..Diagram::default() };
+    fn build_diagram(&self, window: TimeRange) -> SequenceDiagram {
+        let processes = (0..self.members.len().min(MEMBERS)).map(process_id).collect();
+        let mut diagram = SequenceDiagram { participants: processes, ..SequenceDiagram::default() };
         let span = self.events.partition_point(|event| event.at < window.from)..self.events_until(window.until());
-        let news = || self.events[span.clone()].iter().filter(|event| event.node < MEMBERS && !event.is_routine());
-        news().take(MOST).for_each(|event| self.put_row(event, &mut diagram));
-        if let (Some(last), rest @ 1..) = (diagram.rows.last(), news().count().saturating_sub(MOST)) {
-            let what = RowKind::Note { place: None, text: t!("logs-and-more", count = rest as u64), leads: None };
-            diagram.rows.push(Row { at: last.at, what });
+        let notable = || self.events[span.clone()].iter().filter(|event| event.node < MEMBERS && !event.is_routine());
+        notable().take(MAX_EVENTS).for_each(|event| self.push_event(event, &mut diagram));
+        if let (Some(last), omitted @ 1..) = (diagram.rows.last(), notable().count().saturating_sub(MAX_EVENTS)) {
+            let kind =
+                RowKind::Note { process: None, text: t!("logs-and-more", count = omitted as u64), leader_term: None };
+            diagram.rows.push(SequenceRow { at: last.at, kind });
         }
         diagram
     }
 
-    fn put_row(&self, event: &Happening, diagram: &mut Diagram) {
-        let (at, text) = (event.at, self.told(event));
+    fn push_event(&self, event: &ObservedEvent, diagram: &mut SequenceDiagram) {
+        let (at, text) = (event.at, self.describe_event(event));
         let peer = event.peer.filter(|&peer| peer != event.node && peer < MEMBERS);
-        if let (Tale::Votes { .. } | Tale::Refuses(_), Some(peer)) = (event.tale, peer) {
+        if let (ObservedKind::Voted { .. } | ObservedKind::RefusedVote(_), Some(peer)) = (event.kind, peer) {
             let message = diagram.arrows.len();
-            let lost = matches!(event.tale, Tale::Refuses(_));
-            let (from, to) = (place(event.node), place(peer));
+            let lost = matches!(event.kind, ObservedKind::RefusedVote(_));
+            let (from, to) = (process_id(event.node), process_id(peer));
             diagram.arrows.push(Arrow { from, to, label: text, sent: Some(at), ended: Some(at), lost });
-            diagram.rows.push(Row { at, what: RowKind::Sent { message } });
-            diagram.rows.push(Row { at, what: RowKind::Ends { message } });
+            diagram.rows.push(SequenceRow { at, kind: RowKind::Sent { message } });
+            diagram.rows.push(SequenceRow { at, kind: RowKind::Ended { message } });
         } else {
-            let leads = matches!(event.tale, Tale::Leads { .. }).then_some(event.reign).flatten();
-            let what = RowKind::Note { place: Some(place(event.node)), text, leads: leads.map(Reign::counted) };
-            diagram.rows.push(Row { at, what });
+            let leader_term = matches!(event.kind, ObservedKind::BecameLeader { .. }).then_some(event.term).flatten();
+            let kind =
+                RowKind::Note { process: Some(process_id(event.node)), text, leader_term: leader_term.map(Term::new) };
+            diagram.rows.push(SequenceRow { at, kind });
         }
     }
 }

@@ -1,44 +1,44 @@
-//! The headline of a moment, and every event in a sentence.
+//! The headlines and event descriptions of an observed run.
 
-use super::known::{Known, Life};
-use super::run::{Happening, Observed, Reason, Tale};
-use crate::logs::times::{clock, day, has_date, same_day};
+use super::known::{Liveness, MemberState};
+use super::run::{ObservedEvent, ObservedKind, ObservedRun, Reason};
+use crate::logs::times::{format_clock, format_date, has_date, same_day};
 use crate::sim::reign::Role;
 use crate::sim::time::Micros;
-use crate::words::event_line::{Line, Topic};
-use crate::words::headline::{Gravity, Headline};
+use crate::words::event_line::{EventLine, Topic};
+use crate::words::headline::{Headline, Severity};
 use crate::words::messages::{logs, observed as say};
 
-impl Observed {
+impl ObservedRun {
     fn name(&self, member: usize) -> &str {
         self.members.get(member).map_or("", String::as_str)
     }
 
-    /// Several lead at a time, each its own part.
-    pub fn has_many_leaders(&self) -> bool {
-        self.known_system().is_some_and(|system| system.many_leaders)
+    /// Whether each shard has its own leader.
+    pub fn is_sharded(&self) -> bool {
+        self.known_system().is_some_and(|system| system.is_sharded)
     }
 
-    /// Some members only choose who leads.
-    pub fn has_judges(&self) -> bool {
-        self.known_system().is_some_and(|system| system.has_judges)
+    /// Whether some members only elect the leader.
+    pub fn has_sentinels(&self) -> bool {
+        self.known_system().is_some_and(|system| system.has_sentinels)
     }
 
-    /// `23:35:45.119`
-    pub fn clock(&self, at: Micros) -> String {
-        clock(self.unix(at))
+    /// Formats a time in the run as a time of day, such as `23:35:45.119`.
+    pub fn format_time(&self, at: Micros) -> String {
+        format_clock(self.to_unix(at))
     }
 
-    /// `3 members of etcd, 23:35:40 to 23:35:50 UTC on 18 December 2026`
-    pub fn recognised(&self) -> String {
-        let (first, last) = (self.began, self.unix(self.length));
-        let date = |at| if has_date(at) { day(at) } else { String::new() };
-        let time = |at| clock(at)[..8].to_owned();
-        let system = format!("{} {}", logs::terms(&self.system).system, self.version);
+    /// A description such as `3 members of etcd, 23:35:40 to 23:35:50 UTC on 18 December 2026`.
+    pub fn describe_cluster(&self) -> String {
+        let (first, last) = (self.start_time, self.to_unix(self.length));
+        let date = |at| if has_date(at) { format_date(at) } else { String::new() };
+        let time = |at| format_clock(at)[..8].to_owned();
+        let system = format!("{} {}", logs::vocabulary(&self.system).system, self.version);
         let system = system.trim_end();
         match same_day(first, last) {
-            true => say::recognized(self.members.len(), system, &time(first), &time(last), &date(first)),
-            false => say::recognized_days(
+            true => say::cluster_summary(self.members.len(), system, &time(first), &time(last), &date(first)),
+            false => say::multi_day_cluster_summary(
                 self.members.len(),
                 system,
                 &format!("{} {}", date(first), time(first)),
@@ -47,48 +47,51 @@ impl Observed {
         }
     }
 
-    pub fn not_in_the_logs(&self) -> String {
-        let terms = logs::terms(&self.system);
-        let has_terms =
-            self.events.iter().any(|event| matches!(event.tale, Tale::Leads { .. }) && event.reign.is_some());
-        let by_terms = self.known_system().is_some_and(|system| system.by_terms);
-        logs::not_in_the_logs(&terms, by_terms && !has_terms)
+    pub fn describe_missing_data(&self) -> String {
+        let vocab = logs::vocabulary(&self.system);
+        let has_terms = self
+            .events
+            .iter()
+            .any(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.term.is_some());
+        let uses_terms = self.known_system().is_some_and(|system| system.uses_terms);
+        logs::limitations(&vocab, uses_terms && !has_terms)
     }
 
-    pub fn headline(&self, known: &[Known], at: Micros) -> Headline {
-        let terms = logs::terms(&self.system);
-        let up: Vec<usize> = (0..known.len()).filter(|&index| known[index].leads()).collect();
-        let names: Vec<&str> = up.iter().map(|&index| self.name(index)).collect();
-        let led = |member: &Known| member.life == Life::Silent && member.role == Some(Role::Leader);
-        let title = match up.as_slice() {
-            [] => match known.iter().position(led) {
+    pub fn headline(&self, states: &[MemberState], at: Micros) -> Headline {
+        let vocab = logs::vocabulary(&self.system);
+        let leaders: Vec<usize> = (0..states.len()).filter(|&index| states[index].is_leader()).collect();
+        let names: Vec<&str> = leaders.iter().map(|&index| self.name(index)).collect();
+        let is_unresponsive_leader =
+            |member: &MemberState| member.liveness == Liveness::Unresponsive && member.role == Some(Role::Leader);
+        let title = match leaders.as_slice() {
+            [] => match states.iter().position(is_unresponsive_leader) {
                 Some(index) => t!("logs-headline-leader-unresponsive", who = self.name(index)),
-                None if !self.has_led(at) => t!("logs-headline-leader-unknown", role = terms.leader),
-                None => t!("logs-headline-no-leader", role = terms.leader),
+                None if !self.has_had_leader(at) => t!("logs-headline-leader-unknown", role = vocab.leader),
+                None => t!("logs-headline-no-leader", role = vocab.leader),
             },
-            [one] => say::leads(names[0], terms.leader, terms.term, known[*one].reign),
-            _ => say::multiple_leaders(&names, terms.leader, self.has_many_leaders()),
+            [one] => say::leader_headline(names[0], vocab.leader, vocab.term, states[*one].term),
+            _ => say::multiple_leaders(&names, vocab.leader, self.is_sharded()),
         };
-        let last = self.causes.iter().filter(|(since, _)| since.is_some_and(|since| since <= at));
-        let always = || self.causes.iter().find(|(since, _)| since.is_none());
-        let why = last.max_by_key(|(since, _)| *since).or_else(always).map(|(_, text)| text.clone());
-        // More lead than should.
-        let gravity = if up.len() > 1 && !self.has_many_leaders() { Gravity::TwoLeaders } else { Gravity::Calm };
-        Headline { gravity, title, why: why.unwrap_or_default() }
+        let in_effect = self.causes.iter().filter(|(since, _)| since.is_some_and(|since| since <= at));
+        let general_cause = || self.causes.iter().find(|(since, _)| since.is_none());
+        let cause = in_effect.max_by_key(|(since, _)| *since).or_else(general_cause).map(|(_, text)| text.clone());
+        // Several leaders are a problem only if the system is not sharded.
+        let severity = if leaders.len() > 1 && !self.is_sharded() { Severity::SplitBrain } else { Severity::Normal };
+        Headline { severity, title, details: cause.unwrap_or_default() }
     }
 
-    fn has_led(&self, at: Micros) -> bool {
-        self.events[..self.events_until(at)].iter().any(|event| matches!(event.tale, Tale::Leads { .. }))
+    fn has_had_leader(&self, at: Micros) -> bool {
+        self.events[..self.events_until(at)].iter().any(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }))
     }
 
-    pub fn told(&self, event: &Happening) -> String {
-        let terms = logs::terms(&self.system);
+    pub fn describe_event(&self, event: &ObservedEvent) -> String {
+        let vocab = logs::vocabulary(&self.system);
         let who = self.name(event.node);
         let peer = event.peer.map(|peer| self.name(peer));
-        let term = event.reign.map_or(String::new(), |reign| t!("logs-in-term", term = terms.term, number = reign));
-        let reason = |reason: Option<Reason>| match reason {
-            Some(Reason::NoMajority) => t!("logs-reason-quorum-lost"),
-            Some(Reason::NewerTerm) => t!("logs-reason-higher-term"),
+        let in_term = event.term.map_or(String::new(), |term| t!("logs-in-term", term = vocab.term, number = term));
+        let reason_text = |reason_text: Option<Reason>| match reason_text {
+            Some(Reason::LostQuorum) => t!("logs-reason-quorum-lost"),
+            Some(Reason::HigherTerm) => t!("logs-reason-higher-term"),
             Some(Reason::StoreFailed) => t!("logs-reason-renewal-failed"),
             Some(Reason::Stopped) => t!("logs-reason-shutdown"),
             Some(Reason::HasLeader) => t!("logs-reason-has-leader"),
@@ -96,64 +99,75 @@ impl Observed {
             Some(Reason::DiskFull) => t!("logs-reason-disk-full"),
             None => "",
         };
-        let text = match (event.tale, peer) {
-            (Tale::Started, _) => t!("logs-event-starts", who),
-            (Tale::Down, _) => t!("logs-event-down", who),
-            (Tale::Silent, _) => t!("logs-event-unresponsive", who),
-            (Tale::Leads { already: true, .. }, _) => {
-                t!("logs-event-already-leader", who, role = terms.leader, in_term = term)
+        let text = match (event.kind, peer) {
+            (ObservedKind::Started, _) => t!("logs-event-starts", who),
+            (ObservedKind::Down, _) => t!("logs-event-down", who),
+            (ObservedKind::Unresponsive, _) => t!("logs-event-unresponsive", who),
+            (ObservedKind::BecameLeader { already: true, .. }, _) => {
+                t!("logs-event-already-leader", who, role = vocab.leader, in_term)
             }
-            (Tale::Leads { .. }, _) => t!("logs-event-becomes-leader", who, role = terms.leader, in_term = term),
-            (Tale::Follows, Some(leader)) => t!("logs-event-follows", who, leader, in_term = term),
-            (Tale::Follows, None) => t!("logs-event-becomes-follower", who, in_term = term),
-            (Tale::StepsDown(why), _) => say::stepped_down(who, reason(why)),
-            (Tale::Stands { only_asks: true }, _) => t!("logs-event-pre-vote", who, in_term = term),
-            (Tale::Stands { .. }, _) => t!("logs-event-election", who, in_term = term),
-            (Tale::Votes { only_asked: true }, Some(peer)) => say::would_vote(who, peer, &term),
-            (Tale::Votes { .. }, Some(peer)) => say::votes(who, peer, &term),
-            (Tale::Refuses(why), Some(peer)) => say::refuses(who, peer, reason(why)),
-            (Tale::SeesLeader, Some(peer)) => t!("logs-event-sees-leader", who, peer, role = terms.leader),
-            (Tale::LosesLeader, Some(peer)) => t!("logs-event-loses-named-leader", who, peer),
-            (Tale::LosesPeer, Some(peer)) => t!("logs-event-loses-peer", who, peer),
-            (Tale::FindsPeer, Some(peer)) => t!("logs-event-finds-peer", who, peer),
-            (Tale::HandsOver, Some(peer)) => t!("logs-event-transfer-to", who, peer),
-            (Tale::HandsOver, None) => t!("logs-event-transfer", who),
-            (Tale::Decides { index, .. }, _) => t!("logs-event-commits", who, index, in_term = term),
-            (Tale::AskedToStop, _) => t!("logs-event-shutdown", who),
-            (Tale::Breaks(why), _) => say::breaks(who, reason(why)),
-            (Tale::Joins { learns: false }, _) => t!("logs-event-joins", who),
-            (Tale::Joins { .. }, _) => t!("logs-event-joins-learner", who),
-            (Tale::Leaves, _) => t!("logs-event-leaves", who),
-            (Tale::StoreFails, _) => t!("logs-event-store-fails", who),
-            (Tale::LosesLeader, None) => t!("logs-event-loses-leader", who),
+            (ObservedKind::BecameLeader { .. }, _) => {
+                t!("logs-event-becomes-leader", who, role = vocab.leader, in_term)
+            }
+            (ObservedKind::BecameFollower, Some(leader)) => t!("logs-event-follows", who, leader, in_term),
+            (ObservedKind::BecameFollower, None) => t!("logs-event-becomes-follower", who, in_term),
+            (ObservedKind::SteppedDown(reason), _) => say::stepped_down(who, reason_text(reason)),
+            (ObservedKind::BecameCandidate { pre_vote: true }, _) => t!("logs-event-pre-vote", who, in_term),
+            (ObservedKind::BecameCandidate { .. }, _) => t!("logs-event-election", who, in_term),
+            (ObservedKind::Voted { pre_vote: true }, Some(peer)) => say::pre_votes(who, peer, &in_term),
+            (ObservedKind::Voted { .. }, Some(peer)) => say::votes(who, peer, &in_term),
+            (ObservedKind::RefusedVote(reason), Some(peer)) => say::denies_vote(who, peer, reason_text(reason)),
+            (ObservedKind::SawLeader, Some(peer)) => t!("logs-event-sees-leader", who, peer, role = vocab.leader),
+            (ObservedKind::LostLeader, Some(peer)) => t!("logs-event-loses-named-leader", who, peer),
+            (ObservedKind::LostPeer, Some(peer)) => t!("logs-event-loses-peer", who, peer),
+            (ObservedKind::FoundPeer, Some(peer)) => t!("logs-event-finds-peer", who, peer),
+            (ObservedKind::Handover, Some(peer)) => t!("logs-event-transfer-to", who, peer),
+            (ObservedKind::Handover, None) => t!("logs-event-transfer", who),
+            (ObservedKind::Committed { index, .. }, _) => t!("logs-event-commits", who, index, in_term),
+            (ObservedKind::ShutdownRequested, _) => t!("logs-event-shutdown", who),
+            (ObservedKind::FatalError(reason), _) => say::fatal_error(who, reason_text(reason)),
+            (ObservedKind::Joined { is_learner: false }, _) => t!("logs-event-joins", who),
+            (ObservedKind::Joined { .. }, _) => t!("logs-event-joins-learner", who),
+            (ObservedKind::Left, _) => t!("logs-event-leaves", who),
+            (ObservedKind::StoreFailed, _) => t!("logs-event-store-fails", who),
+            (ObservedKind::LostLeader, None) => t!("logs-event-loses-leader", who),
             (_, None) => who.to_owned(),
         };
         if event.inferred { text + t!("logs-event-inferred") } else { text }
     }
 
-    /// An event as a line of the list.
-    pub fn line(&self, event: usize) -> Option<Line> {
-        let happening = self.events.get(event)?;
-        let (topic, routine) = (happening.topic(), happening.is_routine());
-        Some(Line { event: event as u64, at: happening.at, topic, routine, text: self.told(happening) })
+    /// The event list entry for an event.
+    pub fn event_line(&self, event: usize) -> Option<EventLine> {
+        let observed = self.events.get(event)?;
+        let (topic, routine) = (observed.topic(), observed.is_routine());
+        Some(EventLine { event: event as u64, at: observed.at, topic, routine, text: self.describe_event(observed) })
     }
 }
 
-impl Happening {
+impl ObservedEvent {
     pub fn topic(&self) -> Topic {
-        match self.tale {
-            Tale::Started | Tale::Down | Tale::Silent | Tale::AskedToStop | Tale::Breaks(_) => Topic::Acts,
-            Tale::Joins { .. } | Tale::Leaves => Topic::Acts,
-            Tale::Leads { .. } | Tale::Follows | Tale::StepsDown(_) | Tale::Stands { .. } => Topic::Leadership,
-            Tale::LosesLeader | Tale::HandsOver => Topic::Leadership,
-            Tale::Votes { .. } | Tale::Refuses(_) => Topic::Messages,
-            Tale::FindsPeer | Tale::LosesPeer | Tale::SeesLeader | Tale::StoreFails => Topic::Inner,
-            Tale::Decides { .. } => Topic::Inner,
+        match self.kind {
+            ObservedKind::Started
+            | ObservedKind::Down
+            | ObservedKind::Unresponsive
+            | ObservedKind::ShutdownRequested
+            | ObservedKind::FatalError(_) => Topic::Actions,
+            ObservedKind::Joined { .. } | ObservedKind::Left => Topic::Actions,
+            ObservedKind::BecameLeader { .. }
+            | ObservedKind::BecameFollower
+            | ObservedKind::SteppedDown(_)
+            | ObservedKind::BecameCandidate { .. } => Topic::Leadership,
+            ObservedKind::LostLeader | ObservedKind::Handover => Topic::Leadership,
+            ObservedKind::Voted { .. } | ObservedKind::RefusedVote(_) => Topic::Messages,
+            ObservedKind::FoundPeer | ObservedKind::LostPeer | ObservedKind::SawLeader | ObservedKind::StoreFailed => {
+                Topic::Internal
+            }
+            ObservedKind::Committed { .. } => Topic::Internal,
         }
     }
 
-    /// Who reaches whom, and what is committed, is written all the time.
+    /// Whether the event is frequent background activity, such as a connection change or a commit.
     pub fn is_routine(&self) -> bool {
-        self.topic() == Topic::Inner
+        self.topic() == Topic::Internal
     }
 }

@@ -1,173 +1,180 @@
-//! The same faults again and again in simulated clusters, as it was set and with one thing otherwise: how long nobody would
-//! have led.
+//! Replays the inferred faults in many simulated runs, with the observed settings or one change, and compares the time
+//! without a leader.
 
-use super::blows::Blows;
-use super::onward::{CALM, change_timeouts, set};
-use super::run::Observed;
-use super::scene::{MOST, place};
+use super::blows::FaultSchedule;
+use super::onward::{WARM_UP, scale_timeouts, update_setting};
+use super::run::ObservedRun;
+use super::scene::{MAX_DRAWN_MEMBERS, process_id};
 use crate::lab::statistics::quantile;
-use crate::playback::recording::Intervention;
-use crate::share::address::{Address, LabAddress, OWN, Page};
-use crate::share::own_experiment::Own;
-use crate::sim::fault::{By, Fault, Who};
-use crate::sim::place::Place;
+use crate::playback::recording::UserAction;
+use crate::share::address::{AppRoute, CUSTOM_EXPERIMENT_ID, LabRoute, Page};
+use crate::share::own_experiment::CustomExperiment;
+use crate::sim::fault::{Fault, Initiator, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::settings::{Value, field_by_id};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, Micros};
 
-/// So many runs each.
+/// The number of runs per variant.
 pub const RUNS: u64 = 1000;
 
-/// So often it is seen whether others have given up on a leader that was cut off.
-const STEP: Micros = 20 * MILLISECOND;
+/// How often to check whether the followers have given up on an isolated leader.
+const POLL_INTERVAL: Micros = 20 * MILLISECOND;
 
-/// What could have been otherwise.
+/// A variant of the observed configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WhatIf {
-    /// Nothing.
-    AsItWas,
-    /// Members ask before they stand, or do not.
+    Baseline,
+    /// Pre-vote enabled or disabled.
     PreVote(bool),
-    HalfTheTimeouts,
+    HalfTimeouts,
     Members(u8),
 }
 
-/// The same faults with one thing otherwise.
-pub struct Again {
+/// Simulates one variant with successive seeds.
+pub struct WhatIfRunner {
     pub what_if: WhatIf,
     simulation: Box<dyn Simulation>,
-    /// Until the first leader leads.
-    opening: Vec<Intervention>,
-    blows: Blows,
-    /// How long nobody led, a run each.
+    /// The actions that establish the first leader.
+    warm_up: Vec<UserAction>,
+    schedule: FaultSchedule,
+    /// The time without a leader in each run.
     leaderless: Vec<Micros>,
 }
 
-/// Within which 95 of 100 runs lie, and the one in the middle.
+/// The median and the central 95% range of the time without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Outcome {
+pub struct LeaderlessStats {
     pub low: Micros,
-    pub middle: Micros,
+    pub median: Micros,
     pub high: Micros,
 }
 
-impl Outcome {
-    /// About as long as that, as far as runs differ from each other.
-    pub fn holds(self, length: Micros) -> bool {
-        let about = (self.middle / 5).max(100 * MILLISECOND);
-        (self.low.saturating_sub(about)..=self.high + about).contains(&length)
+impl LeaderlessStats {
+    /// Whether `length` is within the simulated range, with some margin.
+    pub fn is_consistent_with(self, length: Micros) -> bool {
+        let margin = (self.median / 5).max(100 * MILLISECOND);
+        (self.low.saturating_sub(margin)..=self.high + margin).contains(&length)
     }
 
-    /// How much longer than in another; None: about as long.
-    pub fn longer_than(self, other: Outcome) -> Option<i64> {
-        let apart = self.middle as i64 - other.middle as i64;
-        (apart.unsigned_abs() > (other.middle / 10).max(50 * MILLISECOND)).then_some(apart)
+    /// How much longer the median is than `other`'s, or `None` if they are about equal.
+    pub fn significant_difference(self, other: LeaderlessStats) -> Option<i64> {
+        let difference = self.median as i64 - other.median as i64;
+        (difference.unsigned_abs() > (other.median / 10).max(50 * MILLISECOND)).then_some(difference)
     }
 }
 
-impl Observed {
-    /// How long nobody led from the first fault on; None where nothing failed, or no family fits. The family must be here.
-    pub fn to_compare(&self) -> Option<Micros> {
-        let (_, blows) = self.calm(self.members.len().min(MOST) as u8)?;
-        (!blows.all.is_empty()).then_some(blows.leaderless)
+impl ObservedRun {
+    /// The observed time without a leader since the first fault. `None` if nothing failed or no algorithm fits. The
+    /// algorithm's chunk must be loaded.
+    pub fn observed_leaderless(&self) -> Option<Micros> {
+        let (_, schedule) = self.warm_up_recording(self.members.len().min(MAX_DRAWN_MEMBERS) as u8)?;
+        (!schedule.faults.is_empty()).then_some(schedule.leaderless)
     }
 
-    /// What can be asked, and where the lab asks more of it.
-    pub fn what_if(&self) -> Vec<(WhatIf, String)> {
-        let Some(simulated) = self.simulated() else { return Vec::new() };
-        let nodes = self.members.len().clamp(3, MOST) as u8;
-        let more = (nodes + 2).min(MOST as u8);
-        let way = |name: &str| format!("settings.{name}");
-        let lab = |vary: String, ends: Option<(u8, u8)>| {
-            let a = (simulated.family.to_owned(), simulated.preset.to_owned());
-            let mut own = Own { a, nodes, vary, ..Own::default() };
-            match ends {
-                Some((from, to)) => (own.from, own.to, own.steps) = (from.to_string(), to.to_string(), 2),
-                None => own.suggest(),
+    /// The variants that apply, each with the URL of a lab experiment that explores it further.
+    pub fn what_if_options(&self) -> Vec<(WhatIf, String)> {
+        let Some(profile) = self.simulation_profile() else { return Vec::new() };
+        let nodes = self.members.len().clamp(3, MAX_DRAWN_MEMBERS) as u8;
+        let larger = (nodes + 2).min(MAX_DRAWN_MEMBERS as u8);
+        let setting_path = |name: &str| format!("settings.{name}");
+        let lab_url = |vary: String, range: Option<(u8, u8)>| {
+            let a = (profile.algorithm_id.to_owned(), profile.preset.to_owned());
+            let mut experiment = CustomExperiment { a, nodes, vary, ..CustomExperiment::default() };
+            match range {
+                Some((from, to)) => {
+                    (experiment.from, experiment.to, experiment.steps) = (from.to_string(), to.to_string(), 2)
+                }
+                None => experiment.reset_range(),
             }
-            let lab =
-                LabAddress { experiment: OWN.into(), seeds: Some((1, 1000)), changes: Vec::new(), own, table: false };
-            Address::of(Page::Lab(lab)).to_string()
+            let route = LabRoute {
+                experiment: CUSTOM_EXPERIMENT_ID.into(),
+                seeds: Some((1, 1000)),
+                overrides: Vec::new(),
+                custom: experiment,
+                show_table: false,
+            };
+            AppRoute::new(Page::Lab(route)).to_string()
         };
-        let pre_vote = simulated.pre_vote.map(|name| {
-            let asks = self.calm(nodes).is_some_and(|(recording, _)| {
+        let pre_vote = profile.pre_vote_setting.map(|name| {
+            let enabled = self.warm_up_recording(nodes).is_some_and(|(recording, _)| {
                 let field = field_by_id(recording.scenario.algorithm.fields(), name);
-                field.and_then(|field| recording.scenario.setting(field.key)) == Some(Value::Switch(true))
+                field.and_then(|field| recording.scenario.setting(field.key)) == Some(Value::Bool(true))
             });
-            (WhatIf::PreVote(!asks), lab(way(name), None))
+            (WhatIf::PreVote(!enabled), lab_url(setting_path(name), None))
         });
-        let timeouts = simulated.timeouts.first().map(|name| (WhatIf::HalfTheTimeouts, lab(way(name), None)));
-        let members = (WhatIf::Members(more), lab("nodes".into(), Some((nodes, more))));
+        let timeouts =
+            profile.timeout_settings.first().map(|name| (WhatIf::HalfTimeouts, lab_url(setting_path(name), None)));
+        let members = (WhatIf::Members(larger), lab_url("nodes".into(), Some((nodes, larger))));
         pre_vote.into_iter().chain(timeouts).chain([members]).collect()
     }
 
-    /// The family must be here.
-    pub fn again(&self, what_if: WhatIf) -> Option<Again> {
-        let simulated = self.simulated()?;
+    /// Prepares the simulation of a variant. The algorithm's chunk must be loaded.
+    pub fn what_if_runner(&self, what_if: WhatIf) -> Option<WhatIfRunner> {
+        let profile = self.simulation_profile()?;
         let nodes = match what_if {
             WhatIf::Members(nodes) => nodes,
-            _ => self.members.len().min(MOST) as u8,
+            _ => self.members.len().min(MAX_DRAWN_MEMBERS) as u8,
         };
-        let (mut recording, blows) = self.calm(nodes)?;
+        let (mut recording, schedule) = self.warm_up_recording(nodes)?;
         let scenario = &mut recording.scenario;
         match what_if {
-            WhatIf::PreVote(asks) => set(scenario, simulated.pre_vote?, |_| Value::Switch(asks)),
-            WhatIf::HalfTheTimeouts => change_timeouts(scenario, &simulated, (1, 2)),
-            WhatIf::AsItWas | WhatIf::Members(_) => {}
+            WhatIf::PreVote(enabled) => update_setting(scenario, profile.pre_vote_setting?, |_| Value::Bool(enabled)),
+            WhatIf::HalfTimeouts => scale_timeouts(scenario, &profile, (1, 2)),
+            WhatIf::Baseline | WhatIf::Members(_) => {}
         }
         let mut simulation = scenario.open().ok()?;
-        simulation.judge_promises(false);
-        Some(Again { what_if, simulation, opening: recording.interventions, blows, leaderless: Vec::new() })
+        simulation.set_invariant_checks(false);
+        Some(WhatIfRunner { what_if, simulation, warm_up: recording.actions, schedule, leaderless: Vec::new() })
     }
 }
 
-impl Again {
+impl WhatIfRunner {
     pub fn runs(&self) -> u64 {
         self.leaderless.len() as u64
     }
 
-    /// One more run.
-    pub fn run(&mut self) {
+    pub fn run_once(&mut self) {
         let sim = self.simulation.as_mut();
         sim.restart(self.leaderless.len() as u64 + 1);
-        for act in &self.opening {
-            sim.run_until(act.at);
-            sim.inject(By::Script, &act.fault);
+        for action in &self.warm_up {
+            sim.run_until(action.at);
+            sim.inject(Initiator::Script, &action.fault);
         }
-        sim.run_until(CALM);
-        let before = sim.kernel().measures.majority_leaderless;
-        let mut out_of_reach = 0;
-        let mut parts: Vec<Place> = (0..usize::from(sim.kernel().census.nodes)).map(place).collect();
-        for (index, blow) in self.blows.all.iter().enumerate() {
-            let at = CALM + blow.at;
+        sim.run_until(WARM_UP);
+        let before = sim.kernel().metrics.majority_leaderless;
+        let mut isolated_time = 0;
+        let mut processes: Vec<ProcessId> = (0..usize::from(sim.kernel().topology.nodes)).map(process_id).collect();
+        for (index, inferred) in self.schedule.faults.iter().enumerate() {
+            let at = WARM_UP + inferred.at;
             sim.run_until(at);
-            // Whoever leads now plays the part of who led then.
-            let leads = sim.kernel().resolve(Who::Leader);
-            let now = parts.iter().position(|&part| Some(part) == leads);
-            if let (Some(then), Some(now)) = (blow.leader, now) {
-                parts.swap(then, now);
+            // The current simulated leader stands in for the observed leader.
+            let current_leader = sim.kernel().resolve(Target::Leader);
+            let current_index = processes.iter().position(|&process| Some(process) == current_leader);
+            if let (Some(observed_index), Some(current_index)) = (inferred.leader, current_index) {
+                processes.swap(observed_index, current_index);
             }
-            let fault = blow.fault(&parts);
-            sim.inject(By::Script, &fault);
-            // Others follow a leader that was cut off until they give up on it: they are without one all the same.
-            if let (Fault::Isolate(Who::At(place)), Some(leader)) = (fault, leads)
-                && place == leader
+            let fault = inferred.to_fault(&processes);
+            sim.inject(Initiator::Script, &fault);
+            // The time until followers give up on an isolated leader also counts as leaderless.
+            if let (Fault::Isolate(Target::Process(process)), Some(leader)) = (fault, current_leader)
+                && process == leader
             {
-                let next = CALM + self.blows.all.get(index + 1).map_or(self.blows.length, |next| next.at);
-                while sim.kernel().measures.majority_is_led() && sim.now() < next {
-                    sim.run_until((sim.now() + STEP).min(next));
+                let next = WARM_UP + self.schedule.faults.get(index + 1).map_or(self.schedule.length, |next| next.at);
+                while sim.kernel().metrics.has_quorum_leader() && sim.now() < next {
+                    sim.run_until((sim.now() + POLL_INTERVAL).min(next));
                 }
-                out_of_reach += sim.now() - at;
+                isolated_time += sim.now() - at;
             }
         }
-        sim.run_until(CALM + self.blows.length);
-        self.leaderless.push(sim.kernel().measures.majority_leaderless - before + out_of_reach);
+        sim.run_until(WARM_UP + self.schedule.length);
+        self.leaderless.push(sim.kernel().metrics.majority_leaderless - before + isolated_time);
     }
 
-    pub fn outcome(&self) -> Option<Outcome> {
+    pub fn stats(&self) -> Option<LeaderlessStats> {
         let mut sorted = self.leaderless.clone();
         sorted.sort_unstable();
-        let at = |thousandths| quantile(&sorted, thousandths);
-        Some(Outcome { low: at(25)?, middle: at(500)?, high: at(975)? })
+        let quantile_at = |per_mille| quantile(&sorted, per_mille);
+        Some(LeaderlessStats { low: quantile_at(25)?, median: quantile_at(500)?, high: quantile_at(975)? })
     }
 }

@@ -1,152 +1,160 @@
-//! The trace of this program itself: what `conclave-cli run --events` and `conclave-cli log --events` print, and whatever
-//! writes the same.
+//! Parser for Conclave's own trace format, as printed by `conclave-cli run --events`, `conclave-cli log --events` and
+//! compatible programs.
 
-use super::system::{System, Telling};
-use crate::logs::names::Id;
-use crate::logs::pattern::{number, value};
-use crate::logs::sign::{Office, Refusal, What};
-use crate::logs::wrapping::Line;
+use super::system::{ParseContext, System};
+use crate::logs::names::MemberId;
+use crate::logs::pattern::{field_value, parse_number};
+use crate::logs::sign::{LeaderKind, LogEventKind, RefusalReason};
+use crate::logs::wrapping::LogLine;
 use serde_json::{Deserializer, Value};
 
 pub const SYSTEM: System = System {
     id: "conclave",
-    knows,
-    read,
-    version: &[],
-    many_leaders: false,
-    has_judges: false,
-    by_majority: false,
-    by_terms: true,
-    by_lock: false,
-    tells_all: true,
-    simulated: None,
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: false,
+    uses_terms: true,
+    uses_lock: false,
+    is_complete: true,
+    simulation: None,
 };
 
-fn knows(line: &Line) -> u32 {
-    3 * u32::from(line.text.starts_with('{') && ["at_us", "kind"].iter().all(|name| value(name, line.text).is_some()))
+fn score(line: &LogLine) -> u32 {
+    3 * u32::from(
+        line.text.starts_with('{') && ["at_us", "kind"].iter().all(|name| field_value(name, line.text).is_some()),
+    )
 }
 
-/// However the line is spaced.
-fn is(name: &str, word: &str, text: &str) -> bool {
-    value(name, text).as_deref() == Some(word)
+/// Compares a JSON field's value regardless of whitespace.
+fn field_equals(name: &str, expected: &str, text: &str) -> bool {
+    field_value(name, text).as_deref() == Some(expected)
 }
 
-fn read(t: &mut Telling) {
-    let text = t.line.text;
-    let Some(kind) = value("kind", text).filter(|kind| kind != "summary") else { return };
-    let Some(node) = value("node", text) else { return };
-    let own = t.speaks(&node);
-    match value("member", text) {
+fn parse(cx: &mut ParseContext) {
+    let text = cx.line.text;
+    let Some(kind) = field_value("kind", text).filter(|kind| kind != "summary") else { return };
+    let Some(node) = field_value("node", text) else { return };
+    let writer = cx.set_writer(&node);
+    match field_value("member", text) {
         Some(name) => {
-            let named = member(t, &name);
-            t.names.are_same(own, named);
-            t.is_called(&name);
+            let named = intern_member(cx, &name);
+            cx.names.merge(writer, named);
+            cx.set_writer_name(&name);
         }
-        None => t.is_called(&format!("N{node}")),
+        None => cx.set_writer_name(&format!("N{node}")),
     }
-    let term = value("reign", text).or_else(|| value("term", text));
-    let reign = term.as_deref().and_then(|reign| number(reign.trim_start_matches('[')));
-    let leaders = &mut t.source.connections;
+    let raw_term = field_value("reign", text).or_else(|| field_value("term", text));
+    let term = raw_term.as_deref().and_then(|term| parse_number(term.trim_start_matches('[')));
+    let leaders = &mut cx.source.connections;
     match &*kind {
-        "booted" => t.sign(What::Started),
+        "booted" => cx.emit(LogEventKind::Started),
         "crashed" | "wiped" => {
             leaders.remove(&*node);
-            t.sign(What::Crashes);
+            cx.emit(LogEventKind::Crashed);
         }
-        "paused" => t.sign(What::Pauses),
-        // A leader that was paused takes itself for one still.
+        "paused" => cx.emit(LogEventKind::Paused),
+        // A paused leader still considers itself the leader when it resumes.
         "resumed" if leaders.contains_key(&*node) => {
-            t.sign(What::Leads { term: None, office: Office::Appointed, instead_of: None });
+            cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Configured, replaces: None });
         }
-        "resumed" => t.sign(What::Follows { leader: None, term: None }),
+        "resumed" => cx.emit(LogEventKind::BecameFollower { leader: None, term: None }),
         "became" => {
-            let role = value("role", text);
+            let role = field_value("role", text);
             match role.as_deref() {
-                Some("leader") => leaders.insert(node.into_owned(), own),
+                Some("leader") => leaders.insert(node.into_owned(), writer),
                 _ => leaders.remove(&*node),
             };
-            // `[3, 1]` is a ballot of node 1.
-            let is_ballot = term.is_some_and(|reign| reign.starts_with('['));
-            let office = match () {
-                () if is("elected", "false", text) => Office::Appointed,
-                () if is_ballot || is("own_reign", "true", text) || is("own_term", "true", text) => Office::Proposed,
-                () => Office::Won,
+            // `[3, 1]` is a ballot owned by node 1.
+            let is_ballot = raw_term.is_some_and(|raw| raw.starts_with('['));
+            let leader_kind = match () {
+                () if field_equals("elected", "false", text) => LeaderKind::Configured,
+                () if is_ballot
+                    || field_equals("own_reign", "true", text)
+                    || field_equals("own_term", "true", text) =>
+                {
+                    LeaderKind::OwnBallot
+                }
+                () => LeaderKind::Elected,
             };
             match role.as_deref() {
-                Some("leader") if is("already", "true", text) => {
-                    t.sign(What::Leading);
-                    t.sign(What::Term { term: reign });
+                Some("leader") if field_equals("already", "true", text) => {
+                    cx.emit(LogEventKind::ActedAsLeader);
+                    cx.emit(LogEventKind::InTerm { term: term });
                 }
-                Some("leader") => t.sign(What::Leads { term: reign, office, instead_of: None }),
-                Some("candidate") => t.sign(What::Stands { term: reign, only_asks: false }),
+                Some("leader") => cx.emit(LogEventKind::BecameLeader { term: term, leader_kind, replaces: None }),
+                Some("candidate") => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
                 _ => {
-                    let leader =
-                        value("follows", text).filter(|leader| leader != "null").map(|leader| member(t, &leader));
-                    t.sign(What::Follows { leader, term: reign });
+                    let leader = field_value("follows", text)
+                        .filter(|leader| leader != "null")
+                        .map(|leader| intern_member(cx, &leader));
+                    cx.emit(LogEventKind::BecameFollower { leader, term: term });
                 }
             }
         }
         // Shorthand for a `told` line with this `tale`.
-        "committed" | "chosen" => read_decision(t, kind == "committed"),
-        "voted" | "refused_vote" => read_vote(t, Some(&*kind), own, reign),
-        "told" => match value("tale", text).as_deref() {
-            Some("committed") => read_decision(t, true),
-            Some("chosen") => read_decision(t, false),
-            tale => read_vote(t, tale, own, reign),
+        "committed" | "chosen" => parse_commit(cx, kind == "committed"),
+        "voted" | "refused_vote" => parse_vote(cx, Some(&*kind), writer, term),
+        "told" => match field_value("tale", text).as_deref() {
+            Some("committed") => parse_commit(cx, true),
+            Some("chosen") => parse_commit(cx, false),
+            event_name => parse_vote(cx, event_name, writer, term),
         },
         _ => {}
     }
 }
 
-/// `"numbers":[5,2,"x"]`: at index 5 stands what was written in term 2, which is x. Of a chosen value the ballot says nothing.
-fn read_decision(t: &mut Telling, has_term: bool) {
-    let Some((_, numbers)) = t.line.text.split_once("\"numbers\":") else { return };
+/// Parses `"numbers":[5,2,"x"]`: index 5 holds the value x from term 2. The ballot of a chosen Paxos value is ignored.
+fn parse_commit(cx: &mut ParseContext, has_term: bool) {
+    let Some((_, numbers)) = cx.line.text.split_once("\"numbers\":") else { return };
     let Some(Ok(numbers)) = Deserializer::from_str(numbers).into_iter::<Vec<Value>>().next() else { return };
     let Some(index) = numbers.first().and_then(Value::as_u64) else { return };
     let term = numbers.get(1).and_then(Value::as_u64).filter(|&term| has_term && term > 0);
-    let value = numbers.get(2).map_or(0, print);
+    let value = numbers.get(2).map_or(0, value_digest);
     if term.is_some() || value > 0 {
-        t.sign(What::Decides { index, term, value });
+        cx.emit(LogEventKind::Committed { index, term, value });
     }
 }
 
-/// A number that tells a value from others, and that every reader of JSON keeps whole; 0 for none.
-fn print(value: &Value) -> u64 {
-    const LARGEST: u64 = 1 << 53;
+/// A digest of a value that fits in 53 bits, so that every JSON parser preserves it. Null gives 0.
+fn value_digest(value: &Value) -> u64 {
+    const MAX_SAFE_INTEGER: u64 = 1 << 53;
     let hash = |text: String| {
         text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
     };
     match value.as_u64() {
-        Some(number) if number < LARGEST => number,
+        Some(number) if number < MAX_SAFE_INTEGER => number,
         _ if value.is_null() => 0,
-        _ => hash(value.to_string()) % LARGEST,
+        _ => hash(value.to_string()) % MAX_SAFE_INTEGER,
     }
 }
 
-/// Votes, as logs tell them and as a program of one's own may.
-fn read_vote(t: &mut Telling, tale: Option<&str>, own: Id, reign: Option<u64>) {
-    let text = t.line.text;
-    let Some(peer) = value("peer", text) else { return };
-    let candidate = member(t, &peer);
-    let only_asked = is("pre_vote", "true", text);
-    match tale {
-        Some("voted") => t.sign_of(own, What::Votes { candidate, term: reign, only_asked }),
+/// Parses a granted or refused vote, as found in traces of logs and of users' own programs.
+fn parse_vote(cx: &mut ParseContext, event_name: Option<&str>, writer: MemberId, term: Option<u64>) {
+    let text = cx.line.text;
+    let Some(peer) = field_value("peer", text) else { return };
+    let candidate = intern_member(cx, &peer);
+    let pre_vote = field_equals("pre_vote", "true", text);
+    match event_name {
+        Some("voted") => cx.emit_for(writer, LogEventKind::Voted { candidate, term: term, pre_vote }),
         Some("refused_vote") => {
-            let why = match value("reason", text).as_deref() {
-                Some("has_leader") => Refusal::HasLeader,
-                Some("voted_or_behind") => Refusal::VotedOrBehind,
-                _ => Refusal::Unsaid,
+            let reason = match field_value("reason", text).as_deref() {
+                Some("has_leader") => RefusalReason::HasLeader,
+                Some("voted_or_behind") => RefusalReason::VotedOrBehind,
+                _ => RefusalReason::Unknown,
             };
-            t.sign_of(own, What::Refuses { candidate, term: reign, why });
+            cx.emit_for(writer, LogEventKind::RefusedVote { candidate, term: term, reason });
         }
         _ => {}
     }
 }
 
-/// Others name a member by its name or by its number.
-fn member(t: &mut Telling, name: &str) -> Id {
+/// The id of a member that is referred to by name or by node number.
+fn intern_member(cx: &mut ParseContext, name: &str) -> MemberId {
     match name.bytes().all(|byte| byte.is_ascii_digit()) {
-        true => t.names.id(name),
-        false => t.names.id(&format!("member {name}")),
+        true => cx.names.intern(name),
+        false => cx.names.intern(&format!("member {name}")),
     }
 }

@@ -1,81 +1,85 @@
-//! The trace that etcd-io/raft writes with the build tag `with_tla`: every step of every node as JSON.
+//! Parser for the JSON trace of every step of every node that etcd-io/raft writes with the `with_tla` build tag.
 
-use super::system::{System, Telling};
-use crate::logs::observed::onward::Simulated;
-use crate::logs::pattern::{cut, number, value};
-use crate::logs::sign::{Office, Refusal, What, Why};
-use crate::logs::wrapping::Line;
+use super::system::{ParseContext, System};
+use crate::logs::observed::onward::SimulationProfile;
+use crate::logs::pattern::{field_value, parse_number, split_around};
+use crate::logs::sign::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::logs::wrapping::LogLine;
 
 pub const SYSTEM: System = System {
     id: "etcd-raft-trace",
-    knows,
-    read,
-    version: &[],
-    many_leaders: false,
-    has_judges: false,
-    by_majority: true,
-    by_terms: true,
-    by_lock: false,
-    tells_all: false,
-    simulated: Some(Simulated::ETCD),
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: true,
+    uses_terms: true,
+    uses_lock: false,
+    is_complete: false,
+    simulation: Some(SimulationProfile::ETCD),
 };
 
-fn knows(line: &Line) -> u32 {
+fn score(line: &LogLine) -> u32 {
     5 * u32::from(
         line.text.starts_with('{') && line.text.contains("\"tag\":\"trace\"") && line.text.contains("\"event\":"),
     )
 }
 
-fn read(t: &mut Telling) {
-    let Some((_, event)) = t.line.text.split_once("\"event\":") else { return };
-    let (Some(name), Some(node)) = (value("name", event), value("nid", event)) else { return };
-    let own = t.speaks(&node);
-    let now = value("term", event).and_then(|n| number(&n));
+fn parse(cx: &mut ParseContext) {
+    let Some((_, event)) = cx.line.text.split_once("\"event\":") else { return };
+    let (Some(name), Some(node)) = (field_value("name", event), field_value("nid", event)) else { return };
+    let writer = cx.set_writer(&node);
+    let term = field_value("term", event).and_then(|n| parse_number(&n));
     match &*name {
-        "InitState" => t.sign(What::Started),
+        "InitState" => cx.emit(LogEventKind::Started),
         "BecomeLeader" => {
-            t.source.term = now;
-            t.sign(What::Leads { term: now, office: Office::Won, instead_of: None });
+            cx.source.term = term;
+            cx.emit(LogEventKind::BecameLeader { term: term, leader_kind: LeaderKind::Elected, replaces: None });
         }
-        // Only whoever reaches no majority gives up in its own term.
-        "BecomeFollower" if t.source.leads && t.source.term == now => t.sign(What::StepsDown(Why::NoMajority)),
-        "BecomeFollower" => t.sign(What::Follows { leader: None, term: now }),
+        // A leader steps down within its own term only when it loses quorum.
+        "BecomeFollower" if cx.source.is_leader && cx.source.term == term => {
+            cx.emit(LogEventKind::SteppedDown(StepDownReason::LostQuorum))
+        }
+        "BecomeFollower" => cx.emit(LogEventKind::BecameFollower { leader: None, term: term }),
         "SendAppendEntriesRequest" => {
-            // It led before the first line.
-            if !t.source.has_role {
-                t.sign(What::Term { term: now });
+            // The node became leader before the first line.
+            if !cx.source.has_role {
+                cx.emit(LogEventKind::InTerm { term: term });
             }
-            t.leads_on();
+            cx.emit_leader_activity();
         }
-        "ApplyConfChange" if t.source.leads => read_members(t, event),
-        "BecomeCandidate" => t.sign(What::Stands { term: now, only_asks: false }),
+        "ApplyConfChange" if cx.source.is_leader => parse_conf_change(cx, event),
+        "BecomeCandidate" => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
         "SendRequestVoteResponse" => {
             let Some((_, message)) = event.split_once("\"msg\":") else { return };
-            let Some(candidate) = value("to", message).map(|to| t.names.id(&to)).filter(|&to| to != own) else {
+            let Some(candidate) = field_value("to", message).map(|to| cx.names.intern(&to)).filter(|&to| to != writer)
+            else {
                 return;
             };
-            let answer = match message.contains("\"reject\":true") {
-                true => What::Refuses { candidate, term: now, why: Refusal::Unsaid },
-                false => What::Votes { candidate, term: now, only_asked: false },
+            let response = match message.contains("\"reject\":true") {
+                true => LogEventKind::RefusedVote { candidate, term: term, reason: RefusalReason::Unknown },
+                false => LogEventKind::Voted { candidate, term: term, pre_vote: false },
             };
-            t.sign(answer);
+            cx.emit(response);
         }
         _ => {}
     }
 }
 
-/// `"conf":[["1","2"],[]],"prop":{"cc":{"newconf":["1","2","3"]}}`: those with a vote until now, and from now on.
-fn read_members(t: &mut Telling, event: &str) {
+/// Parses the old and new voters in `"conf":[["1","2"],[]],"prop":{"cc":{"newconf":["1","2","3"]}}`.
+fn parse_conf_change(cx: &mut ParseContext, event: &str) {
     let members = |name: &str| {
-        let (_, list) = cut(name, event)?;
+        let (_, list) = split_around(name, event)?;
         let (list, _) = list.split_once(']')?;
         Some(list.split(',').map(|id| id.trim_matches('"')).filter(|id| !id.is_empty()).collect::<Vec<&str>>())
     };
     let (Some(before), Some(after)) = (members("\"conf\":[["), members("\"newconf\":[")) else { return };
-    let joined = after.iter().filter(|id| !before.contains(id)).map(|id| (*id, What::Joins { votes: true }));
-    let left = before.iter().filter(|id| !after.contains(id)).map(|id| (*id, What::Leaves));
-    for (id, what) in joined.chain(left) {
-        let member = t.names.id(id);
-        t.sign_of(member, what);
+    let joined =
+        after.iter().filter(|id| !before.contains(id)).map(|id| (*id, LogEventKind::Joined { is_voter: true }));
+    let left = before.iter().filter(|id| !after.contains(id)).map(|id| (*id, LogEventKind::Left));
+    for (id, kind) in joined.chain(left) {
+        let member = cx.names.intern(id);
+        cx.emit_for(member, kind);
     }
 }

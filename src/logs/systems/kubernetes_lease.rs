@@ -1,36 +1,36 @@
-//! Leader election of Kubernetes clients: the Python client, and client-go, which most controllers use.
+//! Parser for Kubernetes leader election in the Python client and in client-go, which most controllers use.
 
-use super::system::{System, Telling};
-use crate::logs::names::Id;
-use crate::logs::observed::onward::Simulated;
-use crate::logs::pattern::{cut, duration, fit, has, value};
-use crate::logs::sign::{Office, What, Why};
-use crate::logs::stamp::{At, SECOND};
-use crate::logs::wrapping::Line;
+use super::system::{ParseContext, System};
+use crate::logs::names::MemberId;
+use crate::logs::observed::onward::SimulationProfile;
+use crate::logs::pattern::{contains, field_value, match_pattern, parse_duration, split_around};
+use crate::logs::sign::{LeaderKind, LogEventKind, StepDownReason};
+use crate::logs::stamp::{LogTime, SECOND};
+use crate::logs::wrapping::LogLine;
 
 pub const SYSTEM: System = System {
     id: "kubernetes-lease",
-    knows,
-    read,
-    version: &[],
-    many_leaders: false,
-    has_judges: false,
-    by_majority: false,
-    by_terms: false,
-    by_lock: true,
-    tells_all: false,
-    simulated: Some(Simulated::lease("kubernetes", 15 * crate::sim::time::SECOND)),
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: false,
+    uses_terms: false,
+    uses_lock: true,
+    is_complete: false,
+    simulation: Some(SimulationProfile::lease("kubernetes", 15 * crate::sim::time::SECOND)),
 };
 
-/// controller-runtime says so when it ends, for it was told to or for it lost its lease.
-const RUNNABLES: &str = "topping and waiting for non leader election runnables";
-/// A setting that components write where they start, and what it is otherwise: so long a lease holds without its holder.
-const LEASE_DURATION: &str = "--leader-elect-lease-duration";
-const USUAL_LEASE: At = 15 * SECOND;
-/// Those who wait look every two seconds or so whether it is free.
-const GIVEN_UP: At = SECOND;
+/// controller-runtime logs this when it exits, whether on request or after losing its lease.
+const STOPPING_RUNNABLES: &str = "topping and waiting for non leader election runnables";
+/// The flag that components log at startup. A lease expires this long after its last renewal.
+const LEASE_DURATION_FLAG: &str = "--leader-elect-lease-duration";
+const DEFAULT_LEASE: LogTime = 15 * SECOND;
+/// The typical time until a released lease is taken. Candidates poll about every two seconds.
+const RELEASE_DETECTION_DELAY: LogTime = SECOND;
 
-const OWN_WORDS: &[&str] = &[
+const KEYWORDS: &[&str] = &[
     "uccessfully acquired lease",
     "lease held by ",
     "Leader has switched to ",
@@ -42,143 +42,151 @@ const OWN_WORDS: &[&str] = &[
     "lease lock",
     "Leader has entered renew loop",
     "equested to terminate, exiting",
-    RUNNABLES,
-    LEASE_DURATION,
+    STOPPING_RUNNABLES,
+    LEASE_DURATION_FLAG,
 ];
 
-fn knows(line: &Line) -> u32 {
-    if OWN_WORDS.iter().any(|word| has(word, line.text)) {
+fn score(line: &LogLine) -> u32 {
+    if KEYWORDS.iter().any(|word| contains(word, line.text)) {
         return 4;
     }
-    let is_example = || has(".go:", line.text) && EXAMPLE.iter().any(|word| has(word, line.text));
-    u32::from(has("leaderelection", line.text) || has(" is a follower", line.text) || is_example())
+    let is_example = || contains(".go:", line.text) && EXAMPLE_KEYWORDS.iter().any(|word| contains(word, line.text));
+    u32::from(contains("leaderelection", line.text) || contains(" is a follower", line.text) || is_example())
 }
 
-/// What programs write that are made like the example in client-go.
-const EXAMPLE: &[&str] = &["ew leader elected: ", "ew leader is: ", "leader lost", "eceived termination, signaling"];
+/// Messages of programs modeled on the client-go example.
+const EXAMPLE_KEYWORDS: &[&str] =
+    &["ew leader elected: ", "ew leader is: ", "leader lost", "eceived termination, signaling"];
 
-/// As controllers write it, or the example in client-go.
-const LOST: &[&str] = &["ailed to renew lease", "eaderelection lost", "leader election lost", "leader lost"];
+/// Messages of controllers and the client-go example about a lost lease.
+const LOST_LEASE_KEYWORDS: &[&str] =
+    &["ailed to renew lease", "eaderelection lost", "leader election lost", "leader lost"];
 
-fn member(t: &mut Telling, name: &str) -> Id {
+fn intern_identity(cx: &mut ParseContext, name: &str) -> MemberId {
     let name = name.trim_end_matches("...").rsplit(':').next().unwrap_or(name);
-    // Controllers call themselves by their host and a number of their own: `node-1_3059aad9-3ba4-4547-962c-a65ef70fdcf0`. Only
-    // others do so: the name of its own log is as good.
+    // A controller's identity is its host plus a UUID: `node-1_3059aad9-3ba4-4547-962c-a65ef70fdcf0`. Only its peers
+    // log it, so it does not outrank the file name.
     match name.rsplit_once('_').filter(|(_, id)| id.len() == 36 && id.matches('-').count() == 4) {
-        Some((host, _)) => t.names.id(host),
-        None => t.named(name),
+        Some((host, _)) => cx.names.intern(host),
+        None => cx.named_member(name),
     }
 }
 
-fn speaks(t: &mut Telling, name: &str) {
-    let own = member(t, name);
-    t.speaks_as(own);
+fn set_writer(cx: &mut ParseContext, name: &str) {
+    let id = intern_identity(cx, name);
+    cx.set_writer_id(id);
 }
 
-/// It tries at a steady pace, so a long pause before a line means that the process was away.
-fn was_away(t: &Telling) -> bool {
-    let pause = |back: usize| {
-        let lines = &t.source.lines;
+/// Whether the line follows an unusually long gap. The client retries at a steady rate, so the process must have been
+/// down.
+fn follows_long_gap(cx: &ParseContext) -> bool {
+    let gap = |back: usize| {
+        let lines = &cx.source.lines;
         Some(lines[lines.len().checked_sub(back)?].0 - lines[lines.len().checked_sub(back + 1)?].0)
     };
-    pause(1).is_some_and(|last| last > 3 * pause(2).unwrap_or(0).max(SECOND))
+    gap(1).is_some_and(|last| last > 3 * gap(2).unwrap_or(0).max(SECOND))
 }
 
-fn read(t: &mut Telling) {
-    let text = t.line.text;
-    if !read_python(t, text) {
-        read_go(t, text);
+fn parse(cx: &mut ParseContext) {
+    let text = cx.line.text;
+    if !parse_python(cx, text) {
+        parse_client_go(cx, text);
     }
 }
 
-fn read_python(t: &mut Telling, text: &str) -> bool {
-    if let Some([own]) = fit("..leader {} has successfully acquired lease", text) {
-        speaks(t, own);
-        t.leads_on();
-    } else if let Some([own]) = fit("..{} successfully acquired lease", text).filter(|_| text.ends_with("lease")) {
-        speaks(t, own);
-        t.sign(What::Leads { term: None, office: Office::Won, instead_of: None });
-    } else if let Some([own]) = fit("..{} is a follower", text) {
-        speaks(t, own);
-        let why = if t.source.store_failed { Why::StoreFailed } else { Why::Unsaid };
-        match t.source.leads && !was_away(t) {
-            true => t.sign(What::StepsDown(why)),
-            false => t.sign(What::Started),
-        }
-    } else if let Some([leader]) =
-        fit("..lease held by {} and has not expired", text).or_else(|| fit("..Leader has switched to {}", text))
+fn parse_python(cx: &mut ParseContext, text: &str) -> bool {
+    if let Some([identity]) = match_pattern("..leader {} has successfully acquired lease", text) {
+        set_writer(cx, identity);
+        cx.emit_leader_activity();
+    } else if let Some([identity]) =
+        match_pattern("..{} successfully acquired lease", text).filter(|_| text.ends_with("lease"))
     {
-        let leader = member(t, leader);
-        // Nobody waits for its own lease.
-        t.is_of_another = t.source.is_mixed && leader == t.source.speaker;
-        t.sign(What::Sees { leader, term: None });
-    } else if has("rate limiter", text) || has("annot be fulfilled", text) {
-        // It did not even ask, for its own time was over; or another was faster.
+        set_writer(cx, identity);
+        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+    } else if let Some([identity]) = match_pattern("..{} is a follower", text) {
+        set_writer(cx, identity);
+        let reason = if cx.source.store_failed { StepDownReason::StoreFailed } else { StepDownReason::Unknown };
+        match cx.source.is_leader && !follows_long_gap(cx) {
+            true => cx.emit(LogEventKind::SteppedDown(reason)),
+            false => cx.emit(LogEventKind::Started),
+        }
+    } else if let Some([leader]) = match_pattern("..lease held by {} and has not expired", text)
+        .or_else(|| match_pattern("..Leader has switched to {}", text))
+    {
+        let leader = intern_identity(cx, leader);
+        // A member never waits for its own lease.
+        cx.is_other_writer = cx.source.is_mixed && leader == cx.source.writer;
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
+    } else if contains("rate limiter", text) || contains("annot be fulfilled", text) {
+        // Not a store failure: the client's own deadline passed before the request, or another client was faster.
     } else if ["rror retrieving resource lock", "rror retrieving lease lock", "ailed to update l"]
         .iter()
-        .any(|failure| has(failure, text))
+        .any(|failure| contains(failure, text))
     {
-        t.sign(What::StoreFails);
+        cx.emit(LogEventKind::StoreFailed);
     } else {
         return false;
     }
     true
 }
 
-/// client-go, tools/leaderelection/leaderelection.go: `acquire`, `renew` and `tryAcquireOrRenew`.
-fn read_go(t: &mut Telling, text: &str) {
-    if has(LEASE_DURATION, text) {
-        t.source.patience = value(LEASE_DURATION, text).and_then(|held| duration(&held));
-        t.sign(What::Started);
-    } else if has("uccessfully acquired lease", text) {
-        // Unless its holder gave it up, nobody renewed it for as long as it holds: so long whoever starts waits in any case.
-        let known = t.source.lines.first().map_or(0, |&(first, _)| t.at - first);
-        let held = match t.source.patience.unwrap_or(USUAL_LEASE) {
-            lease if known < lease && t.source.has_start => GIVEN_UP.min(known),
-            lease => lease.min(known),
+/// Parses the messages of client-go, tools/leaderelection/leaderelection.go: `acquire`, `renew` and
+/// `tryAcquireOrRenew`.
+fn parse_client_go(cx: &mut ParseContext, text: &str) {
+    if contains(LEASE_DURATION_FLAG, text) {
+        cx.source.timeout = field_value(LEASE_DURATION_FLAG, text).and_then(|text| parse_duration(&text));
+        cx.emit(LogEventKind::Started);
+    } else if contains("uccessfully acquired lease", text) {
+        // Unless it was released, the lease went unrenewed for its full duration. A new process always waits that long.
+        let log_age = cx.source.lines.first().map_or(0, |&(first, _)| cx.at - first);
+        let vacant_for = match cx.source.timeout.unwrap_or(DEFAULT_LEASE) {
+            lease if log_age < lease && cx.source.has_start => RELEASE_DETECTION_DELAY.min(log_age),
+            lease => lease.min(log_age),
         };
-        let lost = match t.source.leader.take() {
-            Some(peer) => What::LosesPeer { peer, closed: false },
-            None => What::LosesLeader { leader: None, term: None },
+        let lost = match cx.source.leader.take() {
+            Some(peer) => LogEventKind::LostPeer { peer, closed: false },
+            None => LogEventKind::LostLeader { leader: None, term: None },
         };
-        t.sign_before(held, lost);
-        t.sign(What::Leads { term: None, office: Office::Won, instead_of: None });
-    } else if has("uccessfully renewed lease", text) {
-        t.sign(What::Leading);
-    } else if has("ttempting to acquire leader lease", text) {
-        t.sign(What::Started);
-    } else if has("equested to terminate, exiting", text) || has("eceived termination, signaling shutdown", text) {
-        t.sign(What::Stops);
-    } else if has(RUNNABLES, text) {
-        if t.source.leads {
-            t.sign(What::Stops);
+        cx.emit_earlier(vacant_for, lost);
+        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+    } else if contains("uccessfully renewed lease", text) {
+        cx.emit(LogEventKind::ActedAsLeader);
+    } else if contains("ttempting to acquire leader lease", text) {
+        cx.emit(LogEventKind::Started);
+    } else if contains("equested to terminate, exiting", text)
+        || contains("eceived termination, signaling shutdown", text)
+    {
+        cx.emit(LogEventKind::ShutdownRequested);
+    } else if contains(STOPPING_RUNNABLES, text) {
+        if cx.source.is_leader {
+            cx.emit(LogEventKind::ShutdownRequested);
         }
-    } else if LOST.iter().any(|lost| has(lost, text)) {
-        // Whoever ends while it waits writes some of them too.
-        if t.source.has_role && !t.source.leads {
+    } else if LOST_LEASE_KEYWORDS.iter().any(|keyword| contains(keyword, text)) {
+        // A candidate that exits logs some of these messages too.
+        if cx.source.has_role && !cx.source.is_leader {
             return;
         }
-        let why = if t.source.store_failed { Why::StoreFailed } else { Why::Unsaid };
-        t.sign(What::StepsDown(why));
-    } else if let Some([holder]) = fit("..lock is held by {} and has not yet expired", text) {
-        let leader = member(t, holder);
-        t.source.leader = Some(leader);
-        t.sign(What::Sees { leader, term: None });
-    } else if let Some(holder) = value("holder", text).filter(|_| has("is held by", text)) {
+        let reason = if cx.source.store_failed { StepDownReason::StoreFailed } else { StepDownReason::Unknown };
+        cx.emit(LogEventKind::SteppedDown(reason));
+    } else if let Some([holder]) = match_pattern("..lock is held by {} and has not yet expired", text) {
+        let leader = intern_identity(cx, holder);
+        cx.source.leader = Some(leader);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
+    } else if let Some(holder) = field_value("holder", text).filter(|_| contains("is held by", text)) {
         // client-go 0.32 writes fields: `"Lock is held by and has not yet expired" lock=".." holder=".."`.
-        let leader = member(t, &holder);
-        t.source.leader = Some(leader);
-        t.sign(What::Sees { leader, term: None });
-    } else if let Some(holder) = new_leader(text) {
-        let leader = member(t, holder);
-        t.sign(What::Sees { leader, term: None });
+        let leader = intern_identity(cx, &holder);
+        cx.source.leader = Some(leader);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
+    } else if let Some(holder) = announced_leader(text) {
+        let leader = intern_identity(cx, holder);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
     }
 }
 
-/// Programs tell of a new leader in their own words, mostly those of the example in client-go.
-fn new_leader(text: &str) -> Option<&str> {
+/// The leader's name in an application's own announcement, usually worded like the client-go example.
+fn announced_leader(text: &str) -> Option<&str> {
     let (_, rest) = ["ew leader elected: ", "ew leader is: ", "ew leader elected\" identity="]
         .iter()
-        .find_map(|before| cut(before, text))?;
+        .find_map(|prefix| split_around(prefix, text))?;
     rest.trim_matches('"').split([' ', '"']).next().filter(|name| !name.is_empty())
 }

@@ -1,5 +1,4 @@
-//! What the lines of each system say. A pattern without a recorded log names the source it comes from, and is marked
-//! untested.
+//! One parser per supported system. A pattern that no recorded log covers is marked "Untested" and cites its source.
 
 pub mod conclave;
 pub mod etcd;

@@ -1,28 +1,29 @@
-//! Patroni, and the PostgreSQL that it runs: `INFO: no action. I am (pg1), the leader with the lock`.
+//! Parser for Patroni and the PostgreSQL server that it manages: `INFO: no action. I am (pg1), the leader with the
+//! lock`.
 
-use super::system::{System, Telling};
-use crate::logs::names::Id;
-use crate::logs::observed::onward::Simulated;
-use crate::logs::pattern::{cut, fit, has, number};
-use crate::logs::sign::{Office, What, Why};
+use super::system::{ParseContext, System};
+use crate::logs::names::MemberId;
+use crate::logs::observed::onward::SimulationProfile;
+use crate::logs::pattern::{contains, match_pattern, parse_number, split_around};
+use crate::logs::sign::{LeaderKind, LogEventKind, StepDownReason};
 use crate::logs::stamp::SECOND;
-use crate::logs::wrapping::Line;
+use crate::logs::wrapping::LogLine;
 
 pub const SYSTEM: System = System {
     id: "patroni",
-    knows,
-    read,
-    version: &[],
-    many_leaders: false,
-    has_judges: false,
-    by_majority: false,
-    by_terms: true,
-    by_lock: true,
-    tells_all: false,
-    simulated: Some(Simulated::lease("patroni", 30 * crate::sim::time::SECOND)),
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: false,
+    uses_terms: true,
+    uses_lock: true,
+    is_complete: false,
+    simulation: Some(SimulationProfile::lease("patroni", 30 * crate::sim::time::SECOND)),
 };
 
-const OWN_WORDS: &[&str] = &[
+const KEYWORDS: &[&str] = &[
     "Lock owner: ",
     "no action. ",
     "promoted self to leader",
@@ -36,110 +37,122 @@ const OWN_WORDS: &[&str] = &[
     "Local timeline=",
 ];
 
-fn knows(line: &Line) -> u32 {
+fn score(line: &LogLine) -> u32 {
     let text = line.text;
-    if OWN_WORDS.iter().any(|word| has(word, text)) {
+    if KEYWORDS.iter().any(|word| contains(word, text)) {
         return 4;
     }
     let is_postgres = text.starts_with('[')
         && ["] LOG:  ", "] FATAL:  ", "] ERROR:  ", "] HINT:  ", "] DETAIL:  ", "] STATEMENT:  ", "] WARNING:  "]
             .iter()
-            .any(|level| has(level, text));
+            .any(|level| contains(level, text));
     u32::from(is_postgres || ["INFO: ", "WARNING: ", "ERROR: "].iter().any(|level| text.starts_with(level)))
 }
 
-fn member(t: &mut Telling, name: &str) -> Id {
-    t.named(name.trim_matches(['(', ')', ',']))
+fn intern_member(cx: &mut ParseContext, name: &str) -> MemberId {
+    cx.named_member(name.trim_matches(['(', ')', ',']))
 }
 
-fn read(t: &mut Telling) {
-    let text = t.line.text;
+fn parse(cx: &mut ParseContext) {
+    let text = cx.line.text;
     if let Some((_, text)) = text.strip_prefix('[').and_then(|text| text.split_once("] ")) {
-        return read_postgres(t, text);
+        return parse_postgres(cx, text);
     }
-    let own = match cut("I am (", text) {
-        // A line may break off within the name.
+    let own = match split_around("I am (", text) {
+        // The line may be truncated within the name.
         Some((_, rest)) => rest.split_once(')').map(|(own, _)| own),
-        None => ["I am ", ", i am "].iter().find_map(|before| cut(before, text)?.1.split([',', ' ']).next()),
+        None => ["I am ", ", i am "].iter().find_map(|prefix| split_around(prefix, text)?.1.split([',', ' ']).next()),
     };
     if let Some(own) = own.filter(|own| !own.is_empty() && !["the", "a"].contains(own)) {
-        let own = member(t, own);
-        t.speaks_as(own);
+        let own = intern_member(cx, own);
+        cx.set_writer_id(own);
     }
-    if has("the leader with the lock", text) {
-        t.sign(What::Leading);
-    } else if let Some([leader]) = fit("..following a leader ({})", text) {
-        let leader = member(t, leader);
-        t.source.leader = Some(leader);
-        t.sign(What::Follows { leader: Some(leader), term: None });
-    } else if let Some([owner]) = fit("..Lock owner: {};", text) {
+    if contains("the leader with the lock", text) {
+        cx.emit(LogEventKind::ActedAsLeader);
+    } else if let Some([leader]) = match_pattern("..following a leader ({})", text) {
+        let leader = intern_member(cx, leader);
+        cx.source.leader = Some(leader);
+        cx.emit(LogEventKind::BecameFollower { leader: Some(leader), term: None });
+    } else if let Some([owner]) = match_pattern("..Lock owner: {};", text) {
         if owner != "None" {
-            let leader = member(t, owner);
-            t.source.leader = Some(leader);
-            if leader != t.source.speaker {
-                t.sign(What::Follows { leader: Some(leader), term: None });
+            let leader = intern_member(cx, owner);
+            cx.source.leader = Some(leader);
+            if leader != cx.source.writer {
+                cx.emit(LogEventKind::BecameFollower { leader: Some(leader), term: None });
             }
         }
-    } else if has("initialized a new cluster", text) {
-        // Its history begins with timeline 1.
-        t.sign(What::Leads { term: t.source.term.or(Some(1)), office: Office::Won, instead_of: None });
-    } else if has("promoted self to leader", text) || has("acquired session lock as a leader", text) {
-        t.sign(What::Leads { term: None, office: Office::Won, instead_of: None });
-    } else if let Some([from, to]) = fit("..received switchover request with leader={} candidate={}", text)
-        .or_else(|| fit("..received failover request with leader={} candidate={}", text))
+    } else if contains("initialized a new cluster", text) {
+        // A new cluster starts on timeline 1.
+        cx.emit(LogEventKind::BecameLeader {
+            term: cx.source.term.or(Some(1)),
+            leader_kind: LeaderKind::Elected,
+            replaces: None,
+        });
+    } else if contains("promoted self to leader", text) || contains("acquired session lock as a leader", text) {
+        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Elected, replaces: None });
+    } else if let Some([from, to]) = match_pattern("..received switchover request with leader={} candidate={}", text)
+        .or_else(|| match_pattern("..received failover request with leader={} candidate={}", text))
     {
-        let to = (to != "None").then(|| member(t, to));
+        let to = (to != "None").then(|| intern_member(cx, to));
         if from != "None" {
-            let from = member(t, from);
-            t.sign_of(from, What::Leading);
+            let from = intern_member(cx, from);
+            cx.emit_for(from, LogEventKind::ActedAsLeader);
         }
-        t.sign(What::HandsOver { to });
-    } else if has("demoting self because DCS", text) {
-        // It is about to: its database goes on until the next line.
-        t.sign(What::StoreFails);
-    } else if has("emoting self", text) || has("demoted self", text) {
-        let why = match t.source.store_failed || has("DCS", text) {
-            true => Why::StoreFailed,
-            false => Why::Unsaid,
+        cx.emit(LogEventKind::Handover { to });
+    } else if contains("demoting self because DCS", text) {
+        // The demotion has not happened yet. The database keeps serving until the next line.
+        cx.emit(LogEventKind::StoreFailed);
+    } else if contains("emoting self", text) || contains("demoted self", text) {
+        let reason = match cx.source.store_failed || contains("DCS", text) {
+            true => StepDownReason::StoreFailed,
+            false => StepDownReason::Unknown,
         };
-        t.sign(What::StepsDown(why));
-    } else if has("Error communicating with DCS", text) || has("DCS is not accessible", text) {
-        t.sign(What::StoreFails);
-    } else if has("Postgresql is not running", text) || has("default value thread_stack_size", text) {
-        t.sign(What::Started);
-    } else if let Some([n]) = fit("..Local timeline={} ", text).or_else(|| fit("..primary_timeline={}", text)) {
-        t.sign(What::Term { term: number(n) });
+        cx.emit(LogEventKind::SteppedDown(reason));
+    } else if contains("Error communicating with DCS", text) || contains("DCS is not accessible", text) {
+        cx.emit(LogEventKind::StoreFailed);
+    } else if contains("Postgresql is not running", text) || contains("default value thread_stack_size", text) {
+        cx.emit(LogEventKind::Started);
+    } else if let Some([timeline]) =
+        match_pattern("..Local timeline={} ", text).or_else(|| match_pattern("..primary_timeline={}", text))
+    {
+        cx.emit(LogEventKind::InTerm { term: parse_number(timeline) });
     }
 }
 
-/// Whether its last lines said such a thing.
-fn has_just(t: &Telling, said: fn(What) -> bool) -> bool {
-    let own = t.signs.iter().rev().take_while(|sign| t.at - sign.at < 5 * SECOND);
-    own.filter(|sign| sign.source == t.index).any(|sign| said(sign.what))
+/// Whether this source emitted a matching event in the last 5 s.
+fn just_emitted(cx: &ParseContext, predicate: fn(LogEventKind) -> bool) -> bool {
+    let recent = cx.events.iter().rev().take_while(|event| cx.at - event.at < 5 * SECOND);
+    recent.filter(|event| event.source == cx.source_index).any(|event| predicate(event.kind))
 }
 
-fn read_postgres(t: &mut Telling, text: &str) {
+fn parse_postgres(cx: &mut ParseContext, text: &str) {
     if text.starts_with("PANIC: ") {
-        t.breaks(false);
+        cx.emit_fatal_error(false);
     }
-    if let Some([n]) = fit("..selected new timeline ID: {}", text) {
-        t.source.term = number(n);
-        // The last primary was on the one before it.
-        t.sign(What::Term { term: t.source.term.and_then(|term| term.checked_sub(1)) });
-        t.sign(What::Leads { term: number(n), office: Office::Won, instead_of: None });
-    } else if has("could not receive data from WAL stream", text) || has("replication terminated by primary", text) {
-        t.sign(What::LosesLeader { leader: t.source.leader, term: None });
-    } else if has("shutdown request", text) {
-        // Patroni itself may just have taken its office, and so stops its database for a moment.
-        if !has_just(t, |what| matches!(what, What::StepsDown(_))) {
-            t.sign(What::Stops);
+    if let Some([timeline]) = match_pattern("..selected new timeline ID: {}", text) {
+        cx.source.term = parse_number(timeline);
+        // The previous primary was on the preceding timeline.
+        cx.emit(LogEventKind::InTerm { term: cx.source.term.and_then(|term| term.checked_sub(1)) });
+        cx.emit(LogEventKind::BecameLeader {
+            term: parse_number(timeline),
+            leader_kind: LeaderKind::Elected,
+            replaces: None,
+        });
+    } else if contains("could not receive data from WAL stream", text)
+        || contains("replication terminated by primary", text)
+    {
+        cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None });
+    } else if contains("shutdown request", text) {
+        // Patroni briefly stops the database after demoting it, which is not a shutdown.
+        if !just_emitted(cx, |kind| matches!(kind, LogEventKind::SteppedDown(_))) {
+            cx.emit(LogEventKind::ShutdownRequested);
         }
-    } else if has("shutting down due to startup process failure", text) {
-        // Whoever was just promoted did not get as far as to serve anybody.
-        let why = match has_just(t, |what| matches!(what, What::Leads { .. })) {
-            true => Why::NeverServed,
-            false => Why::Unsaid,
+    } else if contains("shutting down due to startup process failure", text) {
+        // A server that was just promoted never got to serve clients.
+        let reason = match just_emitted(cx, |kind| matches!(kind, LogEventKind::BecameLeader { .. })) {
+            true => StepDownReason::NeverServed,
+            false => StepDownReason::Unknown,
         };
-        t.sign(What::StepsDown(why));
+        cx.emit(LogEventKind::SteppedDown(reason));
     }
 }

@@ -1,62 +1,65 @@
-//! What the lines of all Redis servers have in common: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled (user request ..`.
+//! Parsing shared by Redis Sentinel and Redis Cluster: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled (user
+//! request ..`.
 
-use super::system::Telling;
-use crate::logs::names::Id;
-use crate::logs::pattern::{fit, has};
-use crate::logs::sign::What;
-use crate::logs::wrapping::Line;
+use super::system::ParseContext;
+use crate::logs::names::MemberId;
+use crate::logs::pattern::{contains, match_pattern};
+use crate::logs::sign::LogEventKind;
+use crate::logs::wrapping::LogLine;
 use std::borrow::Cow;
 
-/// What a line is written as: `M` by a master, `S` by a replica, `X` by a sentinel, `C` by a child process.
-pub fn role(line: &Line) -> Option<char> {
-    let role = line.tag.split_once(':')?.1.chars().next()?;
-    matches!(role, 'M' | 'S' | 'X' | 'C').then_some(role)
+/// The role in a line's tag: `M` (master), `S` (replica), `X` (sentinel) or `C` (child process).
+pub fn role_letter(line: &LogLine) -> Option<char> {
+    let letter = line.tag.split_once(':')?.1.chars().next()?;
+    matches!(letter, 'M' | 'S' | 'X' | 'C').then_some(letter)
 }
 
-/// Without the mark of its level: `* Ready to accept connections`. Valkey says the same in other words.
-pub fn text<'a>(line: &Line<'a>) -> Cow<'a, str> {
+/// The message without its level marker (`*`, `#`, `.` or `-`), with Valkey's wording translated to Redis's.
+pub fn redis_message<'a>(line: &LogLine<'a>) -> Cow<'a, str> {
     let text = line.text.trim_start_matches(['*', '#', '.', '-']).trim_start_matches(' ');
-    match has("rimary", text) || has("PRIMARY", text) || text.starts_with("Valkey") {
-        true => Cow::Owned(OF_VALKEY.iter().fold(text.to_owned(), |text, (said, meant)| text.replace(said, meant))),
+    match contains("rimary", text) || contains("PRIMARY", text) || text.starts_with("Valkey") {
+        true => {
+            Cow::Owned(VALKEY_TERMS.iter().fold(text.to_owned(), |text, (valkey, redis)| text.replace(valkey, redis)))
+        }
         false => Cow::Borrowed(text),
     }
 }
 
-const OF_VALKEY: [(&str, &str); 4] =
+const VALKEY_TERMS: [(&str, &str); 4] =
     [("PRIMARY", "MASTER"), ("Primary", "Master"), ("primary", "master"), ("Valkey version", "Redis version")];
 
-/// What every server says. Whether that was all.
-pub fn read_server(t: &mut Telling, text: &str) -> bool {
-    if let Some([own]) = fit("..laddr={} ", text) {
-        let own = t.names.id(own);
-        t.names.are_same(own, t.source.own);
+/// Parses the messages that every server logs. Returns true if the line needs no further parsing.
+pub fn parse_common(cx: &mut ParseContext, text: &str) -> bool {
+    if let Some([address]) = match_pattern("..laddr={} ", text) {
+        let id = cx.names.intern(address);
+        cx.names.merge(id, cx.source.owner);
     }
     if text.contains(" is starting ") || text.starts_with("Redis version=") || text.starts_with("Configuration loaded")
     {
-        t.sign(What::Started);
-        t.source.has_followers = false;
-    } else if let Some([port]) = fit("..port={}.", text).filter(|_| text.starts_with("Running mode=")) {
-        t.source.port = Some(port.into());
+        cx.emit(LogEventKind::Started);
+        cx.source.has_followers = false;
+    } else if let Some([port]) = match_pattern("..port={}.", text).filter(|_| text.starts_with("Running mode=")) {
+        cx.source.port = Some(port.into());
     } else if text.starts_with("User requested shutdown") || text.starts_with("Received SIGTERM") {
         // Untested: Redis 7, server.c, `sigShutdownHandler` and `prepareForShutdown`.
-        t.sign(What::Stops);
+        cx.emit(LogEventKind::ShutdownRequested);
     } else if let Some([master]) =
-        fit("Connecting to MASTER {}", text).or_else(|| fit("Reconnecting to MASTER {}", text))
+        match_pattern("Connecting to MASTER {}", text).or_else(|| match_pattern("Reconnecting to MASTER {}", text))
     {
-        t.source.leader = Some(t.names.id(master));
-        if std::mem::take(&mut t.source.timed_out) {
-            t.sign(What::LosesLeader { leader: t.source.leader, term: None });
+        cx.source.leader = Some(cx.names.intern(master));
+        if std::mem::take(&mut cx.source.timed_out) {
+            cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None });
         }
-        t.sign(What::Follows { leader: t.source.leader, term: None });
+        cx.emit(LogEventKind::BecameFollower { leader: cx.source.leader, term: None });
     } else if text.starts_with("Error condition on socket for SYNC: Connection refused")
-        && let Some(peer) = t.source.leader
+        && let Some(peer) = cx.source.leader
     {
-        t.sign(What::LosesPeer { peer, closed: true });
-    } else if text.starts_with("Connection with master lost") && role(&t.line) == Some('S') {
-        // Where a log begins in the middle, the next line but one says whom it lost.
-        t.source.timed_out = t.source.leader.is_none();
-        if !t.source.timed_out {
-            t.sign(What::LosesLeader { leader: t.source.leader, term: None });
+        cx.emit(LogEventKind::LostPeer { peer, closed: true });
+    } else if text.starts_with("Connection with master lost") && role_letter(&cx.line) == Some('S') {
+        // In a log that starts mid-run, the lost master is named two lines later.
+        cx.source.timed_out = cx.source.leader.is_none();
+        if !cx.source.timed_out {
+            cx.emit(LogEventKind::LostLeader { leader: cx.source.leader, term: None });
         }
     } else {
         return false;
@@ -64,58 +67,59 @@ pub fn read_server(t: &mut Telling, text: &str) -> bool {
     true
 }
 
-/// A replica goes on where its master's history was when it left it: each says so, and no two places are the same.
-pub fn compare_clocks(t: &mut Telling, text: &str) {
-    if let Some([_, offset]) = fit("Trying a partial resynchronization (request {}:{})", text) {
-        t.sent(&["goes on", offset]);
-        t.source.goes_on_at = offset.into();
-    } else if let Some([replica, _, offset]) = fit(
+/// Emits partial resyncs as messages for skew detection. Both sides log the replication offset, which is unique.
+pub fn emit_resync_messages(cx: &mut ParseContext, text: &str) {
+    if let Some([_, offset]) = match_pattern("Trying a partial resynchronization (request {}:{})", text) {
+        cx.emit_sent(&["goes on", offset]);
+        cx.source.resync_offset = offset.into();
+    } else if let Some([replica, _, offset]) = match_pattern(
         "Partial resynchronization request from {} accepted. Sending {} bytes of backlog starting from offset {}",
         text,
     ) {
         let offset = offset.trim_end_matches('.');
-        t.received(replica, &["goes on", offset]);
-        t.sent(&["may go on", offset]);
+        cx.emit_received(replica, &["goes on", offset]);
+        cx.emit_sent(&["may go on", offset]);
     } else if text.starts_with("Successful partial resynchronization")
-        && let Some(master) = t.source.leader
+        && let Some(master) = cx.source.leader
     {
-        let offset = std::mem::take(&mut t.source.goes_on_at);
-        t.received_from(master, &["may go on", &offset]);
+        let offset = std::mem::take(&mut cx.source.resync_offset);
+        cx.emit_received_from(master, &["may go on", &offset]);
     }
 }
 
-/// A master's history has a number of its own, which it names, and so do those who copy it: where a log begins in the
-/// middle, that tells whose it is.
-pub fn recognise_master(t: &mut Telling, text: &str) {
+/// Identifies a master by its replication ID, which it and its replicas both log. Logs that start mid-run need this.
+pub fn link_replication_id(cx: &mut ParseContext, text: &str) {
     if !text.contains("replication ID") && !text.starts_with("Full resync") {
         return;
     }
-    let own = fit("..New replication ID is {}", text)
-        .or_else(|| fit("..my replication IDs are '{}'", text))
-        .or_else(|| fit("..my new replication IDs are '{}'", text));
-    let copied = fit("Full resync from master: {}:", text).or_else(|| fit("Master replication ID changed to {}", text));
-    let (member, history) = match (own, copied, t.source.leader) {
-        (Some([history]), ..) => (t.source.own, history),
-        (None, Some([history]), Some(master)) => (master, history),
+    let own = match_pattern("..New replication ID is {}", text)
+        .or_else(|| match_pattern("..my replication IDs are '{}'", text))
+        .or_else(|| match_pattern("..my new replication IDs are '{}'", text));
+    let copied = match_pattern("Full resync from master: {}:", text)
+        .or_else(|| match_pattern("Master replication ID changed to {}", text));
+    let (member, replication_id) = match (own, copied, cx.source.leader) {
+        (Some([replication_id]), ..) => (cx.source.owner, replication_id),
+        (None, Some([replication_id]), Some(master)) => (master, replication_id),
         _ => return,
     };
-    let known = t.names.known_by(&format!("history {history}"));
-    t.names.are_same(member, known);
+    let alias = cx.names.intern_key(&format!("history {replication_id}"));
+    cx.names.merge(member, alias);
 }
 
-/// Whoever writes this was a master until then: Redis, replication.c, `replicationCacheMasterUsingMyself`.
-pub fn was_master(t: &Telling, text: &str) -> bool {
-    text.starts_with("Before turning into a replica") && !t.source.has_role
+/// Whether the line reveals that a server of unknown role was a master (Redis, replication.c,
+/// `replicationCacheMasterUsingMyself`).
+pub fn was_master(cx: &ParseContext, text: &str) -> bool {
+    text.starts_with("Before turning into a replica") && !cx.source.has_role
 }
 
-/// `127.0.0.1 25401` as `127.0.0.1:25401`.
-pub fn address(t: &mut Telling, host: &str, port: &str) -> Id {
-    t.names.id(&format!("{host}:{port}"))
+/// The id of `host:port`.
+pub fn intern_address(cx: &mut ParseContext, host: &str, port: &str) -> MemberId {
+    cx.names.intern(&format!("{host}:{port}"))
 }
 
-/// Written in the moment in which a server starts, or changes its role: the letter says nothing then.
-pub fn is_between_roles(text: &str) -> bool {
-    const THEN: &[&str] = &[
+/// Whether the message is logged during startup or a role change, when the role letter is unreliable.
+pub fn is_role_transition(text: &str) -> bool {
+    const PREFIXES: &[&str] = &[
         "monotonic clock",
         "Running mode=",
         "Server initialized",
@@ -127,5 +131,5 @@ pub fn is_between_roles(text: &str) -> bool {
         "Discarding prev",
         "Setting secondary",
     ];
-    THEN.iter().any(|part| text.starts_with(part))
+    PREFIXES.iter().any(|prefix| text.starts_with(prefix))
 }

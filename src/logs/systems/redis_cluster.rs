@@ -1,132 +1,143 @@
-//! Redis Cluster: several masters, each with its part of the keys and its replicas.
+//! Parser for Redis Cluster, in which each shard has its own master and replicas.
 
-use super::redis::{compare_clocks, is_between_roles, read_server, recognise_master, role, text, was_master};
-use super::system::{System, Telling};
-use crate::logs::names::Id;
-use crate::logs::pattern::{cut, fit, has, number};
-use crate::logs::sign::{Office, What, Why};
+use super::redis::{
+    emit_resync_messages, is_role_transition, link_replication_id, parse_common, redis_message, role_letter, was_master,
+};
+use super::system::{ParseContext, System};
+use crate::logs::names::MemberId;
+use crate::logs::pattern::{contains, match_pattern, parse_number, split_around};
+use crate::logs::sign::{LeaderKind, LogEventKind, StepDownReason};
 use crate::logs::stamp::SECOND;
-use crate::logs::wrapping::Line;
+use crate::logs::wrapping::LogLine;
 use std::borrow::Cow;
 
 pub const SYSTEM: System = System {
     id: "redis-cluster",
-    knows,
-    read,
-    version: &["Redis version=", "Valkey version="],
-    many_leaders: true,
-    has_judges: false,
-    by_majority: false,
-    by_terms: false,
-    by_lock: false,
-    tells_all: false,
-    simulated: None,
+    score,
+    parse,
+    version_prefixes: &["Redis version=", "Valkey version="],
+    is_sharded: true,
+    has_sentinels: false,
+    uses_quorum: false,
+    uses_terms: false,
+    uses_lock: false,
+    is_complete: false,
+    simulation: None,
 };
 
-const OWN_WORDS: &[&str] =
+const KEYWORDS: &[&str] =
     &["cluster", "Cluster", "FAIL ", "Failover auth", "configEpoch", "failover election", "as failing"];
 
-fn knows(line: &Line) -> u32 {
-    match role(line) {
-        Some('M' | 'S') if OWN_WORDS.iter().any(|word| has(word, line.text)) => 4,
+fn score(line: &LogLine) -> u32 {
+    match role_letter(line) {
+        Some('M' | 'S') if KEYWORDS.iter().any(|word| contains(word, line.text)) => 4,
         Some('M' | 'S' | 'C') => 1,
         _ => 0,
     }
 }
 
-fn read(t: &mut Telling) {
-    let text = text(&t.line);
-    let text = &*by_ids(&text);
-    compare_clocks(t, text);
-    recognise_master(t, text);
-    if let Some([master]) = fit("Connecting to MASTER {}", text) {
-        end(t);
-        // It has just said by its number whom it follows.
-        if let Some(leader) = std::mem::take(&mut t.source.asks) {
-            let master = t.names.id(master);
-            t.names.are_same(leader, master);
+fn parse(cx: &mut ParseContext) {
+    let text = redis_message(&cx.line);
+    let text = &*strip_node_names(&text);
+    emit_resync_messages(cx, text);
+    link_replication_id(cx, text);
+    if let Some([master]) = match_pattern("Connecting to MASTER {}", text) {
+        step_down(cx);
+        // A recent line named the same master by its node id.
+        if let Some(leader) = std::mem::take(&mut cx.source.pending_peer) {
+            let master = cx.names.intern(master);
+            cx.names.merge(leader, master);
         }
     }
-    if let Some([id]) = fit("..onfiguration found, I'm {}", text).or_else(|| fit("..onfiguration loaded, I'm {}", text))
+    if let Some([id]) = match_pattern("..onfiguration found, I'm {}", text)
+        .or_else(|| match_pattern("..onfiguration loaded, I'm {}", text))
     {
-        t.speaks(id);
-        t.source.is_configured = !text.starts_with("No cluster");
-    } else if text.starts_with("Ready to accept connections") && role(&t.line) == Some('M') {
-        if t.source.is_configured {
-            t.sign(What::Leads { term: None, office: Office::Appointed, instead_of: None });
+        cx.set_writer(id);
+        cx.source.is_configured = !text.starts_with("No cluster");
+    } else if text.starts_with("Ready to accept connections") && role_letter(&cx.line) == Some('M') {
+        if cx.source.is_configured {
+            cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Configured, replaces: None });
         }
-    } else if let Some([host]) = fit("IP address for this node updated to {}", text) {
-        if let Some(port) = &t.source.port {
-            let address = t.names.id(&format!("{host}:{port}"));
-            t.names.are_same(address, t.source.speaker);
+    } else if let Some([host]) = match_pattern("IP address for this node updated to {}", text) {
+        if let Some(port) = &cx.source.port {
+            let address = cx.names.intern(&format!("{host}:{port}"));
+            cx.names.merge(address, cx.source.writer);
         }
-    } else if let Some([n]) = fit("configEpoch set to {} via CLUSTER SET-CONFIG-EPOCH", text) {
-        t.sign(What::Leads { term: number(n), office: Office::Appointed, instead_of: None });
-    } else if let Some([n]) = fit("Starting a failover election for epoch {}", text) {
-        let n = n.trim_end_matches('.');
-        t.source.term = number(n);
-        t.sent(&["stands", n]);
-        t.sign(What::Stands { term: number(n), only_asks: false });
-    } else if let Some([id, n]) = fit("Failover auth granted to {} for epoch {}", text) {
-        let candidate = t.names.id(id);
-        let winner = t.names.known_by(&format!("winner of {n}"));
-        t.names.are_same(candidate, winner);
-        t.received(id, &["stands", n]);
-        t.sign(What::Votes { candidate, term: number(n), only_asked: false });
+    } else if let Some([epoch]) = match_pattern("configEpoch set to {} via CLUSTER SET-CONFIG-EPOCH", text) {
+        cx.emit(LogEventKind::BecameLeader {
+            term: parse_number(epoch),
+            leader_kind: LeaderKind::Configured,
+            replaces: None,
+        });
+    } else if let Some([epoch]) = match_pattern("Starting a failover election for epoch {}", text) {
+        let epoch = epoch.trim_end_matches('.');
+        cx.source.term = parse_number(epoch);
+        cx.emit_sent(&["stands", epoch]);
+        cx.emit(LogEventKind::BecameCandidate { term: parse_number(epoch), pre_vote: false });
+    } else if let Some([id, epoch]) = match_pattern("Failover auth granted to {} for epoch {}", text) {
+        let candidate = cx.names.intern(id);
+        let winner = cx.names.intern_key(&format!("winner of {epoch}"));
+        cx.names.merge(candidate, winner);
+        cx.emit_received(id, &["stands", epoch]);
+        cx.emit(LogEventKind::Voted { candidate, term: parse_number(epoch), pre_vote: false });
     } else if text.starts_with("Failover election won") {
-        let instead_of = t.source.leader.or_else(|| failed_last(t));
-        t.sign(What::Leads { term: t.source.term, office: Office::Won, instead_of });
-    } else if let Some([n]) = fit("configEpoch set to {} after successful failover", text) {
-        let winner = t.names.known_by(&format!("winner of {n}"));
-        t.names.are_same(t.source.own, winner);
+        let replaces = cx.source.leader.or_else(|| recently_failed_master(cx));
+        cx.emit(LogEventKind::BecameLeader { term: cx.source.term, leader_kind: LeaderKind::Elected, replaces });
+    } else if let Some([epoch]) = match_pattern("configEpoch set to {} after successful failover", text) {
+        let winner = cx.names.intern_key(&format!("winner of {epoch}"));
+        cx.names.merge(cx.source.owner, winner);
     } else if text.starts_with("Manual failover user request")
         || text.starts_with("Taking over the master (user request)")
     {
-        // Untested: the second, Redis 7, cluster.c, `clusterCommand` for `CLUSTER FAILOVER TAKEOVER`.
-        let to = Some(t.source.speaker);
-        t.sign(What::HandsOver { to });
+        // Untested: the takeover message, Redis 7, cluster.c, `clusterCommand` for `CLUSTER FAILOVER TAKEOVER`.
+        let to = Some(cx.source.writer);
+        cx.emit(LogEventKind::Handover { to });
         if text.starts_with("Taking over") {
-            t.sign(What::Leads { term: None, office: Office::Won, instead_of: t.source.leader });
+            cx.emit(LogEventKind::BecameLeader {
+                term: None,
+                leader_kind: LeaderKind::Elected,
+                replaces: cx.source.leader,
+            });
         }
-    } else if let Some([id]) = fit("..Reconfiguring myself as a replica of {}", text) {
-        if role(&t.line) == Some('M') {
-            t.leads_on();
+    } else if let Some([id]) = match_pattern("..Reconfiguring myself as a replica of {}", text) {
+        if role_letter(&cx.line) == Some('M') {
+            cx.emit_leader_activity();
         }
-        t.source.leader = Some(t.names.id(id));
-        t.source.asks = t.source.leader;
-        end(t);
+        cx.source.leader = Some(cx.names.intern(id));
+        cx.source.pending_peer = cx.source.leader;
+        step_down(cx);
     } else if text.starts_with("Before turning into a replica") {
-        t.source.leads |= was_master(t, text);
-        end(t);
-    } else if let Some([id]) = fit("Marking node {} as failing", text)
-        .or_else(|| fit("..FAIL message received from {} about {}", text).map(|[_, id]: [&str; 2]| [id]))
+        cx.source.is_leader |= was_master(cx, text);
+        step_down(cx);
+    } else if let Some([id]) = match_pattern("Marking node {} as failing", text)
+        .or_else(|| match_pattern("..FAIL message received from {} about {}", text).map(|[_, id]: [&str; 2]| [id]))
     {
-        let leader = t.names.id(id);
-        t.source.given_up.insert(leader, (t.at, None));
-        t.sign(What::LosesPeer { peer: leader, closed: false });
-    } else if text.starts_with("Cluster state changed: fail") && role(&t.line) == Some('M') {
-        // Others say so where a part of the keys has no master: then that one has just failed.
-        let has_failed = t.source.given_up.values().any(|&(at, _)| t.at - at < 5 * SECOND);
-        t.leads_on();
+        let leader = cx.names.intern(id);
+        cx.source.lost_peers.insert(leader, (cx.at, None));
+        cx.emit(LogEventKind::LostPeer { peer: leader, closed: false });
+    } else if text.starts_with("Cluster state changed: fail") && role_letter(&cx.line) == Some('M') {
+        // Connected masters log this too when a shard has no master, but then they have just seen that master fail.
+        let has_failed = cx.source.lost_peers.values().any(|&(at, _)| cx.at - at < 5 * SECOND);
+        cx.emit_leader_activity();
         if !has_failed {
-            t.sign(What::Alone);
+            cx.emit(LogEventKind::Isolated);
         }
-    } else if !read_server(t, text) && role(&t.line) == Some('M') && !is_between_roles(text) {
+    } else if !parse_common(cx, text) && role_letter(&cx.line) == Some('M') && !is_role_transition(text) {
         if text.starts_with("Replica ") || text.starts_with("Synchronization with replica") {
-            t.source.has_followers = true;
+            cx.source.has_followers = true;
         }
-        t.leads_on();
+        cx.emit_leader_activity();
     }
 }
 
-/// Since Redis 7.2 a node's name or address stands in brackets behind its id.
-fn by_ids(text: &str) -> Cow<'_, str> {
+/// Removes the parenthesized name or address that follows a node id since Redis 7.2.
+fn strip_node_names(text: &str) -> Cow<'_, str> {
     let mut out = String::new();
     let mut rest = text;
-    while let Some((before, after)) = cut(" (", rest) {
+    while let Some((before, after)) = split_around(" (", rest) {
         let (_, word) = before.rsplit_once(' ').unwrap_or(("", before));
         let is_id = word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-        let named = cut(")", after).filter(|_| is_id);
+        let named = split_around(")", after).filter(|_| is_id);
         out.push_str(before);
         match named {
             Some((_, after)) => rest = after,
@@ -142,18 +153,19 @@ fn by_ids(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Where a log begins in the middle, a replica takes over from the one that failed just before.
-fn failed_last(t: &Telling) -> Option<Id> {
-    let mut failed = t.source.given_up.iter().filter(|(_, (at, _))| t.at - at < 30 * SECOND).map(|(&id, _)| id);
+/// The only node that failed in the last 30 s. In a log that starts mid-run, this is the master being replaced.
+fn recently_failed_master(cx: &ParseContext) -> Option<MemberId> {
+    let mut failed = cx.source.lost_peers.iter().filter(|(_, (at, _))| cx.at - at < 30 * SECOND).map(|(&id, _)| id);
     failed.next().filter(|_| failed.next().is_none())
 }
 
-/// A master without replicas that becomes a replica had no keys: it was not in office yet, or not any more.
-fn end(t: &mut Telling) {
-    if t.source.leads || t.source.has_followers {
-        let has_served = t.source.has_followers || !t.source.has_start;
-        let why = if has_served { Why::Unsaid } else { Why::NeverServed };
-        t.sign(What::StepsDown(why));
+/// Ends a master's tenure as it becomes a replica. One that never had replicas held no keys and counts as never having
+/// served.
+fn step_down(cx: &mut ParseContext) {
+    if cx.source.is_leader || cx.source.has_followers {
+        let has_served = cx.source.has_followers || !cx.source.has_start;
+        let reason = if has_served { StepDownReason::Unknown } else { StepDownReason::NeverServed };
+        cx.emit(LogEventKind::SteppedDown(reason));
     }
-    t.source.has_followers = false;
+    cx.source.has_followers = false;
 }

@@ -1,27 +1,30 @@
-//! Redis with Sentinel: the sentinels and the servers they watch.
+//! Parser for Redis Sentinel, covering both the sentinels and the servers that they monitor.
 
-use super::redis::{address, compare_clocks, is_between_roles, read_server, recognise_master, role, text, was_master};
-use super::system::{System, Telling};
-use crate::logs::pattern::{fit, number};
-use crate::logs::sign::{Office, What, Why};
-use crate::logs::wrapping::Line;
+use super::redis::{
+    emit_resync_messages, intern_address, is_role_transition, link_replication_id, parse_common, redis_message,
+    role_letter, was_master,
+};
+use super::system::{ParseContext, System};
+use crate::logs::pattern::{match_pattern, parse_number};
+use crate::logs::sign::{LeaderKind, LogEventKind, StepDownReason};
+use crate::logs::wrapping::LogLine;
 
 pub const SYSTEM: System = System {
     id: "redis-sentinel",
-    knows,
-    read,
-    version: &["Redis version=", "Valkey version="],
-    many_leaders: false,
-    has_judges: true,
-    by_majority: false,
-    by_terms: false,
-    by_lock: false,
-    tells_all: false,
-    simulated: None,
+    score,
+    parse,
+    version_prefixes: &["Redis version=", "Valkey version="],
+    is_sharded: false,
+    has_sentinels: true,
+    uses_quorum: false,
+    uses_terms: false,
+    uses_lock: false,
+    is_complete: false,
+    simulation: None,
 };
 
-fn knows(line: &Line) -> u32 {
-    match role(line) {
+fn score(line: &LogLine) -> u32 {
+    match role_letter(line) {
         Some('X') => 4,
         Some(_) if line.text.contains("sentinel") => 4,
         Some(_) => 1,
@@ -29,99 +32,104 @@ fn knows(line: &Line) -> u32 {
     }
 }
 
-fn read(t: &mut Telling) {
-    let text = &*text(&t.line);
-    compare_clocks(t, text);
-    recognise_master(t, text);
-    if was_master(t, text) {
-        return t.sign(What::StepsDown(Why::Unsaid));
+fn parse(cx: &mut ParseContext) {
+    let text = &*redis_message(&cx.line);
+    emit_resync_messages(cx, text);
+    link_replication_id(cx, text);
+    if was_master(cx, text) {
+        return cx.emit(LogEventKind::SteppedDown(StepDownReason::Unknown));
     }
-    if read_server(t, text) {
+    if parse_common(cx, text) {
         return;
     }
-    match role(&t.line) {
-        Some('X') => read_sentinel(t, text),
-        Some('M') => read_master(t, text),
+    match role_letter(&cx.line) {
+        Some('X') => parse_sentinel(cx, text),
+        Some('M') => parse_master(cx, text),
         _ => {}
     }
 }
 
-fn read_master(t: &mut Telling, text: &str) {
+fn parse_master(cx: &mut ParseContext, text: &str) {
     if text.starts_with("Ready to accept connections") {
-        t.sign(What::Leads { term: None, office: Office::Appointed, instead_of: None });
+        cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Configured, replaces: None });
     } else if text.starts_with("MASTER MODE enabled") {
-        // Valkey may hide who asked.
+        // Valkey may redact the name of the requesting client.
         if !text.contains("name=sentinel") && !text.contains("name=*redacted*") {
-            let to = Some(t.source.speaker);
-            t.sign(What::HandsOver { to });
+            let to = Some(cx.source.writer);
+            cx.emit(LogEventKind::Handover { to });
         }
-        t.sign(What::Leads { term: None, office: Office::Won, instead_of: t.source.leader });
-    } else if !is_between_roles(text) {
-        t.leads_on();
+        cx.emit(LogEventKind::BecameLeader {
+            term: None,
+            leader_kind: LeaderKind::Elected,
+            replaces: cx.source.leader,
+        });
+    } else if !is_role_transition(text) {
+        cx.emit_leader_activity();
     }
 }
 
-fn read_sentinel(t: &mut Telling, text: &str) {
-    if let Some([id]) = fit("Sentinel ID is {}", text) {
-        t.speaks(id);
-    } else if let Some([id, host, port]) = fit("+sentinel sentinel {} {} {} @", text) {
-        let (id, address) = (t.names.id(id), address(t, host, port));
-        t.names.are_same(id, address);
-    } else if let Some([_, host, port]) = fit("+monitor master {} {} {} ", text) {
-        let leader = address(t, host, port);
-        t.sign(What::Watched);
-        t.sign(What::Sees { leader, term: None });
-    } else if let Some([_, host, port]) = fit("+sdown master {} {} {}", text) {
-        let leader = address(t, host, port);
-        t.source.given_up.insert(leader, (t.at, None));
-        t.sign(What::LosesLeader { leader: Some(leader), term: None });
-    } else if let Some([_, host, port]) = fit("+slave slave {} {} {} @", text) {
-        let server = address(t, host, port);
-        if let Some((_, known)) = t.source.given_up.get_mut(&server) {
-            *known = Some(t.at);
+fn parse_sentinel(cx: &mut ParseContext, text: &str) {
+    if let Some([id]) = match_pattern("Sentinel ID is {}", text) {
+        cx.set_writer(id);
+    } else if let Some([id, host, port]) = match_pattern("+sentinel sentinel {} {} {} @", text) {
+        let (id, address) = (cx.names.intern(id), intern_address(cx, host, port));
+        cx.names.merge(id, address);
+    } else if let Some([_, host, port]) = match_pattern("+monitor master {} {} {} ", text) {
+        let leader = intern_address(cx, host, port);
+        cx.emit(LogEventKind::MonitoringStarted);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
+    } else if let Some([_, host, port]) = match_pattern("+sdown master {} {} {}", text) {
+        let leader = intern_address(cx, host, port);
+        cx.source.lost_peers.insert(leader, (cx.at, None));
+        cx.emit(LogEventKind::LostLeader { leader: Some(leader), term: None });
+    } else if let Some([_, host, port]) = match_pattern("+slave slave {} {} {} @", text) {
+        let server = intern_address(cx, host, port);
+        if let Some((_, demoted_at)) = cx.source.lost_peers.get_mut(&server) {
+            *demoted_at = Some(cx.at);
         }
-    } else if let Some([_, host, port]) = fit("+convert-to-slave slave {} {} {} @", text) {
-        let server = address(t, host, port);
-        t.source.given_up.remove(&server);
-    } else if let Some([_, host, port]) = fit("+sdown slave {} {} {} ", text) {
-        let peer = address(t, host, port);
-        // A master that is still silent as a replica is given up on once more: this tells how long sentinels bear silence.
-        if let Some((at, Some(known))) = t.source.given_up.remove(&peer) {
-            t.sign_before(t.at - at + t.at - known, What::LosesPeer { peer, closed: false });
+    } else if let Some([_, host, port]) = match_pattern("+convert-to-slave slave {} {} {} @", text) {
+        let server = intern_address(cx, host, port);
+        cx.source.lost_peers.remove(&server);
+    } else if let Some([_, host, port]) = match_pattern("+sdown slave {} {} {} ", text) {
+        let peer = intern_address(cx, host, port);
+        // A demoted master that stays unresponsive is marked down again as a replica. The delay reveals the sentinel's
+        // timeout.
+        if let Some((at, Some(demoted_at))) = cx.source.lost_peers.remove(&peer) {
+            cx.emit_earlier(cx.at - at + cx.at - demoted_at, LogEventKind::LostPeer { peer, closed: false });
         }
-        t.sign(What::LosesPeer { peer, closed: false });
-    } else if let Some([_, host, port]) = fit("+promoted-slave slave {} {} {} ", text) {
-        let leader = address(t, host, port);
-        t.sign(What::Sees { leader, term: None });
-    } else if let Some([_, _, _, host, port]) = fit("+switch-master {} {} {} {} {}", text) {
-        let leader = address(t, host, port);
-        t.sign(What::Sees { leader, term: None });
+        cx.emit(LogEventKind::LostPeer { peer, closed: false });
+    } else if let Some([_, host, port]) = match_pattern("+promoted-slave slave {} {} {} ", text) {
+        let leader = intern_address(cx, host, port);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
+    } else if let Some([_, _, _, host, port]) = match_pattern("+switch-master {} {} {} {} {}", text) {
+        let leader = intern_address(cx, host, port);
+        cx.emit(LogEventKind::SawLeader { leader, term: None });
     } else if text.starts_with("Executing user requested FAILOVER") {
-        t.sign(What::HandsOver { to: None });
-    } else if let Some([n]) = fit("+new-epoch {}", text) {
-        t.source.term = number(n);
+        cx.emit(LogEventKind::Handover { to: None });
+    } else if let Some([epoch]) = match_pattern("+new-epoch {}", text) {
+        cx.source.term = parse_number(epoch);
     } else if text.starts_with("+try-failover") {
-        if let Some(epoch) = t.source.term {
-            t.sent(&["stands", &epoch.to_string()]);
+        if let Some(epoch) = cx.source.term {
+            cx.emit_sent(&["stands", &epoch.to_string()]);
         }
-        t.sign(What::Stands { term: t.source.term, only_asks: false });
-        t.source.timed_out = true;
-    } else if let Some([id, n]) = fit("+vote-for-leader {} {}", text) {
-        // Whoever stands votes for itself first.
-        if std::mem::take(&mut t.source.timed_out) {
-            t.speaks(id);
+        cx.emit(LogEventKind::BecameCandidate { term: cx.source.term, pre_vote: false });
+        cx.source.timed_out = true;
+    } else if let Some([id, epoch]) = match_pattern("+vote-for-leader {} {}", text) {
+        // A candidate's first vote is for itself.
+        if std::mem::take(&mut cx.source.timed_out) {
+            cx.set_writer(id);
         }
-        let candidate = t.names.id(id);
-        t.received(id, &["stands", n]);
-        t.sent(&["votes", id, n]);
-        t.sign(What::Votes { candidate, term: number(n), only_asked: false });
-    } else if let Some([voter, id, n]) = fit("{} voted for {} {}", text) {
-        t.received(voter, &["votes", id, n]);
-        let (voter, candidate) = (t.names.id(voter), t.names.id(id));
-        // Only the start of a log says who that is.
-        if !t.source.has_start {
-            t.names.hide(voter);
+        let candidate = cx.names.intern(id);
+        cx.emit_received(id, &["stands", epoch]);
+        cx.emit_sent(&["votes", id, epoch]);
+        cx.emit(LogEventKind::Voted { candidate, term: parse_number(epoch), pre_vote: false });
+    } else if let Some([voter, id, epoch]) = match_pattern("{} voted for {} {}", text) {
+        cx.emit_received(voter, &["votes", id, epoch]);
+        let (voter, candidate) = (cx.names.intern(voter), cx.names.intern(id));
+        // Without the start of the log, this id cannot be matched to an address.
+        if !cx.source.has_start {
+            cx.names.hide(voter);
         }
-        t.sign_of(voter, What::Votes { candidate, term: number(n), only_asked: false });
+        cx.emit_for(voter, LogEventKind::Voted { candidate, term: parse_number(epoch), pre_vote: false });
     }
 }

@@ -1,51 +1,56 @@
-//! The families that several systems are simulated as.
+//! Simulation profiles that several systems share.
 
-use crate::logs::observed::onward::{Disk, Simulated};
+use crate::logs::observed::onward::{DurableState, SimulationProfile};
 use crate::sim::settings::Value;
 use crate::sim::time::{MILLISECOND, SECOND};
 
-impl Simulated {
-    /// As etcd sets it.
-    pub const ETCD: Simulated = Simulated {
-        family: "raft",
+impl SimulationProfile {
+    /// Raft with etcd's defaults.
+    pub const ETCD: SimulationProfile = SimulationProfile {
+        algorithm_id: "raft",
         preset: "etcd",
-        own: &[],
-        disk: Disk::Term("term"),
-        patience: SECOND,
-        timeouts: &["election_timeout", "heartbeat", "tick"],
-        pre_vote: Some("pre_vote"),
+        overrides: &[],
+        durable_state: DurableState::Term("term"),
+        timeout: SECOND,
+        timeout_settings: &["election_timeout", "heartbeat", "tick"],
+        pre_vote_setting: Some("pre_vote"),
     };
 
-    /// A follower looks every one to two seconds whether it has heard its leader for a second, and refuses its vote until it has
-    /// not, so that the first to stand mostly wins at its second try (hashicorp/raft, raft.go, `runFollower` and `requestVote`).
-    pub const HASHICORP: Simulated = Simulated {
+    /// A follower checks every 1 to 2 s whether it heard from the leader in the last second, and refuses votes until
+    /// that check fails. The first candidate therefore usually wins on its second try (hashicorp/raft, raft.go,
+    /// `runFollower` and `requestVote`).
+    pub const HASHICORP: SimulationProfile = SimulationProfile {
         preset: "paper",
-        own: &[
+        overrides: &[
             ("election_timeout", Value::Range(2 * SECOND, 4 * SECOND)),
-            ("heartbeat", Value::Span(100 * MILLISECOND)),
-            ("check_quorum", Value::Switch(true)),
+            ("heartbeat", Value::Duration(100 * MILLISECOND)),
+            ("check_quorum", Value::Bool(true)),
         ],
-        ..Simulated::ETCD
+        ..SimulationProfile::ETCD
     };
 
-    /// 4 to 9 s, and a heartbeat every second (nats-server, server/raft.go, `minElectionTimeoutDefault` and `hbIntervalDefault`).
-    pub const NATS: Simulated = Simulated {
+    /// An election timeout of 4 to 9 s and a 1 s heartbeat (nats-server, server/raft.go, `minElectionTimeoutDefault`
+    /// and `hbIntervalDefault`).
+    pub const NATS: SimulationProfile = SimulationProfile {
         preset: "paper",
-        own: &[("election_timeout", Value::Range(4 * SECOND, 9 * SECOND)), ("heartbeat", Value::Span(SECOND))],
-        patience: 4 * SECOND,
-        ..Simulated::ETCD
+        overrides: &[
+            ("election_timeout", Value::Range(4 * SECOND, 9 * SECOND)),
+            ("heartbeat", Value::Duration(SECOND)),
+        ],
+        timeout: 4 * SECOND,
+        ..SimulationProfile::ETCD
     };
 
-    /// `patience`: how long the preset's lease holds.
-    pub const fn lease(preset: &'static str, patience: u64) -> Simulated {
-        Simulated {
-            family: "lease",
+    /// A lease-based profile. `timeout` is the preset's lease duration.
+    pub const fn lease(preset: &'static str, timeout: u64) -> SimulationProfile {
+        SimulationProfile {
+            algorithm_id: "lease",
             preset,
-            own: &[],
-            disk: Disk::Nothing,
-            patience,
-            timeouts: &["lease_duration", "renew_deadline", "retry_period"],
-            pre_vote: None,
+            overrides: &[],
+            durable_state: DurableState::Nothing,
+            timeout,
+            timeout_settings: &["lease_duration", "renew_deadline", "retry_period"],
+            pre_vote_setting: None,
         }
     }
 }

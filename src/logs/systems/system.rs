@@ -1,40 +1,41 @@
-//! A system whose logs can be read, and what a reader of it has at hand.
+//! The registry of supported systems, and the state that their parsers work with.
 
-use crate::logs::mixing::Duty;
-use crate::logs::names::{Id, Names, Origin};
-use crate::logs::observed::onward::Simulated;
-use crate::logs::sign::{Sign, What};
-use crate::logs::stamp::{At, SECOND};
-use crate::logs::wrapping::Line;
+use crate::logs::mixing::LeaderHint;
+use crate::logs::names::{MemberId, MemberNames, NameOrigin};
+use crate::logs::observed::onward::SimulationProfile;
+use crate::logs::sign::{LogEvent, LogEventKind};
+use crate::logs::stamp::{LogTime, SECOND};
+use crate::logs::wrapping::LogLine;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// A system whose logs can be parsed.
 pub struct System {
     pub id: &'static str,
-    /// How surely a line is of this system; 0: it is not.
-    pub knows: fn(&Line) -> u32,
-    pub read: fn(&mut Telling),
-    /// What stands before its version where it starts.
-    pub version: &'static [&'static str],
-    /// Several lead at a time, each its own part.
-    pub many_leaders: bool,
-    /// Some members only choose who leads.
-    pub has_judges: bool,
-    /// Whoever leads needs a majority of all members.
-    pub by_majority: bool,
-    /// Every leader has a higher number than the one before it.
-    pub by_terms: bool,
-    /// Whoever holds a lock or a lease leads.
-    pub by_lock: bool,
-    /// It leaves nothing to infer: every reign ends with an event of its own.
-    pub tells_all: bool,
-    /// What it is simulated as, if any family fits.
-    pub simulated: Option<Simulated>,
+    /// How strongly a line indicates this system. 0 means no match.
+    pub score: fn(&LogLine) -> u32,
+    pub parse: fn(&mut ParseContext),
+    /// The text that precedes the version number in startup lines.
+    pub version_prefixes: &'static [&'static str],
+    /// Each shard has its own leader.
+    pub is_sharded: bool,
+    /// Some members only elect the leader and never lead themselves.
+    pub has_sentinels: bool,
+    /// A leader needs a majority of all members.
+    pub uses_quorum: bool,
+    /// Each leader has a higher term than the previous one.
+    pub uses_terms: bool,
+    /// The holder of a lock or lease is the leader.
+    pub uses_lock: bool,
+    /// Nothing needs to be inferred, because every tenure ends with an explicit event.
+    pub is_complete: bool,
+    /// How to simulate the system, if any algorithm fits.
+    pub simulation: Option<SimulationProfile>,
 }
 
-/// What cannot be done is said again and again: once in this time is enough.
-const AGAIN: At = 5 * SECOND;
+/// Fatal errors tend to repeat, so only one is emitted within this time.
+const FATAL_REPEAT_WINDOW: LogTime = 5 * SECOND;
 
-/// All systems, as the summary names them.
+/// All supported systems. The earlier one wins a tie in detection.
 pub const SYSTEMS: &[System] = &[
     super::etcd::SYSTEM,
     super::zookeeper::SYSTEM,
@@ -48,284 +49,289 @@ pub const SYSTEMS: &[System] = &[
     super::conclave::SYSTEM,
 ];
 
-/// The log of one process, and what its reader remembers between two lines.
-pub struct Source {
-    /// Whoever writes it, as long as nothing else is known.
-    pub own: Id,
-    /// Who wrote the last line.
-    pub speaker: Id,
-    pub speakers: BTreeSet<Id>,
-    /// The file it stands in, by its index.
+/// The log of one process, and the parser state carried between its lines.
+pub struct LogSource {
+    /// A placeholder id for the writer until it is identified.
+    pub owner: MemberId,
+    /// The writer of the latest line.
+    pub writer: MemberId,
+    pub writers: BTreeSet<MemberId>,
+    /// The index of the file that contains this source.
     pub file: usize,
     /// The name of the file, pod or container.
     pub label: String,
-    /// The host and the program, where several write into one file.
+    /// The host and program, if several write to one file.
     pub process: Option<(String, String)>,
     pub port: Option<String>,
-    /// From where it answers others.
+    /// The address from which the process responds to peers.
     pub address: Option<String>,
-    /// Members that share it are told apart by what their lines say: those that do not say whose they are may be of others.
+    /// Several members share this source, so a line that does not name its writer may be another member's.
     pub is_mixed: bool,
-    /// Lines before the first that says whose it is.
-    pub is_nobodys: bool,
-    /// Only what somebody wrote as the leader.
-    pub is_leaders: bool,
-    /// Those whom it names as others.
-    pub others: BTreeSet<Id>,
-    /// No single member can have written all of it.
-    pub contradicts_itself: bool,
-    /// The state that it entered last, by the word of its log.
+    /// Holds the lines of a mixed file before the first one that names its writer.
+    pub is_unattributed: bool,
+    /// Holds only the leader-only lines of one election's winner in a mixed file.
+    pub is_leader_only: bool,
+    /// The members that this source mentions as peers.
+    pub peers: BTreeSet<MemberId>,
+    /// No single member could have written all of the lines.
+    pub is_inconsistent: bool,
+    /// The state that the process entered last, in the log's own words.
     pub state: &'static str,
-    /// When it wrote anything, and who, in order of lines.
-    pub lines: Vec<(At, Id)>,
-    /// Where its stamps went back: how many signs of all, and lines of its own, stand before.
-    pub went_back: Vec<(usize, usize)>,
-    /// Where it wrote nothing for more than a second, in the same way.
-    pub pauses: Vec<(usize, usize)>,
-    /// The number of the process that wrote the last line, and when others before it began, and whose they were.
-    pub process_number: Option<u32>,
-    pub begun: Vec<(At, Id)>,
+    /// The time and writer of each line, in file order.
+    pub lines: Vec<(LogTime, MemberId)>,
+    /// Where timestamps jump backward, as (event index, line index).
+    pub backward_jumps: Vec<(usize, usize)>,
+    /// Gaps of more than a second, as (event index, line index).
+    pub silences: Vec<(usize, usize)>,
+    /// The PID of the latest line. `process_starts` has the time and writer of each PID change.
+    pub pid: Option<u32>,
+    pub process_starts: Vec<(LogTime, MemberId)>,
     pub term: Option<u64>,
-    pub leads: bool,
-    /// Something was said about its role.
+    pub is_leader: bool,
+    /// The member's role is known.
     pub has_role: bool,
-    /// It tells of the start of its process.
+    /// The log includes a process start.
     pub has_start: bool,
     pub store_failed: bool,
-    /// When it said that it cannot go on, and whether for its disk is full.
-    pub broke: Option<(At, bool)>,
-    /// It knows its part of the cluster from an earlier life.
+    /// The time of the last fatal error, and whether the disk was full.
+    pub last_fatal_error: Option<(LogTime, bool)>,
+    /// The node loaded a cluster configuration from an earlier run.
     pub is_configured: bool,
-    pub leader: Option<Id>,
-    /// Who asked for its vote last.
-    pub asks: Option<Id>,
-    /// Where in its leader's history it asked to go on.
-    pub goes_on_at: String,
+    pub leader: Option<MemberId>,
+    /// A peer that a later line refers to, usually the last one to request a vote.
+    pub pending_peer: Option<MemberId>,
+    /// The replication offset of the pending partial resync.
+    pub resync_offset: String,
     pub has_followers: bool,
-    /// Those whose votes count, by their numbers, as its log names them.
+    /// The numeric ids of the current voters.
     pub voters: BTreeSet<u64>,
-    /// It has started, and does not go through its history any more.
-    pub is_settled: bool,
-    /// It tells of every start of its process.
-    pub tells_starts: bool,
-    /// When it said that it follows, where nothing was known of its role before.
-    pub first_follows: Option<At>,
-    /// How long it waits for a leader before it stands, as its log says.
-    pub patience: Option<At>,
-    /// It stands because nobody led, not because it was asked to; or it just lost its leader.
+    /// Startup is complete, so the member is no longer replaying its history.
+    pub is_caught_up: bool,
+    /// Every process start has its own line in the log.
+    pub logs_starts: bool,
+    /// When the member became a follower, if its role was unknown until then.
+    pub first_follower_at: Option<LogTime>,
+    /// The election timeout or lease duration, if the log states it.
+    pub timeout: Option<LogTime>,
+    /// A timeout rather than a handover triggered the election, or the member just lost its leader.
     pub timed_out: bool,
-    /// When a connection broke, before a line says to whom.
-    pub broken_at: Option<At>,
-    /// Numbers of connections to whom they lead.
-    pub connections: BTreeMap<String, Id>,
-    /// When it gave up on a leader, and got to know the same one as a follower.
-    pub given_up: BTreeMap<Id, (At, Option<At>)>,
+    /// When a connection closed whose peer has not been named yet.
+    pub disconnected_at: Option<LogTime>,
+    /// Maps connection ids to peers.
+    pub connections: BTreeMap<String, MemberId>,
+    /// When each peer was given up on and, for a former leader, when it was rediscovered as a follower.
+    pub lost_peers: BTreeMap<MemberId, (LogTime, Option<LogTime>)>,
 }
 
-impl Source {
-    pub fn new(own: Id, file: usize, label: &str) -> Source {
-        Source {
-            own,
+impl LogSource {
+    pub fn new(owner: MemberId, file: usize, label: &str) -> LogSource {
+        LogSource {
+            owner,
             file,
             process: None,
-            speaker: own,
-            speakers: BTreeSet::new(),
+            writer: owner,
+            writers: BTreeSet::new(),
             label: label.into(),
             port: None,
             address: None,
             is_mixed: false,
-            is_nobodys: false,
-            is_leaders: false,
-            others: BTreeSet::new(),
-            contradicts_itself: false,
+            is_unattributed: false,
+            is_leader_only: false,
+            peers: BTreeSet::new(),
+            is_inconsistent: false,
             state: "",
             lines: Vec::new(),
-            went_back: Vec::new(),
-            pauses: Vec::new(),
-            process_number: None,
-            begun: Vec::new(),
+            backward_jumps: Vec::new(),
+            silences: Vec::new(),
+            pid: None,
+            process_starts: Vec::new(),
             term: None,
-            leads: false,
+            is_leader: false,
             has_role: false,
             has_start: false,
             store_failed: false,
-            broke: None,
+            last_fatal_error: None,
             is_configured: false,
             leader: None,
-            asks: None,
-            goes_on_at: String::new(),
+            pending_peer: None,
+            resync_offset: String::new(),
             has_followers: false,
             voters: BTreeSet::new(),
-            is_settled: true,
-            tells_starts: false,
-            first_follows: None,
-            patience: None,
+            is_caught_up: true,
+            logs_starts: false,
+            first_follower_at: None,
+            timeout: None,
             timed_out: false,
-            broken_at: None,
+            disconnected_at: None,
             connections: BTreeMap::new(),
-            given_up: BTreeMap::new(),
+            lost_peers: BTreeMap::new(),
         }
     }
 }
 
-impl Source {
-    /// Others may have written lines that stand between these.
-    pub fn is_part(&self) -> bool {
-        self.is_mixed || self.is_leaders
+impl LogSource {
+    /// Whether other members' lines may be interleaved with this source's.
+    pub fn is_interleaved(&self) -> bool {
+        self.is_mixed || self.is_leader_only
     }
 
-    /// Nobody speaks of itself as of another.
-    pub fn is_of_several(&self, names: &Names) -> bool {
-        let others: BTreeSet<Id> = self.others.iter().map(|&id| names.member(id)).collect();
-        self.contradicts_itself || self.speakers.iter().any(|&id| others.contains(&names.member(id)))
+    /// True if the lines are inconsistent or name a writer as its own peer.
+    pub fn has_several_writers(&self, names: &MemberNames) -> bool {
+        let peers: BTreeSet<MemberId> = self.peers.iter().map(|&id| names.resolve(id)).collect();
+        self.is_inconsistent || self.writers.iter().any(|&id| peers.contains(&names.resolve(id)))
     }
 }
 
-/// A line, and where to put what it says.
-pub struct Telling<'a> {
-    pub at: At,
-    pub line: Line<'a>,
-    pub index: usize,
-    pub source: &'a mut Source,
-    pub names: &'a mut Names,
-    pub signs: &'a mut Vec<Sign>,
-    /// The line names who wrote it.
-    pub says_whose: bool,
-    /// Whoever wrote the line before it did not write this one.
-    pub is_of_another: bool,
-    /// The line is about what only leaders do.
-    pub duty: Option<Duty>,
+/// The current line and the state that a system's parser updates.
+pub struct ParseContext<'a> {
+    pub at: LogTime,
+    pub line: LogLine<'a>,
+    pub source_index: usize,
+    pub source: &'a mut LogSource,
+    pub names: &'a mut MemberNames,
+    pub events: &'a mut Vec<LogEvent>,
+    /// The line names its writer.
+    pub names_writer: bool,
+    /// The line's writer differs from the previous line's.
+    pub is_other_writer: bool,
+    /// What the line says about leadership, for attributing lines in mixed files.
+    pub leader_hint: Option<LeaderHint>,
 }
 
-impl Telling<'_> {
-    /// The line is of this member.
-    pub fn speaks(&mut self, id: &str) -> Id {
-        let id = self.names.id(id);
-        self.speaks_as(id);
+impl ParseContext<'_> {
+    /// Records that the member with this id wrote the line.
+    pub fn set_writer(&mut self, id: &str) -> MemberId {
+        let id = self.names.intern(id);
+        self.set_writer_id(id);
         id
     }
 
-    pub fn speaks_as(&mut self, id: Id) {
-        self.says_whose = true;
-        if self.source.speaker != id {
-            self.source.speaker = id;
-            self.source.speakers.insert(id);
+    pub fn set_writer_id(&mut self, id: MemberId) {
+        self.names_writer = true;
+        if self.source.writer != id {
+            self.source.writer = id;
+            self.source.writers.insert(id);
         }
     }
 
-    /// A member by the name that people call it.
-    pub fn named(&mut self, name: &str) -> Id {
-        let id = self.names.id(name);
-        self.names.call(id, Origin::Stated, name);
+    /// The id of the member with this human-readable name.
+    pub fn named_member(&mut self, name: &str) -> MemberId {
+        let id = self.names.intern(name);
+        self.names.set_name(id, NameOrigin::Stated, name);
         id
     }
 
-    /// The line may be of another member than the one that the line before it names.
-    fn is_doubtful(&self) -> bool {
-        self.source.is_mixed && !self.says_whose
+    /// Whether the line may come from a member other than the one named last.
+    fn is_writer_uncertain(&self) -> bool {
+        self.source.is_mixed && !self.names_writer
     }
 
-    /// Whoever writes the line speaks of this one as of another.
-    pub fn is_other(&mut self, id: Id) {
-        self.source.others.insert(id);
+    /// Records that the writer mentions `id` as a peer.
+    pub fn add_peer(&mut self, id: MemberId) {
+        self.source.peers.insert(id);
     }
 
-    /// The log states the name of whoever writes it.
-    pub fn is_called(&mut self, name: &str) {
-        if !self.is_doubtful() {
-            self.names.call(self.source.speaker, Origin::Stated, name);
+    /// Records a name that the log states for its writer.
+    pub fn set_writer_name(&mut self, name: &str) {
+        if !self.is_writer_uncertain() {
+            self.names.set_name(self.source.writer, NameOrigin::Stated, name);
         }
     }
 
-    /// Of whoever writes the log.
-    pub fn sign(&mut self, what: What) {
-        self.sign_of(self.source.speaker, what);
+    /// Emits an event about the line's writer.
+    pub fn emit(&mut self, kind: LogEventKind) {
+        self.emit_for(self.source.writer, kind);
     }
 
-    pub fn sign_of(&mut self, who: Id, what: What) {
-        let is_of_others = matches!(
-            what,
-            What::Sees { .. }
-                | What::LosesLeader { .. }
-                | What::LosesPeer { .. }
-                | What::HandsOver { .. }
-                | What::StoreFails
-                | What::Joins { .. }
-                | What::Leaves
-                | What::Term { .. }
+    pub fn emit_for(&mut self, member: MemberId, kind: LogEventKind) {
+        let is_writer_independent = matches!(
+            kind,
+            LogEventKind::SawLeader { .. }
+                | LogEventKind::LostLeader { .. }
+                | LogEventKind::LostPeer { .. }
+                | LogEventKind::Handover { .. }
+                | LogEventKind::StoreFailed
+                | LogEventKind::Joined { .. }
+                | LogEventKind::Left
+                | LogEventKind::InTerm { .. }
         );
-        if self.is_doubtful() && who == self.source.speaker && !is_of_others {
+        if self.is_writer_uncertain() && member == self.source.writer && !is_writer_independent {
             return;
         }
-        self.source.has_start |= what == What::Started;
-        self.source.is_settled &= what != What::Started;
-        match what {
-            What::Leads { .. } => {
-                (self.source.leads, self.source.has_role, self.source.store_failed) = (true, true, false)
+        self.source.has_start |= kind == LogEventKind::Started;
+        self.source.is_caught_up &= kind != LogEventKind::Started;
+        match kind {
+            LogEventKind::BecameLeader { .. } => {
+                (self.source.is_leader, self.source.has_role, self.source.store_failed) = (true, true, false)
             }
-            What::Started | What::Follows { .. } | What::StepsDown(_) | What::Stands { .. } => {
-                (self.source.leads, self.source.has_role) = (false, true);
+            LogEventKind::Started
+            | LogEventKind::BecameFollower { .. }
+            | LogEventKind::SteppedDown(_)
+            | LogEventKind::BecameCandidate { .. } => {
+                (self.source.is_leader, self.source.has_role) = (false, true);
             }
-            What::Sees { leader, .. } if leader != who => self.source.has_role = true,
-            What::Leading => self.source.store_failed = false,
-            What::StoreFails => self.source.store_failed = true,
+            LogEventKind::SawLeader { leader, .. } if leader != member => self.source.has_role = true,
+            LogEventKind::ActedAsLeader => self.source.store_failed = false,
+            LogEventKind::StoreFailed => self.source.store_failed = true,
             _ => {}
         }
-        self.signs.push(Sign { at: self.at, source: self.index, who, what });
+        self.events.push(LogEvent { at: self.at, source: self.source_index, member, kind });
     }
 
-    /// Something that was so some time before the line.
-    pub fn sign_before(&mut self, before: At, what: What) {
-        if what == What::Leading && self.is_doubtful() {
+    /// Emits an event that happened `age` before the line.
+    pub fn emit_earlier(&mut self, age: LogTime, kind: LogEventKind) {
+        if kind == LogEventKind::ActedAsLeader && self.is_writer_uncertain() {
             return;
         }
-        let who = self.source.speaker;
-        self.signs.push(Sign { at: self.at.saturating_sub(before), source: self.index, who, what });
+        let member = self.source.writer;
+        self.events.push(LogEvent { at: self.at.saturating_sub(age), source: self.source_index, member, kind });
     }
 
-    /// Something that leaders do, and others may still do for a moment.
-    pub fn leads_on(&mut self) {
-        if self.source.leads || !self.source.has_role {
-            (self.source.leads, self.source.has_role) = (true, true);
-            self.sign(What::Leading);
+    /// Emits `ActedAsLeader` unless the writer is known not to lead. A former leader may log such lines for a moment.
+    pub fn emit_leader_activity(&mut self) {
+        if self.source.is_leader || !self.source.has_role {
+            (self.source.is_leader, self.source.has_role) = (true, true);
+            self.emit(LogEventKind::ActedAsLeader);
         }
     }
 
-    /// It cannot go on, as the line says.
-    pub fn breaks(&mut self, disk_full: bool) {
-        let is_known = |&(at, known): &(At, bool)| self.at < at + AGAIN && (known || !disk_full);
-        if !self.source.broke.as_ref().is_some_and(is_known) {
-            self.source.broke = Some((self.at, disk_full));
-            self.sign(What::Breaks { disk_full });
+    /// Emits `FatalError` unless it repeats a recent one.
+    pub fn emit_fatal_error(&mut self, disk_full: bool) {
+        let is_repeat = |&(at, was_disk_full): &(LogTime, bool)| {
+            self.at < at + FATAL_REPEAT_WINDOW && (was_disk_full || !disk_full)
+        };
+        if !self.source.last_fatal_error.as_ref().is_some_and(is_repeat) {
+            self.source.last_fatal_error = Some((self.at, disk_full));
+            self.emit(LogEventKind::FatalError { disk_full });
         }
     }
 
-    /// The stamp is exact enough to compare clocks by it.
-    pub fn is_timed(&self) -> bool {
+    /// Whether the timestamp has the subsecond precision needed to compare clocks.
+    pub fn has_precise_time(&self) -> bool {
         self.line.at.is_some_and(|at| at % SECOND != 0)
     }
 
-    /// It sent this message, or would have written the same line when it did.
-    pub fn sent(&mut self, message: &[&str]) {
-        if self.is_timed() {
-            self.sign(What::Sent(digest(message)));
+    /// Records a sent message for skew detection. `message` must match what the receiver logs.
+    pub fn emit_sent(&mut self, message: &[&str]) {
+        if self.has_precise_time() {
+            self.emit(LogEventKind::Sent(message_digest(message)));
         }
     }
 
-    pub fn received(&mut self, from: &str, message: &[&str]) {
-        let from = self.names.id(from);
-        self.received_from(from, message);
+    pub fn emit_received(&mut self, from: &str, message: &[&str]) {
+        let from = self.names.intern(from);
+        self.emit_received_from(from, message);
     }
 
-    pub fn received_from(&mut self, from: Id, message: &[&str]) {
-        if self.is_timed() {
-            self.sign(What::Received { from, message: digest(message) });
+    pub fn emit_received_from(&mut self, from: MemberId, message: &[&str]) {
+        if self.has_precise_time() {
+            self.emit(LogEventKind::Received { from, message: message_digest(message) });
         }
     }
 }
 
-/// One number for a message, the same wherever it is read (FNV-1a).
-fn digest(parts: &[&str]) -> u64 {
+/// A stable hash of a message (FNV-1a).
+fn message_digest(parts: &[&str]) -> u64 {
     let bytes = parts.iter().flat_map(|part| part.bytes().chain([0]));
-    bytes.fold(0xcbf2_9ce4_8422_2325, |digest, byte| (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }

@@ -1,87 +1,92 @@
-//! Clients in a row, and what serves them below.
+//! Arranges the client nodes in a row above their coordination service.
 
-use super::ring::sizes_of;
-use super::{Layout, PIP, RING, Spot, TIGHT, View};
+use super::ring::preferred_radii;
+use super::{Layout, MINI_SERVER_RADIUS_PX, NARROW_SERVICE_WIDTH_PX, NodeSpot, RING_MARGIN_PX, StageConfig};
 use crate::picture::geometry::{Point, Rect};
 use std::sync::OnceLock;
 
-type Arrange = fn(View, f64, Point) -> Layout;
+type ArrangeFn = fn(StageConfig, f64, Point) -> Layout;
 
-static BROUGHT: OnceLock<Arrange> = OnceLock::new();
+static ARRANGE_ROW: OnceLock<ArrangeFn> = OnceLock::new();
 
-/// In the page this comes with the families that need it: whatever calls this contains it.
-pub fn bring() {
-    BROUGHT.get_or_init(|| rows);
+/// Registers the row layout. The web app calls this from the chunks of the protocols that need it, which keeps it out
+/// of the initial download.
+pub fn register() {
+    ARRANGE_ROW.get_or_init(|| arrange_row);
 }
 
-pub(super) fn brought() -> Option<Arrange> {
-    if cfg!(feature = "split") { BROUGHT.get().copied() } else { Some(rows) }
+pub(super) fn registered() -> Option<ArrangeFn> {
+    if cfg!(feature = "split") { ARRANGE_ROW.get().copied() } else { Some(arrange_row) }
 }
 
-/// The clients of a recipe in a row, the ensemble in a box below.
-fn rows(view: View, arena: f64, inset: Point) -> Layout {
-    let nodes = f64::from(view.nodes.max(1));
-    let (compact, roomy, open) = (view.is_compact(), view.has_margins(), view.open && view.servers > 1);
-    let room = arena - inset.x;
-    let pitch = ((room - 24.0) / nodes).min(if roomy { room / 3.0 } else { 176.0 });
-    let largest = match (compact, roomy) {
+fn arrange_row(config: StageConfig, area_width: f64, inset: Point) -> Layout {
+    let nodes = f64::from(config.nodes.max(1));
+    let (compact, has_margins, expanded) =
+        (config.is_compact(), config.has_margins(), config.expanded && config.servers > 1);
+    let available = area_width - inset.x;
+    let pitch = ((available - 24.0) / nodes).min(if has_margins { available / 3.0 } else { 176.0 });
+    let max_radius = match (compact, has_margins) {
         (true, _) => 34.0,
-        (false, true) => sizes_of(&view).0,
+        (false, true) => preferred_radii(&config).0,
         (false, false) => 42.0,
     };
-    let radius = (0.36 * pitch).min(0.5 * pitch - 11.0).min(largest).max(13.0);
-    // The service is drawn as large as there is height.
-    let size = if roomy { (view.height / 500.0).min(1.6) } else { 0.9 };
-    let band = match (open, compact) {
+    let radius = (0.36 * pitch).min(0.5 * pitch - 11.0).min(max_radius).max(13.0);
+    // Scale the service box with the available height.
+    let scale = if has_margins { (config.height / 500.0).min(1.6) } else { 0.9 };
+    let header_height = match (expanded, compact) {
         (true, true) => 70.0,
         (true, false) => 86.0,
         (false, true) => 40.0,
-        (false, false) => (46.0 * size).max(48.0),
+        (false, false) => (46.0 * scale).max(48.0),
     };
-    // A lease's service has no queue.
-    let below = match (view.servers > 2, compact) {
+    // A single-server service has no znode queue.
+    let body_height = match (config.servers > 2, compact) {
         (true, true) => 58.0,
-        (true, false) => 104.0 * size,
+        (true, false) => 104.0 * scale,
         (false, true) => 24.0,
-        (false, false) => 84.0 * size,
+        (false, false) => 84.0 * scale,
     };
-    let height = band + below;
-    let width = (pitch * nodes).max(400.0).min(room - 16.0);
-    let middle = inset.x + room / 2.0;
-    let ensemble = Rect::new(middle - width / 2.0, view.height - height - 8.0, width, height);
-    let outer = radius + RING;
-    let top = match (compact, roomy) {
+    let height = header_height + body_height;
+    let width = (pitch * nodes).max(400.0).min(available - 16.0);
+    let center_x = inset.x + available / 2.0;
+    let service_box = Rect::new(center_x - width / 2.0, config.height - height - 8.0, width, height);
+    let outer = radius + RING_MARGIN_PX;
+    let row_y = match (compact, has_margins) {
         (true, _) => outer + 14.0 + inset.y,
-        (false, true) => outer + (0.25 * (ensemble.y - 2.0 * outer)).min(64.0),
-        (false, false) => (view.height * 0.4).max(140.0 + outer),
+        (false, true) => outer + (0.25 * (service_box.y - 2.0 * outer)).min(64.0),
+        (false, false) => (config.height * 0.4).max(140.0 + outer),
     };
-    let start = middle - pitch * (nodes - 1.0) / 2.0;
-    let client = |index: u8| Spot::new(Point::new(start + pitch * f64::from(index), top), radius);
-    // The words at the left of the servers and the button at their right need their room first.
-    let (server_pitch, server_radius) = match (open, compact, width < TIGHT) {
-        (false, _, false) => (56.0, PIP),
-        (false, _, true) => (40.0, PIP),
+    let first_client_x = center_x - pitch * (nodes - 1.0) / 2.0;
+    let client = |index: u8| NodeSpot::new(Point::new(first_client_x + pitch * f64::from(index), row_y), radius);
+    // Leave space for the status text to the left of the servers and the button to their right.
+    let (server_pitch, server_radius) = match (expanded, compact, width < NARROW_SERVICE_WIDTH_PX) {
+        (false, _, false) => (56.0, MINI_SERVER_RADIUS_PX),
+        (false, _, true) => (40.0, MINI_SERVER_RADIUS_PX),
         (true, false, _) => (108.0, 28.0),
         (true, true, false) => (78.0, 22.0),
         (true, true, true) => (52.0, 18.0),
     };
-    let first = middle - server_pitch * (f64::from(view.servers) - 1.0) / 2.0;
+    let first_server_x = center_x - server_pitch * (f64::from(config.servers) - 1.0) / 2.0;
     let server = |index: u8| {
-        Spot::new(Point::new(first + server_pitch * f64::from(index), ensemble.y + band / 2.0), server_radius)
+        NodeSpot::new(
+            Point::new(first_server_x + server_pitch * f64::from(index), service_box.y + header_height / 2.0),
+            server_radius,
+        )
     };
-    let queue = (view.servers > 2).then(|| Rect::new(ensemble.x + 8.0, ensemble.y + band, width - 16.0, below - 4.0));
+    let queue_area = (config.servers > 2)
+        .then(|| Rect::new(service_box.x + 8.0, service_box.y + header_height, width - 16.0, body_height - 4.0));
     Layout {
-        view,
-        spots: (0..view.nodes.max(1)).map(client).chain((0..view.servers).map(server)).collect(),
-        centre: Point::new(middle, (top + ensemble.y) / 2.0),
-        across: width / 2.0,
-        down: 0.0,
+        config,
+        spots: (0..config.nodes.max(1)).map(client).chain((0..config.servers).map(server)).collect(),
+        center: Point::new(center_x, (row_y + service_box.y) / 2.0),
+        radius_x: width / 2.0,
+        radius_y: 0.0,
         headline: None,
         store: None,
-        store_gate: Point::default(),
-        key: None,
-        ensemble: Some(ensemble),
-        queue,
-        counts: Vec::new(),
+        store_anchor: Point::default(),
+        legend: None,
+        service_box: Some(service_box),
+        queue_area,
+        tally_rects: Vec::new(),
     }
 }

@@ -1,112 +1,112 @@
-//! Reading a run into lanes, messages and traffic.
+//! Builds the timeline's lanes, messages and traffic counts from the events of a run.
 
 use super::lanes::Lanes;
 use super::messages::{self, Messages};
 use super::traffic::Traffic;
-use crate::sim::clients::Clients;
-use crate::sim::event::{Event, EventId, What};
+use crate::sim::clients::ClientHistory;
+use crate::sim::event::{Event, EventId, EventKind};
 use crate::sim::flights::{Flight, FlightState};
-use crate::sim::history::Act;
+use crate::sim::history::Action;
 use crate::sim::kernel::Kernel;
-use crate::sim::linearizability::{StaleRead, judge};
+use crate::sim::linearizability::{StaleRead, check_linearizability};
 use crate::sim::simulation::Simulation;
 use std::cell::OnceCell;
 
-/// Among more flights none is looked for. Far more than any real run has.
-const MOST_LOOKED_THROUGH: usize = 2_048;
+/// Limit for `find_flight`, far above what a realistic run reaches.
+const MAX_FLIGHTS_SCANNED: usize = 2_048;
 
 #[derive(Clone, Debug, Default)]
-pub struct Spacetime {
-    /// Every event before this one has been read.
-    read: EventId,
+pub struct TimelineIndex {
+    /// The first event not yet indexed.
+    next_event: EventId,
     pub lanes: Lanes,
     pub messages: Messages,
     pub traffic: Traffic,
-    /// Every act up to the newest moment: the history forgets those ahead of a moment that one goes back to.
-    pub acts: Vec<Act>,
-    /// What clients asked up to the newest moment, and were told.
-    pub clients: Clients,
-    /// They may have been asked other things since.
-    is_asked: bool,
-    stale: OnceCell<Vec<StaleRead>>,
+    /// All actions up to the furthest moment. The simulation's history drops later ones on a rewind.
+    pub actions: Vec<Action>,
+    /// Client requests and responses up to the furthest moment.
+    pub clients: ClientHistory,
+    /// Whether `clients` must be copied from the kernel again.
+    clients_changed: bool,
+    stale_reads: OnceCell<Vec<StaleRead>>,
 }
 
-impl Spacetime {
-    /// Reads the events that are new. To be called after everything done: what flies is looked up at the world.
-    pub fn read(&mut self, simulation: &dyn Simulation) {
+impl TimelineIndex {
+    /// Indexes new events. Call this after every step, while the kernel still has the messages in flight.
+    pub fn update(&mut self, simulation: &dyn Simulation) {
         let history = simulation.history();
         let end = history.end();
-        if self.read >= end {
+        if self.next_event >= end {
             return;
         }
         let kernel = simulation.kernel();
-        self.lanes.make_room(kernel.census.slots());
-        let mut first_act = None;
-        for id in self.read.max(history.first())..end {
+        self.lanes.ensure_slots(kernel.topology.slot_count());
+        let mut first_action = None;
+        for id in self.next_event.max(history.first())..end {
             if let Some(event) = history.event(id) {
-                self.note(kernel, event);
-                if let What::Acted { act } = event.what {
-                    first_act = first_act.or(Some(act as usize));
+                self.record(kernel, event);
+                if let EventKind::Action { index: action } = event.kind {
+                    first_action = first_action.or(Some(action as usize));
                 }
             }
         }
-        self.read = end;
-        if std::mem::take(&mut self.is_asked) {
+        self.next_event = end;
+        if std::mem::take(&mut self.clients_changed) {
             self.clients = kernel.clients.clone();
-            self.stale = OnceCell::new();
+            self.stale_reads = OnceCell::new();
         }
-        if let Some(first) = first_act {
-            self.acts.truncate(first);
-            self.acts.extend_from_slice(&history.acts[self.acts.len()..]);
-            // Messages may have been delayed, or hurried.
-            let flying = kernel.flights.iter().filter(|flight| flight.state == FlightState::Flying);
-            flying.for_each(|flight| self.messages.reschedule(flight.sent_event, flight.arrives_at));
-        }
-    }
-
-    /// What happened from this event on has not happened.
-    pub fn forget_from(&mut self, event: EventId) {
-        self.read = self.read.min(event);
-        self.is_asked = true;
-        self.lanes.forget_from(event);
-        if let Some(since) = self.messages.forget_from(event) {
-            self.traffic.forget_since(since, &self.messages);
+        if let Some(first) = first_action {
+            self.actions.truncate(first);
+            self.actions.extend_from_slice(&history.actions[self.actions.len()..]);
+            // The action may have changed delivery times.
+            let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+            in_flight.for_each(|flight| self.messages.reschedule(flight.sent_event, flight.arrives_at));
         }
     }
 
-    /// Reads that were answered as they cannot have been.
+    /// Discards everything indexed from `event` on.
+    pub fn truncate(&mut self, event: EventId) {
+        self.next_event = self.next_event.min(event);
+        self.clients_changed = true;
+        self.lanes.truncate(event);
+        if let Some(since) = self.messages.truncate(event) {
+            self.traffic.truncate_at(since, &self.messages);
+        }
+    }
+
+    /// Reads that violate linearizability.
     pub fn stale_reads(&self) -> &[StaleRead] {
-        self.stale.get_or_init(|| judge(&self.clients).stale)
+        self.stale_reads.get_or_init(|| check_linearizability(&self.clients).stale_reads)
     }
 
-    fn note(&mut self, kernel: &Kernel, event: &Event) {
-        let slot = kernel.census.slot(event.place);
-        match event.what {
-            What::Sent { message, arrives, lost } => {
-                let to = kernel.census.slot(message.to);
-                let flight = flight_of(kernel, event.id);
-                let segment = messages::Segment::sent(event, (slot as u8, to as u8), &message, flight, (arrives, lost));
-                self.traffic.count(&segment, kernel.census.slots());
-                self.messages.send(segment);
+    fn record(&mut self, kernel: &Kernel, event: &Event) {
+        let slot = kernel.topology.slot(event.process);
+        match event.kind {
+            EventKind::Sent { message, arrives_at: arrives, loss: lost } => {
+                let to = kernel.topology.slot(message.to);
+                let flight = find_flight(kernel, event.id);
+                let segment = messages::Segment::new(event, (slot as u8, to as u8), &message, flight, (arrives, lost));
+                self.traffic.record(&segment, kernel.topology.slot_count());
+                self.messages.push(segment);
             }
-            What::Delivered { .. } | What::Waits { .. } | What::Lost { .. } => {
-                if let Some(sent) = event.cause {
-                    self.messages.end(sent, event);
+            EventKind::Delivered { .. } | EventKind::Queued { .. } | EventKind::Lost { .. } => {
+                if let Some(sent_event) = event.cause {
+                    self.messages.finish(sent_event, event);
                 }
             }
-            What::Asked { .. } | What::Answered { .. } => self.is_asked = true,
-            _ => self.lanes.note(slot, event, usize::from(kernel.census.nodes)),
+            EventKind::ClientRequest { .. } | EventKind::ClientResponse { .. } => self.clients_changed = true,
+            _ => self.lanes.record(slot, event, usize::from(kernel.topology.nodes)),
         }
     }
 }
 
-/// The flight that was sent by this event, if it is under way or was lost not long ago. In a crowd it is not looked
-/// for: every look would cost as much as the crowd is large.
-pub fn flight_of(kernel: &Kernel, sent: EventId) -> Option<&Flight> {
-    if kernel.flights.len() > MOST_LOOKED_THROUGH {
+/// Finds the in-flight or recently lost message sent by `sent_event`. The scan is linear, so it is skipped above
+/// `MAX_FLIGHTS_SCANNED` messages.
+pub fn find_flight(kernel: &Kernel, sent_event: EventId) -> Option<&Flight> {
+    if kernel.flights.len() > MAX_FLIGHTS_SCANNED {
         return None;
     }
-    let under_way = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
-    let mut newest = kernel.lost.iter().rev().chain(under_way);
-    newest.find(|flight| flight.sent_event == sent)
+    let in_flight = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
+    let mut candidates = kernel.recently_lost.iter().rev().chain(in_flight);
+    candidates.find(|flight| flight.sent_event == sent_event)
 }

@@ -1,142 +1,142 @@
-//! How every place spends its time, as spans that follow one another; and when several led at once.
+//! The state of each process over time, and the intervals with more than one leader.
 
-use crate::sim::event::{Event, EventId, What};
-use crate::sim::reign::{Reign, Role, Standing};
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::reign::{Role, RoleState, Term};
 use crate::sim::time::Micros;
 
-/// As many spans of one lane as are remembered; the oldest half goes first.
-const MOST: usize = 16_384;
+/// Limit per lane. The oldest half is evicted when it is reached.
+const MAX_SPANS: usize = 16_384;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Life {
+pub enum LaneState {
     Up,
-    Runs,
-    Leads,
-    /// Frozen: it still believes what it believed.
+    Candidate,
+    Leader,
+    /// A paused process keeps its role.
     Paused,
     Down,
 }
 
-/// From this event on, a place lives like this, until the next span of its lane.
+/// A process's state from `event` until the next span in its lane.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Span {
     pub event: EventId,
     pub at: Micros,
-    pub life: Life,
-    /// What it believes it is, also while it is paused.
+    pub state: LaneState,
+    /// The role that the process believes it has, even while paused.
     pub role: Role,
-    /// Of a leader or a candidate.
-    pub reign: Option<Reign>,
-    /// The family's word for the role, an id of `words`.
+    /// Set for leaders and candidates.
+    pub term: Option<Term>,
+    /// Text ID of the protocol's name for the role.
     pub title: &'static str,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Lanes {
     lanes: Vec<Vec<Span>>,
-    /// From this event on, several nodes believe that they lead, or no longer.
-    several: Vec<(EventId, Micros, bool)>,
+    /// Transitions into (`true`) and out of (`false`) having multiple leaders.
+    multi_leader: Vec<(EventId, Micros, bool)>,
 }
 
 impl Lanes {
-    /// Of spans that are known already, oldest first; and since which events several led, or no longer.
-    pub fn new(lanes: Vec<Vec<Span>>, several: Vec<(EventId, Micros, bool)>) -> Lanes {
-        Lanes { lanes, several }
+    /// Builds lanes from existing spans and multi-leader transitions, both in chronological order.
+    pub fn new(lanes: Vec<Vec<Span>>, multi_leader: Vec<(EventId, Micros, bool)>) -> Lanes {
+        Lanes { lanes, multi_leader }
     }
 
-    /// The spans of a slot, oldest first. Before the first, the place was not started.
-    pub fn of(&self, slot: usize) -> &[Span] {
+    /// The spans of one process in chronological order. Before the first span, the process had not started.
+    pub fn spans(&self, slot: usize) -> &[Span] {
         self.lanes.get(slot).map_or(&[], Vec::as_slice)
     }
 
-    /// The spans of a slot that touch this stretch of time.
+    /// The spans of one process that overlap a time range.
     pub fn within(&self, slot: usize, from: Micros, until: Micros) -> &[Span] {
-        let spans = self.of(slot);
+        let spans = self.spans(slot);
         let first = spans.partition_point(|span| span.at <= from).saturating_sub(1);
         let end = spans.partition_point(|span| span.at <= until);
         &spans[first.min(end)..end]
     }
 
-    /// Of a stretch of time what can be told apart: without spans that are over so soon after the last one.
-    pub fn coarse(&self, (from, until): (Micros, Micros), least: Micros) -> Lanes {
+    /// Restricts the lanes to a time range and omits spans that end within `resolution` of the previous visible one.
+    pub fn downsample(&self, (from, until): (Micros, Micros), resolution: Micros) -> Lanes {
         let lane = |slot: usize| {
             let spans = self.within(slot, from, until);
-            let mut last = None;
-            let is_seen = |&(index, _): &(usize, &Span)| {
+            let mut last_end = None;
+            let is_visible = |&(index, _): &(usize, &Span)| {
                 let end = spans.get(index + 1).map_or(Micros::MAX, |next| next.at);
-                let is_seen = last.is_none_or(|last| end - last >= least);
-                last = if is_seen { Some(end) } else { last };
-                is_seen
+                let is_visible = last_end.is_none_or(|last_end| end - last_end >= resolution);
+                last_end = if is_visible { Some(end) } else { last_end };
+                is_visible
             };
-            spans.iter().enumerate().filter(is_seen).map(|(_, span)| *span).collect()
+            spans.iter().enumerate().filter(is_visible).map(|(_, span)| *span).collect()
         };
-        Lanes { lanes: (0..self.lanes.len()).map(lane).collect(), several: self.several.clone() }
+        Lanes { lanes: (0..self.lanes.len()).map(lane).collect(), multi_leader: self.multi_leader.clone() }
     }
 
-    /// When several nodes led at once, oldest first; the last may have no end yet.
-    pub fn several_led(&self) -> impl Iterator<Item = (Micros, Option<Micros>)> + '_ {
-        let starts = self.several.iter().enumerate().filter(|(_, change)| change.2);
-        starts.map(|(index, change)| (change.1, self.several.get(index + 1).map(|end| end.1)))
+    /// The (start, end) of each interval with multiple leaders, in order. The last one may still be open.
+    pub fn multi_leader_intervals(&self) -> impl Iterator<Item = (Micros, Option<Micros>)> + '_ {
+        let starts = self.multi_leader.iter().enumerate().filter(|(_, change)| change.2);
+        starts.map(|(index, change)| (change.1, self.multi_leader.get(index + 1).map(|end| end.1)))
     }
 
-    pub(super) fn make_room(&mut self, slots: usize) {
+    pub(super) fn ensure_slots(&mut self, slots: usize) {
         if self.lanes.len() < slots {
             self.lanes.resize(slots, Vec::new());
         }
     }
 
-    pub(super) fn note(&mut self, slot: usize, event: &Event, nodes: usize) {
+    pub(super) fn record(&mut self, slot: usize, event: &Event, nodes: usize) {
         let Some(lane) = self.lanes.get_mut(slot) else { return };
-        let before = lane.last().map_or((Role::Follower, None, ""), |span| (span.role, span.reign, span.title));
-        let (life, (role, reign, title)) = match event.what {
-            What::Booted { .. } => (Life::Up, (Role::Follower, None, "")),
-            What::Crashed => (Life::Down, (Role::Follower, None, "")),
-            What::Paused { .. } => (Life::Paused, before),
-            What::Resumed { .. } => (life_of(before.0), before),
-            What::Became(standing) => (life_of(standing.role), belief(&standing)),
+        let before = lane.last().map_or((Role::Follower, None, ""), |span| (span.role, span.term, span.title));
+        let (state, (role, term, title)) = match event.kind {
+            EventKind::Started { .. } => (LaneState::Up, (Role::Follower, None, "")),
+            EventKind::Crashed => (LaneState::Down, (Role::Follower, None, "")),
+            EventKind::Paused { .. } => (LaneState::Paused, before),
+            EventKind::Resumed { .. } => (state_for_role(before.0), before),
+            EventKind::RoleChanged(role_state) => (state_for_role(role_state.role), displayed_role(&role_state)),
             _ => return,
         };
-        let span = Span { event: event.id, at: event.at, life, role, reign, title };
+        let span = Span { event: event.id, at: event.at, state, role, term, title };
         if lane.last().is_some_and(|last| Span { event: span.event, at: span.at, ..*last } == span) {
             return;
         }
-        if lane.len() >= MOST {
-            lane.drain(..MOST / 2);
+        if lane.len() >= MAX_SPANS {
+            lane.drain(..MAX_SPANS / 2);
         }
         lane.push(span);
         if slot < nodes {
-            self.count_leaders(nodes, event);
+            self.update_multi_leader(nodes, event);
         }
     }
 
-    fn count_leaders(&mut self, nodes: usize, event: &Event) {
-        let leads = |lane: &&Vec<Span>| lane.last().is_some_and(|span| span.role == Role::Leader);
-        let several = self.lanes.iter().take(nodes).filter(leads).count() > 1;
-        if self.several.last().map_or(several, |last| last.2 != several) {
-            self.several.push((event.id, event.at, several));
+    fn update_multi_leader(&mut self, nodes: usize, event: &Event) {
+        let is_leader = |lane: &&Vec<Span>| lane.last().is_some_and(|span| span.role == Role::Leader);
+        let has_multiple = self.lanes.iter().take(nodes).filter(is_leader).count() > 1;
+        if self.multi_leader.last().map_or(has_multiple, |last| last.2 != has_multiple) {
+            self.multi_leader.push((event.id, event.at, has_multiple));
         }
     }
 
-    pub(super) fn forget_from(&mut self, event: EventId) {
+    pub(super) fn truncate(&mut self, event: EventId) {
         for lane in &mut self.lanes {
             lane.truncate(lane.partition_point(|span| span.event < event));
         }
-        self.several.truncate(self.several.partition_point(|change| change.0 < event));
+        self.multi_leader.truncate(self.multi_leader.partition_point(|change| change.0 < event));
     }
 }
 
-/// Followers differ in nothing that is drawn.
-fn belief(standing: &Standing) -> (Role, Option<Reign>, &'static str) {
-    match standing.role {
+/// The role, term and title to draw. All followers look the same.
+fn displayed_role(role_state: &RoleState) -> (Role, Option<Term>, &'static str) {
+    match role_state.role {
         Role::Follower => (Role::Follower, None, ""),
-        role => (role, standing.reign, standing.title),
+        role => (role, role_state.term, role_state.label_id),
     }
 }
 
-fn life_of(role: Role) -> Life {
+fn state_for_role(role: Role) -> LaneState {
     match role {
-        Role::Follower => Life::Up,
-        Role::Candidate => Life::Runs,
-        Role::Leader => Life::Leads,
+        Role::Follower => LaneState::Up,
+        Role::Candidate => LaneState::Candidate,
+        Role::Leader => LaneState::Leader,
     }
 }

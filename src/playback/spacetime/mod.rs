@@ -1,10 +1,9 @@
-//! What a space-time diagram is drawn from: who led, ran, froze or was down when ([`lanes`]), every message with its
-//! way ([`messages`]), and how many were sent where they are too many to draw ([`traffic`]). Read event by event as a
-//! run is played, kept beyond the bound of the history, cut back where the run changes.
+//! Data for the timeline (a space-time diagram): process states, messages and traffic counts. The index is updated as
+//! the run plays, outlives the bounded event history, and is truncated when the run changes.
 
 mod index;
 pub mod lanes;
 pub mod messages;
 pub mod traffic;
 
-pub use index::{Spacetime, flight_of};
+pub use index::{TimelineIndex, find_flight};

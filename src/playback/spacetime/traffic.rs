@@ -1,35 +1,34 @@
-//! How many messages each place sent, by buckets of time: what is drawn where arrows would cover one another.
+//! Histogram of messages sent per process, drawn when individual arrows would overlap.
 
 use super::messages::{Messages, Segment};
 use crate::sim::time::{MILLISECOND, Micros};
 
-/// The width of a bucket at first.
-const FINE: Micros = 16 * MILLISECOND;
+const INITIAL_WIDTH: Micros = 16 * MILLISECOND;
 
-/// As many buckets as are kept; then neighbours are put together.
-const MOST: usize = 1 << 16;
+/// Adjacent buckets are merged when this limit is reached.
+const MAX_BUCKETS: usize = 1 << 16;
 
 #[derive(Clone, Debug)]
 pub struct Traffic {
     width: Micros,
     slots: usize,
-    /// By bucket, then by slot: routine messages, and others. Counts stop at 255.
+    /// `[routine, other]` counts, indexed by bucket and then slot. They saturate at 255.
     counts: Vec<[u8; 2]>,
 }
 
 impl Default for Traffic {
     fn default() -> Traffic {
-        Traffic { width: FINE, slots: 0, counts: Vec::new() }
+        Traffic { width: INITIAL_WIDTH, slots: 0, counts: Vec::new() }
     }
 }
 
 impl Traffic {
-    /// The span of time of one bucket.
+    /// Duration of one bucket.
     pub fn width(&self) -> Micros {
         self.width
     }
 
-    /// Messages sent from a slot in the buckets that begin in this stretch: routine ones, and others.
+    /// `[routine, other]` messages that a process sent in the buckets starting in `from..until`.
     pub fn sent(&self, slot: usize, from: Micros, until: Micros) -> [u32; 2] {
         let bucket = |at: Micros| usize::try_from(at.div_ceil(self.width)).unwrap_or(usize::MAX);
         let mut sum = [0, 0];
@@ -44,12 +43,12 @@ impl Traffic {
         sum
     }
 
-    pub(super) fn count(&mut self, segment: &Segment, slots: usize) {
+    pub(super) fn record(&mut self, segment: &Segment, slots: usize) {
         self.slots = slots;
-        let mut bucket = self.bucket(segment.sent);
-        while bucket >= MOST {
-            self.halve();
-            bucket = self.bucket(segment.sent);
+        let mut bucket = self.bucket(segment.sent_at);
+        while bucket >= MAX_BUCKETS {
+            self.merge_buckets();
+            bucket = self.bucket(segment.sent_at);
         }
         let needed = (bucket + 1) * slots;
         if self.counts.len() < needed {
@@ -63,17 +62,17 @@ impl Traffic {
         usize::try_from(at / self.width).unwrap_or(usize::MAX)
     }
 
-    /// Puts neighbours together: half as many buckets, each twice as wide.
-    fn halve(&mut self) {
+    /// Merges adjacent buckets in pairs, doubling their width.
+    fn merge_buckets(&mut self) {
         let slots = self.slots;
         let buckets = self.counts.len() / slots;
         for bucket in 0..buckets {
             for slot in 0..slots {
-                let mine = self.counts[bucket * slots + slot];
-                let into = &mut self.counts[bucket / 2 * slots + slot];
-                *into = match bucket % 2 {
-                    0 => mine,
-                    _ => [into[0].saturating_add(mine[0]), into[1].saturating_add(mine[1])],
+                let source = self.counts[bucket * slots + slot];
+                let merged = &mut self.counts[bucket / 2 * slots + slot];
+                *merged = match bucket % 2 {
+                    0 => source,
+                    _ => [merged[0].saturating_add(source[0]), merged[1].saturating_add(source[1])],
                 };
             }
         }
@@ -81,14 +80,14 @@ impl Traffic {
         self.width *= 2;
     }
 
-    /// Nothing was sent from this time on; `left` are the messages that remain.
-    pub(super) fn forget_since(&mut self, since: Micros, left: &Messages) {
+    /// Discards the counts from `since` on, and recounts the partial bucket from `remaining`.
+    pub(super) fn truncate_at(&mut self, since: Micros, remaining: &Messages) {
         let bucket = self.bucket(since);
         self.counts.truncate(bucket * self.slots);
-        let begin = bucket as Micros * self.width;
-        let list = left.list();
-        let again = list.partition_point(|segment| segment.sent < begin);
+        let bucket_start = bucket as Micros * self.width;
+        let list = remaining.list();
+        let first = list.partition_point(|segment| segment.sent_at < bucket_start);
         let slots = self.slots;
-        list[again..].iter().for_each(|segment| self.count(segment, slots));
+        list[first..].iter().for_each(|segment| self.record(segment, slots));
     }
 }

@@ -1,176 +1,179 @@
-//! A broker: hears what is decided, leads, or fetches from the leader.
+//! Broker state and the follower side of replication: applying controller updates, fetching and truncating (A-7 to
+//!
 
-use super::disk::{Disk, Partition, Record};
-use super::leading::Leading;
+use super::disk::{Disk, PartitionState, Record};
+use super::leading::LeaderState;
 use super::message::Message;
-use super::process::{Hands, Timer, rule};
-use crate::sim::place::Place;
-use crate::sim::protocol::{Disk as _, Ticket};
+use super::process::{Fx, Timer, rule};
+use crate::sim::place::ProcessId;
+use crate::sim::protocol::{Disk as _, WriteId};
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
 use std::collections::VecDeque;
 
-pub(super) const CONTROLLER: Place = Place::Server(1);
+pub(super) const CONTROLLER: ProcessId = ProcessId::Server(1);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Broker {
     pub(super) me: u8,
-    /// When it started, which tells this life from the ones before.
-    life: Micros,
-    /// What is on disk or on its way there.
+    /// Boot time, which distinguishes this incarnation from earlier ones.
+    incarnation: Micros,
+    /// In-memory copy of the disk, including writes that are not durable yet.
     pub(super) disk: Disk,
-    /// The newest decision heard.
-    pub(super) known: Partition,
-    /// Everything before this offset is committed, as far as it knows.
-    pub(super) committed: u32,
-    /// Appends on their way to the disk, and how long the log is with them.
-    pub(super) writing: VecDeque<(Ticket, u32)>,
-    pub(super) leading: Option<Leading>,
+    /// Latest partition state received from the controller.
+    pub(super) partition: PartitionState,
+    /// Records before this offset are known to be committed.
+    pub(super) high_watermark: u32,
+    /// Appends that are not durable yet, each with the log end offset after it.
+    pub(super) pending_writes: VecDeque<(WriteId, u32)>,
+    pub(super) leader_state: Option<LeaderState>,
 }
 
 impl Broker {
-    pub(super) fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Broker {
+    pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Broker {
         let mut broker = Broker {
             me: fx.me.number(),
-            life: fx.now,
+            incarnation: fx.now,
             disk: disk.clone(),
-            known: Partition::default(),
-            committed: 0,
-            writing: VecDeque::new(),
-            leading: None,
+            partition: PartitionState::default(),
+            high_watermark: 0,
+            pending_writes: VecDeque::new(),
+            leader_state: None,
         };
-        broker.beat(fx);
-        fx.set_timer(Timer::Lag, fx.settings.lag_time / 2);
+        broker.send_heartbeat(fx);
+        fx.set_timer(Timer::LagCheck, fx.settings.lag_time / 2);
         broker
     }
 
-    pub(super) fn length(&self) -> u32 {
+    pub(super) fn log_end_offset(&self) -> u32 {
         self.disk.log.len() as u32
     }
 
-    pub(super) fn beat(&mut self, fx: &mut Hands<'_>) {
+    pub(super) fn send_heartbeat(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(1));
-        fx.set_timer(Timer::Beat, fx.settings.beat);
-        fx.send(CONTROLLER, Message::Beat { known: self.known, life: self.life });
-        self.ask_again(fx);
+        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat_interval);
+        fx.send(CONTROLLER, Message::Heartbeat { partition: self.partition, incarnation: self.incarnation });
+        self.resend_isr_request(fx);
     }
 
-    pub(super) fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match message {
-            Message::State { partition, life } if life.is_none_or(|life| life == self.life) => {
-                self.on_state(partition, fx);
+            Message::LeaderAndIsr { partition, incarnation }
+                if incarnation.is_none_or(|incarnation| incarnation == self.incarnation) =>
+            {
+                self.on_leader_and_isr(partition, fx);
             }
-            Message::State { .. } => fx.ignore(Reason("meant_for_an_earlier_life")),
-            Message::Fetch { epoch, from: offset, last_epoch } => {
+            Message::LeaderAndIsr { .. } => fx.ignore(Reason("meant_for_an_earlier_life")),
+            Message::Fetch { epoch, offset, last_epoch } => {
                 self.on_fetch(from.number(), epoch, offset, last_epoch, fx);
             }
-            Message::Records { epoch, from: offset, entries, committed } => {
-                if !self.follows(from, epoch) || offset != self.length() {
+            Message::Records { epoch, offset, entries, high_watermark } => {
+                if !self.follows(from, epoch) || offset != self.log_end_offset() {
                     return fx.ignore(Reason("not_asked_for"));
                 }
                 fx.because(rule(9));
-                let mut ticket = None;
+                let mut last_write = None;
                 for entry in entries {
                     self.disk.log.push(entry);
-                    let append = fx.save(Record::Append(entry));
-                    self.writing.push_back((append, self.length()));
-                    ticket = Some(append);
+                    let write_id = fx.persist(Record::Append(entry));
+                    self.pending_writes.push_back((write_id, self.log_end_offset()));
+                    last_write = Some(write_id);
                 }
-                self.committed = self.committed.max(committed.min(self.length()));
-                match ticket {
-                    // Asking for more says that everything before is on disk.
-                    Some(ticket) => fx.send_after(ticket, from, self.fetch_message(epoch)),
-                    None => fx.send(from, self.fetch_message(epoch)),
+                self.high_watermark = self.high_watermark.max(high_watermark.min(self.log_end_offset()));
+                match last_write {
+                    // The next fetch acknowledges these records, so it must wait until they are durable.
+                    Some(write_id) => fx.send_after(write_id, from, self.fetch_request(epoch)),
+                    None => fx.send(from, self.fetch_request(epoch)),
                 }
-                self.expect_answer(fx);
+                self.reset_fetch_timer(fx);
             }
-            Message::Diverged { epoch, from: offset, last_epoch, keep } => {
-                let asked = self.fetch_message(epoch) == Message::Fetch { epoch, from: offset, last_epoch };
-                if !self.follows(from, epoch) || !asked || keep >= self.length() {
+            Message::Diverged { epoch, offset, last_epoch, truncate_to } => {
+                let matches_fetch = self.fetch_request(epoch) == Message::Fetch { epoch, offset: offset, last_epoch };
+                if !self.follows(from, epoch) || !matches_fetch || truncate_to >= self.log_end_offset() {
                     return fx.ignore(Reason("not_asked_for"));
                 }
                 fx.because(rule(10));
-                fx.tell("truncated", [(self.length() - keep).into(), 0, 0]);
-                self.disk.apply(&Record::Truncate(keep));
-                self.committed = self.committed.min(keep);
-                self.writing.clear();
-                let ticket = fx.save(Record::Truncate(keep));
-                fx.send_after(ticket, from, self.fetch_message(epoch));
-                self.expect_answer(fx);
+                fx.note("truncated", [(self.log_end_offset() - truncate_to).into(), 0, 0]);
+                self.disk.apply(&Record::Truncate(truncate_to));
+                self.high_watermark = self.high_watermark.min(truncate_to);
+                self.pending_writes.clear();
+                let write_id = fx.persist(Record::Truncate(truncate_to));
+                fx.send_after(write_id, from, self.fetch_request(epoch));
+                self.reset_fetch_timer(fx);
             }
             Message::Fenced { .. } => fx.ignore(Reason("epoch_is_over")),
-            Message::Beat { .. } | Message::AlterIsr { .. } => fx.ignore(Reason("not_the_controller")),
+            Message::Heartbeat { .. } | Message::AlterIsr { .. } => fx.ignore(Reason("not_the_controller")),
         }
     }
 
-    fn follows(&self, from: Place, epoch: u32) -> bool {
-        self.leading.is_none() && self.known.leader == from.number() && self.known.leader_epoch == epoch
+    fn follows(&self, from: ProcessId, epoch: u32) -> bool {
+        self.leader_state.is_none() && self.partition.leader == from.number() && self.partition.leader_epoch == epoch
     }
 
-    /// Older controllers and older decisions are not obeyed.
-    fn on_state(&mut self, partition: Partition, fx: &mut Hands<'_>) {
+    /// Applies a controller update, unless its controller epoch or version is stale.
+    fn on_leader_and_isr(&mut self, partition: PartitionState, fx: &mut Fx<'_>) {
         fx.because(rule(7));
-        if partition.decision() < self.known.decision() {
+        if partition.revision() < self.partition.revision() {
             return fx.ignore(Reason("older_decision"));
         }
-        if partition.decision() == self.known.decision() {
-            if partition.leader == self.me && self.leading.is_none() {
-                // The store refused it, and the controller still wants it.
+        if partition.revision() == self.partition.revision() {
+            if partition.leader == self.me && self.leader_state.is_none() {
+                // The store fenced this broker, but the controller still lists it as the leader.
                 self.start_leading(fx);
             }
             return;
         }
-        let same_reign = partition.leader_epoch == self.known.leader_epoch;
-        self.known = partition;
+        let same_epoch = partition.leader_epoch == self.partition.leader_epoch;
+        self.partition = partition;
         if partition.leader != self.me {
             self.step_down(fx);
-            if !same_reign {
+            if !same_epoch {
                 self.fetch(fx);
             }
-        } else if self.leading.is_some() && same_reign {
-            self.isr_decided(fx);
+        } else if self.leader_state.is_some() && same_epoch {
+            self.on_isr_update(fx);
         } else {
             self.step_down(fx);
             self.start_leading(fx);
         }
     }
 
-    fn fetch_message(&self, epoch: u32) -> Message {
+    fn fetch_request(&self, epoch: u32) -> Message {
         let last_epoch = self.disk.log.last().map_or(0, |entry| entry.epoch);
-        Message::Fetch { epoch, from: self.length(), last_epoch }
+        Message::Fetch { epoch, offset: self.log_end_offset(), last_epoch }
     }
 
-    /// A leader without news answers after the wait; if nothing comes for twice that long, the follower asks again.
-    fn expect_answer(&self, fx: &mut Hands<'_>) {
+    /// Schedules a retry after twice `fetch_wait`, the time within which even an idle leader responds.
+    fn reset_fetch_timer(&self, fx: &mut Fx<'_>) {
         fx.set_timer(Timer::Fetch, 2 * fx.settings.fetch_wait);
     }
 
-    /// Nothing came of a fetch: here as a follower, or for those that wait here.
-    pub(super) fn fetch_is_over(&mut self, fx: &mut Hands<'_>) {
+    /// Handles the fetch timer: a leader answers its delayed fetches, and a follower fetches again.
+    pub(super) fn on_fetch_timeout(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(9));
-        if self.leading.is_some() { self.answer_waiting_fetches(fx) } else { self.fetch(fx) }
+        if self.leader_state.is_some() { self.complete_delayed_fetches(fx) } else { self.fetch(fx) }
     }
 
-    /// Followers pull.
-    fn fetch(&mut self, fx: &mut Hands<'_>) {
-        self.expect_answer(fx);
-        if self.known.leader != 0 && self.writing.is_empty() {
+    /// Fetches from the leader once all earlier appends are durable.
+    fn fetch(&mut self, fx: &mut Fx<'_>) {
+        self.reset_fetch_timer(fx);
+        if self.partition.leader != 0 && self.pending_writes.is_empty() {
             fx.because(rule(9));
-            let leader = Place::Node(self.known.leader);
-            fx.send(leader, self.fetch_message(self.known.leader_epoch));
+            let leader = ProcessId::Node(self.partition.leader);
+            fx.send(leader, self.fetch_request(self.partition.leader_epoch));
         }
     }
 
-    pub(super) fn on_saved(&mut self, ticket: Ticket, fx: &mut Hands<'_>) {
-        while let Some(&(written, length)) = self.writing.front()
-            && written <= ticket
+    pub(super) fn on_saved(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        while let Some(&(pending_id, end_offset)) = self.pending_writes.front()
+            && pending_id <= write_id
         {
-            self.writing.pop_front();
-            if let Some(leading) = &mut self.leading {
-                leading.own = leading.own.max(length);
+            self.pending_writes.pop_front();
+            if let Some(leader) = &mut self.leader_state {
+                leader.durable_end = leader.durable_end.max(end_offset);
             }
         }
-        self.advance(fx);
-        self.answer_waiting_fetches(fx);
+        self.advance_high_watermark(fx);
+        self.complete_delayed_fetches(fx);
     }
 }

@@ -1,244 +1,249 @@
-//! The controller: who lives, who is in sync, who leads.
+//! The controller: tracks broker sessions, maintains the ISR and appoints the partition leader.
 
-use super::disk::{Partition, Record};
+use super::disk::{PartitionState, Record};
 use super::message::Message;
-use super::process::{Hands, Timer, rule};
-use super::settings::AppointedSettings;
+use super::process::{Fx, Timer, rule};
+use super::settings::KafkaSettings;
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
-use crate::sim::protocol::Ticket;
+use crate::sim::place::ProcessId;
+use crate::sim::protocol::WriteId;
 use crate::sim::rule::Reason;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Controller {
-    pub(super) partition: Partition,
-    /// The write of the newest decision: nobody hears of it before it is on disk.
-    decided: Ticket,
-    /// By broker; the first entry is unused.
+    pub(super) partition: PartitionState,
+    /// Disk write of the latest partition state. Messages to brokers wait until it is durable.
+    last_write: WriteId,
+    /// Indexed by broker id; index 0 is unused.
     sessions: Vec<Session>,
 }
 
-/// What the controller knows of a broker's life.
+/// A broker's registration with the controller.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Session {
-    /// When it was last heard of, by the own clock.
-    heard: Micros,
-    /// Which life that was; absent until it shows itself.
-    life: Option<Micros>,
+    /// Measured on the controller's clock.
+    last_heartbeat: Micros,
+    /// `None` until the broker's first heartbeat.
+    incarnation: Option<Micros>,
 }
 
-/// ZooKeeper lets sessions run out at its ticks only.
+/// ZooKeeper expires sessions only at multiples of its tick time.
 const ZOOKEEPER_TICK: Micros = 3 * SECOND;
-/// With ZooKeeper the controller looks so long after its start whether the first broker may lead again.
-const FIRST_BALANCE: Micros = 5 * SECOND;
+/// Time from controller start to the first preferred leader check in ZooKeeper mode.
+const FIRST_REBALANCE_DELAY: Micros = 5 * SECOND;
 
 impl Session {
-    /// From this moment on the broker is dead.
-    fn ends(&self, settings: &AppointedSettings) -> Micros {
-        let until = self.heard + settings.session_timeout;
-        if settings.through_zookeeper { (until / ZOOKEEPER_TICK + 1) * ZOOKEEPER_TICK } else { until + 1 }
+    /// The earliest time at which the broker counts as dead.
+    fn expires_at(&self, settings: &KafkaSettings) -> Micros {
+        let deadline = self.last_heartbeat + settings.session_timeout;
+        if settings.zookeeper_mode { (deadline / ZOOKEEPER_TICK + 1) * ZOOKEEPER_TICK } else { deadline + 1 }
     }
 }
 
 impl Controller {
-    pub(super) fn boot(partition: Partition, fx: &mut Hands<'_>) -> Controller {
-        let brokers = fx.census.nodes;
-        let session = Session { heard: fx.now, life: None };
+    pub(super) fn boot(partition: PartitionState, fx: &mut Fx<'_>) -> Controller {
+        let broker_count = fx.topology.nodes;
+        let session = Session { last_heartbeat: fx.now, incarnation: None };
         let mut controller =
-            Controller { partition, decided: Ticket(0), sessions: vec![session; usize::from(brokers) + 1] };
-        let first_of_all = partition.controller_epoch == 0;
+            Controller { partition, last_write: WriteId(0), sessions: vec![session; usize::from(broker_count) + 1] };
+        let is_first_boot = partition.controller_epoch == 0;
         controller.partition.controller_epoch += 1;
-        if first_of_all {
-            controller.partition.isr = (1..=brokers).fold(0, |isr, broker| isr | 1 << broker);
+        if is_first_boot {
+            controller.partition.isr = (1..=broker_count).fold(0, |isr, broker| isr | 1 << broker);
         }
-        if first_of_all {
-            controller.appoint(fx);
+        if is_first_boot {
+            controller.elect_leader(fx);
         } else {
             fx.because(rule(1));
-            controller.decide(fx);
+            controller.publish(fx);
         }
-        controller.await_next_end(fx);
-        if fx.settings.through_zookeeper {
-            fx.set_timer(Timer::Balance, FIRST_BALANCE);
+        controller.schedule_expiry(fx);
+        if fx.settings.zookeeper_mode {
+            fx.set_timer(Timer::Rebalance, FIRST_REBALANCE_DELAY);
         }
         controller
     }
 
-    fn lives(&self, broker: u8, fx: &Hands<'_>) -> bool {
-        self.sessions.get(usize::from(broker)).is_some_and(|session| fx.now < session.ends(fx.settings))
+    fn is_alive(&self, broker: u8, fx: &Fx<'_>) -> bool {
+        self.sessions.get(usize::from(broker)).is_some_and(|session| fx.now < session.expires_at(fx.settings))
     }
 
-    /// When the leader was heard of last, and when it is dead unless it is heard of again.
-    pub(super) fn leader_lapses(&self, settings: &AppointedSettings) -> Option<(Micros, Micros)> {
+    /// The leader's last heartbeat and the expiry time of its session.
+    pub(super) fn leader_session_window(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
         let session = self.sessions.get(usize::from(self.partition.leader)).filter(|_| self.partition.leader != 0)?;
-        Some((session.heard, session.ends(settings)))
+        Some((session.last_heartbeat, session.expires_at(settings)))
     }
 
-    /// Wakes when the first session ends, unless its broker is heard of before.
-    fn await_next_end(&self, fx: &mut Hands<'_>) {
-        let ends = self.sessions.iter().skip(1).map(|session| session.ends(fx.settings));
-        if let Some(next) = ends.filter(|&end| end > fx.now).min() {
-            fx.set_timer(Timer::Beat, (next - fx.now).max(MILLISECOND));
+    /// Sets the timer for the earliest session expiry.
+    fn schedule_expiry(&self, fx: &mut Fx<'_>) {
+        let expiries = self.sessions.iter().skip(1).map(|session| session.expires_at(fx.settings));
+        if let Some(next) = expiries.filter(|&expiry| expiry > fx.now).min() {
+            fx.set_timer(Timer::Heartbeat, (next - fx.now).max(MILLISECOND));
         }
     }
 
-    /// Every decision has its own version and is on disk before anybody hears of it.
-    fn decide(&mut self, fx: &mut Hands<'_>) {
+    /// Persists the partition state under a new version, then sends it to every broker.
+    fn publish(&mut self, fx: &mut Fx<'_>) {
         self.partition.version += 1;
-        self.decided = fx.save(Record::Decide(self.partition));
-        for broker in fx.census.nodes() {
-            self.show(broker, fx);
+        self.last_write = fx.persist(Record::UpdatePartition(self.partition));
+        for broker in fx.topology.nodes() {
+            self.send_state(broker, fx);
         }
-        let first_leads = self.partition.leader == 1;
-        if fx.settings.preferred && !first_leads && !fx.is_running(Timer::Balance) {
-            fx.set_timer(Timer::Balance, fx.settings.balance_every);
+        let preferred_leads = self.partition.leader == 1;
+        if fx.settings.auto_rebalance && !preferred_leads && !fx.is_running(Timer::Rebalance) {
+            fx.set_timer(Timer::Rebalance, fx.settings.rebalance_interval);
         }
     }
 
-    fn show(&self, to: Place, fx: &mut Hands<'_>) {
-        let life = self.sessions[usize::from(to.number())].life;
-        fx.send_after(self.decided, to, Message::State { partition: self.partition, life });
+    fn send_state(&self, to: ProcessId, fx: &mut Fx<'_>) {
+        let incarnation = self.sessions[usize::from(to.number())].incarnation;
+        fx.send_after(self.last_write, to, Message::LeaderAndIsr { partition: self.partition, incarnation });
     }
 
-    pub(super) fn on_message(&mut self, from: Place, message: &Message, fx: &mut Hands<'_>) {
+    pub(super) fn on_message(&mut self, from: ProcessId, message: &Message, fx: &mut Fx<'_>) {
         match *message {
-            Message::Beat { known, life } => self.on_beat(from, known, life, fx),
+            Message::Heartbeat { partition: reported, incarnation } => {
+                self.on_heartbeat(from, reported, incarnation, fx)
+            }
             Message::AlterIsr { leader_epoch, version, isr } => self.on_alter_isr(from, leader_epoch, version, isr, fx),
             _ => fx.ignore(Reason("not_for_the_controller")),
         }
     }
 
-    /// A sign of life. If nobody leads, perhaps this one may. A broker that was restarted is a new one: it is
-    /// not taken while the session of its earlier life runs.
-    fn on_beat(&mut self, from: Place, known: Partition, life: Micros, fx: &mut Hands<'_>) {
+    /// Renews a broker's session and elects a leader if there is none. A restarted broker can't register until
+    /// the session of its previous incarnation has expired.
+    fn on_heartbeat(&mut self, from: ProcessId, reported: PartitionState, incarnation: Micros, fx: &mut Fx<'_>) {
         fx.because(rule(1));
         let broker = usize::from(from.number());
-        if self.sessions[broker].life.is_some_and(|registered| registered != life) {
-            if self.lives(from.number(), fx) {
+        if self.sessions[broker].incarnation.is_some_and(|registered| registered != incarnation) {
+            if self.is_alive(from.number(), fx) {
                 return fx.ignore(Reason("its_earlier_life_is_registered"));
             }
-            self.look_around(fx);
+            self.expire_sessions(fx);
             fx.because(rule(1));
         }
-        self.sessions[broker] = Session { heard: fx.now, life: Some(life) };
-        if !fx.is_running(Timer::Beat) {
-            self.await_next_end(fx);
+        self.sessions[broker] = Session { last_heartbeat: fx.now, incarnation: Some(incarnation) };
+        if !fx.is_running(Timer::Heartbeat) {
+            self.schedule_expiry(fx);
         }
-        if known.decision() > self.partition.decision() {
-            // This controller lost its disk: what was decided is what the brokers know.
-            self.partition = Partition { controller_epoch: known.controller_epoch + 1, ..known };
-            return self.decide(fx);
+        if reported.revision() > self.partition.revision() {
+            // The controller lost its disk, so recover the partition state from the broker.
+            self.partition = PartitionState { controller_epoch: reported.controller_epoch + 1, ..reported };
+            return self.publish(fx);
         }
-        self.show(from, fx);
+        self.send_state(from, fx);
         if self.partition.leader == 0 {
-            self.appoint(fx);
+            self.elect_leader(fx);
         }
     }
 
-    /// A leader asks for another set in sync. Whatever comes of it, older wishes are void afterwards.
-    fn on_alter_isr(&mut self, from: Place, leader_epoch: u32, version: u64, isr: u32, fx: &mut Hands<'_>) {
+    /// Handles a leader's ISR change. Even a rejected change bumps the version, which invalidates older requests.
+    fn on_alter_isr(&mut self, from: ProcessId, leader_epoch: u32, version: u64, isr: u32, fx: &mut Fx<'_>) {
         fx.because(rule(6));
-        let known = (self.partition.leader, self.partition.leader_epoch, self.partition.version);
-        if known != (from.number(), leader_epoch, version) {
+        let current = (self.partition.leader, self.partition.leader_epoch, self.partition.version);
+        if current != (from.number(), leader_epoch, version) {
             fx.ignore(Reason("decided_otherwise_since"));
-            return self.show(from, fx);
+            return self.send_state(from, fx);
         }
-        let all_live = (1..=fx.census.nodes).all(|broker| isr & 1 << broker == 0 || self.lives(broker, fx));
-        if all_live && isr & 1 << from.number() != 0 {
+        let all_alive = (1..=fx.topology.nodes).all(|broker| isr & 1 << broker == 0 || self.is_alive(broker, fx));
+        if all_alive && isr & 1 << from.number() != 0 {
             self.partition.isr = isr;
         } else {
             fx.ignore(Reason("a_member_is_dead"));
         }
-        self.decide(fx);
+        self.publish(fx);
     }
 
-    /// Looks whose session is over.
-    pub(super) fn look_around(&mut self, fx: &mut Hands<'_>) {
-        self.await_next_end(fx);
+    /// Removes brokers with expired sessions from the ISR and replaces a dead leader.
+    pub(super) fn expire_sessions(&mut self, fx: &mut Fx<'_>) {
+        self.schedule_expiry(fx);
         fx.because(rule(2));
-        let dead = |broker: u8, this: &Controller, fx: &Hands<'_>| !this.lives(broker, fx);
+        let is_dead = |broker: u8, controller: &Controller, fx: &Fx<'_>| !controller.is_alive(broker, fx);
         let leader = self.partition.leader;
-        let gone: Vec<u8> = (1..=fx.census.nodes)
-            .filter(|&broker| self.partition.has(broker) && broker != leader && dead(broker, self, fx))
+        let dead_followers: Vec<u8> = (1..=fx.topology.nodes)
+            .filter(|&broker| self.partition.is_in_sync(broker) && broker != leader && is_dead(broker, self, fx))
             .collect();
-        let leader_is_dead = leader != 0 && dead(leader, self, fx);
-        for &broker in &gone {
-            // The last one in sync stays: it alone has everything.
+        let leader_is_dead = leader != 0 && is_dead(leader, self, fx);
+        for &broker in &dead_followers {
+            // Keep the last ISR member: only it is sure to have every committed record.
             if self.partition.isr.count_ones() > 1 {
                 self.partition.isr &= !(1 << broker);
             }
         }
         if leader_is_dead {
-            return self.appoint(fx);
+            return self.elect_leader(fx);
         }
-        if !gone.is_empty() && leader != 0 {
-            self.decide(fx);
+        if !dead_followers.is_empty() && leader != 0 {
+            self.publish(fx);
         }
     }
 
-    /// Hands back to the first broker if that lives and is in sync; looks again later if it is not.
-    pub(super) fn balance(&mut self, fx: &mut Hands<'_>) {
+    /// Moves leadership back to the preferred leader, broker 1, if it is alive and in the ISR. Otherwise retries
+    /// later.
+    pub(super) fn rebalance(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(3));
-        let may_lead = self.partition.has(1) && self.lives(1, fx);
-        if fx.settings.preferred && may_lead && !matches!(self.partition.leader, 0 | 1) {
-            self.appoint(fx);
+        let is_eligible = self.partition.is_in_sync(1) && self.is_alive(1, fx);
+        if fx.settings.auto_rebalance && is_eligible && !matches!(self.partition.leader, 0 | 1) {
+            self.elect_leader(fx);
         }
-        if fx.settings.through_zookeeper || fx.settings.preferred && self.partition.leader != 1 {
-            fx.set_timer(Timer::Balance, fx.settings.balance_every);
+        if fx.settings.zookeeper_mode || fx.settings.auto_rebalance && self.partition.leader != 1 {
+            fx.set_timer(Timer::Rebalance, fx.settings.rebalance_interval);
         }
     }
 
-    /// The first in the list that lives and is in sync; otherwise nobody, or anybody.
-    fn appoint(&mut self, fx: &mut Hands<'_>) {
-        let brokers = fx.census.nodes;
-        let old = self.partition.leader;
-        let counts = |broker: u8| self.partition.has(broker) || switched(fx.settings, Switch::AnybodyIsInSync);
-        let in_sync = (1..=brokers).find(|&broker| counts(broker) && self.lives(broker, fx));
-        let anybody = (1..=brokers).find(|&broker| self.lives(broker, fx)).filter(|_| fx.settings.unclean);
-        let next = in_sync.or(anybody).unwrap_or(0);
-        if next == 0 && old == 0 {
+    /// Appoints the first live ISR member. Without one, holds an unclean election or leaves the partition
+    /// offline.
+    fn elect_leader(&mut self, fx: &mut Fx<'_>) {
+        let broker_count = fx.topology.nodes;
+        let old_leader = self.partition.leader;
+        let is_eligible = |broker: u8| self.partition.is_in_sync(broker) || switched(fx.settings, Switch::SkipIsrCheck);
+        let clean_choice = (1..=broker_count).find(|&broker| is_eligible(broker) && self.is_alive(broker, fx));
+        let unclean_choice =
+            (1..=broker_count).find(|&broker| self.is_alive(broker, fx)).filter(|_| fx.settings.unclean_election);
+        let next = clean_choice.or(unclean_choice).unwrap_or(0);
+        if next == 0 && old_leader == 0 {
             return fx.ignore(Reason("nobody_in_sync_lives"));
         }
         self.partition.leader = next;
-        self.partition.leader_epoch += u32::from(!switched(fx.settings, Switch::SameEpoch) || old == 0);
-        if in_sync.is_some() {
+        self.partition.leader_epoch += u32::from(!switched(fx.settings, Switch::ReuseLeaderEpoch) || old_leader == 0);
+        if clean_choice.is_some() {
             fx.because(rule(3));
-            // A dead leader goes out of sync, unless it is the last.
-            if old != 0 && old != next && !self.lives(old, fx) {
-                self.partition.isr &= !(1 << old);
+            // Remove the dead leader from the ISR, which still contains its successor.
+            if old_leader != 0 && old_leader != next && !self.is_alive(old_leader, fx) {
+                self.partition.isr &= !(1 << old_leader);
             }
         } else if next != 0 {
             fx.because(rule(4));
             self.partition.isr = 1 << next;
-            self.partition.unclean += 1;
-            fx.tell("appointed_uncleanly", [next.into(), self.partition.leader_epoch.into(), 0]);
+            self.partition.unclean_elections += 1;
+            fx.note("appointed_uncleanly", [next.into(), self.partition.leader_epoch.into(), 0]);
         } else {
             fx.because(rule(5));
         }
         let epoch = self.partition.leader_epoch.into();
         match next {
-            0 => fx.tell("appointed_nobody", [epoch, 0, 0]),
-            _ => fx.tell("appointed", [next.into(), epoch, 0]),
+            0 => fx.note("appointed_nobody", [epoch, 0, 0]),
+            _ => fx.note("appointed", [next.into(), epoch, 0]),
         }
-        self.decide(fx);
+        self.publish(fx);
     }
 
-    /// An operator's order: the leader hands over.
-    pub(super) fn hand_over(&mut self, to: Option<Place>, fx: &mut Hands<'_>) {
-        let fits = |broker: &u8| self.partition.has(*broker) && self.lives(*broker, fx);
-        let wanted = match to {
-            Some(place) => Some(place.number()).filter(fits),
-            None => (1..=fx.census.nodes).filter(fits).find(|&broker| broker != self.partition.leader),
+    /// Handles an operator's request to move leadership to `to`, or to any other live ISR member.
+    pub(super) fn transfer_leadership(&mut self, to: Option<ProcessId>, fx: &mut Fx<'_>) {
+        let is_eligible = |broker: &u8| self.partition.is_in_sync(*broker) && self.is_alive(*broker, fx);
+        let target = match to {
+            Some(node) => Some(node.number()).filter(is_eligible),
+            None => (1..=fx.topology.nodes).filter(is_eligible).find(|&broker| broker != self.partition.leader),
         };
-        let Some(next) = wanted else { return fx.ignore(Reason("nobody_in_sync_lives")) };
+        let Some(next) = target else { return fx.ignore(Reason("nobody_in_sync_lives")) };
         if next == self.partition.leader {
             return fx.ignore(Reason("leads_already"));
         }
         fx.because(rule(3));
         self.partition.leader = next;
         self.partition.leader_epoch += 1;
-        fx.tell("appointed", [next.into(), self.partition.leader_epoch.into(), 0]);
-        self.decide(fx);
+        fx.note("appointed", [next.into(), self.partition.leader_epoch.into(), 0]);
+        self.publish(fx);
     }
 }

@@ -1,77 +1,77 @@
-//! What survives a crash: a broker's log, the controller's decisions.
+//! Durable state: a broker's log and the controller's partition state.
 
 use super::broker::CONTROLLER;
-use crate::sim::clients::Print;
-use crate::sim::datum::Datum;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::Place;
+use crate::sim::clients::WriteDigest;
+use crate::sim::datum::DataValue;
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol;
 
-/// One record of the log.
+/// A record in the partition's log, tagged with its leader epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Entry {
     pub epoch: u32,
     pub value: u64,
 }
 
-/// Who leads, by whose decision, and who is in sync.
+/// The partition's leader and ISR (in-sync replica set), as decided by the controller.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Partition {
+pub struct PartitionState {
     pub controller_epoch: u32,
     pub leader_epoch: u32,
-    /// 0 while nobody may lead.
+    /// The leader's broker id, or 0 while the partition is offline.
     pub leader: u8,
-    /// Bit n is set while broker n is in sync.
+    /// Bit n is set if broker n is in the ISR.
     pub isr: u32,
-    /// Counts every decision; a change must name the one it has seen.
+    /// Incremented on every update. An `AlterIsr` request must carry the current version.
     pub version: u64,
-    /// How often somebody out of sync was appointed.
-    pub unclean: u32,
+    /// Number of leaders appointed from outside the ISR.
+    pub unclean_elections: u32,
 }
 
-impl Partition {
-    /// Which decision it is: a later one is greater.
-    pub fn decision(&self) -> (u32, u64) {
+impl PartitionState {
+    /// Sort key for partition states: newer states compare greater.
+    pub fn revision(&self) -> (u32, u64) {
         (self.controller_epoch, self.version)
     }
 
-    pub fn has(&self, broker: u8) -> bool {
+    pub fn is_in_sync(&self, broker: u8) -> bool {
         self.isr & 1 << broker != 0
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    pub partition: Partition,
+    pub partition: PartitionState,
     pub log: Vec<Entry>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
-    Decide(Partition),
+    UpdatePartition(PartitionState),
     Append(Entry),
     Truncate(u32),
 }
 
 impl Disk {
-    /// What tells the record before this offset from every other one there.
-    pub(super) fn print(&self, offset: u64) -> Option<Print> {
+    /// Identifies the record just before `offset` by its epoch and value.
+    pub(super) fn digest(&self, offset: u64) -> Option<WriteDigest> {
         let record = self.log.get(usize::try_from(offset.checked_sub(1)?).ok()?)?;
         Some((record.epoch.into(), record.value))
     }
 
-    /// Reads `log` (a list of epochs) of a broker's `initial` entry.
+    /// Applies one field of a broker's `initial` entry in a scenario file. The only field is `log`, a list of epochs.
     ///
     /// # Errors
-    /// The field is unknown or its value does not fit.
-    pub(super) fn seed(&mut self, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    /// Fails if the process is the controller, the field is unknown or the value is invalid.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         if !me.is_node() {
             return Err("controller_keeps".into());
         }
         if field != "log" {
             return Err("broker_keeps".into());
         }
-        let epochs = value.numbers()?;
+        let epochs = value.as_numbers()?;
         if epochs.windows(2).any(|pair| pair[0] > pair[1]) || epochs.first() == Some(&0) {
             return Err("epochs".into());
         }
@@ -80,11 +80,11 @@ impl Disk {
     }
 }
 
-/// Whoever is appointed first leads in an epoch above all that the logs hold.
-pub(super) fn settle(disks: &mut Vec<(Place, Disk)>) {
+/// Seeds the controller's disk so that the first leader epoch is higher than any epoch in the initial logs.
+pub(super) fn seed_controller_epoch(disks: &mut Vec<(ProcessId, Disk)>) {
     let leader_epoch = disks.iter().filter_map(|(_, disk)| disk.log.last()).map(|entry| entry.epoch).max();
     if let Some(leader_epoch) = leader_epoch {
-        let partition = Partition { leader_epoch, ..Partition::default() };
+        let partition = PartitionState { leader_epoch, ..PartitionState::default() };
         disks.push((CONTROLLER, Disk { partition, log: Vec::new() }));
     }
 }
@@ -94,7 +94,7 @@ impl protocol::Disk for Disk {
 
     fn apply(&mut self, record: &Record) {
         match *record {
-            Record::Decide(partition) => self.partition = partition,
+            Record::UpdatePartition(partition) => self.partition = partition,
             Record::Append(entry) => self.log.push(entry),
             Record::Truncate(length) => self.log.truncate(length as usize),
         }

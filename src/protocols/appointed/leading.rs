@@ -1,244 +1,260 @@
-//! The appointed leader: takes writes, serves fetches, and asks who is to be in sync.
+//! The partition leader: accepts writes, serves fetches, advances the high watermark and requests ISR changes (A-6, A-8
+//! to A-10).
 
 use super::broker::{Broker, CONTROLLER};
 use super::disk::{Entry, Record};
 use super::message::Message;
-use super::process::{Hands, Timer, rule};
+use super::process::{Fx, Timer, rule};
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
-use crate::sim::request::{Answer, RequestId};
+use crate::sim::place::ProcessId;
+use crate::sim::request::{RequestId, Response};
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
-/// At most so many records travel in one message.
-const BATCH: usize = 16;
+/// Maximum number of records in one fetch response.
+const MAX_BATCH_RECORDS: usize = 16;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Leading {
-    /// How much of the log is on the own disk.
-    pub own: u32,
-    /// How long the log was when it began to lead: whatever was committed before lies within.
-    pub start: u32,
+pub struct LeaderState {
+    /// Records before this offset are on the leader's disk.
+    pub durable_end: u32,
+    /// Log end offset when this broker became leader. Every record committed in an earlier epoch lies before it.
+    pub epoch_start_offset: u32,
     pub followers: BTreeMap<u8, Follower>,
-    /// The set asked for and not decided yet. Whoever might be in sync counts.
-    pub asked: Option<u32>,
-    /// Writes that clients wait for: the offset after each, and the request.
-    pub waiting: BTreeMap<u32, RequestId>,
+    /// ISR requested from the controller but not confirmed yet. Its members already count toward the high watermark.
+    pub pending_isr: Option<u32>,
+    /// Unacknowledged client writes, keyed by the offset after each record.
+    pub pending_requests: BTreeMap<u32, RequestId>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Follower {
-    /// It has everything before this on disk.
-    pub end: u32,
-    /// The newest moment, by the leader's clock, up to which it had everything.
-    pub level_at: Micros,
-    /// When it last fetched, and how long the leader's log was then.
-    pub fetched: Option<(Micros, u32)>,
-    /// A fetch that nothing has come for yet: from this offset, to be answered at this time at the latest.
-    pub waits: Option<(u32, Micros)>,
+    /// Records before this offset are on the follower's disk.
+    pub end_offset: u32,
+    /// Last time, on the leader's clock, at which the follower had the whole log.
+    pub caught_up_at: Micros,
+    /// Time of the last fetch and the leader's log end offset at that time.
+    pub last_fetch: Option<(Micros, u32)>,
+    /// Offset and response deadline of a fetch that is waiting for new records.
+    pub delayed_fetch: Option<(u32, Micros)>,
 }
 
 impl Follower {
-    /// As `Replica.updateFetchStateOrThrow` of Kafka does it: who has by now what there was at its last fetch was level
-    /// then, however fast records come.
-    fn fetches(&mut self, offset: u32, end: u32, now: Micros) {
-        if offset >= end {
-            self.level_at = now;
-        } else if let Some((at, end_then)) = self.fetched
-            && offset >= end_then
+    /// Mirrors Kafka's `Replica.updateFetchStateOrThrow`: a follower that reaches the log end as of its previous fetch
+    /// counts as caught up at that time, however fast new records arrive.
+    fn record_fetch(&mut self, offset: u32, leader_end: u32, now: Micros) {
+        if offset >= leader_end {
+            self.caught_up_at = now;
+        } else if let Some((fetched_at, previous_end)) = self.last_fetch
+            && offset >= previous_end
         {
-            self.level_at = self.level_at.max(at);
+            self.caught_up_at = self.caught_up_at.max(fetched_at);
         }
-        self.end = self.end.max(offset);
-        self.fetched = Some((now, end));
+        self.end_offset = self.end_offset.max(offset);
+        self.last_fetch = Some((now, leader_end));
     }
 
-    /// `ReplicaState.isCaughtUp`: with nothing new to fetch, silence is no lag.
-    fn is_level(&self, end: u32, now: Micros, lag_time: Micros) -> bool {
-        self.fetched.is_some() && self.end >= end || now <= self.level_at + lag_time
+    /// Mirrors Kafka's `ReplicaState.isCaughtUp`: a silent follower isn't lagging if there is nothing new to fetch.
+    fn is_caught_up(&self, leader_end: u32, now: Micros, lag_time: Micros) -> bool {
+        self.last_fetch.is_some() && self.end_offset >= leader_end || now <= self.caught_up_at + lag_time
     }
 }
 
 impl Broker {
-    pub(super) fn start_leading(&mut self, fx: &mut Hands<'_>) {
-        let written = self.disk.log.len() - self.writing.len();
-        let others = (1..=fx.census.nodes).filter(|&broker| broker != self.me);
-        let follower = Follower { end: 0, level_at: fx.now, fetched: None, waits: None };
+    pub(super) fn start_leading(&mut self, fx: &mut Fx<'_>) {
+        let durable_len = self.disk.log.len() - self.pending_writes.len();
+        let others = (1..=fx.topology.nodes).filter(|&broker| broker != self.me);
+        let follower = Follower { end_offset: 0, caught_up_at: fx.now, last_fetch: None, delayed_fetch: None };
         let followers = others.map(|broker| (broker, follower)).collect();
-        fx.tell("leads", [self.known.leader_epoch.into(), 0, 0]);
-        self.leading = Some(Leading {
-            own: written as u32,
-            start: self.length(),
+        fx.note("leads", [self.partition.leader_epoch.into(), 0, 0]);
+        self.leader_state = Some(LeaderState {
+            durable_end: durable_len as u32,
+            epoch_start_offset: self.log_end_offset(),
             followers,
-            asked: None,
-            waiting: BTreeMap::new(),
+            pending_isr: None,
+            pending_requests: BTreeMap::new(),
         });
-        self.advance(fx);
+        self.advance_high_watermark(fx);
     }
 
-    pub(super) fn step_down(&mut self, fx: &mut Hands<'_>) {
-        let Some(leading) = self.leading.take() else { return };
-        for id in leading.waiting.into_values() {
-            fx.answer(id, Answer::Unknown(Reason("outcome_unknown")));
+    pub(super) fn step_down(&mut self, fx: &mut Fx<'_>) {
+        let Some(leader) = self.leader_state.take() else { return };
+        for id in leader.pending_requests.into_values() {
+            fx.respond(id, Response::Unknown(Reason("outcome_unknown")));
         }
-        fx.tell("leads_no_more", [0; 3]);
+        fx.note("leads_no_more", [0; 3]);
     }
 
-    pub(super) fn isr_decided(&mut self, fx: &mut Hands<'_>) {
-        if let Some(leading) = &mut self.leading {
-            leading.asked = None;
+    pub(super) fn on_isr_update(&mut self, fx: &mut Fx<'_>) {
+        if let Some(leader) = &mut self.leader_state {
+            leader.pending_isr = None;
         }
-        self.advance(fx);
+        self.advance_high_watermark(fx);
     }
 
-    /// A fetch says how far a follower is.
-    pub(super) fn on_fetch(&mut self, from: u8, epoch: u32, offset: u32, last_epoch: u32, fx: &mut Hands<'_>) {
-        let own_epoch = self.known.leader_epoch;
+    /// Validates a follower's fetch and records its offset as replication progress.
+    pub(super) fn on_fetch(&mut self, from: u8, epoch: u32, offset: u32, last_epoch: u32, fx: &mut Fx<'_>) {
+        let own_epoch = self.partition.leader_epoch;
         fx.because(rule(8));
         if epoch < own_epoch {
             fx.ignore(Reason("epoch_is_over"));
-            return fx.send(Place::Node(from), Message::Fenced { epoch: own_epoch });
+            return fx.send(ProcessId::Node(from), Message::Fenced { epoch: own_epoch });
         }
-        if epoch > own_epoch || self.leading.is_none() {
+        if epoch > own_epoch || self.leader_state.is_none() {
             return fx.ignore(Reason("epoch_not_known_yet"));
         }
-        if let Some(keep) = self.diverges(offset, last_epoch)
-            && !switched(fx.settings, Switch::NoTruncation)
+        if let Some(truncate_to) = self.truncation_offset(offset, last_epoch)
+            && !switched(fx.settings, Switch::SkipTruncation)
         {
             fx.because(rule(10));
-            return fx.send(Place::Node(from), Message::Diverged { epoch, from: offset, last_epoch, keep });
+            return fx
+                .send(ProcessId::Node(from), Message::Diverged { epoch, offset: offset, last_epoch, truncate_to });
         }
         fx.because(rule(9));
-        let Some(leading) = &mut self.leading else { return };
-        let Some(follower) = leading.followers.get_mut(&from) else { return };
-        follower.fetches(offset, leading.own, fx.now);
-        follower.waits = Some((offset, fx.now + fx.settings.fetch_wait));
-        self.advance(fx);
-        self.answer_waiting_fetches(fx);
-        self.admit(from, fx);
+        let Some(leader) = &mut self.leader_state else { return };
+        let Some(follower) = leader.followers.get_mut(&from) else { return };
+        follower.record_fetch(offset, leader.durable_end, fx.now);
+        follower.delayed_fetch = Some((offset, fx.now + fx.settings.fetch_wait));
+        self.advance_high_watermark(fx);
+        self.complete_delayed_fetches(fx);
+        self.maybe_expand_isr(from, fx);
     }
 
-    /// A fetch is answered as soon as there are records for it, and without any when its wait is over.
-    pub(super) fn answer_waiting_fetches(&mut self, fx: &mut Hands<'_>) {
-        let (epoch, committed) = (self.known.leader_epoch, self.committed);
-        let Some(leading) = &mut self.leading else { return };
-        // Only what is on the leader's own disk is shown: what a crash takes back nobody has seen.
-        let shown = &self.disk.log[..leading.own as usize];
-        for (&broker, follower) in &mut leading.followers {
-            let due = |&(from, until): &(u32, Micros)| from < leading.own || until <= fx.now;
-            let Some((from, _)) = follower.waits.filter(due) else { continue };
-            follower.waits = None;
-            let entries = shown.iter().skip(from as usize).take(BATCH).copied().collect();
-            fx.send(Place::Node(broker), Message::Records { epoch, from, entries, committed });
+    /// Responds to each delayed fetch that has records available or has reached its deadline.
+    pub(super) fn complete_delayed_fetches(&mut self, fx: &mut Fx<'_>) {
+        let (epoch, high_watermark) = (self.partition.leader_epoch, self.high_watermark);
+        let Some(leader) = &mut self.leader_state else { return };
+        // Serve only durable records, so that no follower sees a record that the leader could lose in a crash.
+        let durable_log = &self.disk.log[..leader.durable_end as usize];
+        for (&broker, follower) in &mut leader.followers {
+            let is_due = |&(offset, deadline): &(u32, Micros)| offset < leader.durable_end || deadline <= fx.now;
+            let Some((offset, _)) = follower.delayed_fetch.filter(is_due) else { continue };
+            follower.delayed_fetch = None;
+            let entries = durable_log.iter().skip(offset as usize).take(MAX_BATCH_RECORDS).copied().collect();
+            fx.send(ProcessId::Node(broker), Message::Records { epoch, offset, entries, high_watermark });
         }
-        match leading.followers.values().filter_map(|follower| follower.waits).map(|(_, until)| until).min() {
-            Some(until) => fx.set_timer(Timer::Fetch, until - fx.now),
+        match leader
+            .followers
+            .values()
+            .filter_map(|follower| follower.delayed_fetch)
+            .map(|(_, deadline)| deadline)
+            .min()
+        {
+            Some(deadline) => fx.set_timer(Timer::Fetch, deadline - fx.now),
             None => fx.cancel_timer(Timer::Fetch),
         }
     }
 
-    /// Where to cut a log that does not end as this one does: by epoch, never by what is committed.
-    fn diverges(&self, offset: u32, last_epoch: u32) -> Option<u32> {
+    /// The offset to which a diverged follower must truncate. Based on leader epochs, never on the high watermark
+    ///
+    fn truncation_offset(&self, offset: u32, last_epoch: u32) -> Option<u32> {
         if offset == 0 {
             return None;
         }
-        let same = self.disk.log.get(offset as usize - 1).is_some_and(|entry| entry.epoch == last_epoch);
-        if same {
+        let epoch_matches = self.disk.log.get(offset as usize - 1).is_some_and(|entry| entry.epoch == last_epoch);
+        if epoch_matches {
             return None;
         }
-        let older = self.disk.log.partition_point(|entry| entry.epoch <= last_epoch) as u32;
-        Some(older.min(offset - 1))
+        let epoch_end = self.disk.log.partition_point(|entry| entry.epoch <= last_epoch) as u32;
+        Some(epoch_end.min(offset - 1))
     }
 
-    /// A follower that has all that is committed may be in sync. A new leader does not know yet how much that is.
-    fn admit(&mut self, from: u8, fx: &mut Hands<'_>) {
-        let (known, committed) = (self.known, self.committed);
-        let Some(leading) = &mut self.leading else { return };
-        let needed = committed.max(leading.start);
-        let level = leading.followers.get(&from).is_some_and(|follower| follower.end >= needed);
-        if level && !known.has(from) && leading.asked.is_none() {
-            self.ask_for(known.isr | 1 << from, fx);
+    /// Asks to add a follower with every committed record to the ISR. A new leader's high watermark may be stale,
+    /// so the follower must also reach the start of the epoch.
+    fn maybe_expand_isr(&mut self, from: u8, fx: &mut Fx<'_>) {
+        let (partition, high_watermark) = (self.partition, self.high_watermark);
+        let Some(leader) = &mut self.leader_state else { return };
+        let required_offset = high_watermark.max(leader.epoch_start_offset);
+        let caught_up = leader.followers.get(&from).is_some_and(|follower| follower.end_offset >= required_offset);
+        if caught_up && !partition.is_in_sync(from) && leader.pending_isr.is_none() {
+            self.request_isr(partition.isr | 1 << from, fx);
         }
     }
 
-    fn ask_for(&mut self, isr: u32, fx: &mut Hands<'_>) {
+    fn request_isr(&mut self, isr: u32, fx: &mut Fx<'_>) {
         fx.because(rule(6));
-        let (leader_epoch, version) = (self.known.leader_epoch, self.known.version);
-        if let Some(leading) = &mut self.leading {
-            leading.asked = Some(isr);
+        let (leader_epoch, version) = (self.partition.leader_epoch, self.partition.version);
+        if let Some(leader) = &mut self.leader_state {
+            leader.pending_isr = Some(isr);
             fx.send(CONTROLLER, Message::AlterIsr { leader_epoch, version, isr });
         }
     }
 
-    /// A wish that the controller has not answered is told again.
-    pub(super) fn ask_again(&mut self, fx: &mut Hands<'_>) {
-        if let Some(isr) = self.leading.as_ref().and_then(|leading| leading.asked) {
-            self.ask_for(isr, fx);
+    /// Retries the pending ISR change, if there is one.
+    pub(super) fn resend_isr_request(&mut self, fx: &mut Fx<'_>) {
+        if let Some(isr) = self.leader_state.as_ref().and_then(|leader| leader.pending_isr) {
+            self.request_isr(isr, fx);
         }
     }
 
-    /// Followers that lag for too long are not in sync any more. It looks every half of that time.
-    pub(super) fn watch_followers(&mut self, fx: &mut Hands<'_>) {
-        fx.set_timer(Timer::Lag, fx.settings.lag_time / 2);
-        let known = self.known;
-        let Some(leading) = &self.leading else { return };
-        if leading.asked.is_some() {
+    /// Asks to remove lagging followers from the ISR. Runs every half `lag_time`.
+    pub(super) fn maybe_shrink_isr(&mut self, fx: &mut Fx<'_>) {
+        fx.set_timer(Timer::LagCheck, fx.settings.lag_time / 2);
+        let partition = self.partition;
+        let Some(leader) = &self.leader_state else { return };
+        if leader.pending_isr.is_some() {
             return;
         }
-        let late = |follower: &Follower| !follower.is_level(leading.own, fx.now, fx.settings.lag_time);
-        let lagging = leading.followers.iter().filter(|(broker, follower)| known.has(**broker) && late(follower));
-        let isr = lagging.fold(known.isr, |isr, (&broker, _)| isr & !(1 << broker));
-        if isr != known.isr {
-            self.ask_for(isr, fx);
+        let is_lagging = |follower: &Follower| !follower.is_caught_up(leader.durable_end, fx.now, fx.settings.lag_time);
+        let lagging =
+            leader.followers.iter().filter(|(broker, follower)| partition.is_in_sync(**broker) && is_lagging(follower));
+        let isr = lagging.fold(partition.isr, |isr, (&broker, _)| isr & !(1 << broker));
+        if isr != partition.isr {
+            self.request_isr(isr, fx);
         }
     }
 
-    /// More than there are brokers is never asked for.
-    fn enough_in_sync(&self, fx: &Hands<'_>) -> bool {
-        self.known.isr.count_ones() >= fx.settings.min_insync.min(fx.census.nodes.into())
+    /// Whether the ISR has at least `min_insync` members, capped at the number of brokers.
+    fn has_min_isr(&self, fx: &Fx<'_>) -> bool {
+        self.partition.isr.count_ones() >= fx.settings.min_insync.min(fx.topology.nodes.into())
     }
 
-    /// Committed is what everybody has who is in sync, or might be; with too few in sync it stays where it is.
-    pub(super) fn advance(&mut self, fx: &mut Hands<'_>) {
-        let known = self.known;
-        let enough = self.enough_in_sync(fx);
-        let Some(leading) = &mut self.leading else { return };
-        let counts = known.isr | leading.asked.unwrap_or(0);
-        let counts = if switched(fx.settings, Switch::CommitAlone) { 0 } else { counts };
-        let ends = leading.followers.iter().filter(|(broker, _)| counts & 1 << **broker != 0);
-        let committed = ends.map(|(_, follower)| follower.end).min().unwrap_or(leading.own).min(leading.own);
-        if enough {
-            self.committed = self.committed.max(committed);
+    /// Commits the records that all current and pending ISR members have, and acknowledges client writes. The high
+    /// watermark stalls while the ISR is below `min_insync`.
+    pub(super) fn advance_high_watermark(&mut self, fx: &mut Fx<'_>) {
+        let partition = self.partition;
+        let has_min_isr = self.has_min_isr(fx);
+        let Some(leader) = &mut self.leader_state else { return };
+        let maximal_isr = partition.isr | leader.pending_isr.unwrap_or(0);
+        let maximal_isr = if switched(fx.settings, Switch::CommitWithoutIsr) { 0 } else { maximal_isr };
+        let replicas = leader.followers.iter().filter(|(broker, _)| maximal_isr & 1 << **broker != 0);
+        let high_watermark = replicas
+            .map(|(_, follower)| follower.end_offset)
+            .min()
+            .unwrap_or(leader.durable_end)
+            .min(leader.durable_end);
+        if has_min_isr {
+            self.high_watermark = self.high_watermark.max(high_watermark);
         }
-        let done = match (fx.settings.acks_all, enough) {
-            (true, true) => self.committed,
+        let acked_offset = match (fx.settings.acks_all, has_min_isr) {
+            (true, true) => self.high_watermark,
             (true, false) => return,
-            (false, _) => leading.own,
+            (false, _) => leader.durable_end,
         };
-        while let Some((&offset, &id)) = leading.waiting.first_key_value()
-            && offset <= done
+        while let Some((&offset, &id)) = leader.pending_requests.first_key_value()
+            && offset <= acked_offset
         {
-            leading.waiting.remove(&offset);
-            fx.answer(id, Answer::Written { index: offset.into() });
+            leader.pending_requests.remove(&offset);
+            fx.respond(id, Response::Written { index: offset.into() });
         }
     }
 
-    pub(super) fn write(&mut self, id: RequestId, value: u64, fx: &mut Hands<'_>) {
-        let epoch = self.known.leader_epoch;
-        if self.leading.is_none() {
-            return fx.answer(id, Answer::Refused(Reason("not_the_leader")));
+    pub(super) fn write(&mut self, id: RequestId, value: u64, fx: &mut Fx<'_>) {
+        let epoch = self.partition.leader_epoch;
+        if self.leader_state.is_none() {
+            return fx.respond(id, Response::Rejected(Reason("not_the_leader")));
         }
-        if fx.settings.acks_all && !self.enough_in_sync(fx) {
-            return fx.answer(id, Answer::Refused(Reason("too_few_in_sync")));
+        if fx.settings.acks_all && !self.has_min_isr(fx) {
+            return fx.respond(id, Response::Rejected(Reason("too_few_in_sync")));
         }
         let entry = Entry { epoch, value };
         self.disk.log.push(entry);
-        let length = self.length();
-        let ticket = fx.save(Record::Append(entry));
-        self.writing.push_back((ticket, length));
-        if let Some(leading) = &mut self.leading {
-            leading.waiting.insert(length, id);
+        let end_offset = self.log_end_offset();
+        let write_id = fx.persist(Record::Append(entry));
+        self.pending_writes.push_back((write_id, end_offset));
+        if let Some(leader) = &mut self.leader_state {
+            leader.pending_requests.insert(end_offset, id);
         }
     }
 }

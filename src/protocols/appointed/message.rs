@@ -1,69 +1,77 @@
-//! What brokers and the controller say.
+//! Messages between brokers and the controller.
 
-use super::disk::{Entry, Partition};
-use crate::sim::message::{ABSENT, Facts, Kind, Message as Told, Purpose, Shape};
-use crate::sim::reign::Reign;
+use super::disk::{Entry, PartitionState};
+use crate::sim::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// Broker to controller: I live, in this life since then, and know of this decision.
-    Beat {
-        known: Partition,
-        life: Micros,
+    /// Broker to controller: renews the session and reports the broker's latest partition state.
+    Heartbeat {
+        partition: PartitionState,
+        incarnation: Micros,
     },
-    /// Controller to broker: this is decided. It is for the life that is registered; absent if none is yet.
-    State {
-        partition: Partition,
-        life: Option<Micros>,
+    /// Controller to broker: the current partition state, addressed to the registered incarnation if there is one.
+    LeaderAndIsr {
+        partition: PartitionState,
+        incarnation: Option<Micros>,
     },
-    /// Leader to controller: let these be in sync, if nothing was decided since.
+    /// Leader to controller: requests a new ISR, provided that `version` is still current.
     AlterIsr {
         leader_epoch: u32,
         version: u64,
         isr: u32,
     },
-    /// Follower to leader: I have everything before this offset, the last of it of this epoch.
+    /// Follower to leader: requests records from `offset` on. `last_epoch` is the epoch of the follower's last record.
     Fetch {
         epoch: u32,
-        from: u32,
+        offset: u32,
         last_epoch: u32,
     },
     Records {
         epoch: u32,
-        from: u32,
+        offset: u32,
         entries: Vec<Entry>,
-        committed: u32,
+        high_watermark: u32,
     },
-    /// The logs differ before the offset of that fetch: keep only so much. It names the fetch, since a late copy
-    /// must not cut what was fetched since.
+    /// Leader to follower: the logs diverge, so truncate. Echoes the fetch so that a late duplicate can't truncate
+    /// newer records.
     Diverged {
         epoch: u32,
-        from: u32,
+        offset: u32,
         last_epoch: u32,
-        keep: u32,
+        truncate_to: u32,
     },
-    /// The follower's epoch is older than the leader's.
+    /// Leader to follower: the fetch had a stale leader epoch.
     Fenced {
         epoch: u32,
     },
 }
 
 impl Told for Message {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "beat", fields: &[], purposes: &[Purpose::Routine] },
-        Kind { id: "state", fields: &["epoch", "leader", "version"], purposes: &[Purpose::Election, Purpose::Routine] },
-        Kind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Purpose::Demand] },
-        Kind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Purpose::Demand, Purpose::Routine] },
-        Kind { id: "records", fields: &["epoch", "offset", "count"], purposes: &[Purpose::Work, Purpose::Routine] },
-        Kind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Purpose::Refusal] },
-        Kind { id: "fenced", fields: &["epoch"], purposes: &[Purpose::Refusal] },
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "beat", fields: &[], purposes: &[Purpose::Routine] },
+        MessageKind {
+            id: "state",
+            fields: &["epoch", "leader", "version"],
+            purposes: &[Purpose::Election, Purpose::Routine],
+        },
+        MessageKind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Purpose::Request] },
+        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Purpose::Request, Purpose::Routine] },
+        MessageKind {
+            id: "records",
+            fields: &["epoch", "offset", "count"],
+            purposes: &[Purpose::Replication, Purpose::Routine],
+        },
+        MessageKind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "fenced", fields: &["epoch"], purposes: &[Purpose::Rejection] },
     ];
 
     fn kind(&self) -> u8 {
         match self {
-            Message::Beat { .. } => 0,
-            Message::State { .. } => 1,
+            Message::Heartbeat { .. } => 0,
+            Message::LeaderAndIsr { .. } => 1,
             Message::AlterIsr { .. } => 2,
             Message::Fetch { .. } => 3,
             Message::Records { .. } => 4,
@@ -74,41 +82,41 @@ impl Told for Message {
 
     fn shape(&self) -> Shape {
         match self {
-            Message::Beat { .. } => Shape::Beat,
-            Message::State { .. } => Shape::Order,
+            Message::Heartbeat { .. } => Shape::Heartbeat,
+            Message::LeaderAndIsr { .. } => Shape::Command,
             Message::AlterIsr { .. } => Shape::Write,
-            Message::Fetch { .. } => Shape::Ask,
+            Message::Fetch { .. } => Shape::Request,
             Message::Records { entries, .. } if entries.is_empty() => Shape::Reply,
             Message::Records { .. } => Shape::Entries,
-            Message::Diverged { .. } | Message::Fenced { .. } => Shape::Refuse,
+            Message::Diverged { .. } | Message::Fenced { .. } => Shape::Reject,
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         let epoch = match self {
-            Message::Beat { .. } => return None,
-            Message::State { partition, .. } => partition.leader_epoch,
+            Message::Heartbeat { .. } => return None,
+            Message::LeaderAndIsr { partition, .. } => partition.leader_epoch,
             Message::AlterIsr { leader_epoch, .. } => *leader_epoch,
             Message::Fetch { epoch, .. }
             | Message::Records { epoch, .. }
             | Message::Diverged { epoch, .. }
             | Message::Fenced { epoch } => *epoch,
         };
-        (epoch > 0).then(|| Reign::counted(epoch.into()))
+        (epoch > 0).then(|| Term::new(epoch.into()))
     }
 
-    fn facts(&self) -> Facts {
-        let three = |a: u64, b: u64, c: u64| [a, b, c, ABSENT, ABSENT];
+    fn field_values(&self) -> FieldValues {
+        let pad = |a: u64, b: u64, c: u64| [a, b, c, ABSENT, ABSENT];
         match self {
-            Message::Beat { .. } => [ABSENT; 5],
-            Message::State { partition: p, .. } => three(p.leader_epoch.into(), p.leader.into(), p.version),
-            Message::AlterIsr { leader_epoch, version, .. } => three((*leader_epoch).into(), *version, ABSENT),
-            Message::Fetch { epoch, from, .. } => three((*epoch).into(), (*from).into(), ABSENT),
-            Message::Records { epoch, from, entries, .. } => {
-                three((*epoch).into(), (*from).into(), entries.len() as u64)
+            Message::Heartbeat { .. } => [ABSENT; 5],
+            Message::LeaderAndIsr { partition: p, .. } => pad(p.leader_epoch.into(), p.leader.into(), p.version),
+            Message::AlterIsr { leader_epoch, version, .. } => pad((*leader_epoch).into(), *version, ABSENT),
+            Message::Fetch { epoch, offset, .. } => pad((*epoch).into(), (*offset).into(), ABSENT),
+            Message::Records { epoch, offset, entries, .. } => {
+                pad((*epoch).into(), (*offset).into(), entries.len() as u64)
             }
-            Message::Diverged { epoch, keep, .. } => three((*epoch).into(), (*keep).into(), ABSENT),
-            Message::Fenced { epoch } => three((*epoch).into(), ABSENT, ABSENT),
+            Message::Diverged { epoch, truncate_to, .. } => pad((*epoch).into(), (*truncate_to).into(), ABSENT),
+            Message::Fenced { epoch } => pad((*epoch).into(), ABSENT, ABSENT),
         }
     }
 }

@@ -1,8 +1,7 @@
-//! A leader that is appointed, as for a partition in Kafka: no vote, a controller picks from those in sync.
+//! Kafka partition leadership (protocol id `appointed`): a controller appoints the leader from the ISR, without a vote.
 //!
-//! The nodes are brokers with a copy of one log each; the server is the controller. How a controller is elected is
-//! what the other families are about: here a restart of it is a new one, with the next controller epoch.
-//! [`controller`] appoints, [`broker`] leads or fetches.
+//! The nodes are brokers with one replica each, and the single server is the controller. Controller election is not
+//! modeled: a restarted controller acts as a new one with the next controller epoch.
 
 pub mod broker;
 pub mod controller;
@@ -16,4 +15,4 @@ pub mod settings;
 pub mod switches;
 
 pub use process::Process;
-pub use settings::AppointedSettings;
+pub use settings::KafkaSettings;

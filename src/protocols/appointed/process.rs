@@ -1,25 +1,25 @@
-//! A process is a broker or the controller.
+//! The `Protocol` implementation, which dispatches events to a broker or the controller.
 
 use super::broker::Broker;
 use super::controller::Controller;
 use super::disk::{self, Disk};
 use super::inspect;
 use super::message::Message;
-use super::properties::AppointedPromises;
-use super::settings::AppointedSettings;
-use crate::sim::clients::Print;
-use crate::sim::datum::Datum;
+use super::properties::Invariants;
+use super::settings::KafkaSettings;
+use crate::sim::clients::WriteDigest;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{self, Protocol, Ticket};
-use crate::sim::reign::{Reign, Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::reign::{Role, RoleState, Term};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use crate::sim::time::Micros;
 
-pub type Hands<'a> = Effects<'a, Process>;
+pub type Fx<'a> = Effects<'a, Process>;
 
 pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('A', number)
@@ -27,14 +27,14 @@ pub(super) const fn rule(number: u8) -> Rule {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// A broker shows that it lives; the controller looks whose session is over.
-    Beat,
-    /// A follower asks again; a leader answers a fetch that nothing came for.
+    /// A broker sends a heartbeat; the controller expires sessions.
+    Heartbeat,
+    /// A follower retries its fetch; a leader answers delayed fetches.
     Fetch,
-    /// A leader looks which followers lag.
-    Lag,
-    /// The controller looks whether the first broker may lead again.
-    Balance,
+    /// The leader checks for lagging followers.
+    LagCheck,
+    /// The controller checks whether the preferred leader can take over again.
+    Rebalance,
 }
 
 impl protocol::Timer for Timer {
@@ -46,7 +46,7 @@ impl protocol::Timer for Timer {
     }
 
     fn from_number(number: u8) -> Timer {
-        [Timer::Beat, Timer::Fetch, Timer::Lag, Timer::Balance][usize::from(number).min(3)]
+        [Timer::Heartbeat, Timer::Fetch, Timer::LagCheck, Timer::Rebalance][usize::from(number).min(3)]
     }
 }
 
@@ -58,29 +58,35 @@ pub enum Process {
 }
 
 impl Protocol for Process {
-    type Settings = AppointedSettings;
+    type Settings = KafkaSettings;
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Promises = AppointedPromises;
+    type Checker = Invariants;
 
-    fn servers(_settings: &AppointedSettings) -> u8 {
+    fn server_count(_settings: &KafkaSettings) -> u8 {
         1
     }
 
-    fn doubt(nodes: &[AppointedSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.session_timeout <= settings.beat).then_some("late_heartbeat")
+    fn settings_warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
     }
 
-    fn seed_disk(disk: &mut Disk, _census: Census, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         disk.seed(me, field, value)
     }
 
-    fn settle_disks(disks: &mut Vec<(Place, Disk)>) {
-        disk::settle(disks);
+    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
+        disk::seed_controller_epoch(disks);
     }
 
-    fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Process {
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
             Process::Broker(Broker::boot(disk, fx))
         } else {
@@ -88,100 +94,102 @@ impl Protocol for Process {
         }
     }
 
-    fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match self {
             Process::Broker(broker) => broker.on_message(from, message, fx),
             Process::Controller(controller) => controller.on_message(from, &message, fx),
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, fx: &mut Hands<'_>) {
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match (self, timer) {
-            (Process::Broker(broker), Timer::Beat) => broker.beat(fx),
-            (Process::Broker(broker), Timer::Fetch) => broker.fetch_is_over(fx),
-            (Process::Broker(broker), _) => broker.watch_followers(fx),
-            (Process::Controller(controller), Timer::Balance) => controller.balance(fx),
-            (Process::Controller(controller), _) => controller.look_around(fx),
+            (Process::Broker(broker), Timer::Heartbeat) => broker.send_heartbeat(fx),
+            (Process::Broker(broker), Timer::Fetch) => broker.on_fetch_timeout(fx),
+            (Process::Broker(broker), _) => broker.maybe_shrink_isr(fx),
+            (Process::Controller(controller), Timer::Rebalance) => controller.rebalance(fx),
+            (Process::Controller(controller), _) => controller.expire_sessions(fx),
         }
     }
 
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Hands<'_>) {
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
         if let Process::Broker(broker) = self {
-            broker.on_saved(ticket, fx);
+            broker.on_saved(write_id, fx);
         }
     }
 
-    fn on_request(&mut self, id: RequestId, request: Request, fx: &mut Hands<'_>) {
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
         match (self, request) {
-            (Process::Broker(broker), Request::Write(word)) => broker.write(id, word.number(), fx),
-            (Process::Broker(broker), Request::Read(_)) if broker.leading.is_some() => {
-                fx.answer(id, Answer::Read { as_of: broker.committed.into() });
+            (Process::Broker(broker), Request::Write(text)) => broker.write(id, text.to_u64(), fx),
+            (Process::Broker(broker), Request::Read(_)) if broker.leader_state.is_some() => {
+                fx.respond(id, Response::Read { as_of: broker.high_watermark.into() });
             }
-            _ => fx.answer(id, Answer::Refused(Reason("not_the_leader"))),
+            _ => fx.respond(id, Response::Rejected(Reason("not_the_leader"))),
         }
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Hands<'_>) {
-        match (self, order) {
-            (Process::Controller(controller), Order::Transfer(to)) => controller.hand_over(to, fx),
-            (Process::Broker(broker), Order::Fenced(token)) if token.number > broker.known.leader_epoch.into() => {
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match (self, command) {
+            (Process::Controller(controller), AdminCommand::Transfer(to)) => controller.transfer_leadership(to, fx),
+            (Process::Broker(broker), AdminCommand::Fenced(token))
+                if token.number > broker.partition.leader_epoch.into() =>
+            {
                 broker.step_down(fx);
             }
-            (_, Order::Retuned) => {}
+            (_, AdminCommand::SettingsChanged) => {}
             _ => fx.ignore(Reason("only_the_controller_appoints")),
         }
     }
 
-    fn lapses(&self, settings: &AppointedSettings) -> Option<(Micros, Micros)> {
+    fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
         match self {
-            Process::Controller(controller) => controller.leader_lapses(settings),
+            Process::Controller(controller) => controller.leader_session_window(settings),
             Process::Broker(_) => None,
         }
     }
 
-    fn written_at(&self, offset: u64) -> Option<Print> {
+    fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
         match self {
-            Process::Broker(broker) => broker.disk.print(offset),
+            Process::Broker(broker) => broker.disk.digest(offset),
             Process::Controller(_) => None,
         }
     }
 
-    fn written_on(disk: &Disk, offset: u64) -> Option<Print> {
-        disk.print(offset)
+    fn digest_on_disk(disk: &Disk, offset: u64) -> Option<WriteDigest> {
+        disk.digest(offset)
     }
 
-    fn standing(&self) -> Standing {
-        let Process::Broker(broker) = self else { return Standing { title: "controller", ..Standing::default() } };
-        let epoch = broker.known.leader_epoch;
-        let reign = (epoch > 0).then(|| Reign::counted(epoch.into()));
-        let leads = broker.leading.is_some();
-        let title = match (leads, broker.known.has(broker.me)) {
+    fn role_state(&self) -> RoleState {
+        let Process::Broker(broker) = self else { return RoleState { label_id: "controller", ..RoleState::default() } };
+        let epoch = broker.partition.leader_epoch;
+        let term = (epoch > 0).then(|| Term::new(epoch.into()));
+        let is_leader = broker.leader_state.is_some();
+        let title = match (is_leader, broker.partition.is_in_sync(broker.me)) {
             (true, _) => "leader",
             (false, true) => "in_sync",
             (false, false) => "out_of_sync",
         };
-        let leader = broker.known.leader;
-        Standing {
-            role: if leads { Role::Leader } else { Role::Follower },
-            title,
-            reign,
-            follows: (leader > 0).then_some(Place::Node(leader)),
-            token: reign.filter(|_| leads),
+        let leader = broker.partition.leader;
+        RoleState {
+            role: if is_leader { Role::Leader } else { Role::Follower },
+            label_id: title,
+            term,
+            leader: (leader > 0).then_some(ProcessId::Node(leader)),
+            token: term.filter(|_| is_leader),
         }
     }
 
-    fn inspect(&self, disk: &Disk, page: &mut Inspection) {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
         match self {
-            Process::Broker(broker) => inspect::broker(broker, disk, page),
-            Process::Controller(_) => inspect::controller(disk, page),
+            Process::Broker(broker) => inspect::broker(broker, disk, inspection),
+            Process::Controller(_) => inspect::controller(disk, inspection),
         }
     }
 
-    fn inspect_disk(disk: &Disk, page: &mut Inspection) {
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
         if disk.partition.controller_epoch > 0 {
-            inspect::controller(disk, page);
+            inspect::controller(disk, inspection);
         } else {
-            inspect::log(disk, 0, page);
+            inspect::log(disk, 0, inspection);
         }
     }
 }

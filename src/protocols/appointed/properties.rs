@@ -1,87 +1,109 @@
-//! What appointing promises: one leader per epoch, and nothing committed is lost, unless somebody out of sync leads.
+//! Kafka's invariants: one leader per epoch, and no committed record is lost except in an unclean election.
 
 use super::disk::Entry;
 use super::process::Process;
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
-use crate::sim::request::{Answer, RequestId};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::request::{RequestId, Response};
 use std::collections::BTreeMap;
 
-const ONE_LEADER: usize = 0;
-const NOTHING_LOST: usize = 1;
-const ANSWERED_STAYS: usize = 2;
+const ONE_LEADER_PER_EPOCH: usize = 0;
+const NO_COMMITTED_LOSS: usize = 1;
+const ACKED_WRITES_COMMITTED: usize = 2;
 
-/// The observer.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct AppointedPromises {
-    leaders: BTreeMap<u32, Place>,
-    /// Everything committed, in order, and in which epoch it was.
+pub struct Invariants {
+    leaders: BTreeMap<u32, ProcessId>,
+    /// All committed records in order, each with the epoch in which it was committed.
     committed: Vec<(Entry, u32)>,
-    /// By slot: the epoch it was last seen leading, and how much it had committed.
-    seen: Vec<(u32, usize)>,
+    /// Per slot: the last epoch that the broker led, and how many of its committed records have been checked.
+    checked: Vec<(u32, usize)>,
 }
 
-impl Promises<Process> for AppointedPromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "one_leader_per_epoch", promised: true, needs_disks: true },
-        Promise { id: "nothing_committed_is_lost", promised: true, needs_disks: true },
-        Promise { id: "answered_writes_are_committed", promised: true, needs_disks: true },
-        Promise { id: "one_believes_it_leads", promised: false, needs_disks: false },
+impl InvariantChecker<Process> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "one_leader_per_epoch", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "nothing_committed_is_lost", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "answered_writes_are_committed", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_believes_it_leads", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Process>, touched: Place, book: &mut Book) {
-        if self.seen.len() < view.processes.len() {
-            self.seen.resize(view.processes.len(), (0, 0));
+    fn check(&mut self, view: &WorldView<'_, Process>, process: ProcessId, verdicts: &mut Verdicts) {
+        if self.checked.len() < view.processes.len() {
+            self.checked.resize(view.processes.len(), (0, 0));
         }
-        let slot = view.census.slot(touched);
-        if view.disks[slot].partition.unclean > 0 {
-            book.suspended(NOTHING_LOST, "appointed_out_of_sync");
+        let slot = view.topology.slot(process);
+        if view.disks[slot].partition.unclean_elections > 0 {
+            verdicts.suspend(NO_COMMITTED_LOSS, "appointed_out_of_sync");
         }
         let Some(Process::Broker(broker)) = &view.processes[slot] else { return };
-        if broker.leading.is_none() {
+        if broker.leader_state.is_none() {
             return;
         }
-        let epoch = broker.known.leader_epoch;
+        let epoch = broker.partition.leader_epoch;
         let log = &broker.disk.log;
-        if self.seen[slot].0 != epoch {
-            self.seen[slot] = (epoch, 0);
-            book.checked(ONE_LEADER);
-            book.checked(NOTHING_LOST);
-            let first = *self.leaders.entry(epoch).or_insert(touched);
-            if first != touched {
-                book.broken(ONE_LEADER, [Some(first), Some(touched)], [epoch.into(), 0, 0]);
+        if self.checked[slot].0 != epoch {
+            self.checked[slot] = (epoch, 0);
+            verdicts.record_check(ONE_LEADER_PER_EPOCH);
+            verdicts.record_check(NO_COMMITTED_LOSS);
+            let first_leader = *self.leaders.entry(epoch).or_insert(process);
+            if first_leader != process {
+                verdicts.record_violation(
+                    ONE_LEADER_PER_EPOCH,
+                    [Some(first_leader), Some(process)],
+                    [epoch.into(), 0, 0],
+                );
             }
-            // It may hear of its appointment late: what later epochs committed is not its business.
-            let before = self.committed.partition_point(|&(_, by)| by < epoch);
-            let agree = log.iter().zip(&self.committed[..before]).take_while(|(own, known)| **own == known.0).count();
-            if agree < before {
-                book.broken(NOTHING_LOST, [Some(touched), None], [agree as u64 + 1, epoch.into(), 0]);
-                self.committed.truncate(agree);
+            // A broker may learn of its appointment late, so ignore records committed in later epochs.
+            let earlier_len = self.committed.partition_point(|&(_, commit_epoch)| commit_epoch < epoch);
+            let common_len = log
+                .iter()
+                .zip(&self.committed[..earlier_len])
+                .take_while(|(entry, expected)| **entry == expected.0)
+                .count();
+            if common_len < earlier_len {
+                verdicts.record_violation(
+                    NO_COMMITTED_LOSS,
+                    [Some(process), None],
+                    [common_len as u64 + 1, epoch.into(), 0],
+                );
+                self.committed.truncate(common_len);
             }
         }
-        let until = (broker.committed as usize).min(log.len());
-        for (index, entry) in log.iter().enumerate().take(until).skip(self.seen[slot].1) {
+        let committed_len = (broker.high_watermark as usize).min(log.len());
+        for (index, entry) in log.iter().enumerate().take(committed_len).skip(self.checked[slot].1) {
             match self.committed.get(index) {
-                Some((known, _)) if known != entry => {
-                    book.broken(NOTHING_LOST, [Some(touched), None], [index as u64 + 1, epoch.into(), 0]);
+                Some((expected, _)) if expected != entry => {
+                    verdicts.record_violation(
+                        NO_COMMITTED_LOSS,
+                        [Some(process), None],
+                        [index as u64 + 1, epoch.into(), 0],
+                    );
                 }
                 Some(_) => {}
                 None => self.committed.push((*entry, epoch)),
             }
         }
-        self.seen[slot].1 = self.seen[slot].1.max(until);
+        self.checked[slot].1 = self.checked[slot].1.max(committed_len);
     }
 
-    fn answered(&mut self, view: &View<'_, Process>, by: Place, id: RequestId, answer: Answer, book: &mut Book) {
-        let Answer::Written { index } = answer else { return };
-        let slot = view.census.slot(by);
+    fn on_client_response(
+        &mut self,
+        view: &WorldView<'_, Process>,
+        process: ProcessId,
+        id: RequestId,
+        response: Response,
+        verdicts: &mut Verdicts,
+    ) {
+        let Response::Written { index } = response else { return };
+        let slot = view.topology.slot(process);
         let Some(Process::Broker(broker)) = &view.processes[slot] else { return };
         if !view.settings[slot].acks_all {
-            return book.suspended(ANSWERED_STAYS, "answered_by_the_leader_alone");
+            return verdicts.suspend(ACKED_WRITES_COMMITTED, "answered_by_the_leader_alone");
         }
-        book.checked(ANSWERED_STAYS);
-        if index > broker.committed.into() {
-            book.broken(ANSWERED_STAYS, [Some(by), None], [id.into(), index, 0]);
+        verdicts.record_check(ACKED_WRITES_COMMITTED);
+        if index > broker.high_watermark.into() {
+            verdicts.record_violation(ACKED_WRITES_COMMITTED, [Some(process), None], [id.into(), index, 0]);
         }
     }
 }

@@ -1,16 +1,16 @@
-//! Rules that can be taken out, to see what they are for (docs/protocols/appointed.md).
+//! Kafka rules that can be disabled to show why they are needed (docs/protocols/appointed.md).
 
-use super::settings::AppointedSettings;
+use super::settings::KafkaSettings;
 use crate::sim::rule::Rule;
 
 crate::protocols::switches::switches! {
-    AppointedSettings:
-    /// A new reign has the epoch of the old one.
-    SameEpoch = "same_epoch", Rule::new('A', 3);
-    /// Committed is what the leader alone has.
-    CommitAlone = "commit_alone", Rule::new('A', 6);
-    /// A follower that differs keeps its own records.
-    NoTruncation = "no_truncation", Rule::new('A', 10);
-    /// Anybody who lives counts as in sync.
-    AnybodyIsInSync = "anybody_is_in_sync", Rule::new('A', 3);
+    KafkaSettings:
+    /// A new leader keeps its predecessor's leader epoch.
+    ReuseLeaderEpoch = "same_epoch", Rule::new('A', 3);
+    /// A record is committed as soon as the leader has it.
+    CommitWithoutIsr = "commit_alone", Rule::new('A', 6);
+    /// A follower with a diverged log keeps its own records.
+    SkipTruncation = "no_truncation", Rule::new('A', 10);
+    /// The controller appoints any live broker as if it were in the ISR.
+    SkipIsrCheck = "anybody_is_in_sync", Rule::new('A', 3);
 }

@@ -1,25 +1,25 @@
-//! Suspecting the coordinator: heartbeats and silence (B-1).
+//! Detects coordinator failure from missing heartbeats (B-1).
 
 use super::message::BullyMessage;
-use super::process::{Bully, BullyTimer, Fx, Part, rule};
+use super::process::{Bully, BullyTimer, Fx, State, rule};
 use crate::sim::rule::Reason;
 
 impl Bully {
-    /// The coordinator shows that it lives. Heartbeats are no part of the election and are counted apart.
+    /// Broadcasts a heartbeat. Heartbeats are counted separately from election messages.
     pub(super) fn send_heartbeats(&mut self, fx: &mut Fx<'_>) {
-        if self.part != Part::Coordinator {
+        if self.state != State::Coordinator {
             return;
         }
         fx.broadcast(&BullyMessage::Heartbeat);
-        fx.set_timer(BullyTimer::Heartbeat, fx.settings.heartbeat);
+        fx.set_timer(BullyTimer::Heartbeat, fx.settings.heartbeat_interval);
     }
 
-    /// B-1: the coordinator is suspected, so an election is held.
-    pub(super) fn suspect(&mut self, fx: &mut Fx<'_>) {
-        if self.elects() {
+    /// Starts an election because the coordinator seems to have failed (B-1).
+    pub(super) fn suspect_coordinator(&mut self, fx: &mut Fx<'_>) {
+        if self.is_electing() {
             return fx.ignore(Reason("election_runs"));
         }
-        if self.starting.is_some() {
+        if self.incarnation_write.is_some() {
             return fx.ignore(Reason("still_starting"));
         }
         fx.because(rule(1));
@@ -27,26 +27,26 @@ impl Bully {
     }
 
     pub(super) fn forget_coordinator(&mut self, fx: &mut Fx<'_>) {
-        match &mut self.part {
-            Part::Follower { coordinator } => *coordinator = None,
+        match &mut self.state {
+            State::Follower { coordinator } => *coordinator = None,
             _ => fx.ignore(Reason("follows_nobody")),
         }
     }
 
-    /// Settings changed during the run: what runs takes up the new spans.
-    pub(super) fn take_up_settings(&mut self, fx: &mut Fx<'_>) {
-        for (timer, span) in [
-            (BullyTimer::Answer, fx.settings.answer_timeout()),
-            (BullyTimer::Coordinator, fx.settings.coordinator),
-            (BullyTimer::Heartbeat, fx.settings.heartbeat),
-            (BullyTimer::Silence, fx.settings.silence),
+    /// Restarts the running timers with their new durations after a settings change.
+    pub(super) fn apply_settings(&mut self, fx: &mut Fx<'_>) {
+        for (timer, duration) in [
+            (BullyTimer::Answer, fx.settings.effective_answer_timeout()),
+            (BullyTimer::Coordinator, fx.settings.coordinator_timeout),
+            (BullyTimer::Heartbeat, fx.settings.heartbeat_interval),
+            (BullyTimer::Silence, fx.settings.silence_timeout),
         ] {
             if fx.is_running(timer) {
-                fx.set_timer(timer, span);
+                fx.set_timer(timer, duration);
             }
         }
-        if self.part == Part::Coordinator {
-            self.count_later(fx);
+        if self.state == State::Coordinator {
+            self.schedule_quorum_check(fx);
         }
     }
 }

@@ -1,12 +1,12 @@
-//! What a Bully node keeps across crashes: how often it has lived, and nothing of the election.
+//! Durable state of a Bully node: only its incarnation number.
 
-use crate::sim::datum::Datum;
-use crate::sim::misfit::Misfit;
+use crate::sim::datum::DataValue;
+use crate::sim::misfit::ValidationError;
 use crate::sim::protocol::Disk;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BullyDisk {
-    /// Counts lives (Stoller's incarnation number).
+    /// Incremented on every boot (Stoller's incarnation number).
     pub incarnation: u32,
 }
 
@@ -25,14 +25,14 @@ impl Disk for BullyDisk {
 }
 
 impl BullyDisk {
-    /// One field of a document's `initial` entry.
-    pub fn seed(&mut self, field: &str, value: &Datum) -> Result<(), Misfit> {
+    /// Applies one field of the node's `initial` entry in a scenario file.
+    pub fn seed(&mut self, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         match field {
             "incarnation" => {
-                self.incarnation = u32::try_from(value.number()?).map_err(|_| "must be below 4294967296")?;
+                self.incarnation = u32::try_from(value.as_number()?).map_err(|_| "must be below 4294967296")?;
                 Ok(())
             }
-            _ => Err(Misfit::of("bully_keeps", &[&field])),
+            _ => Err(ValidationError::new("bully_keeps", &[&field])),
         }
     }
 }

@@ -1,38 +1,40 @@
-//! Holding an election: ask everyone higher, wait, announce (B-2 to B-6, B-9).
+//! The Bully election: send Election to all higher nodes, wait for an OK, and announce victory if none arrives (B-2 to
+//! B-6, B-9).
 
 use super::message::{Attempt, BullyMessage};
-use super::process::{Bully, BullyTimer, Fx, Part, rule};
+use super::process::{Bully, BullyTimer, Fx, State, rule};
 use super::switches::{Switch, switched};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 
 impl Bully {
-    /// B-2: the highest id announces at once; anyone else asks every higher id and waits for T.
+    /// Sends Election to every higher node and waits for the answer timeout T. The highest node announces itself at
+    /// once (B-2).
     pub(super) fn start_election(&mut self, fx: &mut Fx<'_>) {
         self.attempt.number += 1;
         fx.cancel_timer(BullyTimer::Silence);
         fx.cancel_timer(BullyTimer::Coordinator);
         fx.cancel_timer(BullyTimer::Heartbeat);
         fx.cancel_timer(BullyTimer::Settling);
-        fx.cancel_timer(BullyTimer::Quorum);
-        self.present = NodeSet::default();
-        if self.me.number() == self.nodes && !fx.settings.counts() {
-            // B-8: a recovered highest node takes over from a healthy lower one.
+        fx.cancel_timer(BullyTimer::QuorumCheck);
+        self.responders = NodeSet::default();
+        if self.me.number() == self.node_count && !fx.settings.requires_quorum() {
+            // A recovered highest node preempts a healthy lower coordinator (B-8).
             return self.announce(fx);
         }
         fx.because(rule(2));
-        self.part = Part::Electing;
-        let lower = self.lower().filter(|_| fx.settings.counts());
-        for asked in self.higher().chain(lower) {
-            fx.send(asked, BullyMessage::Election { attempt: self.attempt });
+        self.state = State::Electing;
+        let lower = self.lower_nodes().filter(|_| fx.settings.requires_quorum());
+        for peer in self.higher_nodes().chain(lower) {
+            fx.send(peer, BullyMessage::Election { attempt: self.attempt });
         }
-        fx.set_timer(BullyTimer::Answer, fx.settings.answer_timeout());
+        fx.set_timer(BullyTimer::Answer, fx.settings.effective_answer_timeout());
     }
 
-    /// B-3: answer a lower node at once, then hold an own election unless one runs. B-4: ignore a higher one.
-    pub(super) fn hear_election(&mut self, from: Place, attempt: Attempt, fx: &mut Fx<'_>) {
-        if from > self.me && fx.settings.counts() {
+    /// Replies OK to a lower node and starts an election unless one is in progress (B-3). Ignores a higher node (B-4).
+    pub(super) fn on_election(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
+        if from > self.me && fx.settings.requires_quorum() {
             fx.because(rule(10));
             return fx.send(from, BullyMessage::Here { attempt: Some(attempt) });
         }
@@ -41,52 +43,52 @@ impl Bully {
             return fx.ignore(Reason("asked_by_a_higher_node"));
         }
         fx.because(rule(3));
-        self.asked_by[usize::from(from.number()) - 1] = Some(attempt);
-        if !switched(fx.settings, Switch::NoAnswer) {
+        self.peer_attempts[usize::from(from.number()) - 1] = Some(attempt);
+        if !switched(fx.settings, Switch::SkipOkReply) {
             fx.send(from, BullyMessage::Ok { attempt });
         }
-        if self.starting.is_some() {
+        if self.incarnation_write.is_some() {
             return fx.ignore(Reason("still_starting"));
         }
-        if self.elects() {
+        if self.is_electing() {
             fx.because(rule(9));
             return fx.ignore(Reason("election_runs"));
         }
-        if self.part == Part::Coordinator && (fx.is_running(BullyTimer::Settling) || fx.settings.counts()) {
-            // Its own election has only just ended, or others count on it: they have the announcement, the asker may not.
+        if self.state == State::Coordinator && (fx.is_running(BullyTimer::Settling) || fx.settings.requires_quorum()) {
+            // This node has just won, or a quorum relies on it. Only the sender may have missed the announcement.
             fx.because(rule(9));
-            return fx.send(from, BullyMessage::Coordinator { asked: Some(attempt) });
+            return fx.send(from, BullyMessage::Coordinator { reply_to: Some(attempt) });
         }
         self.start_election(fx);
     }
 
-    /// B-6: somebody higher lives, so it will announce itself, or somebody above it will.
-    pub(super) fn hear_ok(&mut self, from: Place, attempt: Attempt, fx: &mut Fx<'_>) {
-        if attempt != self.attempt && !switched(fx.settings, Switch::NoAttemptNumber) {
+    /// Handles an OK: a higher node is alive, so wait for its announcement or that of an even higher node (B-6).
+    pub(super) fn on_ok(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
+        if attempt != self.attempt && !switched(fx.settings, Switch::SkipAttemptCheck) {
             fx.because(rule(9));
             return fx.ignore(Reason("answers_an_earlier_attempt"));
         }
-        match self.part {
-            Part::Electing => {
+        match self.state {
+            State::Electing => {
                 fx.because(rule(6));
                 fx.cancel_timer(BullyTimer::Answer);
-                fx.set_timer(BullyTimer::Coordinator, fx.settings.coordinator);
-                self.part = Part::Waiting { highest: from };
+                fx.set_timer(BullyTimer::Coordinator, fx.settings.coordinator_timeout);
+                self.state = State::Waiting { highest: from };
             }
-            Part::Waiting { highest } => {
+            State::Waiting { highest } => {
                 fx.because(rule(6));
-                self.part = Part::Waiting { highest: highest.max(from) };
+                self.state = State::Waiting { highest: highest.max(from) };
             }
-            Part::Follower { .. } | Part::Coordinator => {
+            State::Follower { .. } | State::Coordinator => {
                 fx.because(rule(9));
                 fx.ignore(Reason("election_is_over"));
             }
         }
     }
 
-    /// B-5: no answer within T, so nobody higher lives.
-    pub(super) fn nobody_answered(&mut self, fx: &mut Fx<'_>) {
-        if self.part != Part::Electing {
+    /// No OK arrived within T, so all higher nodes are presumed dead (B-5).
+    pub(super) fn on_answer_timeout(&mut self, fx: &mut Fx<'_>) {
+        if self.state != State::Electing {
             return;
         }
         if self.has_quorum(fx) {
@@ -97,26 +99,26 @@ impl Bully {
         self.start_election(fx);
     }
 
-    /// B-6: the one that answered did not finish: start over at B-2.
-    pub(super) fn nobody_announced(&mut self, fx: &mut Fx<'_>) {
-        if !matches!(self.part, Part::Waiting { .. }) || switched(fx.settings, Switch::NoStartingOver) {
+    /// Restarts the election at B-2 because no announcement followed the OK (B-6).
+    pub(super) fn on_coordinator_timeout(&mut self, fx: &mut Fx<'_>) {
+        if !matches!(self.state, State::Waiting { .. }) || switched(fx.settings, Switch::SkipElectionRestart) {
             return;
         }
         fx.because(rule(6));
         self.start_election(fx);
     }
 
-    /// B-5: become coordinator and tell every lower node.
+    /// Becomes coordinator and notifies every lower node (B-5).
     pub(super) fn announce(&mut self, fx: &mut Fx<'_>) {
-        let number = if self.me.number() == self.nodes && self.attempt.number == 1 { 8 } else { 5 };
-        fx.because(rule(number));
-        self.part = Part::Coordinator;
-        for lower in self.lower() {
-            let asked = self.asked_by[usize::from(lower.number()) - 1];
-            fx.send(lower, BullyMessage::Coordinator { asked });
+        let rule_number = if self.me.number() == self.node_count && self.attempt.number == 1 { 8 } else { 5 };
+        fx.because(rule(rule_number));
+        self.state = State::Coordinator;
+        for peer in self.lower_nodes() {
+            let reply_to = self.peer_attempts[usize::from(peer.number()) - 1];
+            fx.send(peer, BullyMessage::Coordinator { reply_to });
         }
-        fx.set_timer(BullyTimer::Heartbeat, fx.settings.heartbeat);
-        fx.set_timer(BullyTimer::Settling, fx.settings.answer);
-        self.count_later(fx);
+        fx.set_timer(BullyTimer::Heartbeat, fx.settings.heartbeat_interval);
+        fx.set_timer(BullyTimer::Settling, fx.settings.answer_timeout);
+        self.schedule_quorum_check(fx);
     }
 }

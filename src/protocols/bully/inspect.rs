@@ -1,47 +1,49 @@
-//! What a Bully node shows of itself.
+//! Inspector output for a Bully node.
 
 use super::disk::BullyDisk;
-use super::process::{Bully, BullyTimer, Part};
-use crate::sim::inspection::{Inspection, Shown};
-use crate::sim::place::Place;
+use super::process::{Bully, BullyTimer, State};
+use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::place::ProcessId;
 use crate::sim::protocol::Timer;
 
 impl Bully {
-    pub(super) fn show(&self, disk: &BullyDisk, page: &mut Inspection) {
-        let asked = if self.elects() { self.higher().collect() } else { Vec::new() };
-        match self.part {
-            Part::Follower { coordinator: Some(coordinator) } => {
-                page.line = Some(("follows", Shown::Place(coordinator)));
-                page.ring_timer = Some(BullyTimer::Silence.number());
+    pub(super) fn fill_inspection(&self, disk: &BullyDisk, inspection: &mut Inspection) {
+        let contacted = if self.is_electing() { self.higher_nodes().collect() } else { Vec::new() };
+        match self.state {
+            State::Follower { coordinator: Some(coordinator) } => {
+                inspection.subtitle = Some(("follows", DisplayValue::Process(coordinator)));
+                inspection.displayed_timer = Some(BullyTimer::Silence.number());
             }
-            Part::Follower { coordinator: None } => page.line = Some(("follows_nobody", Shown::Nothing)),
-            Part::Electing => {
-                page.line = Some(("asked", Shown::Places(asked.clone())));
-                page.ring_timer = Some(BullyTimer::Answer.number());
+            State::Follower { coordinator: None } => {
+                inspection.subtitle = Some(("follows_nobody", DisplayValue::Empty))
             }
-            Part::Waiting { highest } => {
-                page.line = Some(("waits_for", Shown::Place(highest)));
-                page.ring_timer = Some(BullyTimer::Coordinator.number());
-                page.waits_for.push(highest);
+            State::Electing => {
+                inspection.subtitle = Some(("asked", DisplayValue::Processes(contacted.clone())));
+                inspection.displayed_timer = Some(BullyTimer::Answer.number());
             }
-            Part::Coordinator => page.line = Some(("coordinates", Shown::Nothing)),
+            State::Waiting { highest } => {
+                inspection.subtitle = Some(("waits_for", DisplayValue::Process(highest)));
+                inspection.displayed_timer = Some(BullyTimer::Coordinator.number());
+                inspection.waits_for.push(highest);
+            }
+            State::Coordinator => inspection.subtitle = Some(("coordinates", DisplayValue::Empty)),
         }
-        let place_or_nothing = |place: Option<_>| place.map_or(Shown::Nothing, Shown::Place);
-        page.row("coordinator", place_or_nothing(self.coordinator()));
-        page.row("asked", Shown::Places(asked));
-        // Bully has no quorum: in place of a bench it shows the highest id that answered.
-        page.row("highest_answer", place_or_nothing(page.waits_for.first().copied()));
-        if !self.present.is_empty() {
-            let present = (1..=self.nodes).map(Place::Node).filter(|&node| self.present.contains(node));
-            page.row("present", Shown::Places(present.collect()));
+        let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
+        inspection.add_row("coordinator", optional_node(self.coordinator()));
+        inspection.add_row("asked", DisplayValue::Processes(contacted));
+        // Bully has no votes to tally, so show the highest node that replied instead.
+        inspection.add_row("highest_answer", optional_node(inspection.waits_for.first().copied()));
+        if !self.responders.is_empty() {
+            let responders = (1..=self.node_count).map(ProcessId::Node).filter(|&node| self.responders.contains(node));
+            inspection.add_row("present", DisplayValue::Processes(responders.collect()));
         }
-        page.row("attempt", Shown::Number(u64::from(self.attempt.number)));
-        disk.show(page);
+        inspection.add_row("attempt", DisplayValue::Number(u64::from(self.attempt.number)));
+        disk.fill_inspection(inspection);
     }
 }
 
 impl BullyDisk {
-    pub(super) fn show(&self, page: &mut Inspection) {
-        page.on_disk("incarnation", Shown::Number(u64::from(self.incarnation)));
+    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+        inspection.add_durable_row("incarnation", DisplayValue::Number(u64::from(self.incarnation)));
     }
 }

@@ -1,10 +1,10 @@
-//! What Bully nodes say to one another.
+//! Messages between Bully nodes.
 
-use crate::sim::message::{ABSENT, Facts, Kind, Message, Purpose, Shape};
-use crate::sim::reign::Reign;
+use crate::sim::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 
-/// Names one attempt of one node to hold an election. The incarnation survives crashes (Stoller), so that an
-/// answer to an earlier life is not taken for an answer to this one.
+/// Identifies one election attempt by a node. The incarnation is durable (Stoller), so a reply meant for an earlier
+/// incarnation can't be mistaken for a current one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Attempt {
     pub incarnation: u32,
@@ -16,32 +16,36 @@ pub enum BullyMessage {
     Election {
         attempt: Attempt,
     },
-    /// Answers this attempt: a higher node is alive and takes over.
+    /// Reply to `Election`: a higher node is alive and takes over.
     Ok {
         attempt: Attempt,
     },
-    /// "I coordinate." Names the newest attempt of the receiver that the sender knows of.
+    /// Announces the new coordinator. `reply_to` is the receiver's latest attempt known to the sender.
     Coordinator {
-        asked: Option<Attempt>,
+        reply_to: Option<Attempt>,
     },
     Heartbeat,
-    /// "I am here": to the one that holds this attempt, or that coordinates (B-10).
+    /// Counts the sender toward the quorum of a candidate's attempt, or of the coordinator (B-10).
     Here {
         attempt: Option<Attempt>,
     },
 }
 
 impl Message for BullyMessage {
-    const KINDS: &'static [Kind] = &[
-        Kind {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
             id: "election",
             fields: &["incarnation", "attempt"],
             purposes: &[Purpose::Election, Purpose::Candidacy],
         },
-        Kind { id: "ok", fields: &["incarnation", "attempt"], purposes: &[Purpose::Election, Purpose::Refusal] },
-        Kind { id: "coordinator", fields: &["incarnation", "attempt"], purposes: &[Purpose::Election] },
-        Kind { id: "heartbeat", fields: &[], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "here", fields: &["incarnation", "attempt"], purposes: &[Purpose::SignOfLife] },
+        MessageKind {
+            id: "ok",
+            fields: &["incarnation", "attempt"],
+            purposes: &[Purpose::Election, Purpose::Rejection],
+        },
+        MessageKind { id: "coordinator", fields: &["incarnation", "attempt"], purposes: &[Purpose::Election] },
+        MessageKind { id: "heartbeat", fields: &[], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "here", fields: &["incarnation", "attempt"], purposes: &[Purpose::Heartbeat] },
     ];
 
     fn kind(&self) -> u8 {
@@ -56,25 +60,25 @@ impl Message for BullyMessage {
 
     fn shape(&self) -> Shape {
         match self {
-            BullyMessage::Election { .. } => Shape::Ask,
-            BullyMessage::Ok { .. } => Shape::Refuse,
-            BullyMessage::Coordinator { .. } => Shape::Order,
-            BullyMessage::Heartbeat => Shape::Beat,
+            BullyMessage::Election { .. } => Shape::Request,
+            BullyMessage::Ok { .. } => Shape::Reject,
+            BullyMessage::Coordinator { .. } => Shape::Command,
+            BullyMessage::Heartbeat => Shape::Heartbeat,
             BullyMessage::Here { .. } => Shape::Reply,
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         None
     }
 
-    fn facts(&self) -> Facts {
-        let named =
+    fn field_values(&self) -> FieldValues {
+        let attempt_fields =
             |attempt: Attempt| [u64::from(attempt.incarnation), u64::from(attempt.number), ABSENT, ABSENT, ABSENT];
         match *self {
-            BullyMessage::Election { attempt } | BullyMessage::Ok { attempt } => named(attempt),
-            BullyMessage::Coordinator { asked: attempt } | BullyMessage::Here { attempt } => {
-                attempt.map_or([ABSENT; 5], named)
+            BullyMessage::Election { attempt } | BullyMessage::Ok { attempt } => attempt_fields(attempt),
+            BullyMessage::Coordinator { reply_to: attempt } | BullyMessage::Here { attempt } => {
+                attempt.map_or([ABSENT; 5], attempt_fields)
             }
             BullyMessage::Heartbeat => [ABSENT; 5],
         }

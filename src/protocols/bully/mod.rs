@@ -1,10 +1,6 @@
-//! Bully (Garcia-Molina 1982, in the textbook form): the highest live id coordinates.
+//! The Bully algorithm (Garcia-Molina 1982, textbook version): the live node with the highest id becomes coordinator.
 //!
-//! It assumes a synchronous network: every message arrives within a known time, none is lost, nobody pauses.
-//! Outside of that it promises nothing, and the page says so.
-//!
-//! [`detection`] suspects the coordinator, [`election`] asks the higher nodes, [`claims`] decides whom to follow, and
-//! [`quorum`] counts who is there, where that matters.
+//! It assumes a synchronous system with bounded delay, no message loss and no pauses, and guarantees nothing otherwise.
 
 mod claims;
 mod detection;
@@ -20,7 +16,7 @@ mod switches;
 
 pub use disk::{BullyDisk, BullyRecord};
 pub use message::{Attempt, BullyMessage};
-pub use process::{Bully, BullyTimer, Part};
-pub use properties::BullyPromises;
+pub use process::{Bully, BullyTimer, State};
+pub use properties::Invariants;
 pub use settings::{Acceptance, BullySettings};
 pub use switches::Switch;

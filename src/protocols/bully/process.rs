@@ -1,19 +1,19 @@
-//! One Bully node: what it holds, and which rule each thing it is told goes to.
+//! A Bully node's state and its `Protocol` implementation.
 
 use super::disk::{BullyDisk, BullyRecord};
 use super::message::{Attempt, BullyMessage};
-use super::properties::BullyPromises;
+use super::properties::Invariants;
 use super::settings::BullySettings;
 use super::switches::{Switch, switched};
-use crate::sim::datum::Datum;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::misfit::Misfit;
+use crate::sim::misfit::ValidationError;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{Protocol, Ticket, Timer};
-use crate::sim::reign::{Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::reign::{Role, RoleState};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Bully>;
@@ -22,46 +22,49 @@ pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('B', number)
 }
 
-/// What a node does at present.
+/// A node's position in the election.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Part {
-    /// Normal: it follows somebody, or nobody yet.
+pub enum State {
+    /// No election is in progress. The coordinator may still be unknown.
     Follower {
-        coordinator: Option<Place>,
+        coordinator: Option<ProcessId>,
     },
-    /// It has asked the higher nodes and waits for an answer.
+    /// Sent Election to the higher nodes and is waiting for an OK.
     Electing,
-    /// Somebody higher answered; it waits for the announcement. `highest` is the highest that answered.
+    /// Received an OK and is waiting for the announcement. `highest` is the highest node that replied.
     Waiting {
-        highest: Place,
+        highest: ProcessId,
     },
     Coordinator,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Bully {
-    pub(super) me: Place,
-    pub(super) nodes: u8,
-    pub part: Part,
+    pub(super) me: ProcessId,
+    pub(super) node_count: u8,
+    pub state: State,
     pub(super) attempt: Attempt,
-    /// The newest attempt of each lower node that asked, by node number minus one; an announcement names it.
-    pub(super) asked_by: Vec<Option<Attempt>>,
-    /// The write of the incarnation number, until it is durable.
-    pub(super) starting: Option<Ticket>,
-    /// Who answered in this attempt, or since the coordinator last counted (B-10).
-    pub(super) present: NodeSet,
+    /// Latest attempt of each lower node, indexed by node number minus one. Announcements echo it.
+    pub(super) peer_attempts: Vec<Option<Attempt>>,
+    /// Disk write of the new incarnation number; `None` once it is durable.
+    pub(super) incarnation_write: Option<WriteId>,
+    /// Nodes that replied during this attempt or since the coordinator's last quorum check (B-10).
+    pub(super) responders: NodeSet,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum BullyTimer {
+    /// T: no OK arrived.
     Answer,
+    /// T': no announcement followed the OK.
     Coordinator,
     Heartbeat,
+    /// No heartbeat arrived from the coordinator.
     Silence,
-    /// For the time T after its announcement a coordinator's election counts as running (B-9).
+    /// Runs for T after an announcement, during which the election still counts as in progress (B-9).
     Settling,
-    /// The coordinator counts who is there (B-10).
-    Quorum,
+    /// The coordinator checks that it still has a quorum (B-10).
+    QuorumCheck,
 }
 
 impl Timer for BullyTimer {
@@ -74,35 +77,35 @@ impl Timer for BullyTimer {
 
     fn from_number(number: u8) -> Self {
         use BullyTimer::*;
-        [Answer, Coordinator, Heartbeat, Silence, Settling, Quorum][usize::from(number)]
+        [Answer, Coordinator, Heartbeat, Silence, Settling, QuorumCheck][usize::from(number)]
     }
 }
 
 impl Bully {
-    pub(super) fn elects(&self) -> bool {
-        matches!(self.part, Part::Electing | Part::Waiting { .. })
+    pub(super) fn is_electing(&self) -> bool {
+        matches!(self.state, State::Electing | State::Waiting { .. })
     }
 
-    /// Whom it takes for the coordinator.
-    pub fn coordinator(&self) -> Option<Place> {
-        match self.part {
-            Part::Follower { coordinator } => coordinator,
-            Part::Coordinator => Some(self.me),
-            Part::Electing | Part::Waiting { .. } => None,
+    /// The coordinator according to this node.
+    pub fn coordinator(&self) -> Option<ProcessId> {
+        match self.state {
+            State::Follower { coordinator } => coordinator,
+            State::Coordinator => Some(self.me),
+            State::Electing | State::Waiting { .. } => None,
         }
     }
 
-    /// The attempt it makes, or made last.
+    /// The current or most recent election attempt.
     pub fn attempt(&self) -> Attempt {
         self.attempt
     }
 
-    pub(super) fn higher(&self) -> impl Iterator<Item = Place> + use<> {
-        (self.me.number() + 1..=self.nodes).map(Place::Node)
+    pub(super) fn higher_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (self.me.number() + 1..=self.node_count).map(ProcessId::Node)
     }
 
-    pub(super) fn lower(&self) -> impl Iterator<Item = Place> + use<> {
-        (1..self.me.number()).map(Place::Node)
+    pub(super) fn lower_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (1..self.me.number()).map(ProcessId::Node)
     }
 }
 
@@ -111,98 +114,104 @@ impl Protocol for Bully {
     type Message = BullyMessage;
     type Timer = BullyTimer;
     type Disk = BullyDisk;
-    type Promises = BullyPromises;
+    type Checker = Invariants;
 
-    fn has_tokens(_settings: &BullySettings) -> bool {
+    fn has_fencing_tokens(_settings: &BullySettings) -> bool {
         false
     }
 
-    fn doubt(nodes: &[BullySettings]) -> Option<&'static str> {
-        nodes.iter().find(|settings| settings.silence <= settings.heartbeat).map(|_| "late_heartbeat")
+    fn settings_warning(nodes: &[BullySettings]) -> Option<&'static str> {
+        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
     }
 
-    fn seed_disk(disk: &mut BullyDisk, _: Census, _: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut BullyDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         disk.seed(field, value)
     }
 
-    /// B-1: whoever starts or recovers holds an election, once its incarnation number is on disk.
-    fn boot(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
-        let forgets = switched(fx.settings, Switch::NoIncarnation);
-        let incarnation = if forgets { 1 } else { disk.incarnation.saturating_add(1) };
-        let starting = Some(fx.save(BullyRecord::Incarnation(incarnation)));
+    /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
+    fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
+        let reuse_incarnation = switched(fx.settings, Switch::ReuseIncarnation);
+        let incarnation = if reuse_incarnation { 1 } else { disk.incarnation.saturating_add(1) };
+        let incarnation_write = Some(fx.persist(BullyRecord::Incarnation(incarnation)));
         Bully {
             me: fx.me,
-            nodes: fx.census.nodes,
-            part: Part::Follower { coordinator: None },
+            node_count: fx.topology.nodes,
+            state: State::Follower { coordinator: None },
             attempt: Attempt { incarnation, number: 0 },
-            asked_by: vec![None; usize::from(fx.census.nodes)],
-            starting,
-            present: NodeSet::default(),
+            peer_attempts: vec![None; usize::from(fx.topology.nodes)],
+            incarnation_write,
+            responders: NodeSet::default(),
         }
     }
 
-    fn on_message(&mut self, from: Place, message: BullyMessage, fx: &mut Fx<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: BullyMessage, fx: &mut Fx<'_>) {
         match message {
-            BullyMessage::Election { attempt } => self.hear_election(from, attempt, fx),
-            BullyMessage::Ok { attempt } => self.hear_ok(from, attempt, fx),
-            BullyMessage::Coordinator { asked } => self.hear_announcement(from, asked, fx),
-            BullyMessage::Heartbeat => self.hear_heartbeat(from, fx),
-            BullyMessage::Here { attempt } => self.hear_present(from, attempt, fx),
+            BullyMessage::Election { attempt } => self.on_election(from, attempt, fx),
+            BullyMessage::Ok { attempt } => self.on_ok(from, attempt, fx),
+            BullyMessage::Coordinator { reply_to } => self.on_coordinator(from, reply_to, fx),
+            BullyMessage::Heartbeat => self.on_heartbeat(from, fx),
+            BullyMessage::Here { attempt } => self.on_here(from, attempt, fx),
         }
     }
 
     fn on_timer(&mut self, timer: BullyTimer, fx: &mut Fx<'_>) {
         match timer {
-            BullyTimer::Answer => self.nobody_answered(fx),
-            BullyTimer::Coordinator => self.nobody_announced(fx),
+            BullyTimer::Answer => self.on_answer_timeout(fx),
+            BullyTimer::Coordinator => self.on_coordinator_timeout(fx),
             BullyTimer::Heartbeat => self.send_heartbeats(fx),
-            BullyTimer::Silence => self.suspect(fx),
+            BullyTimer::Silence => self.suspect_coordinator(fx),
             BullyTimer::Settling => {}
-            BullyTimer::Quorum => self.count_present(fx),
+            BullyTimer::QuorumCheck => self.check_quorum(fx),
         }
     }
 
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Fx<'_>) {
-        if self.starting == Some(ticket) {
-            self.starting = None;
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        if self.incarnation_write == Some(write_id) {
+            self.incarnation_write = None;
             fx.because(rule(1));
             self.start_election(fx);
         }
     }
 
-    fn on_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        // Bully elects and nothing else: there is no log that a write could go to.
-        fx.answer(id, Answer::Refused(Reason("keeps_no_log")));
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        // Bully only elects a coordinator and has no log to write to.
+        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Fx<'_>) {
-        match order {
-            Order::TimeOutNow => self.suspect(fx),
-            Order::ForgetLeader => self.forget_coordinator(fx),
-            Order::Transfer(_) | Order::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
-            // Its token came from the store (F-2): it leads no more, unless it is elected anew.
-            Order::Fenced(_) if self.part == Part::Coordinator => self.suspect(fx),
-            Order::Fenced(_) => fx.ignore(Reason("has_no_token")),
-            Order::Retuned => self.take_up_settings(fx),
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.suspect_coordinator(fx),
+            AdminCommand::ForgetLeader => self.forget_coordinator(fx),
+            AdminCommand::Transfer(_) | AdminCommand::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
+            // The token came from the store (F-2). The node must win a new election to lead again.
+            AdminCommand::Fenced(_) if self.state == State::Coordinator => self.suspect_coordinator(fx),
+            AdminCommand::Fenced(_) => fx.ignore(Reason("has_no_token")),
+            AdminCommand::SettingsChanged => self.apply_settings(fx),
         }
     }
 
-    fn standing(&self) -> Standing {
-        let (role, title) = match self.part {
-            Part::Follower { .. } => (Role::Follower, "follower"),
-            Part::Electing => (Role::Candidate, "electing"),
-            Part::Waiting { .. } => (Role::Candidate, "waiting"),
-            Part::Coordinator => (Role::Leader, "coordinator"),
+    fn role_state(&self) -> RoleState {
+        let (role, title) = match self.state {
+            State::Follower { .. } => (Role::Follower, "follower"),
+            State::Electing => (Role::Candidate, "electing"),
+            State::Waiting { .. } => (Role::Candidate, "waiting"),
+            State::Coordinator => (Role::Leader, "coordinator"),
         };
-        // No reign and no token: there is no number that a majority agreed to raise.
-        Standing { role, title, reign: None, follows: self.coordinator(), token: None }
+        // Bully has no majority-agreed counter that could serve as a term or fencing token.
+        RoleState { role, label_id: title, term: None, leader: self.coordinator(), token: None }
     }
 
-    fn inspect(&self, disk: &BullyDisk, page: &mut Inspection) {
-        self.show(disk, page);
+    fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {
+        self.fill_inspection(disk, inspection);
     }
 
-    fn inspect_disk(disk: &BullyDisk, page: &mut Inspection) {
-        disk.show(page);
+    fn inspect_disk(disk: &BullyDisk, inspection: &mut Inspection) {
+        disk.fill_inspection(inspection);
     }
 }

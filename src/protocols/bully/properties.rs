@@ -1,191 +1,204 @@
-//! What Bully promises, and when it does not: the highest live id wins *if* no message is late or lost.
+//! Bully's invariant: the highest live node wins, provided that no message is late or lost.
 
 use super::message::Attempt;
-use super::process::{Bully, Part};
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
+use super::process::{Bully, State};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
 use crate::sim::time::Micros;
 
 const HIGHEST_LIVE_WINS: usize = 0;
 
-/// How the promise can break; the first number of a break.
-const WON_OVER_A_HIGHER: u64 = 1;
-const FOLLOWS_A_LOWER: u64 = 2;
-const TWO_COORDINATE: u64 = 3;
-const NOT_SETTLED: u64 = 4;
+/// Kinds of violation, reported as the first number of a `Violation`.
+const BEAT_HIGHER_NODE: u64 = 1;
+const FOLLOWS_LOWER_NODE: u64 = 2;
+const TWO_COORDINATORS: u64 = 3;
+const NOT_CONVERGED: u64 = 4;
 
-/// What was last seen of one node.
+/// The last observed state of one node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-struct Seen {
-    life: u32,
+struct NodeSnapshot {
+    incarnation: u32,
     up: bool,
     up_since: Micros,
     attempt: Attempt,
     attempt_since: Micros,
-    coordinates: bool,
+    is_coordinator: bool,
 }
 
-/// The observer of Bully's promises.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct BullyPromises {
-    /// By slot.
-    seen: Vec<Seen>,
-    /// When somebody last started, crashed, or was meddled with.
+pub struct Invariants {
+    /// Indexed by slot.
+    snapshots: Vec<NodeSnapshot>,
+    /// Time of the last boot, crash or injected action.
     changed_at: Micros,
-    /// When the model's assumptions last did not hold.
-    upset_at: Option<Micros>,
-    /// Since when several nodes coordinate at once.
-    several_since: Option<Micros>,
-    /// Everybody was seen to agree after the last change.
-    settled: bool,
+    /// Last time that the synchrony assumption did not hold.
+    asynchronous_at: Option<Micros>,
+    /// Start of the current period with more than one coordinator.
+    split_brain_since: Option<Micros>,
+    /// Whether convergence has been checked since the last change.
+    converged: bool,
 }
 
-impl Promises<Bully> for BullyPromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "highest_live_wins", promised: true, needs_disks: false },
-        Promise { id: "partition_or_pause", promised: false, needs_disks: false },
+impl InvariantChecker<Bully> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "highest_live_wins", guaranteed: true, needs_durable_disks: false },
+        Invariant { id: "partition_or_pause", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Bully>, touched: Place, book: &mut Book) {
-        self.judge_the_model(view, book);
-        if view.kernel.strain.by_act {
-            self.changed(view.now);
+    fn check(&mut self, view: &WorldView<'_, Bully>, process: ProcessId, verdicts: &mut Verdicts) {
+        self.check_synchrony(view, verdicts);
+        if view.kernel.disruption.from_action {
+            self.mark_changed(view.now);
         }
-        let slot = view.census.slot(touched);
-        let before = self.note(view, slot);
-        self.judge_the_node(view, slot, before, book);
-        self.judge_the_cluster(view, slot, book);
+        let slot = view.topology.slot(process);
+        let previous = self.observe(view, slot);
+        self.check_node(view, slot, previous, verdicts);
+        self.check_cluster(view, slot, verdicts);
     }
 
-    fn acted(&mut self, view: &View<'_, Bully>, book: &mut Book) {
-        // Where nothing happens any more, an act is the occasion to notice that a deadline has passed.
-        self.judge_the_cluster(view, 0, book);
-        self.changed(view.now);
-        self.judge_the_model(view, book);
+    fn on_action(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+        // An idle cluster produces no events, so use the action to check for a missed convergence deadline.
+        self.check_cluster(view, 0, verdicts);
+        self.mark_changed(view.now);
+        self.check_synchrony(view, verdicts);
     }
 }
 
-impl BullyPromises {
-    /// Whether the synchronous model holds; if not, nothing is promised until its consequences are over.
-    fn judge_the_model(&mut self, view: &View<'_, Bully>, book: &mut Book) {
-        if let Some(why) = upset(view) {
-            self.upset_at = Some(view.now);
-            self.changed(view.now);
-            return book.suspended(HIGHEST_LIVE_WINS, why);
+impl Invariants {
+    /// Suspends the invariant while the system is not synchronous, and resumes it once the cluster has converged.
+    fn check_synchrony(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+        if let Some(reason) = asynchrony_reason(view) {
+            self.asynchronous_at = Some(view.now);
+            self.mark_changed(view.now);
+            return verdicts.suspend(HIGHEST_LIVE_WINS, reason);
         }
-        if self.upset_at.is_some_and(|at| view.now > at + settles_within(view)) && self.all_agree(view).is_none() {
-            self.upset_at = None;
-            book.resumed(HIGHEST_LIVE_WINS);
+        if self.asynchronous_at.is_some_and(|at| view.now > at + convergence_time(view))
+            && self.find_dissenter(view).is_none()
+        {
+            self.asynchronous_at = None;
+            verdicts.resume(HIGHEST_LIVE_WINS);
         }
     }
 
-    fn changed(&mut self, now: Micros) {
+    fn mark_changed(&mut self, now: Micros) {
         self.changed_at = now;
-        self.settled = false;
+        self.converged = false;
     }
 
-    /// Takes note of one node; returns what was seen before.
-    fn note(&mut self, view: &View<'_, Bully>, slot: usize) -> Seen {
-        if self.seen.len() < view.processes.len() {
-            self.seen.resize(view.processes.len(), Seen::default());
+    /// Updates a node's snapshot and returns the previous one.
+    fn observe(&mut self, view: &WorldView<'_, Bully>, slot: usize) -> NodeSnapshot {
+        if self.snapshots.len() < view.processes.len() {
+            self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
         }
-        let before = self.seen[slot];
-        let seen = &mut self.seen[slot];
+        let previous = self.snapshots[slot];
+        let snapshot = &mut self.snapshots[slot];
         let process = view.processes[slot].as_ref();
-        if process.is_some() && (!before.up || before.life != view.lives[slot]) {
-            seen.up_since = view.now;
+        if process.is_some() && (!previous.up || previous.incarnation != view.incarnations[slot]) {
+            snapshot.up_since = view.now;
         }
-        let lived_on = before.up == process.is_some() && before.life == view.lives[slot];
-        seen.up = process.is_some();
-        seen.life = view.lives[slot];
-        seen.coordinates = process.is_some_and(|process| process.part == Part::Coordinator);
+        let unchanged = previous.up == process.is_some() && previous.incarnation == view.incarnations[slot];
+        snapshot.up = process.is_some();
+        snapshot.incarnation = view.incarnations[slot];
+        snapshot.is_coordinator = process.is_some_and(|process| process.state == State::Coordinator);
         let attempt = process.map_or(Attempt::default(), Bully::attempt);
-        if attempt != before.attempt {
-            (seen.attempt, seen.attempt_since) = (attempt, view.now);
+        if attempt != previous.attempt {
+            (snapshot.attempt, snapshot.attempt_since) = (attempt, view.now);
         }
-        if !lived_on {
-            self.changed(view.now);
+        if !unchanged {
+            self.mark_changed(view.now);
         }
-        before
+        previous
     }
 
-    fn judge_the_node(&mut self, view: &View<'_, Bully>, slot: usize, before: Seen, book: &mut Book) {
+    fn check_node(
+        &mut self,
+        view: &WorldView<'_, Bully>,
+        slot: usize,
+        previous: NodeSnapshot,
+        verdicts: &mut Verdicts,
+    ) {
         let Some(process) = &view.processes[slot] else { return };
-        let me = view.census.place(slot);
-        if let Part::Follower { coordinator: Some(lower) } = process.part
+        let me = view.topology.process_at(slot);
+        if let State::Follower { coordinator: Some(lower) } = process.state
             && lower < me
         {
-            self.broken(view, book, [Some(me), Some(lower)], FOLLOWS_A_LOWER);
+            self.report_violation(view, verdicts, [Some(me), Some(lower)], FOLLOWS_LOWER_NODE);
         }
-        let seen = self.seen[slot];
-        if !seen.coordinates || before.coordinates {
+        let snapshot = self.snapshots[slot];
+        if !snapshot.is_coordinator || previous.is_coordinator {
             return;
         }
-        book.checked(HIGHEST_LIVE_WINS);
-        // A higher node that was up all through the attempt has answered it.
-        let higher = (slot + 1..self.seen.len())
-            .find(|&other| self.seen[other].up && self.seen[other].up_since <= seen.attempt_since);
+        verdicts.record_check(HIGHEST_LIVE_WINS);
+        // A higher node that was up for the whole attempt must have replied OK.
+        let higher = (slot + 1..self.snapshots.len())
+            .find(|&other| self.snapshots[other].up && self.snapshots[other].up_since <= snapshot.attempt_since);
         if let Some(higher) = higher {
-            self.broken(view, book, [Some(me), Some(view.census.place(higher))], WON_OVER_A_HIGHER);
+            self.report_violation(view, verdicts, [Some(me), Some(view.topology.process_at(higher))], BEAT_HIGHER_NODE);
         }
     }
 
-    fn judge_the_cluster(&mut self, view: &View<'_, Bully>, slot: usize, book: &mut Book) {
-        let mut coordinators = (0..self.seen.len()).filter(|&slot| self.seen[slot].coordinates);
+    fn check_cluster(&mut self, view: &WorldView<'_, Bully>, slot: usize, verdicts: &mut Verdicts) {
+        let mut coordinators = (0..self.snapshots.len()).filter(|&slot| self.snapshots[slot].is_coordinator);
         if let (Some(first), Some(second)) = (coordinators.next(), coordinators.next()) {
-            let since = *self.several_since.get_or_insert(view.now);
-            // A comeback is known everywhere within one delay, which is less than T.
-            if view.now > since + view.settings[slot].answer || self.upset_at.is_some() {
-                let places = [first, second].map(|slot| Some(view.census.place(slot)));
-                self.broken(view, book, places, TWO_COORDINATE);
+            let since = *self.split_brain_since.get_or_insert(view.now);
+            // A recovered node's announcement arrives everywhere within one message delay, which is less than T.
+            if view.now > since + view.settings[slot].answer_timeout || self.asynchronous_at.is_some() {
+                let nodes = [first, second].map(|slot| Some(view.topology.process_at(slot)));
+                self.report_violation(view, verdicts, nodes, TWO_COORDINATORS);
             }
         } else {
-            self.several_since = None;
+            self.split_brain_since = None;
         }
-        if view.now <= self.changed_at + settles_within(view) {
+        if view.now <= self.changed_at + convergence_time(view) {
             return;
         }
-        if !self.settled {
-            book.checked(HIGHEST_LIVE_WINS);
+        if !self.converged {
+            verdicts.record_check(HIGHEST_LIVE_WINS);
         }
-        if let Some(place) = self.all_agree(view) {
-            self.broken(view, book, [Some(place), None], NOT_SETTLED);
+        if let Some(node) = self.find_dissenter(view) {
+            self.report_violation(view, verdicts, [Some(node), None], NOT_CONVERGED);
         }
-        self.settled = true;
+        self.converged = true;
     }
 
-    /// Nobody, if every live node follows the highest live one, or nobody where too few live (B-10); else the first that
-    /// does not.
-    fn all_agree(&self, view: &View<'_, Bully>) -> Option<Place> {
+    /// The first live node that doesn't follow the highest live node. Without a quorum, nodes must have no coordinator
+    /// (B-10).
+    fn find_dissenter(&self, view: &WorldView<'_, Bully>) -> Option<ProcessId> {
         let live = view.processes.iter().flatten().count() as u64;
-        let is_enough = view.settings.iter().all(|settings| live >= settings.quorum);
-        let highest = view.processes.iter().rposition(Option::is_some).filter(|_| is_enough);
-        let highest = highest.map(|slot| view.census.place(slot));
-        let astray = |process: &&Bully| process.coordinator() != highest;
-        view.processes.iter().flatten().find(astray).map(|process| process.me)
+        let has_quorum = view.settings.iter().all(|settings| live >= settings.quorum);
+        let highest = view.processes.iter().rposition(Option::is_some).filter(|_| has_quorum);
+        let highest = highest.map(|slot| view.topology.process_at(slot));
+        let disagrees = |process: &&Bully| process.coordinator() != highest;
+        view.processes.iter().flatten().find(disagrees).map(|process| process.me)
     }
 
-    fn broken(&mut self, view: &View<'_, Bully>, book: &mut Book, places: [Option<Place>; 2], how: u64) {
-        // Timeouts that do not fit together are the model's failure too.
-        if let Some(why) = unsound(view) {
-            self.upset_at = Some(view.now);
-            book.suspended(HIGHEST_LIVE_WINS, why);
+    fn report_violation(
+        &mut self,
+        view: &WorldView<'_, Bully>,
+        verdicts: &mut Verdicts,
+        nodes: [Option<ProcessId>; 2],
+        kind: u64,
+    ) {
+        // Inconsistent timeouts also break the algorithm's assumptions.
+        if let Some(reason) = bad_timeouts_reason(view) {
+            self.asynchronous_at = Some(view.now);
+            verdicts.suspend(HIGHEST_LIVE_WINS, reason);
         }
-        book.broken(HIGHEST_LIVE_WINS, places, [how, 0, 0]);
+        verdicts.record_violation(HIGHEST_LIVE_WINS, nodes, [kind, 0, 0]);
     }
 }
 
-/// The longest that any node's settings allow for agreement.
-fn settles_within(view: &View<'_, Bully>) -> Micros {
-    view.settings.iter().map(|settings| settings.settles_within()).max().unwrap_or(0)
+/// The longest convergence time that any node's settings allow.
+fn convergence_time(view: &WorldView<'_, Bully>) -> Micros {
+    view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }
 
-/// Why the synchronous model does not hold now (docs/protocols/bully.md).
-fn upset(view: &View<'_, Bully>) -> Option<&'static str> {
-    view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer).min().unwrap_or(0))
+/// Why the system is not synchronous right now, if it isn't (docs/protocols/bully.md).
+fn asynchrony_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+    view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer_timeout).min().unwrap_or(0))
 }
 
-fn unsound(view: &View<'_, Bully>) -> Option<&'static str> {
-    let sound = view.settings.iter().all(|settings| settings.are_sound());
-    (!sound).then_some("timeouts_do_not_fit")
+fn bad_timeouts_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+    let consistent = view.settings.iter().all(|settings| settings.has_consistent_timeouts());
+    (!consistent).then_some("timeouts_do_not_fit")
 }

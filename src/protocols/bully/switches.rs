@@ -1,22 +1,22 @@
-//! Rules that can be taken out, to see what they are for (docs/protocols/bully.md).
+//! Bully rules that can be disabled to show why they are needed (docs/protocols/bully.md).
 
-use super::settings::{ANSWER, BullySettings};
+use super::settings::{ANSWER_TIMEOUT_KEY, BullySettings};
 use crate::sim::rule::Rule;
-use crate::sim::settings::{Shows, Value};
+use crate::sim::settings::{Relevance, Value};
 use crate::sim::time::MILLISECOND;
 
 crate::protocols::switches::switches! {
     BullySettings:
-    /// A higher node does not answer an election.
-    NoAnswer = "no_answer", Rule::new('B', 3);
-    /// Nobody starts over when the announcement stays away.
-    NoStartingOver = "no_starting_over", Rule::new('B', 6);
-    /// The claim of a lower node is accepted like any other.
-    AnyClaim = "any_claim", Rule::new('B', 7);
-    /// The wait for answers covers one way only. It shows where the wait is no longer than the usual wires need.
-    ShortAnswerTimeout = "short_answer_timeout", Rule::new('B', 2), Shows::With(ANSWER, Value::Span(42 * MILLISECOND));
-    /// Answers to earlier attempts count.
-    NoAttemptNumber = "no_attempt_number", Rule::new('B', 9);
-    /// Answers to an earlier life count.
-    NoIncarnation = "no_incarnation", Rule::new('B', 9);
+    /// A higher node doesn't reply OK to an Election message.
+    SkipOkReply = "no_answer", Rule::new('B', 3);
+    /// A node doesn't restart the election when no announcement follows an OK.
+    SkipElectionRestart = "no_starting_over", Rule::new('B', 6);
+    /// A node accepts a lower node as coordinator.
+    AcceptAnyClaim = "any_claim", Rule::new('B', 7);
+    /// The answer timeout covers only a one-way delay. This matters only if the timeout is tight for the network.
+    HalveAnswerTimeout = "short_answer_timeout", Rule::new('B', 2), Relevance::WithSetting(ANSWER_TIMEOUT_KEY, Value::Duration(42 * MILLISECOND));
+    /// Replies to earlier attempts are accepted.
+    SkipAttemptCheck = "no_attempt_number", Rule::new('B', 9);
+    /// Replies to an earlier incarnation are accepted.
+    ReuseIncarnation = "no_incarnation", Rule::new('B', 9);
 }

@@ -1,23 +1,23 @@
-//! The record of the lease, on the disk of the service. Candidates keep nothing.
+//! The lease record on the service's disk. Candidates have no durable state.
 
-use crate::sim::datum::Datum;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::Place;
+use crate::sim::datum::DataValue;
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol;
 use crate::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lease {
-    /// Counts every write; a write must name the version it has seen.
+    /// Incremented on every write and used for compare-and-set.
     pub version: u64,
-    /// 0 while nobody holds it.
+    /// The holder's node number, or 0 if the lease is free.
     pub holder: u8,
-    /// Counts the changes of holder: the token, for those who check it.
+    /// Number of times that the lease has been acquired. Can serve as a fencing token.
     pub transitions: u64,
-    /// How long it lasts unless it is renewed: whoever holds it says so, not whoever waits.
+    /// How long the lease lasts without renewal. Set by the holder, not by the waiting candidates.
     pub duration: Micros,
-    /// Which process of the holder wrote it, where each has an identity of its own.
-    pub process: Micros,
+    /// The incarnation of the holder that wrote the record, or 0 with `stable_identity`.
+    pub identity: Micros,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -26,12 +26,14 @@ pub struct Disk {
 }
 
 impl Disk {
+    /// Applies one field of the service's `initial` entry in a scenario file.
+    ///
     /// # Errors
-    /// The field is unknown or no number.
-    pub(super) fn seed(&mut self, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    /// Fails if the process is a candidate, the field is unknown or the value is not a number.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         match field {
             _ if me.is_node() => return Err("candidate_keeps".into()),
-            "transitions" => self.lease.transitions = value.number()?,
+            "transitions" => self.lease.transitions = value.as_number()?,
             _ => return Err("lease_keeps".into()),
         }
         Ok(())

@@ -1,49 +1,49 @@
-//! What candidates and the service show of themselves.
+//! Inspector output for candidates and the lease service.
 
 use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
 use super::process::Timer;
-use crate::sim::inspection::{Inspection, Shown};
-use crate::sim::place::Place;
+use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::place::ProcessId;
 use crate::sim::protocol::Timer as _;
 
-pub(super) fn candidate(candidate: &Candidate, page: &mut Inspection) {
-    let timer = if candidate.counts_down { Timer::Deadline } else { Timer::Poll };
-    page.ring_timer = Some(timer.number());
-    let lease = candidate.seen.map(|(lease, _)| lease).unwrap_or_default();
-    // Only the service knows who holds the lease now.
-    if candidate.leads() {
-        page.line = Some(("holder", Shown::Nothing));
+pub(super) fn candidate(candidate: &Candidate, inspection: &mut Inspection) {
+    let timer = if candidate.deadline_running { Timer::Deadline } else { Timer::Poll };
+    inspection.displayed_timer = Some(timer.number());
+    let lease = candidate.observed.map(|(lease, _)| lease).unwrap_or_default();
+    // A candidate's copy of the record may be stale, so only the service's summary names the holder.
+    if candidate.is_leader() {
+        inspection.subtitle = Some(("holder", DisplayValue::Empty));
     } else if lease.holder != 0 {
-        page.line = Some(("session_state", Shown::Id("waits")));
+        inspection.subtitle = Some(("session_state", DisplayValue::CatalogId("waits")));
     } else {
-        page.line = Some(("checking", Shown::Nothing));
+        inspection.subtitle = Some(("checking", DisplayValue::Empty));
     }
-    page.row("holder", holder(&lease));
-    page.row("transitions", Shown::Number(lease.transitions));
-    page.row("version", Shown::Number(lease.version));
-    if let Some((_, since)) = candidate.seen {
-        page.row("seen_at", Shown::Number(since / 1_000));
+    inspection.add_row("holder", holder(&lease));
+    inspection.add_row("transitions", DisplayValue::Number(lease.transitions));
+    inspection.add_row("version", DisplayValue::Number(lease.version));
+    if let Some((_, observed_at)) = candidate.observed {
+        inspection.add_row("seen_at", DisplayValue::Number(observed_at / 1_000));
     }
 }
 
-pub(super) fn disk(disk: &Disk, page: &mut Inspection) {
-    // Candidates keep none.
+pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
+    // A candidate's disk is always empty.
     if disk.lease.version > 0 {
-        who_holds_it(page, &disk.lease);
+        set_holder_line(inspection, &disk.lease);
     }
-    page.on_disk("holder", holder(&disk.lease));
-    page.on_disk("transitions", Shown::Number(disk.lease.transitions));
-    page.on_disk("version", Shown::Number(disk.lease.version));
+    inspection.add_durable_row("holder", holder(&disk.lease));
+    inspection.add_durable_row("transitions", DisplayValue::Number(disk.lease.transitions));
+    inspection.add_durable_row("version", DisplayValue::Number(disk.lease.version));
 }
 
-fn who_holds_it(page: &mut Inspection, lease: &Lease) {
-    page.line = Some(("no_holder", Shown::Nothing));
+fn set_holder_line(inspection: &mut Inspection, lease: &Lease) {
+    inspection.subtitle = Some(("no_holder", DisplayValue::Empty));
     if lease.holder != 0 {
-        page.line = Some(("holder", holder(lease)));
+        inspection.subtitle = Some(("holder", holder(lease)));
     }
 }
 
-fn holder(lease: &Lease) -> Shown {
-    if lease.holder == 0 { Shown::Nothing } else { Shown::Place(Place::Node(lease.holder)) }
+fn holder(lease: &Lease) -> DisplayValue {
+    if lease.holder == 0 { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(lease.holder)) }
 }

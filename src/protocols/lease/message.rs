@@ -1,47 +1,47 @@
-//! What candidates ask the service, and what it answers.
+//! Requests from candidates to the lease service, and its responses.
 
 use super::disk::Lease;
-use crate::sim::message::{ABSENT, Facts, Kind, Message as Told, Purpose, Shape};
-use crate::sim::reign::Reign;
+use crate::sim::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 
-/// What the service tells unasked, where it tells of changes.
-pub const WATCH: u64 = 0;
+/// The `request_id` of a change notification that the service pushes to candidates.
+pub const WATCH_ID: u64 = 0;
 
-/// `ask` numbers what a candidate asks, from 1 on, so that late answers are told apart.
+/// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     Get {
-        ask: u64,
+        request_id: u64,
     },
-    /// Put this record if the version is still the one before.
+    /// Compare-and-set: stores `lease` if its version directly follows the stored one.
     Put {
-        ask: u64,
+        request_id: u64,
         lease: Lease,
     },
     Record {
-        ask: u64,
+        request_id: u64,
         lease: Lease,
     },
     Done {
-        ask: u64,
+        request_id: u64,
         lease: Lease,
     },
-    /// Somebody else wrote first; here is what stands now.
+    /// The `Put` was rejected. `lease` is the current record.
     Conflict {
-        ask: u64,
+        request_id: u64,
         lease: Lease,
     },
 }
 
-const LEASE: &[&str] = &["holder", "version", "transitions"];
+const LEASE_FIELDS: &[&str] = &["holder", "version", "transitions"];
 
 impl Told for Message {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "get", fields: &[], purposes: &[Purpose::Routine] },
-        Kind { id: "put", fields: LEASE, purposes: &[Purpose::Election] },
-        Kind { id: "record", fields: LEASE, purposes: &[Purpose::Routine] },
-        Kind { id: "done", fields: LEASE, purposes: &[Purpose::Election] },
-        Kind { id: "conflict", fields: LEASE, purposes: &[Purpose::Election, Purpose::Refusal] },
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "get", fields: &[], purposes: &[Purpose::Routine] },
+        MessageKind { id: "put", fields: LEASE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "record", fields: LEASE_FIELDS, purposes: &[Purpose::Routine] },
+        MessageKind { id: "done", fields: LEASE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "conflict", fields: LEASE_FIELDS, purposes: &[Purpose::Election, Purpose::Rejection] },
     ];
 
     fn kind(&self) -> u8 {
@@ -56,22 +56,22 @@ impl Told for Message {
 
     fn shape(&self) -> Shape {
         match self {
-            Message::Get { .. } => Shape::Ask,
+            Message::Get { .. } => Shape::Request,
             Message::Put { .. } => Shape::Write,
             Message::Record { .. } => Shape::Reply,
             Message::Done { .. } => Shape::Grant,
-            Message::Conflict { .. } => Shape::Refuse,
+            Message::Conflict { .. } => Shape::Reject,
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         match self {
-            Message::Put { lease, .. } | Message::Done { lease, .. } => Some(Reign::counted(lease.transitions)),
+            Message::Put { lease, .. } | Message::Done { lease, .. } => Some(Term::new(lease.transitions)),
             _ => None,
         }
     }
 
-    fn facts(&self) -> Facts {
+    fn field_values(&self) -> FieldValues {
         match self {
             Message::Get { .. } => [ABSENT; 5],
             Message::Put { lease, .. }

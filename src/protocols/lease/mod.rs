@@ -1,8 +1,8 @@
-//! A lease by compare-and-set, as Kubernetes controllers, Patroni and clients of Chubby or Consul hold one.
+//! Leader election with a compare-and-set lease, as used by Kubernetes controllers, Patroni, and Chubby and Consul
+//! clients.
 //!
-//! One service keeps a record: who holds the lease, and a version that every write must name. Candidates look at
-//! it now and then ([`candidate`]); whoever finds it unchanged for its whole duration takes it. The service is one
-//! server here: how such services elect their own leader is what the other families are about.
+//! Candidates poll a versioned record and acquire the lease once it has gone unrenewed for its whole duration. The
+//! service that stores the record is modeled as a single server, without an election of its own.
 
 pub mod candidate;
 pub mod disk;

@@ -1,24 +1,24 @@
-//! A process is a candidate or the service.
+//! The `Protocol` implementation, which dispatches events to a candidate or the lease service.
 
 use super::candidate::Candidate;
 use super::disk::Disk;
 use super::inspect;
 use super::message::Message;
-use super::properties::LeasePromises;
+use super::properties::Invariants;
 use super::service::Service;
 use super::settings::LeaseSettings;
-use crate::sim::datum::Datum;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{self, Protocol, Ticket};
-use crate::sim::reign::{Reign, Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::reign::{Role, RoleState, Term};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use crate::sim::time::Micros;
 
-pub type Hands<'a> = Effects<'a, Process>;
+pub type Fx<'a> = Effects<'a, Process>;
 
 pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('L', number)
@@ -28,7 +28,7 @@ pub(super) const fn rule(number: u8) -> Rule {
 pub enum Timer {
     Poll,
     Deadline,
-    /// Of the service: nobody renewed the lease.
+    /// The service expires a lease that wasn't renewed.
     Expiry,
 }
 
@@ -58,31 +58,37 @@ impl Protocol for Process {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Promises = LeasePromises;
+    type Checker = Invariants;
 
-    fn has_tokens(settings: &LeaseSettings) -> bool {
+    fn has_fencing_tokens(settings: &LeaseSettings) -> bool {
         settings.sequencer
     }
 
-    fn servers(_settings: &LeaseSettings) -> u8 {
+    fn server_count(_settings: &LeaseSettings) -> u8 {
         1
     }
 
-    fn doubt(nodes: &[LeaseSettings]) -> Option<&'static str> {
-        let gives_up = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
-        if nodes.iter().any(|settings| gives_up(settings) && !settings.renews_in_rounds) {
+    fn settings_warning(nodes: &[LeaseSettings]) -> Option<&'static str> {
+        let deadline_too_short = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
+        if nodes.iter().any(|settings| deadline_too_short(settings) && !settings.renews_in_rounds) {
             return Some("late_renewal");
         }
-        // client-go refuses such a pair (leaderelection.go, NewLeaderElector).
-        let overlaps = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
-        nodes.iter().find(|settings| overlaps(settings) && settings.grace == 0).map(|_| "late_deadline")
+        // client-go rejects this combination (leaderelection.go, NewLeaderElector).
+        let deadline_too_long = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
+        nodes.iter().find(|settings| deadline_too_long(settings) && settings.grace_period == 0).map(|_| "late_deadline")
     }
 
-    fn seed_disk(disk: &mut Disk, _census: Census, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         disk.seed(me, field, value)
     }
 
-    fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Process {
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
             Process::Candidate(Candidate::boot(fx))
         } else {
@@ -90,81 +96,81 @@ impl Protocol for Process {
         }
     }
 
-    fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match self {
             Process::Candidate(candidate) => candidate.on_message(message, fx),
             Process::Service(service) => service.on_message(from, message, fx),
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, fx: &mut Hands<'_>) {
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match (self, timer) {
-            (Process::Candidate(candidate), Timer::Poll) => candidate.look(fx),
-            (Process::Candidate(candidate), _) => candidate.deadline(fx),
+            (Process::Candidate(candidate), Timer::Poll) => candidate.poll(fx),
+            (Process::Candidate(candidate), _) => candidate.on_deadline(fx),
             (Process::Service(service), _) => service.expire(fx),
         }
     }
 
-    fn on_saved(&mut self, _ticket: Ticket, _fx: &mut Hands<'_>) {}
+    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
 
-    fn on_request(&mut self, id: RequestId, _request: Request, fx: &mut Hands<'_>) {
-        fx.answer(id, Answer::Refused(Reason("keeps_no_values")));
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Hands<'_>) {
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         let Process::Candidate(candidate) = self else {
-            if order != Order::Retuned {
+            if command != AdminCommand::SettingsChanged {
                 fx.ignore(Reason("nothing_to_do"));
             }
             return;
         };
-        match order {
-            Order::Resign | Order::Fenced(_) => candidate.resign(fx),
-            Order::TimeOutNow => candidate.look(fx),
-            Order::Retuned => candidate.shows_sequencer = fx.settings.sequencer,
+        match command {
+            AdminCommand::Resign | AdminCommand::Fenced(_) => candidate.resign(fx),
+            AdminCommand::TimeoutNow => candidate.poll(fx),
+            AdminCommand::SettingsChanged => candidate.uses_sequencer = fx.settings.sequencer,
             _ => fx.ignore(Reason("nothing_to_do")),
         }
     }
 
-    /// Where the service ends leases itself, its own timer says when.
-    fn lapses(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
+    /// `None` if the service expires leases, because its expiry timer already shows the deadline.
+    fn leader_expiry(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
         match self {
-            Process::Candidate(candidate) if !settings.service_ends_leases => candidate.lapses(),
+            Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),
             _ => None,
         }
     }
 
-    fn standing(&self) -> Standing {
+    fn role_state(&self) -> RoleState {
         let Process::Candidate(candidate) = self else {
-            return Standing { title: "service", ..Standing::default() };
+            return RoleState { label_id: "service", ..RoleState::default() };
         };
-        // What it leads under is its own number, whatever the record says by now.
-        let seen = candidate.seen.map(|(lease, _)| lease).filter(|lease| lease.transitions > 0);
-        let reign = candidate.leads.or(seen.map(|lease| lease.transitions)).map(Reign::counted);
-        // The record may name this one still, after it stopped.
-        let me = Place::Node(candidate.me);
-        let holder = seen.filter(|lease| lease.holder > 0).map(|lease| Place::Node(lease.holder));
-        let leads = candidate.leads();
-        Standing {
-            role: if leads { Role::Leader } else { Role::Follower },
-            title: if leads { "holder" } else { "candidate" },
-            reign,
-            follows: if leads { Some(me) } else { holder.filter(|&holder| holder != me) },
-            token: reign.filter(|_| leads && candidate.shows_sequencer),
+        // A leader reports the term that it acquired, even if the record has changed since.
+        let observed = candidate.observed.map(|(lease, _)| lease).filter(|lease| lease.transitions > 0);
+        let term = candidate.leader_term.or(observed.map(|lease| lease.transitions)).map(Term::new);
+        // The record may still name this candidate after it has stepped down.
+        let me = ProcessId::Node(candidate.me);
+        let holder = observed.filter(|lease| lease.holder > 0).map(|lease| ProcessId::Node(lease.holder));
+        let is_leader = candidate.is_leader();
+        RoleState {
+            role: if is_leader { Role::Leader } else { Role::Follower },
+            label_id: if is_leader { "holder" } else { "candidate" },
+            term,
+            leader: if is_leader { Some(me) } else { holder.filter(|&holder| holder != me) },
+            token: term.filter(|_| is_leader && candidate.uses_sequencer),
         }
     }
 
-    fn inspect(&self, disk: &Disk, page: &mut Inspection) {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
         match self {
-            Process::Candidate(candidate) => inspect::candidate(candidate, page),
+            Process::Candidate(candidate) => inspect::candidate(candidate, inspection),
             Process::Service(_) => {
-                page.ring_timer = Some(protocol::Timer::number(Timer::Expiry));
-                inspect::disk(disk, page);
+                inspection.displayed_timer = Some(protocol::Timer::number(Timer::Expiry));
+                inspect::disk(disk, inspection);
             }
         }
     }
 
-    fn inspect_disk(disk: &Disk, page: &mut Inspection) {
-        inspect::disk(disk, page);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspect::disk(disk, inspection);
     }
 }

@@ -1,95 +1,100 @@
-//! What a lease promises: one holder at a time, as long as clocks run alike and nobody is paused.
+//! Lease invariants: at most one holder at a time, provided that clock drift is bounded and no process pauses.
 
 use super::process::Process;
 use super::settings::LeaseSettings;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
 use crate::sim::time::Micros;
 
 const NO_OVERLAP: usize = 0;
-const TOKENS_RISE: usize = 1;
+const MONOTONIC_TOKENS: usize = 1;
 
-/// The observer.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct LeasePromises {
+pub struct Invariants {
     transitions: u64,
     version: u64,
     holder: u8,
-    /// When something last made the promise void.
-    upset_at: Option<Micros>,
+    /// Last time that the assumptions behind `NO_OVERLAP` did not hold.
+    suspended_at: Option<Micros>,
 }
 
-impl Promises<Process> for LeasePromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "leases_do_not_overlap", promised: true, needs_disks: true },
-        Promise { id: "every_holder_has_its_number", promised: true, needs_disks: true },
-        Promise { id: "one_holder_even_if_paused", promised: false, needs_disks: false },
+impl InvariantChecker<Process> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "leases_do_not_overlap", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "every_holder_has_its_number", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_holder_even_if_paused", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Process>, touched: Place, book: &mut Book) {
-        if !touched.is_node() {
-            return self.judge_record(view, touched, book);
+    fn check(&mut self, view: &WorldView<'_, Process>, process_id: ProcessId, verdicts: &mut Verdicts) {
+        if !process_id.is_node() {
+            return self.check_record(view, process_id, verdicts);
         }
         let leaders = || {
-            let leads = |place: &Place| {
-                view.process(*place)
-                    .is_some_and(|process| matches!(process, Process::Candidate(candidate) if candidate.leads()))
+            let is_leader = |node: &ProcessId| {
+                view.process(*node)
+                    .is_some_and(|process| matches!(process, Process::Candidate(candidate) if candidate.is_leader()))
             };
-            view.census.nodes().filter(leads)
+            view.topology.nodes().filter(is_leader)
         };
-        let several = leaders().count() > 1;
-        if let Some(why) = upset(view) {
-            self.upset_at = Some(view.now);
-            book.suspended(NO_OVERLAP, why);
-        } else if !several && self.upset_at.is_some_and(|at| view.now > at + 3 * view.settings[0].lease_duration) {
-            // Timers that were set before have run out by now.
-            self.upset_at = None;
-            book.resumed(NO_OVERLAP);
+        let overlapping = leaders().count() > 1;
+        if let Some(reason) = suspension_reason(view) {
+            self.suspended_at = Some(view.now);
+            verdicts.suspend(NO_OVERLAP, reason);
+        } else if !overlapping
+            && self.suspended_at.is_some_and(|at| view.now > at + 3 * view.settings[0].lease_duration)
+        {
+            // Timers set during the suspension have expired by now.
+            self.suspended_at = None;
+            verdicts.resume(NO_OVERLAP);
         }
-        if several {
-            book.checked(NO_OVERLAP);
-            let mut both = leaders();
-            book.broken(NO_OVERLAP, [both.next(), both.next()], [0; 3]);
+        if overlapping {
+            verdicts.record_check(NO_OVERLAP);
+            let mut holders = leaders();
+            verdicts.record_violation(NO_OVERLAP, [holders.next(), holders.next()], [0; 3]);
         }
     }
 }
 
-impl LeasePromises {
-    /// The holder changes only together with the number, and neither goes back.
-    fn judge_record(&mut self, view: &View<'_, Process>, at: Place, book: &mut Book) {
-        let lease = view.disk(at).lease;
+impl Invariants {
+    /// Checks that each new holder increments the transition count, and that neither the count nor the version
+    /// decreases.
+    fn check_record(&mut self, view: &WorldView<'_, Process>, service: ProcessId, verdicts: &mut Verdicts) {
+        let lease = view.disk(service).lease;
         if lease.version == self.version {
             return;
         }
-        book.checked(TOKENS_RISE);
-        let took = lease.holder != 0 && lease.holder != self.holder;
-        let fine = lease.version > self.version
-            && if took { lease.transitions > self.transitions } else { lease.transitions >= self.transitions };
-        if !fine {
-            book.broken(TOKENS_RISE, [Some(at), None], [lease.transitions, self.transitions, 0]);
+        verdicts.record_check(MONOTONIC_TOKENS);
+        let acquired = lease.holder != 0 && lease.holder != self.holder;
+        let is_valid = lease.version > self.version
+            && if acquired { lease.transitions > self.transitions } else { lease.transitions >= self.transitions };
+        if !is_valid {
+            verdicts.record_violation(
+                MONOTONIC_TOKENS,
+                [Some(service), None],
+                [lease.transitions, self.transitions, 0],
+            );
         }
         (self.version, self.transitions, self.holder) = (lease.version, lease.transitions, lease.holder);
     }
 }
 
-/// What makes the promise void: a pause, settings under which a holder may lead on when its lease has run out, or clocks
-/// so different that it comes to the same.
-fn upset(view: &View<'_, Process>) -> Option<&'static str> {
-    let nodes = usize::from(view.census.nodes);
-    if (0..nodes).any(|slot| view.kernel.statuses[slot] == Status::Paused) {
+/// Why leases may overlap right now: a paused process, or settings or clock drift that let a holder outlast its lease.
+fn suspension_reason(view: &WorldView<'_, Process>) -> Option<&'static str> {
+    let node_count = usize::from(view.topology.nodes);
+    if (0..node_count).any(|slot| view.kernel.statuses[slot] == Status::Paused) {
         return Some("somebody_is_paused");
     }
-    if view.settings[..nodes].iter().any(|settings| settings.gives_up_after() >= settings.free_after()) {
+    if view.settings[..node_count].iter().any(|settings| settings.step_down_after() >= settings.free_after()) {
         return Some("holders_give_up_too_late");
     }
-    // Whoever decides when a lease has run out: those who wait, or the service.
-    let clocks = if view.settings[0].service_ends_leases { view.census.processes() } else { nodes };
-    let rates = || (0..clocks).map(|slot| (1_000_000 + i64::from(view.kernel.drift(slot))) as u64);
+    // Include the service's clock if the service decides when a lease expires.
+    let clock_count = if view.settings[0].server_side_expiry { view.topology.process_count() } else { node_count };
+    let rates = || (0..clock_count).map(|slot| (1_000_000 + i64::from(view.kernel.drift(slot))) as u64);
     let (slowest, fastest) = (rates().min().unwrap_or(1), rates().max().unwrap_or(1));
-    let too_late = |settings: &LeaseSettings| {
-        u128::from(fastest) * u128::from(settings.gives_up_after())
+    let steps_down_too_late = |settings: &LeaseSettings| {
+        u128::from(fastest) * u128::from(settings.step_down_after())
             >= u128::from(slowest) * u128::from(settings.free_after())
     };
-    view.settings[..nodes].iter().any(too_late).then_some("clocks_differ_too_much")
+    view.settings[..node_count].iter().any(steps_down_too_late).then_some("clocks_differ_too_much")
 }

@@ -1,93 +1,95 @@
-//! The service: one record, changed only by who has seen it as it is.
+//! The lease service: stores one record and updates it by compare-and-set.
 
 use super::disk::{Disk, Lease};
-use super::message::{Message, WATCH};
-use super::process::{Hands, Timer, rule};
+use super::message::{Message, WATCH_ID};
+use super::process::{Fx, Timer, rule};
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
-use crate::sim::protocol::{Disk as _, Ticket};
+use crate::sim::place::ProcessId;
+use crate::sim::protocol::{Disk as _, WriteId};
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Service {
-    /// What is on disk or on its way there.
+    /// In-memory copy of the disk, including writes that are not durable yet.
     pub(super) disk: Disk,
-    /// The newest write: nobody is shown what is not on disk yet.
-    pub(super) written: Ticket,
-    /// Until when a lease that ran out stays closed, by its own clock. Kept in memory, as in Consul.
-    closed_until: Micros,
+    /// The latest disk write. Responses wait until it is durable.
+    pub(super) last_write: WriteId,
+    /// Local time until which an expired lease can't be acquired. Not persisted, as in Consul.
+    lock_delay_until: Micros,
 }
 
 impl Service {
-    /// What is held lasts its whole duration again: nobody knows when it was renewed last (Consul,
+    /// Gives a held lease its full duration again, since the time of the last renewal is unknown (Consul,
     /// agent/consul/session_ttl.go, initializeSessionTimers).
-    pub(super) fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Service {
-        let service = Service { disk: disk.clone(), written: Ticket(0), closed_until: 0 };
-        service.watch_over(fx);
+    pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Service {
+        let service = Service { disk: disk.clone(), last_write: WriteId(0), lock_delay_until: 0 };
+        service.reset_expiry_timer(fx);
         service
     }
 
-    pub(super) fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match message {
-            Message::Get { ask } => fx.send_after(self.written, from, Message::Record { ask, lease: self.disk.lease }),
-            Message::Put { ask, lease } => self.put(from, ask, lease, fx),
+            Message::Get { request_id } => {
+                fx.send_after(self.last_write, from, Message::Record { request_id, lease: self.disk.lease })
+            }
+            Message::Put { request_id, lease } => self.put(from, request_id, lease, fx),
             _ => fx.ignore(Reason("not_asked_for")),
         }
     }
 
-    /// Compare and set (L-3): the first of two writers that saw the same version wins.
-    fn put(&mut self, from: Place, ask: u64, lease: Lease, fx: &mut Hands<'_>) {
+    /// Compare-and-set: of two writers that read the same version, only the first succeeds (L-3).
+    fn put(&mut self, from: ProcessId, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
         fx.because(rule(3));
-        let before = self.disk.lease;
-        if lease.version != before.version + 1 && !switched(fx.settings, Switch::LastWriterWins) {
+        let current = self.disk.lease;
+        if lease.version != current.version + 1 && !switched(fx.settings, Switch::SkipVersionCheck) {
             fx.ignore(Reason("version_has_moved"));
-            return fx.send_after(self.written, from, Message::Conflict { ask, lease: before });
+            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current });
         }
-        if before.holder == 0 && fx.now < self.closed_until {
+        if current.holder == 0 && fx.now < self.lock_delay_until {
             fx.because(rule(7));
             fx.ignore(Reason("lock_delay"));
-            return fx.send_after(self.written, from, Message::Conflict { ask, lease: before });
+            return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current });
         }
         self.write(lease, fx);
-        fx.send_after(self.written, from, Message::Done { ask, lease });
-        if before.holder != lease.holder {
-            self.tell_others(Some(from), fx);
+        fx.send_after(self.last_write, from, Message::Done { request_id, lease });
+        if current.holder != lease.holder {
+            self.notify_watchers(Some(from), fx);
         }
     }
 
-    fn write(&mut self, lease: Lease, fx: &mut Hands<'_>) {
+    fn write(&mut self, lease: Lease, fx: &mut Fx<'_>) {
         self.disk.apply(&lease);
-        self.written = fx.save(lease);
-        self.watch_over(fx);
+        self.last_write = fx.persist(lease);
+        self.reset_expiry_timer(fx);
     }
 
-    /// Where the service ends leases itself, it counts from the last renewal that reached it (L-9).
-    fn watch_over(&self, fx: &mut Hands<'_>) {
+    /// With `server_side_expiry`, counts the lease's duration from the last renewal received (L-9).
+    fn reset_expiry_timer(&self, fx: &mut Fx<'_>) {
         let lease = self.disk.lease;
-        if fx.settings.service_ends_leases && lease.holder != 0 {
+        if fx.settings.server_side_expiry && lease.holder != 0 {
             fx.set_timer(Timer::Expiry, lease.duration);
         } else {
             fx.cancel_timer(Timer::Expiry);
         }
     }
 
-    /// Whoever waits reads until something changes, and is told at once (L-9).
-    fn tell_others(&self, but: Option<Place>, fx: &mut Hands<'_>) {
-        if fx.settings.service_ends_leases {
-            for node in fx.census.nodes().filter(|&node| Some(node) != but) {
-                fx.send_after(self.written, node, Message::Record { ask: WATCH, lease: self.disk.lease });
+    /// With `server_side_expiry`, pushes the record to candidates, which models their blocking reads (L-9).
+    fn notify_watchers(&self, except: Option<ProcessId>, fx: &mut Fx<'_>) {
+        if fx.settings.server_side_expiry {
+            for node in fx.topology.nodes().filter(|&node| Some(node) != except) {
+                fx.send_after(self.last_write, node, Message::Record { request_id: WATCH_ID, lease: self.disk.lease });
             }
         }
     }
 
-    /// Nobody renewed the lease for its whole duration.
-    pub(super) fn expire(&mut self, fx: &mut Hands<'_>) {
+    /// Frees a lease that went unrenewed for its whole duration and starts the lock delay.
+    pub(super) fn expire(&mut self, fx: &mut Fx<'_>) {
         let lease = self.disk.lease;
         fx.because(rule(9));
-        fx.tell("ended_lease", [lease.holder.into(), 0, 0]);
-        self.closed_until = fx.now + fx.settings.lock_delay;
+        fx.note("ended_lease", [lease.holder.into(), 0, 0]);
+        self.lock_delay_until = fx.now + fx.settings.lock_delay;
         self.write(Lease { version: lease.version + 1, holder: 0, ..lease }, fx);
-        self.tell_others(None, fx);
+        self.notify_watchers(None, fx);
     }
 }

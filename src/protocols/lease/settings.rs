@@ -1,42 +1,42 @@
-//! Durations of the lease, as Kubernetes names them.
+//! Lease settings and presets. The durations use Kubernetes' names.
 
 use super::switches::Switches;
-use crate::sim::settings::{Field, FieldKind, Removable, Settings, Value, WITHOUT};
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LeaseSettings {
-    /// Who sees no change for this long may take the lease.
+    /// A candidate may acquire the lease after seeing no renewal for this long.
     pub lease_duration: Micros,
-    /// A holder that tries in vain to renew for this long gives up.
+    /// A holder steps down after failing to renew for this long.
     pub renew_deadline: Micros,
-    /// How often a holder renews.
+    /// Time between renewals.
     pub retry_period: Micros,
-    /// Others look after the retry period plus up to this many per cent of it.
-    pub jitter: u64,
-    /// A lease that ran out, rather than being released, stays closed for this long.
+    /// Other candidates poll every `retry_period` plus a random extra of up to this percentage.
+    pub jitter_percent: u64,
+    /// How long an expired lease can't be acquired. Doesn't apply to a released lease.
     pub lock_delay: Micros,
-    /// A holder that resigns clears the record.
+    /// Whether a holder clears the record when it resigns.
     pub release: bool,
-    /// The count of holders goes with every write as a fencing token, as a sequencer in Chubby and the LockIndex in
-    /// Consul do. A lease by itself has none (docs/protocols/fencing.md).
+    /// Send the transition count with every write as a fencing token, like Chubby's sequencer and Consul's LockIndex. A
+    /// plain lease has no token (docs/protocols/fencing.md).
     pub sequencer: bool,
-    /// A node knows its own lease again after a restart, as Patroni does by its name. Off: every process has an identity
-    /// of its own, and waits for the lease of the one before it.
-    pub knows_itself: bool,
-    /// client-go: a holder renews in rounds, each with a whole renew deadline, and only the end of one stops it. Off: the
-    /// deadline counts from the last renewal, and a holder that learns of another stops at once.
+    /// A restarted node recognizes its own lease, as Patroni does by member name. Otherwise each incarnation has a new
+    /// identity and waits for its predecessor's lease to expire.
+    pub stable_identity: bool,
+    /// Renew in rounds like client-go: each round gets a full `renew_deadline`, and the holder steps down only when one
+    /// fails. Otherwise the deadline counts from the last renewal, and a holder steps down as soon as it sees another.
     pub renews_in_rounds: bool,
-    /// The service ends a lease that nobody renews, and tells all of every change. Off: those who wait judge by their
-    /// own clocks, at their next look.
-    pub service_ends_leases: bool,
-    /// A holder whose lease may have run out keeps its office for this long, in case only the service was away.
-    pub grace: Micros,
-    /// By how much, in bytes, the data of this node lies behind those of the last holder.
-    pub lag: u64,
-    /// Who lags by more does not take the lease; 0 for no limit.
-    pub maximum_lag: u64,
-    /// Rules taken out, to see what they are for.
+    /// The service expires unrenewed leases and notifies candidates of changes. Otherwise candidates detect expiry on
+    /// their own clocks when they poll.
+    pub server_side_expiry: bool,
+    /// How long a holder stays leader after its lease may have expired, in case only the service was unavailable.
+    pub grace_period: Micros,
+    /// This node's replication lag behind the last holder.
+    pub lag_bytes: u64,
+    /// A node with more lag than this doesn't acquire the lease. 0 means no limit.
+    pub max_lag_bytes: u64,
+    /// Disabled rules.
     pub switches: Switches,
 }
 
@@ -46,104 +46,104 @@ impl LeaseSettings {
             lease_duration: 3 * SECOND,
             renew_deadline: 2 * SECOND,
             retry_period: 400 * MILLISECOND,
-            jitter: 120,
+            jitter_percent: 120,
             lock_delay: 0,
             release: true,
             sequencer: false,
-            knows_itself: true,
+            stable_identity: true,
             renews_in_rounds: false,
-            service_ends_leases: false,
-            grace: 0,
-            lag: 0,
-            maximum_lag: 0,
+            server_side_expiry: false,
+            grace_period: 0,
+            lag_bytes: 0,
+            max_lag_bytes: 0,
             switches: Switches::default(),
         }
     }
 
-    /// How long after its last renewal a holder thinks that its lease is good: until a round that begins at the next
-    /// try has failed; or until a retry period before the lease can run out, unless the deadline itself is later.
-    pub(super) fn leads_on(&self) -> Micros {
-        let tries = self.retry_period + self.renew_deadline;
+    /// How long a holder trusts its lease after a renewal: until the next round of retries has failed. Without
+    /// `renews_in_rounds`, this ends one retry period before expiry at the latest, but never before `renew_deadline`.
+    pub(super) fn local_validity(&self) -> Micros {
+        let round_end = self.retry_period + self.renew_deadline;
         if self.renews_in_rounds {
-            return tries;
+            return round_end;
         }
-        tries.min(self.lease_duration.saturating_sub(self.retry_period)).max(self.renew_deadline)
+        round_end.min(self.lease_duration.saturating_sub(self.retry_period)).max(self.renew_deadline)
     }
 
-    /// When a holder that cannot renew stops, at the latest.
-    pub(super) fn gives_up_after(&self) -> Micros {
-        self.leads_on() + self.grace
+    /// Maximum time from the last renewal until a holder that can't renew steps down.
+    pub(super) fn step_down_after(&self) -> Micros {
+        self.local_validity() + self.grace_period
     }
 
-    /// When another may take a lease that nobody renews, at the earliest.
+    /// Minimum time from the last renewal until another candidate may acquire the lease.
     pub(super) fn free_after(&self) -> Micros {
         self.lease_duration + self.lock_delay
     }
 
-    /// Between two looks of somebody who does not hold the lease.
-    pub(super) fn longest_wait(&self) -> Micros {
-        self.retry_period + self.retry_period * self.jitter / 100
+    /// Maximum time between polls by a candidate that doesn't hold the lease.
+    pub(super) fn max_poll_interval(&self) -> Micros {
+        self.retry_period + self.retry_period * self.jitter_percent / 100
     }
 
-    /// The defaults of the controller manager, which does not release its lease when it ends; the scheduler does.
+    /// Defaults of the Kubernetes controller manager. Unlike the scheduler, it doesn't release its lease on exit.
     pub fn kubernetes() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 15 * SECOND,
             renew_deadline: 10 * SECOND,
             retry_period: 2 * SECOND,
             release: false,
-            knows_itself: false,
+            stable_identity: false,
             renews_in_rounds: true,
             ..LeaseSettings::quick()
         }
     }
 
-    pub(super) fn lags_too_far(&self) -> bool {
-        self.maximum_lag > 0 && self.lag > self.maximum_lag
+    pub(super) fn exceeds_max_lag(&self) -> bool {
+        self.max_lag_bytes > 0 && self.lag_bytes > self.max_lag_bytes
     }
 
-    /// `ttl` 30 s, `loop_wait` 10 s, and another 10 s of `retry_timeout` until a leader demotes itself;
-    /// `maximum_lag_on_failover` 1 MiB.
+    /// Patroni's defaults: `ttl` 30 s, `loop_wait` 10 s, another 10 s of `retry_timeout` before the leader demotes
+    /// itself, and `maximum_lag_on_failover` 1 MiB.
     pub fn patroni() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 30 * SECOND,
             renew_deadline: 20 * SECOND,
             retry_period: 10 * SECOND,
-            jitter: 0,
-            service_ends_leases: true,
-            maximum_lag: 1_048_576,
+            jitter_percent: 0,
+            server_side_expiry: true,
+            max_lag_bytes: 1_048_576,
             ..LeaseSettings::quick()
         }
     }
 
-    /// A lock of its Go client: a session of 15 s, renewed every half of that and reaped at twice that, and the default
-    /// lock delay.
+    /// A lock in Consul's Go client: a 15 s session TTL, renewed at half the TTL and expired at twice the TTL, with the
+    /// default lock delay.
     pub fn consul() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 30 * SECOND,
             renew_deadline: 7_500 * MILLISECOND,
             retry_period: 7_500 * MILLISECOND,
-            jitter: 0,
+            jitter_percent: 0,
             lock_delay: 15 * SECOND,
             sequencer: true,
-            knows_itself: false,
-            service_ends_leases: true,
+            stable_identity: false,
+            server_side_expiry: true,
             ..LeaseSettings::quick()
         }
     }
 
-    /// A client's lock on a Chubby file: a session lease of 12 s, then a grace period of 45 s (Burrows 2006, 2.8, 2.9).
+    /// A Chubby lock: a 12 s session lease followed by a 45 s grace period (Burrows 2006, 2.8, 2.9).
     pub fn chubby() -> LeaseSettings {
         LeaseSettings {
             lease_duration: 12 * SECOND,
             renew_deadline: 12 * SECOND,
             retry_period: 4 * SECOND,
-            jitter: 0,
+            jitter_percent: 0,
             lock_delay: 60 * SECOND,
             sequencer: true,
-            knows_itself: false,
-            service_ends_leases: true,
-            grace: 45 * SECOND,
+            stable_identity: false,
+            server_side_expiry: true,
+            grace_period: 45 * SECOND,
             ..LeaseSettings::quick()
         }
     }
@@ -155,26 +155,26 @@ impl Default for LeaseSettings {
     }
 }
 
-pub(super) const RENEW_DEADLINE: u8 = 1;
+pub(super) const RENEW_DEADLINE_KEY: u8 = 1;
 
 const BYTES: FieldKind = FieldKind::Count { low: 0, high: 1 << 40 };
 
-const SPAN: FieldKind = FieldKind::Span { low: 10 * MILLISECOND, high: HOUR };
+const DURATION: FieldKind = FieldKind::Duration { low: 10 * MILLISECOND, high: HOUR };
 
 impl Settings for LeaseSettings {
-    const SWITCHES: &'static [Removable] = Switches::ALL;
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
     const FIELDS: &'static [Field] = &[
-        Field { key: 0, id: "lease_duration", kind: SPAN },
-        Field { key: RENEW_DEADLINE, id: "renew_deadline", kind: SPAN },
-        Field { key: 2, id: "retry_period", kind: SPAN },
+        Field { key: 0, id: "lease_duration", kind: DURATION },
+        Field { key: RENEW_DEADLINE_KEY, id: "renew_deadline", kind: DURATION },
+        Field { key: 2, id: "retry_period", kind: DURATION },
         Field { key: 3, id: "jitter", kind: FieldKind::Count { low: 0, high: 1_000 } },
-        Field { key: 4, id: "lock_delay", kind: FieldKind::Span { low: 0, high: HOUR } },
-        Field { key: 5, id: "release", kind: FieldKind::Switch },
-        Field { key: 6, id: "sequencer", kind: FieldKind::Switch },
-        Field { key: 7, id: "knows_itself", kind: FieldKind::Switch },
-        Field { key: 8, id: "renews_in_rounds", kind: FieldKind::Switch },
-        Field { key: 9, id: "service_ends_leases", kind: FieldKind::Switch },
-        Field { key: 10, id: "grace", kind: FieldKind::Span { low: 0, high: HOUR } },
+        Field { key: 4, id: "lock_delay", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 5, id: "release", kind: FieldKind::Bool },
+        Field { key: 6, id: "sequencer", kind: FieldKind::Bool },
+        Field { key: 7, id: "knows_itself", kind: FieldKind::Bool },
+        Field { key: 8, id: "renews_in_rounds", kind: FieldKind::Bool },
+        Field { key: 9, id: "service_ends_leases", kind: FieldKind::Bool },
+        Field { key: 10, id: "grace", kind: FieldKind::Duration { low: 0, high: HOUR } },
         Field { key: 11, id: "lag", kind: BYTES },
         Field { key: 12, id: "maximum_lag", kind: BYTES },
     ];
@@ -188,39 +188,39 @@ impl Settings for LeaseSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            WITHOUT => self.switches.value(),
-            0 => Value::Span(self.lease_duration),
-            RENEW_DEADLINE => Value::Span(self.renew_deadline),
-            2 => Value::Span(self.retry_period),
-            3 => Value::Count(self.jitter),
-            4 => Value::Span(self.lock_delay),
-            5 => Value::Switch(self.release),
-            6 => Value::Switch(self.sequencer),
-            7 => Value::Switch(self.knows_itself),
-            8 => Value::Switch(self.renews_in_rounds),
-            9 => Value::Switch(self.service_ends_leases),
-            10 => Value::Span(self.grace),
-            11 => Value::Count(self.lag),
-            _ => Value::Count(self.maximum_lag),
+            DISABLED_RULES_KEY => self.switches.value(),
+            0 => Value::Duration(self.lease_duration),
+            RENEW_DEADLINE_KEY => Value::Duration(self.renew_deadline),
+            2 => Value::Duration(self.retry_period),
+            3 => Value::Count(self.jitter_percent),
+            4 => Value::Duration(self.lock_delay),
+            5 => Value::Bool(self.release),
+            6 => Value::Bool(self.sequencer),
+            7 => Value::Bool(self.stable_identity),
+            8 => Value::Bool(self.renews_in_rounds),
+            9 => Value::Bool(self.server_side_expiry),
+            10 => Value::Duration(self.grace_period),
+            11 => Value::Count(self.lag_bytes),
+            _ => Value::Count(self.max_lag_bytes),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (WITHOUT, Value::Count(bits)) => self.switches = Switches::read(bits),
-            (0, Value::Span(span)) => self.lease_duration = span,
-            (RENEW_DEADLINE, Value::Span(span)) => self.renew_deadline = span,
-            (2, Value::Span(span)) => self.retry_period = span,
-            (3, Value::Count(count)) => self.jitter = count,
-            (4, Value::Span(span)) => self.lock_delay = span,
-            (5, Value::Switch(on)) => self.release = on,
-            (6, Value::Switch(on)) => self.sequencer = on,
-            (7, Value::Switch(on)) => self.knows_itself = on,
-            (8, Value::Switch(on)) => self.renews_in_rounds = on,
-            (9, Value::Switch(on)) => self.service_ends_leases = on,
-            (10, Value::Span(span)) => self.grace = span,
-            (11, Value::Count(bytes)) => self.lag = bytes,
-            (12, Value::Count(bytes)) => self.maximum_lag = bytes,
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Duration(duration)) => self.lease_duration = duration,
+            (RENEW_DEADLINE_KEY, Value::Duration(duration)) => self.renew_deadline = duration,
+            (2, Value::Duration(duration)) => self.retry_period = duration,
+            (3, Value::Count(count)) => self.jitter_percent = count,
+            (4, Value::Duration(duration)) => self.lock_delay = duration,
+            (5, Value::Bool(enabled)) => self.release = enabled,
+            (6, Value::Bool(enabled)) => self.sequencer = enabled,
+            (7, Value::Bool(enabled)) => self.stable_identity = enabled,
+            (8, Value::Bool(enabled)) => self.renews_in_rounds = enabled,
+            (9, Value::Bool(enabled)) => self.server_side_expiry = enabled,
+            (10, Value::Duration(duration)) => self.grace_period = duration,
+            (11, Value::Count(bytes)) => self.lag_bytes = bytes,
+            (12, Value::Count(bytes)) => self.max_lag_bytes = bytes,
             _ => {}
         }
     }

@@ -1,115 +1,120 @@
-//! Asking around before running, so that a node that was cut off disturbs nobody, and a leader that asks itself whether
-//! it still has a majority (P-15, P-16).
-//!
-//! After riak_ensemble, `riak_ensemble_peer.erl`: the states `probe` and `election`, and `leader_tick`.
+//! Probing for a live leader before an election, so that an isolated node can't disrupt the cluster (P-16), and the
+//! leader's quorum check (P-15).
+//! Based on riak_ensemble's `riak_ensemble_peer.erl`: the `probe` and `election` states, and `leader_tick`.
 
 use super::Ballot;
 use super::message::PaxosMessage;
-use super::process::{Fx, Part, Paxos, PaxosTimer, rule};
+use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 use crate::sim::time::{Micros, SECOND};
 
-/// After asking in vain a node waits so long before it asks again (`probe_delay`).
-const PAUSE: Micros = SECOND;
+/// The delay before retrying a probe that reached no quorum (riak_ensemble's `probe_delay`).
+const PROBE_RETRY_DELAY: Micros = SECOND;
 
-/// The newest heartbeat that a node knows of: under which ballot, and its number. A later one is greater.
-pub type Word = (Ballot, u64);
+/// A heartbeat's ballot and sequence number. Later heartbeats compare greater.
+pub type HeartbeatId = (Ballot, u64);
 
 impl Paxos {
-    pub(super) fn asks_around(&self, fx: &Fx<'_>) -> bool {
-        fx.settings.election.1 > 0
+    pub(super) fn uses_probes(&self, fx: &Fx<'_>) -> bool {
+        fx.settings.election_timeout.1 > 0
     }
 
-    /// P-16: a majority must answer before this node may even think of running.
-    pub(super) fn ask_around(&mut self, fx: &mut Fx<'_>) {
-        if !self.may_vote() {
-            return self.watch_for_a_leader(fx.settings.window, fx);
+    /// P-16: asks all peers whether they have a leader. A quorum must reply before this node may start an election.
+    pub(super) fn start_probe(&mut self, fx: &mut Fx<'_>) {
+        if !self.is_voter() {
+            return self.start_leader_timer(fx.settings.leader_timeout, fx);
         }
         fx.because(rule(16));
-        if let Part::Follower { leader: Some(_) } = self.part {
-            self.abandoned = self.last_word;
+        if let Phase::Follower { leader: Some(_) } = self.phase {
+            self.abandoned_heartbeat = self.last_heartbeat;
         }
-        self.stop_waiting(fx);
-        let mut answers = NodeSet::default();
-        answers.insert(self.me);
-        self.part = Part::Asking { answers, leader: None };
-        fx.set_timer(PaxosTimer::Round, fx.settings.round);
-        fx.broadcast(&PaxosMessage::Probe { ballot: self.seen });
-        self.count_answers(fx);
+        self.cancel_election_timers(fx);
+        let mut replies = NodeSet::default();
+        replies.insert(self.me);
+        self.phase = Phase::Probing { replies, leader: None };
+        fx.set_timer(PaxosTimer::Round, fx.settings.round_timeout);
+        fx.broadcast(&PaxosMessage::Probe { ballot: self.highest_seen });
+        self.count_probe_replies(fx);
     }
 
-    pub(super) fn hear_probe(&mut self, from: Place, fx: &mut Fx<'_>) {
+    pub(super) fn on_probe(&mut self, from: ProcessId, fx: &mut Fx<'_>) {
         fx.because(rule(16));
-        let follows = matches!(self.part, Part::Leading(_) | Part::Follower { leader: Some(_) });
-        let (ballot, beat) = self.last_word;
-        fx.send(from, PaxosMessage::ProbeReply { ballot, beat, follows });
+        let has_leader = matches!(self.phase, Phase::Leading(_) | Phase::Follower { leader: Some(_) });
+        let (ballot, seq) = self.last_heartbeat;
+        fx.send(from, PaxosMessage::ProbeReply { ballot, seq, has_leader });
     }
 
-    /// Word of a leader counts only if it is newer than what this node gave up on.
-    pub(super) fn hear_probe_reply(&mut self, from: Place, word: Word, follows: bool, fx: &mut Fx<'_>) {
+    /// Counts a probe reply. A reported leader counts only if its heartbeat is newer than `abandoned_heartbeat`.
+    pub(super) fn on_probe_reply(
+        &mut self,
+        from: ProcessId,
+        heartbeat: HeartbeatId,
+        has_leader: bool,
+        fx: &mut Fx<'_>,
+    ) {
         fx.because(rule(16));
-        self.observe(word.0);
-        let abandoned = self.abandoned;
-        let Part::Asking { answers, leader } = &mut self.part else { return fx.ignore(Reason("asks_no_more")) };
-        answers.insert(from);
-        if follows && word > abandoned {
-            *leader = (*leader).max(Some(word));
+        self.observe_ballot(heartbeat.0);
+        let abandoned = self.abandoned_heartbeat;
+        let Phase::Probing { replies, leader } = &mut self.phase else { return fx.ignore(Reason("asks_no_more")) };
+        replies.insert(from);
+        if has_leader && heartbeat > abandoned {
+            *leader = (*leader).max(Some(heartbeat));
         }
-        self.count_answers(fx);
+        self.count_probe_replies(fx);
     }
 
-    fn count_answers(&mut self, fx: &mut Fx<'_>) {
-        let Part::Asking { answers, leader } = &self.part else { return };
-        if !self.is_quorum(*answers, fx) {
+    fn count_probe_replies(&mut self, fx: &mut Fx<'_>) {
+        let Phase::Probing { replies, leader } = &self.phase else { return };
+        if !self.is_quorum(*replies, fx) {
             return;
         }
-        let leader = leader.filter(|(ballot, _)| Place::Node(ballot.by) != self.me && *ballot >= self.promised);
-        self.stop_waiting(fx);
+        let leader = leader.filter(|(ballot, _)| ProcessId::Node(ballot.node) != self.me && *ballot >= self.promised);
+        self.cancel_election_timers(fx);
         match leader {
-            Some(word) => {
-                self.last_word = self.last_word.max(word);
-                self.follow(word.0, fx);
+            Some(heartbeat) => {
+                self.last_heartbeat = self.last_heartbeat.max(heartbeat);
+                self.follow(heartbeat.0, fx);
             }
             None => {
-                self.part = Part::Waiting;
-                let (low, high) = fx.settings.election;
-                let wait = fx.random_between(low, high);
-                fx.set_timer(PaxosTimer::Election, wait);
+                self.phase = Phase::Waiting;
+                let (low, high) = fx.settings.election_timeout;
+                let delay = fx.random_between(low, high);
+                fx.set_timer(PaxosTimer::Election, delay);
             }
         }
     }
 
-    /// Too few answered: it is cut off, or most are down. It goes on asking and never runs.
-    pub(super) fn asked_in_vain(&mut self, fx: &mut Fx<'_>) {
+    /// Schedules another probe after too few replies. A node that can't reach a quorum never starts an election.
+    pub(super) fn on_probe_timeout(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(16));
-        self.part = Part::Follower { leader: None };
-        fx.set_timer(PaxosTimer::BackOff, PAUSE);
+        self.phase = Phase::Follower { leader: None };
+        fx.set_timer(PaxosTimer::Backoff, PROBE_RETRY_DELAY);
     }
 
-    pub(super) fn stop_waiting(&self, fx: &mut Fx<'_>) {
-        for timer in [PaxosTimer::Window, PaxosTimer::Round, PaxosTimer::BackOff, PaxosTimer::Election] {
+    pub(super) fn cancel_election_timers(&self, fx: &mut Fx<'_>) {
+        for timer in [PaxosTimer::LeaderTimeout, PaxosTimer::Round, PaxosTimer::Backoff, PaxosTimer::Election] {
             fx.cancel_timer(timer);
         }
     }
 
-    /// The next heartbeat is due. P-15: if the last one found no majority, somebody else may lead by now.
-    pub(super) fn beat_is_due(&mut self, fx: &mut Fx<'_>) {
-        if let Part::Leading(leading) = &self.part
-            && fx.settings.steps_down
-            && leading.confirmed < leading.beat
+    /// Sends the next heartbeat. With `check_quorum`, steps down instead if no quorum acknowledged the last one (P-15).
+    pub(super) fn on_heartbeat_timer(&mut self, fx: &mut Fx<'_>) {
+        if let Phase::Leading(leader) = &self.phase
+            && fx.settings.check_quorum
+            && leader.confirmed_seq < leader.heartbeat_seq
         {
             fx.because(rule(15));
             fx.ignore(Reason("no_majority_answered"));
             self.step_down(fx);
-            return self.look_for_a_leader(fx.settings.deference, fx);
+            return self.discover_leader(fx.settings.deferral_timeout, fx);
         }
-        self.beat(fx);
+        self.send_heartbeat(fx);
     }
 
-    /// Without a leader: ask who leads, or wait this long for one to speak.
-    pub(super) fn look_for_a_leader(&mut self, patience: Micros, fx: &mut Fx<'_>) {
-        if self.asks_around(fx) { self.ask_around(fx) } else { self.watch_for_a_leader(patience, fx) }
+    /// Probes for a leader if probes are enabled. Otherwise waits `timeout` to hear from one.
+    pub(super) fn discover_leader(&mut self, timeout: Micros, fx: &mut Fx<'_>) {
+        if self.uses_probes(fx) { self.start_probe(fx) } else { self.start_leader_timer(timeout, fx) }
     }
 }

@@ -1,15 +1,15 @@
-//! What a Paxos node keeps across crashes: what it promised and accepted, which ballots it used, what it learned.
+//! A Paxos node's persistent state: its promise, its acceptances, its last ballot and the values it has learned.
 
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::datum::Datum;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::Census;
+use crate::sim::datum::DataValue;
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::Topology;
 use crate::sim::protocol::Disk;
-use crate::sim::request::Word;
+use crate::sim::request::ShortText;
 use std::collections::BTreeMap;
 
-/// An accepted pair.
+/// A value and the ballot in which it was accepted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Acceptance {
     pub ballot: Ballot,
@@ -18,18 +18,18 @@ pub struct Acceptance {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct PaxosDisk {
-    /// Acceptor: the highest ballot answered in either phase, for all slots.
+    /// Acceptor: the highest ballot promised or accepted. It applies to all slots.
     pub promised: Ballot,
-    /// Acceptor: the newest accepted pair of each slot.
+    /// Acceptor: the latest acceptance in each slot.
     pub accepted: BTreeMap<Slot, Acceptance>,
-    /// Proposer: the counter of the last ballot used.
-    pub used: u64,
-    /// Learner: chosen values from slot 1 on, without holes. Not required, but saves asking for them again.
+    /// Proposer: the number of the last ballot used.
+    pub last_ballot_number: u64,
+    /// Learner: the chosen values from slot 1, without gaps. Optional, but avoids fetching them again after a restart.
     pub chosen: Vec<Value>,
 }
 
-/// No document may start beyond this slot: a new leader fills every hole before it.
-const LAST_SLOT: Slot = 10_000;
+/// The highest slot that a scenario file may set. A new leader has to fill every gap below it.
+const MAX_INITIAL_SLOT: Slot = 10_000;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosRecord {
@@ -39,9 +39,9 @@ pub enum PaxosRecord {
         ballot: Ballot,
         value: Value,
     },
-    /// Proposer: this ballot is used from now on, and promised by the node's own acceptor.
-    Used(Ballot),
-    /// The next slot's value.
+    /// The proposer has started this ballot, and the node's own acceptor has promised it.
+    BallotUsed(Ballot),
+    /// The value chosen for the next slot.
     Chosen(Value),
 }
 
@@ -55,8 +55,8 @@ impl Disk for PaxosDisk {
                 self.promised = self.promised.max(ballot);
                 self.accepted.insert(slot, Acceptance { ballot, value });
             }
-            PaxosRecord::Used(ballot) => {
-                self.used = ballot.number;
+            PaxosRecord::BallotUsed(ballot) => {
+                self.last_ballot_number = ballot.number;
                 self.promised = self.promised.max(ballot);
             }
             PaxosRecord::Chosen(value) => self.chosen.push(value),
@@ -65,68 +65,73 @@ impl Disk for PaxosDisk {
 }
 
 impl PaxosDisk {
-    /// One field of a document's `initial` entry: `"promised": [3, 2]`, `"used": 4`, and
-    /// `"accepted": [[1, [3, 2], "v"]]` or `"accepted": {"1": [[3, 2], "v"]}`.
-    pub fn seed(&mut self, census: Census, field: &str, value: &Datum) -> Result<(), Misfit> {
+    /// Applies one field of a scenario file's `initial` entry: `"promised": [3, 2]`, `"used": 4`, `"accepted": [[1, [3,
+    /// 2], "v"]]` or `"accepted": {"1": [[3, 2], "v"]}`.
+    pub fn set_initial_field(
+        &mut self,
+        topology: Topology,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         match field {
-            "promised" => self.promised = self.promised.max(ballot(census, value)?),
-            "used" => self.used = value.number()?,
+            "promised" => self.promised = self.promised.max(parse_ballot(topology, value)?),
+            "used" => self.last_ballot_number = value.as_number()?,
             "accepted" => {
-                for (slot, pair) in slots(value)? {
+                for (slot, pair) in parse_slots(value)? {
                     let pair = pair?;
-                    if slot == 0 || slot > LAST_SLOT {
-                        return Err(Misfit::of("slots", &[&LAST_SLOT]));
+                    if slot == 0 || slot > MAX_INITIAL_SLOT {
+                        return Err(ValidationError::new("slots", &[&MAX_INITIAL_SLOT]));
                     }
-                    let [at, word] = pair else { return Err("accepted_pair".into()) };
-                    let ballot = ballot(census, at)?;
+                    let [raw_ballot, raw_value] = pair else { return Err("accepted_pair".into()) };
+                    let ballot = parse_ballot(topology, raw_ballot)?;
                     self.promised = self.promised.max(ballot);
-                    self.accepted.insert(slot, Acceptance { ballot, value: written(word)? });
+                    self.accepted.insert(slot, Acceptance { ballot, value: parse_value(raw_value)? });
                 }
             }
-            _ => return Err(Misfit::of("paxos_keeps", &[&field])),
+            _ => return Err(ValidationError::new("paxos_keeps", &[&field])),
         }
         Ok(())
     }
 }
 
-type Pair<'a> = Result<&'a [Datum], Misfit>;
+type RawAcceptance<'a> = Result<&'a [DataValue], ValidationError>;
 
-/// Slots and their pairs, from a list or a map.
-fn slots(value: &Datum) -> Result<Vec<(Slot, Pair<'_>)>, Misfit> {
+/// Splits the `accepted` field, a list or a map, into slots and their unparsed ballot and value.
+fn parse_slots(value: &DataValue) -> Result<Vec<(Slot, RawAcceptance<'_>)>, ValidationError> {
     match value {
-        Datum::Map(entries) => entries
+        DataValue::Map(entries) => entries
             .iter()
             .map(|(slot, pair)| {
-                let slot = slot.parse().map_err(|_| Misfit::of("no_slot", &[slot]))?;
-                Ok((slot, pair.list()))
+                let slot = slot.parse().map_err(|_| ValidationError::new("no_slot", &[slot]))?;
+                Ok((slot, pair.as_list()))
             })
             .collect(),
         _ => value
-            .list()?
+            .as_list()?
             .iter()
             .map(|entry| {
-                let entry = entry.list()?;
+                let entry = entry.as_list()?;
                 let [slot, pair @ ..] = entry else { return Err("accepted_entry".into()) };
-                Ok((slot.number()?, Ok(pair)))
+                Ok((slot.as_number()?, Ok(pair)))
             })
             .collect(),
     }
 }
 
-fn ballot(census: Census, value: &Datum) -> Result<Ballot, Misfit> {
-    let parts = value.numbers()?;
+fn parse_ballot(topology: Topology, value: &DataValue) -> Result<Ballot, ValidationError> {
+    let parts = value.as_numbers()?;
     let [number, by] = parts[..] else { return Err("ballot".into()) };
-    let by = u8::try_from(by).ok().filter(|&by| by >= 1 && by <= census.nodes);
+    let by = u8::try_from(by).ok().filter(|&by| by >= 1 && by <= topology.nodes);
     let by = by.ok_or("ballot_node")?;
-    Ok(Ballot { number, by })
+    Ok(Ballot { number, node: by })
 }
 
-fn written(value: &Datum) -> Result<Value, Misfit> {
+fn parse_value(value: &DataValue) -> Result<Value, ValidationError> {
     let text = match value {
-        Datum::Null => return Ok(Value::NoOp),
-        Datum::Text(text) => text.clone(),
-        _ => value.number()?.to_string(),
+        DataValue::Null => return Ok(Value::NoOp),
+        DataValue::Text(text) => text.clone(),
+        _ => value.as_number()?.to_string(),
     };
-    let word = Word::new(&text).ok_or("short_value")?;
-    Ok(Value::Write { request: 0, word })
+    let text = ShortText::new(&text).ok_or("short_value")?;
+    Ok(Value::Write { request: 0, text })
 }

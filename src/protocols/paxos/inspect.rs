@@ -1,169 +1,184 @@
-//! What a Paxos node shows of itself: the card *promised / accepted*, the bench of one ballot, the strip of slots.
+//! Describes a Paxos node's state for the inspector and the cluster view.
 
 use super::disk::{Acceptance, PaxosDisk};
-use super::leader::Leading;
-use super::process::{Part, Paxos, PaxosTimer};
+use super::leader::Leader;
+use super::process::{Paxos, PaxosTimer, Phase};
 use super::settings::Mode;
 use super::value::Value;
-use super::voters::newest_voters;
+use super::voters::latest_voters;
 use super::{Ballot, Slot};
-use crate::sim::inspection::{Bench, Cell, Inspection, Row, Seat, Shown};
+use crate::sim::inspection::{DisplayValue, Inspection, InspectorRow, LogCell, QuorumCount, VoterStatus};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol::Timer;
 use std::collections::BTreeMap;
 
-/// How many slots the strip and the rows show.
-const SHOWN: u64 = 24;
+/// How many of the latest slots are shown.
+const MAX_VISIBLE_SLOTS: u64 = 24;
 
 impl Paxos {
-    pub(super) fn show(&self, disk: &PaxosDisk, page: &mut Inspection) {
-        self.show_part(page);
-        page.card = card(self.promised, &self.accepted);
-        page.row("ballot", self.ballot().map_or(Shown::Nothing, Shown::Reign));
-        page.row("seen", reign(self.seen));
-        page.row("commit", Shown::Number(self.chosen_up_to()));
-        page.row("chosen", values(&self.chosen));
-        let members = self.voters_and_learners();
-        if members.voters.len() < self.votes.len() || newest_voters(&self.chosen).is_some() {
-            let listed = |nodes: NodeSet| Shown::Places(nodes.nodes().collect());
-            page.row("members", listed(members.voters));
-            if !members.before.is_empty() {
-                page.row("members_before", listed(members.before));
+    pub(super) fn describe(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
+        self.describe_phase(inspection);
+        inspection.card = acceptor_rows(self.promised, &self.accepted);
+        inspection.add_row("ballot", self.ballot().map_or(DisplayValue::Empty, DisplayValue::Term));
+        inspection.add_row("seen", format_ballot(self.highest_seen));
+        inspection.add_row("commit", DisplayValue::Number(self.chosen_up_to()));
+        inspection.add_row("chosen", format_values(&self.chosen));
+        let members = self.membership();
+        if members.voters.len() < self.votes.len() || latest_voters(&self.chosen).is_some() {
+            let node_list = |nodes: NodeSet| DisplayValue::Processes(nodes.nodes().collect());
+            inspection.add_row("members", node_list(members.voters));
+            if !members.outgoing_voters.is_empty() {
+                inspection.add_row("members_before", node_list(members.outgoing_voters));
             }
-            page.row("learners", listed(members.learners));
+            inspection.add_row("learners", node_list(members.learners));
         }
-        if let Some((_, value)) = self.wanted {
-            page.row("wish", Shown::Text(value.to_string()));
+        if let Some((_, value)) = self.pending_write {
+            inspection.add_row("wish", DisplayValue::Text(value.to_string()));
         }
-        if let Part::Leading(leading) = &self.part {
-            page.row("next", Shown::Number(leading.next));
-            page.row("open", Shown::Numbers(leading.open.iter().map(|open| open.slot).collect()));
+        if let Phase::Leading(leader) = &self.phase {
+            inspection.add_row("next", DisplayValue::Number(leader.next_slot));
+            inspection.add_row(
+                "open",
+                DisplayValue::Numbers(leader.proposals.iter().map(|proposal| proposal.slot).collect()),
+            );
         }
-        if let Some(leader) = self.granted {
-            page.row("granted", Shown::Place(leader));
+        if let Some(leader) = self.lease_holder {
+            inspection.add_row("granted", DisplayValue::Process(leader));
         }
-        strip(&self.accepted, |slot| slot <= self.chosen_up_to() || self.learned.contains_key(&slot), page);
-        disk.rows(page);
+        add_slot_strip(
+            &self.accepted,
+            |slot| slot <= self.chosen_up_to() || self.chosen_after_gap.contains_key(&slot),
+            inspection,
+        );
+        disk.add_rows(inspection);
     }
 
-    fn show_part(&self, page: &mut Inspection) {
-        match &self.part {
-            Part::Follower { leader } => {
-                page.line = match leader {
-                    Some(ballot) => Some(("ballot", Shown::Reign(*ballot))),
-                    None if self.mode == Mode::Single && !self.chosen.is_empty() => {
-                        Some(("learned", Shown::Text(self.chosen[0].to_string())))
+    fn describe_phase(&self, inspection: &mut Inspection) {
+        match &self.phase {
+            Phase::Follower { leader } => {
+                inspection.subtitle = match leader {
+                    Some(ballot) => Some(("ballot", DisplayValue::Term(*ballot))),
+                    None if self.mode == Mode::SingleDecree && !self.chosen.is_empty() => {
+                        Some(("learned", DisplayValue::Text(self.chosen[0].to_string())))
                     }
-                    None if self.promised == Ballot::default() => Some(("unpromised", Shown::Nothing)),
-                    None => Some(("promised", reign(self.promised))),
+                    None if self.promised == Ballot::default() => Some(("unpromised", DisplayValue::Empty)),
+                    None => Some(("promised", format_ballot(self.promised))),
                 };
-                let ring = if self.granted.is_some() { PaxosTimer::Grant } else { PaxosTimer::Window };
-                page.ring_timer = Some(ring.number());
+                let ring =
+                    if self.lease_holder.is_some() { PaxosTimer::GrantedLease } else { PaxosTimer::LeaderTimeout };
+                inspection.displayed_timer = Some(ring.number());
             }
-            Part::Waiting => {
-                page.line = Some(("promised", reign(self.promised)));
-                page.ring_timer = Some(PaxosTimer::Election.number());
+            Phase::Waiting => {
+                inspection.subtitle = Some(("promised", format_ballot(self.promised)));
+                inspection.displayed_timer = Some(PaxosTimer::Election.number());
             }
-            Part::Asking { answers, .. } => {
-                page.line = Some(("asking", Shown::Nothing));
-                page.ring_timer = Some(PaxosTimer::Round.number());
-                page.bench = Some(self.bench("answers", *answers, NodeSet::default()));
+            Phase::Probing { replies, .. } => {
+                inspection.subtitle = Some(("asking", DisplayValue::Empty));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("answers", *replies, NodeSet::default()));
             }
-            Part::Preparing { ballot, promises, refusals, .. } => {
-                page.line = Some(("preparing", Shown::Reign(*ballot)));
-                page.ring_timer = Some(PaxosTimer::Round.number());
-                page.bench = Some(self.bench("promises", *promises, *refusals));
+            Phase::Preparing { ballot, promises, rejections, .. } => {
+                inspection.subtitle = Some(("preparing", DisplayValue::Term(*ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("promises", *promises, *rejections));
             }
-            Part::Accepting { ballot, accepts, .. } => {
-                page.line = Some(("accepting", Shown::Reign(*ballot)));
-                page.ring_timer = Some(PaxosTimer::Round.number());
-                page.bench = Some(self.bench("accepts", *accepts, NodeSet::default()));
+            Phase::Accepting { ballot, accepts, .. } => {
+                inspection.subtitle = Some(("accepting", DisplayValue::Term(*ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("accepts", *accepts, NodeSet::default()));
             }
-            Part::Leading(leading) => {
-                page.line = Some(("ballot", Shown::Reign(leading.ballot)));
-                page.ring_timer = Some(PaxosTimer::Lease.number());
-                page.bench = Some(self.leaders_bench(leading));
+            Phase::Leading(leader) => {
+                inspection.subtitle = Some(("ballot", DisplayValue::Term(leader.ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Lease.number());
+                inspection.quorum = Some(self.leader_tally(leader));
             }
         }
     }
 
-    /// Acceptances of the oldest open slot; while none is open, who answered heartbeats.
-    fn leaders_bench(&self, leading: &Leading) -> Bench {
-        match leading.open.front() {
-            Some(open) => self.bench("accepts", open.accepts, NodeSet::default()),
+    /// Tallies acceptances of the oldest pending proposal or, if there is none, replies to recent heartbeats.
+    fn leader_tally(&self, leader: &Leader) -> QuorumCount {
+        match leader.proposals.front() {
+            Some(proposal) => self.tally("accepts", proposal.accepts, NodeSet::default()),
             None => {
-                let mut heard = leading.heard[0];
-                self.nodes().filter(|&node| leading.heard[1].contains(node)).for_each(|node| {
-                    heard.insert(node);
+                let mut active = leader.recently_active[0];
+                self.nodes().filter(|&node| leader.recently_active[1].contains(node)).for_each(|node| {
+                    active.insert(node);
                 });
-                self.bench("heard", heard, NodeSet::default())
+                self.tally("heard", active, NodeSet::default())
             }
         }
     }
 
-    fn nodes(&self) -> impl Iterator<Item = Place> + use<> {
-        (1..=self.votes.len() as u8).map(Place::Node)
+    fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (1..=self.votes.len() as u8).map(ProcessId::Node)
     }
 
-    fn bench(&self, counts: &'static str, taken: NodeSet, refused: NodeSet) -> Bench {
-        let seat = |node: Place| match () {
-            () if taken.contains(node) => Seat::Taken,
-            () if refused.contains(node) => Seat::Refused,
-            () => Seat::Empty,
+    fn tally(&self, counts: &'static str, granted: NodeSet, rejected: NodeSet) -> QuorumCount {
+        let vote_of = |node: ProcessId| match () {
+            () if granted.contains(node) => VoterStatus::Counted,
+            () if rejected.contains(node) => VoterStatus::Rejected,
+            () => VoterStatus::Pending,
         };
-        let members = self.voters_and_learners();
+        let members = self.membership();
         let voters = self.nodes().filter(|&node| members.may_vote(node));
-        let seats = voters.map(|node| (node, seat(node))).collect();
-        Bench { counts, seats, needed: members.quorum() as u8, binding: true }
+        let seats = voters.map(|node| (node, vote_of(node))).collect();
+        QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding: true }
     }
 }
 
 impl PaxosDisk {
-    pub(super) fn show(&self, page: &mut Inspection) {
-        page.line = Some(("promised", reign(self.promised)));
-        page.card = card(self.promised, &self.accepted);
-        strip(&self.accepted, |slot| slot <= self.chosen.len() as Slot, page);
-        page.on_disk("chosen", values(&self.chosen));
-        self.rows(page);
+    pub(super) fn describe(&self, inspection: &mut Inspection) {
+        inspection.subtitle = Some(("promised", format_ballot(self.promised)));
+        inspection.card = acceptor_rows(self.promised, &self.accepted);
+        add_slot_strip(&self.accepted, |slot| slot <= self.chosen.len() as Slot, inspection);
+        inspection.add_durable_row("chosen", format_values(&self.chosen));
+        self.add_rows(inspection);
     }
 
-    fn rows(&self, page: &mut Inspection) {
-        page.on_disk("promised", reign(self.promised));
-        page.on_disk("used", Shown::Number(self.used));
-        let newest = |slot: &Slot| *slot + SHOWN > self.accepted.keys().next_back().copied().unwrap_or(0);
-        let pairs = self.accepted.iter().filter(|(slot, _)| newest(slot));
-        let text: Vec<String> = pairs.map(|(slot, pair)| format!("{slot}: {} {}", pair.ballot, pair.value)).collect();
-        page.on_disk("accepted", Shown::Text(text.join(", ")));
-    }
-}
-
-/// The newest chosen values, in the order of their slots.
-fn values(chosen: &[Value]) -> Shown {
-    let newest = &chosen[chosen.len().saturating_sub(SHOWN as usize)..];
-    match newest {
-        [] => Shown::Nothing,
-        _ => Shown::Text(newest.iter().map(Value::to_string).collect::<Vec<String>>().join(", ")),
+    fn add_rows(&self, inspection: &mut Inspection) {
+        inspection.add_durable_row("promised", format_ballot(self.promised));
+        inspection.add_durable_row("used", DisplayValue::Number(self.last_ballot_number));
+        let is_visible =
+            |slot: &Slot| *slot + MAX_VISIBLE_SLOTS > self.accepted.keys().next_back().copied().unwrap_or(0);
+        let visible = self.accepted.iter().filter(|(slot, _)| is_visible(slot));
+        let text: Vec<String> =
+            visible.map(|(slot, acceptance)| format!("{slot}: {} {}", acceptance.ballot, acceptance.value)).collect();
+        inspection.add_durable_row("accepted", DisplayValue::Text(text.join(", ")));
     }
 }
 
-fn reign(ballot: Ballot) -> Shown {
-    if ballot == Ballot::default() { Shown::Nothing } else { Shown::Reign(ballot) }
+/// Lists the latest chosen values in slot order.
+fn format_values(chosen: &[Value]) -> DisplayValue {
+    let latest = &chosen[chosen.len().saturating_sub(MAX_VISIBLE_SLOTS as usize)..];
+    match latest {
+        [] => DisplayValue::Empty,
+        _ => DisplayValue::Text(latest.iter().map(Value::to_string).collect::<Vec<String>>().join(", ")),
+    }
 }
 
-/// The two ballots of an acceptor, on disk; of accepted pairs the newest slot's.
-fn card(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec<Row> {
-    let newest = accepted.values().next_back().map_or(Shown::Nothing, |pair| Shown::Reign(pair.ballot));
-    let row = |id, value| Row { id, value, durable: true };
-    vec![row("promised", reign(promised)), row("accepted", newest)]
+fn format_ballot(ballot: Ballot) -> DisplayValue {
+    if ballot == Ballot::default() { DisplayValue::Empty } else { DisplayValue::Term(ballot) }
 }
 
-/// One cell per slot; an empty cell is a hole.
-fn strip(accepted: &BTreeMap<Slot, Acceptance>, settled: impl Fn(Slot) -> bool, page: &mut Inspection) {
+/// Rows for the acceptor's promised ballot and the ballot accepted in its highest slot.
+fn acceptor_rows(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec<InspectorRow> {
+    let latest =
+        accepted.values().next_back().map_or(DisplayValue::Empty, |acceptance| DisplayValue::Term(acceptance.ballot));
+    let row = |id, value| InspectorRow { id, value, durable: true };
+    vec![row("promised", format_ballot(promised)), row("accepted", latest)]
+}
+
+/// Adds one cell per slot. An empty cell is a gap.
+fn add_slot_strip(
+    accepted: &BTreeMap<Slot, Acceptance>,
+    is_chosen: impl Fn(Slot) -> bool,
+    inspection: &mut Inspection,
+) {
     let Some(&last) = accepted.keys().next_back() else { return };
-    page.strip_start = last.saturating_sub(SHOWN - 1).max(1);
-    for slot in page.strip_start..=last {
-        let ballot = accepted.get(&slot).map_or(Ballot::default(), |pair| pair.ballot);
-        page.strip.push(Cell { number: ballot.number, letter: ' ', reign: ballot, settled: settled(slot) });
+    inspection.log_start = last.saturating_sub(MAX_VISIBLE_SLOTS - 1).max(1);
+    for slot in inspection.log_start..=last {
+        let ballot = accepted.get(&slot).map_or(Ballot::default(), |acceptance| acceptance.ballot);
+        inspection.log.push(LogCell { number: ballot.number, prefix: ' ', term: ballot, settled: is_chosen(slot) });
     }
 }

@@ -1,102 +1,106 @@
-//! Leader leases: while one runs, nobody else can be promised anything, and the leader may answer reads alone (P-13).
+//! Leader leases: during a lease, acceptors make no promises to other proposers, so the leader can serve reads locally
+//! (P-13).
 
 use super::Ballot;
-use super::process::{Fx, Part, Paxos, PaxosTimer, rule};
+use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
-use crate::sim::request::{Answer, RequestId};
+use crate::sim::place::ProcessId;
+use crate::sim::request::{RequestId, Response};
 
 impl Paxos {
-    /// A restarted acceptor does not know what it granted, so it waits a whole lease before it promises.
+    /// A restarted acceptor has forgotten any lease that it granted, so it waits a full lease duration before
+    /// promising.
     pub(super) fn wait_out_old_leases(&mut self, fx: &mut Fx<'_>) {
         let may_have_granted = self.promised > Ballot::default();
-        if fx.settings.uses_leases() && may_have_granted && !switched(fx.settings, Switch::LeaseForgotten) {
-            fx.set_timer(PaxosTimer::Grant, fx.settings.lease);
+        if fx.settings.uses_leases() && may_have_granted && !switched(fx.settings, Switch::ForgetLease) {
+            fx.set_timer(PaxosTimer::GrantedLease, fx.settings.lease_duration);
         }
     }
 
-    pub(super) fn has_granted_to_another(&self, to: Place, fx: &Fx<'_>) -> bool {
-        fx.is_running(PaxosTimer::Grant) && self.granted != Some(to)
+    pub(super) fn is_leased_to_other(&self, to: ProcessId, fx: &Fx<'_>) -> bool {
+        fx.is_running(PaxosTimer::GrantedLease) && self.lease_holder != Some(to)
     }
 
-    /// Grants the leader a lease, counted from now by this node's own clock.
-    pub(super) fn grant(&mut self, to: Place, fx: &mut Fx<'_>) {
+    /// Grants the leader a lease that starts now, on this node's clock.
+    pub(super) fn grant_lease(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
         if fx.settings.uses_leases() {
-            self.granted = Some(to);
-            fx.set_timer(PaxosTimer::Grant, fx.settings.lease);
+            self.lease_holder = Some(to);
+            fx.set_timer(PaxosTimer::GrantedLease, fx.settings.lease_duration);
         }
     }
 
-    /// A quorum that answers a heartbeat grants a lease and confirms that nobody else led when it was sent.
-    pub(super) fn count_grant(&mut self, from: Place, beat: u64, fx: &mut Fx<'_>) {
-        let Part::Leading(leading) = &mut self.part else { return };
-        let Some(index) = leading.beats.iter().position(|sent| sent.number == beat) else { return };
-        leading.beats[index].grants.insert(from);
-        let grants = leading.beats[index].grants;
-        if !self.is_quorum(grants, fx) {
+    /// Counts a heartbeat reply. A quorum renews the lease and confirms that this node was the leader when it sent the
+    /// heartbeat.
+    pub(super) fn count_heartbeat_ack(&mut self, from: ProcessId, seq: u64, fx: &mut Fx<'_>) {
+        let Phase::Leading(leader) = &mut self.phase else { return };
+        let Some(index) = leader.pending_heartbeats.iter().position(|sent| sent.seq == seq) else { return };
+        leader.pending_heartbeats[index].acks.insert(from);
+        let acks = leader.pending_heartbeats[index].acks;
+        if !self.is_quorum(acks, fx) {
             return;
         }
-        let Part::Leading(leading) = &mut self.part else { return };
-        let mut from = leading.beats[index].sent_at;
-        leading.beats.drain(..=index);
-        leading.confirmed = beat;
-        if switched(fx.settings, Switch::LeaseFromReceipt) {
-            from = fx.now;
-            if leading.lease_from.is_some() && leading.lease_until <= fx.now {
-                fx.tell("lease_from_answer", [0; 3]);
+        let Phase::Leading(leader) = &mut self.phase else { return };
+        let mut start = leader.pending_heartbeats[index].sent_at;
+        leader.pending_heartbeats.drain(..=index);
+        leader.confirmed_seq = seq;
+        if switched(fx.settings, Switch::StartLeaseOnReply) {
+            start = fx.now;
+            if leader.lease_start.is_some() && leader.lease_end <= fx.now {
+                fx.note("lease_from_answer", [0; 3]);
             }
         }
         if fx.settings.uses_leases() {
-            // Counted from the sending: the followers' own count began later.
-            let until = from + fx.settings.leader_lease();
-            leading.lease_from = Some(from);
-            leading.lease_until = until;
-            fx.set_timer(PaxosTimer::Lease, until.saturating_sub(fx.now));
+            // Measure from the send time, because the followers started their timers later.
+            let end = start + fx.settings.usable_lease();
+            leader.lease_start = Some(start);
+            leader.lease_end = end;
+            fx.set_timer(PaxosTimer::Lease, end.saturating_sub(fx.now));
         }
         self.serve_reads(fx);
-        if matches!(&self.part, Part::Leading(leading) if leading.reads.iter().any(|&(_, needed)| needed > leading.beat))
+        if matches!(&self.phase, Phase::Leading(leader) if leader.pending_reads.iter().any(|&(_, needed_seq)| needed_seq > leader.heartbeat_seq))
         {
-            self.beat(fx);
+            self.send_heartbeat(fx);
         }
     }
 
-    /// Served at once under a lease; otherwise once a quorum has answered a heartbeat sent from now on.
+    /// Serves a read immediately under a lease, or else once a quorum acknowledges a new heartbeat.
     pub(super) fn read_for_client(&mut self, id: RequestId, fx: &mut Fx<'_>) {
-        let Part::Leading(leading) = &mut self.part else { return };
-        leading.reads.push((id, leading.beat + 1));
+        let Phase::Leading(leader) = &mut self.phase else { return };
+        leader.pending_reads.push((id, leader.heartbeat_seq + 1));
         self.serve_reads(fx);
-        // Later reads wait for the next beat, so that many reads do not mean many beats.
-        if matches!(&self.part, Part::Leading(leading) if leading.reads.len() == 1) {
-            self.beat(fx);
+        // Only the first waiting read triggers a heartbeat. Later reads share the next one.
+        if matches!(&self.phase, Phase::Leading(leader) if leader.pending_reads.len() == 1) {
+            self.send_heartbeat(fx);
         }
     }
 
     pub(super) fn serve_reads(&mut self, fx: &mut Fx<'_>) {
         let as_of = self.chosen_up_to();
-        let Part::Leading(leading) = &mut self.part else { return };
-        // Before everything inherited is chosen again, an answered write may still be missing here.
-        if leading.reads.is_empty() || as_of < leading.inherited {
+        let Phase::Leading(leader) = &mut self.phase else { return };
+        // Until all inherited slots are chosen, the log may lack an acknowledged write.
+        if leader.pending_reads.is_empty() || as_of < leader.last_inherited_slot {
             return;
         }
-        let leased = leading.lease_holds(fx);
-        let confirmed = leading.confirmed;
-        leading.reads.retain(|&(id, beat)| {
-            let served = leased || beat <= confirmed;
+        let has_lease = leader.has_valid_lease(fx);
+        let confirmed_seq = leader.confirmed_seq;
+        leader.pending_reads.retain(|&(id, seq)| {
+            let served = has_lease || seq <= confirmed_seq;
             if served {
                 fx.because(rule(13));
-                fx.answer(id, Answer::Read { as_of });
+                fx.respond(id, Response::Read { as_of });
             }
             !served
         });
     }
 }
 
-impl super::leader::Leading {
-    /// By this node's own clock, and never longer than what is set now.
-    fn lease_holds(&self, fx: &Fx<'_>) -> bool {
-        let set_now = |from| from + fx.settings.leader_lease();
+impl super::leader::Leader {
+    /// Whether the lease is valid on this node's clock. Shortening the configured duration shortens the current lease
+    /// too.
+    fn has_valid_lease(&self, fx: &Fx<'_>) -> bool {
+        let configured_end = |start| start + fx.settings.usable_lease();
         fx.settings.uses_leases()
-            && fx.now < self.lease_until
-            && self.lease_from.is_some_and(|from| fx.now < set_now(from))
+            && fx.now < self.lease_end
+            && self.lease_start.is_some_and(|start| fx.now < configured_end(start))
     }
 }

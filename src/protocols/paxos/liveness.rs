@@ -1,68 +1,68 @@
-//! Noticing that nobody leads, and holding back for one who tries (P-12).
+//! Detecting a failed leader, and deferring to an election that is already in progress (P-12).
 
-use super::message::{Nack, PaxosMessage};
-use super::process::{Fx, Part, Paxos, PaxosTimer, rule};
+use super::message::{NackReason, PaxosMessage};
+use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::settings::Mode;
 use super::{Ballot, Slot};
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
 
 impl Paxos {
-    /// Runs when nothing is heard for this long and a random time more.
-    pub(super) fn watch_for_a_leader(&mut self, patience: Micros, fx: &mut Fx<'_>) {
-        let slack = fx.random_between(0, fx.settings.slack);
-        fx.set_timer(PaxosTimer::Window, patience + slack);
+    /// Starts the leader timeout, which lasts `timeout` plus random jitter.
+    pub(super) fn start_leader_timer(&mut self, timeout: Micros, fx: &mut Fx<'_>) {
+        let jitter = fx.random_between(0, fx.settings.jitter);
+        fx.set_timer(PaxosTimer::LeaderTimeout, timeout + jitter);
     }
 
-    /// Its word reached us: it leads under this ballot.
+    /// Follows the leader of `ballot` and restarts the leader timeout.
     pub(super) fn follow(&mut self, ballot: Ballot, fx: &mut Fx<'_>) {
-        self.part = Part::Follower { leader: Some(ballot) };
-        self.tries = 0;
-        self.stop_waiting(fx);
-        self.watch_for_a_leader(fx.settings.window, fx);
+        self.phase = Phase::Follower { leader: Some(ballot) };
+        self.failed_attempts = 0;
+        self.cancel_election_timers(fx);
+        self.start_leader_timer(fx.settings.leader_timeout, fx);
     }
 
-    /// P-12: somebody else tries, so hold back longer than usual.
+    /// P-12: waits for `deferral_timeout`, because another node is running an election.
     pub(super) fn defer_to(&mut self, ballot: Ballot, fx: &mut Fx<'_>) {
-        if self.part == (Part::Follower { leader: Some(ballot) }) {
+        if self.phase == (Phase::Follower { leader: Some(ballot) }) {
             return;
         }
-        self.part = Part::Follower { leader: None };
-        self.stop_waiting(fx);
-        self.watch_for_a_leader(fx.settings.deference, fx);
+        self.phase = Phase::Follower { leader: None };
+        self.cancel_election_timers(fx);
+        self.start_leader_timer(fx.settings.deferral_timeout, fx);
     }
 
-    pub(super) fn window_is_over(&mut self, fx: &mut Fx<'_>) {
+    pub(super) fn on_leader_timeout(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(12));
-        if self.asks_around(fx) {
-            return self.ask_around(fx);
+        if self.uses_probes(fx) {
+            return self.start_probe(fx);
         }
-        if self.has_granted_to_another(self.me, fx) {
-            // Its own acceptor would refuse: the lease of the silent leader must run out first.
+        if self.is_leased_to_other(self.me, fx) {
+            // This node's own acceptor would reject the Prepare until the old leader's lease expires.
             fx.ignore(Reason("lease_granted"));
             return self.back_off(fx);
         }
         self.start_round(fx);
     }
 
-    pub(super) fn run_now(&mut self, fx: &mut Fx<'_>) {
-        let reason = match self.part {
-            Part::Leading(_) => "already_leads",
-            _ if fx.settings.mode == Mode::Single && !self.chosen.is_empty() => "already_chosen",
-            _ if self.has_granted_to_another(self.me, fx) => "lease_granted",
+    pub(super) fn start_election_now(&mut self, fx: &mut Fx<'_>) {
+        let reason = match self.phase {
+            Phase::Leading(_) => "already_leads",
+            _ if fx.settings.mode == Mode::SingleDecree && !self.chosen.is_empty() => "already_chosen",
+            _ if self.is_leased_to_other(self.me, fx) => "lease_granted",
             _ => return self.start_round(fx),
         };
         fx.ignore(Reason(reason));
     }
 
-    /// A leader speaks. A lower ballot than promised is told so (P-11); any other is followed.
-    pub(super) fn hear_heartbeat(&mut self, from: Place, ballot: Ballot, beat: u64, chosen: Slot, fx: &mut Fx<'_>) {
-        self.observe(ballot);
+    /// Rejects a heartbeat whose ballot is lower than the promised one (P-11). Otherwise follows its sender.
+    pub(super) fn on_heartbeat(&mut self, from: ProcessId, ballot: Ballot, seq: u64, chosen: Slot, fx: &mut Fx<'_>) {
+        self.observe_ballot(ballot);
         if ballot < self.promised {
             fx.because(rule(11));
             fx.ignore(Reason("promised_a_higher_ballot"));
-            return self.refuse(from, ballot, Nack::Outbid, fx);
+            return self.send_nack(from, ballot, NackReason::Preempted, fx);
         }
         fx.because(rule(12));
         if ballot > self.promised {
@@ -70,37 +70,37 @@ impl Paxos {
         }
         self.yield_to(ballot, fx);
         self.follow(ballot, fx);
-        self.last_word = self.last_word.max((ballot, beat));
-        self.grant(from, fx);
+        self.last_heartbeat = self.last_heartbeat.max((ballot, seq));
+        self.grant_lease(from, fx);
         self.learn_up_to(chosen, ballot, fx);
-        let reply = PaxosMessage::HeartbeatReply { ballot, beat, chosen: self.chosen_up_to() };
-        self.answer_once_durable(from, reply, fx);
+        let reply = PaxosMessage::HeartbeatReply { ballot, seq, chosen: self.chosen_up_to() };
+        self.send_when_durable(from, reply, fx);
     }
 
-    /// Settings changed during the run.
-    pub(super) fn take_up_settings(&mut self, fx: &mut Fx<'_>) {
+    /// Applies settings that changed during the run.
+    pub(super) fn on_settings_changed(&mut self, fx: &mut Fx<'_>) {
         let mode = fx.settings.mode;
         self.mode = mode;
-        let misplaced = match self.part {
-            Part::Leading(_) => mode == Mode::Single,
-            Part::Accepting { .. } => mode == Mode::Multi,
+        let is_wrong_mode = match self.phase {
+            Phase::Leading(_) => mode == Mode::SingleDecree,
+            Phase::Accepting { .. } => mode == Mode::Multi,
             _ => false,
         };
-        if misplaced {
+        if is_wrong_mode {
             self.step_down(fx);
         }
         if !fx.settings.uses_leases() {
-            fx.cancel_timer(PaxosTimer::Grant);
+            fx.cancel_timer(PaxosTimer::GrantedLease);
             fx.cancel_timer(PaxosTimer::Lease);
-            self.granted = None;
+            self.lease_holder = None;
         }
         if fx.is_running(PaxosTimer::Heartbeat) {
             fx.set_timer(PaxosTimer::Heartbeat, fx.settings.heartbeat);
         }
-        match self.part {
-            Part::Follower { .. } if mode == Mode::Multi => self.watch_for_a_leader(fx.settings.window, fx),
-            Part::Asking { .. } | Part::Waiting if mode == Mode::Multi => {}
-            _ => fx.cancel_timer(PaxosTimer::Window),
+        match self.phase {
+            Phase::Follower { .. } if mode == Mode::Multi => self.start_leader_timer(fx.settings.leader_timeout, fx),
+            Phase::Probing { .. } | Phase::Waiting if mode == Mode::Multi => {}
+            _ => fx.cancel_timer(PaxosTimer::LeaderTimeout),
         }
     }
 }

@@ -1,89 +1,89 @@
-//! What Paxos nodes say to one another.
+//! Paxos messages.
 
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::message::{ABSENT, Facts, Kind, Message, Purpose, Shape};
-use crate::sim::reign::Reign;
+use crate::sim::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 
-/// One accepted pair in a promise.
+/// One acceptance, as reported in a Promise.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Report {
+pub struct AcceptedSlot {
     pub slot: Slot,
     pub ballot: Ballot,
     pub value: Value,
 }
 
-/// Why a request of a ballot is refused.
+/// Why an acceptor rejected a ballot.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Nack {
-    /// A ballot at least as high was promised.
-    Outbid,
-    /// A lease was granted to another leader, or may have been before a crash.
+pub enum NackReason {
+    /// The acceptor has promised an equal or higher ballot.
+    Preempted,
+    /// The acceptor has granted a lease to another leader, or may have done so before a crash.
     Leased,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosMessage {
-    /// 1a, for all slots from this one on.
+    /// Phase 1a, for all slots from `first_slot` on.
     Prepare {
         ballot: Ballot,
-        from: Slot,
+        first_slot: Slot,
     },
-    /// 1b.
+    /// Phase 1b.
     Promise {
         ballot: Ballot,
-        accepted: Vec<Report>,
+        accepted: Vec<AcceptedSlot>,
     },
-    /// 2a. The leader adds up to where everything is chosen.
+    /// Phase 2a. `chosen` is the last slot of the leader's chosen prefix.
     Accept {
         ballot: Ballot,
         slot: Slot,
         value: Value,
         chosen: Slot,
     },
-    /// 2b.
+    /// Phase 2b.
     Accepted {
         ballot: Ballot,
         slot: Slot,
         value: Value,
     },
-    /// Refuses `ballot`, since `promised` was promised.
+    /// Rejects `ballot` and reports the ballot that the acceptor has promised.
     Nack {
         ballot: Ballot,
         promised: Ballot,
-        why: Nack,
+        reason: NackReason,
     },
     Heartbeat {
         ballot: Ballot,
-        beat: u64,
+        seq: u64,
         chosen: Slot,
     },
-    /// Grants a lease, where leases are used, and says how far its sender has learned.
+    /// Reports the sender's chosen prefix, and grants a lease if leases are enabled.
     HeartbeatReply {
         ballot: Ballot,
-        beat: u64,
+        seq: u64,
         chosen: Slot,
     },
-    /// Chosen values from this slot on, for one that lags.
+    /// Chosen values from `first_slot` on, for a lagging node.
     Chosen {
         ballot: Ballot,
-        from: Slot,
+        first_slot: Slot,
         values: Vec<Value>,
     },
-    /// Does anybody hear a leader? With the highest ballot that its sender has seen.
+    /// Asks whether the recipient has a leader. Carries the highest ballot that the sender has seen.
     Probe {
         ballot: Ballot,
     },
-    /// The newest heartbeat that its sender knows of, and whether it still follows that leader.
+    /// The latest heartbeat that the sender knows of, and whether the sender still has a leader.
     ProbeReply {
         ballot: Ballot,
-        beat: u64,
-        follows: bool,
+        seq: u64,
+        has_leader: bool,
     },
 }
 
 impl PaxosMessage {
-    /// The ballot that the message speaks for or about.
+    /// The ballot that the message refers to.
     pub fn ballot(&self) -> Ballot {
         use PaxosMessage::*;
         match *self {
@@ -102,29 +102,37 @@ impl PaxosMessage {
 }
 
 impl Message for PaxosMessage {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "prepare", fields: &["ballot", "by", "slot"], purposes: &[Purpose::Election, Purpose::Candidacy] },
-        Kind {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "prepare",
+            fields: &["ballot", "by", "slot"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind {
             id: "promise",
             fields: &["ballot", "by", "accepted_slots", "accepted_ballot", "accepted_by"],
-            purposes: &[Purpose::Election, Purpose::Pledge],
+            purposes: &[Purpose::Election, Purpose::DurableVote],
         },
-        Kind {
+        MessageKind {
             id: "accept",
             fields: &["ballot", "by", "slot", "value", "chosen"],
-            purposes: &[Purpose::Demand, Purpose::Work],
+            purposes: &[Purpose::Request, Purpose::Replication],
         },
-        Kind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[] },
-        Kind {
+        MessageKind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[] },
+        MessageKind {
             id: "nack",
             fields: &["ballot", "by", "promised", "promised_by", "leased"],
-            purposes: &[Purpose::Refusal],
+            purposes: &[Purpose::Rejection],
         },
-        Kind { id: "heartbeat", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "heartbeat_reply", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "chosen", fields: &["ballot", "by", "slot", "count"], purposes: &[] },
-        Kind { id: "probe", fields: &["ballot", "by"], purposes: &[] },
-        Kind { id: "probe_reply", fields: &["ballot", "by", "beat", "follows"], purposes: &[] },
+        MessageKind { id: "heartbeat", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Purpose::Heartbeat] },
+        MessageKind {
+            id: "heartbeat_reply",
+            fields: &["ballot", "by", "beat", "chosen"],
+            purposes: &[Purpose::Heartbeat],
+        },
+        MessageKind { id: "chosen", fields: &["ballot", "by", "slot", "count"], purposes: &[] },
+        MessageKind { id: "probe", fields: &["ballot", "by"], purposes: &[] },
+        MessageKind { id: "probe_reply", fields: &["ballot", "by", "beat", "follows"], purposes: &[] },
     ];
 
     fn kind(&self) -> u8 {
@@ -144,45 +152,49 @@ impl Message for PaxosMessage {
 
     fn shape(&self) -> Shape {
         match self {
-            PaxosMessage::Prepare { .. } | PaxosMessage::Probe { .. } => Shape::Ask,
+            PaxosMessage::Prepare { .. } | PaxosMessage::Probe { .. } => Shape::Request,
             PaxosMessage::Promise { .. } => Shape::Grant,
             PaxosMessage::Accept { .. } | PaxosMessage::Chosen { .. } => Shape::Entries,
-            PaxosMessage::Nack { .. } => Shape::Refuse,
-            PaxosMessage::Heartbeat { .. } => Shape::Beat,
+            PaxosMessage::Nack { .. } => Shape::Reject,
+            PaxosMessage::Heartbeat { .. } => Shape::Heartbeat,
             PaxosMessage::Accepted { .. } | PaxosMessage::HeartbeatReply { .. } | PaxosMessage::ProbeReply { .. } => {
                 Shape::Reply
             }
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         match self {
             PaxosMessage::Nack { promised, .. } => Some(*promised),
             other => Some(other.ballot()).filter(|ballot| ballot.number > 0),
         }
     }
 
-    fn facts(&self) -> Facts {
-        let Ballot { number, by } = self.ballot();
-        let facts = |a, b, c| [number, u64::from(by), a, b, c];
+    fn field_values(&self) -> FieldValues {
+        let Ballot { number, node: by } = self.ballot();
+        let fields = |a, b, c| [number, u64::from(by), a, b, c];
         match self {
-            PaxosMessage::Prepare { from, .. } => facts(*from, ABSENT, ABSENT),
+            PaxosMessage::Prepare { first_slot, .. } => fields(*first_slot, ABSENT, ABSENT),
             PaxosMessage::Promise { accepted, .. } => {
                 let highest = accepted.iter().map(|report| report.ballot).max();
-                let of = |part: fn(Ballot) -> u64| highest.map_or(ABSENT, part);
-                facts(accepted.len() as u64, of(|ballot| ballot.number), of(|ballot| u64::from(ballot.by)))
+                let highest_field = |field: fn(Ballot) -> u64| highest.map_or(ABSENT, field);
+                fields(
+                    accepted.len() as u64,
+                    highest_field(|ballot| ballot.number),
+                    highest_field(|ballot| u64::from(ballot.node)),
+                )
             }
-            PaxosMessage::Accept { slot, value, chosen, .. } => facts(*slot, value.number(), *chosen),
-            PaxosMessage::Accepted { slot, value, .. } => facts(*slot, value.number(), ABSENT),
-            PaxosMessage::Nack { promised, why, .. } => {
-                facts(promised.number, u64::from(promised.by), u64::from(*why == Nack::Leased))
+            PaxosMessage::Accept { slot, value, chosen, .. } => fields(*slot, value.number(), *chosen),
+            PaxosMessage::Accepted { slot, value, .. } => fields(*slot, value.number(), ABSENT),
+            PaxosMessage::Nack { promised, reason, .. } => {
+                fields(promised.number, u64::from(promised.node), u64::from(*reason == NackReason::Leased))
             }
-            PaxosMessage::Heartbeat { beat, chosen, .. } | PaxosMessage::HeartbeatReply { beat, chosen, .. } => {
-                facts(*beat, *chosen, ABSENT)
+            PaxosMessage::Heartbeat { seq, chosen, .. } | PaxosMessage::HeartbeatReply { seq, chosen, .. } => {
+                fields(*seq, *chosen, ABSENT)
             }
-            PaxosMessage::Chosen { from, values, .. } => facts(*from, values.len() as u64, ABSENT),
-            PaxosMessage::Probe { .. } => facts(ABSENT, ABSENT, ABSENT),
-            PaxosMessage::ProbeReply { beat, follows, .. } => facts(*beat, u64::from(*follows), ABSENT),
+            PaxosMessage::Chosen { first_slot, values, .. } => fields(*first_slot, values.len() as u64, ABSENT),
+            PaxosMessage::Probe { .. } => fields(ABSENT, ABSENT, ABSENT),
+            PaxosMessage::ProbeReply { seq, has_leader, .. } => fields(*seq, u64::from(*has_leader), ABSENT),
         }
     }
 }

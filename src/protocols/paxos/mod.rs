@@ -1,10 +1,6 @@
-//! Paxos: single decree, and Multi-Paxos with an elected leader (rules after the TLA+ modules `Paxos`, `Voting`
-//! and `MultiPaxos-SMR`, cocagne/paxos for the liveness window, riak_ensemble and Chubby for the lease).
-//!
-//! Every node is acceptor, proposer and learner at once. [`acceptor`] promises and accepts, [`proposer`] asks and
-//! adopts, [`learner`] finds out what is chosen; with a leader, [`leader`] does the steady work, [`liveness`]
-//! notices its silence, [`lease`] lets it answer reads alone, [`asking`] keeps those away who would only disturb,
-//! and [`voters`] says who counts.
+//! Single-decree Paxos and Multi-Paxos with an elected leader. Every node is an acceptor, a proposer and a learner.
+//! The rules (docs/protocols/paxos.md) follow the TLA+ modules `Paxos`, `Voting` and `MultiPaxos-SMR`. The leader
+//! timeout follows cocagne/paxos, and leases follow riak_ensemble and Chubby.
 
 mod acceptor;
 mod asking;
@@ -24,15 +20,15 @@ mod value;
 mod voters;
 
 pub use disk::{Acceptance, PaxosDisk, PaxosRecord};
-pub use message::{Nack, PaxosMessage, Report};
-pub use process::{Part, Paxos, PaxosTimer};
-pub use properties::PaxosPromises;
+pub use message::{AcceptedSlot, NackReason, PaxosMessage};
+pub use process::{Paxos, PaxosTimer, Phase};
+pub use properties::Invariants;
 pub use settings::{Mode, PaxosSettings};
 pub use switches::Switch;
 pub use value::Value;
 
-/// A ballot: a counter and the one proposer that may use it, compared as a pair.
-pub type Ballot = crate::sim::reign::Reign;
+/// A ballot number and the proposer that owns it, compared in that order.
+pub type Ballot = crate::sim::reign::Term;
 
-/// Slots of the log are numbered from 1. Single decree has slot 1 alone.
+/// A position in the log, starting at 1. Single-decree Paxos uses only slot 1.
 pub type Slot = u64;

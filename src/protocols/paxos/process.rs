@@ -1,26 +1,26 @@
-//! One Paxos node: what it holds, and which rule each thing it is told goes to.
+//! A Paxos node's state and event dispatch.
 
-use super::asking::Word;
+use super::asking::HeartbeatId;
 use super::disk::{Acceptance, PaxosDisk};
-use super::leader::Leading;
+use super::leader::Leader;
 use super::message::PaxosMessage;
-use super::properties::PaxosPromises;
+use super::properties::Invariants;
 use super::settings::{Mode, PaxosSettings};
 use super::switches::{Switch, switched};
 use super::value::Value;
-use super::voters::{first_voters, newest_voters};
+use super::voters::{initial_voters, latest_voters};
 use super::{Ballot, Slot};
-use crate::sim::clients::Print;
-use crate::sim::datum::Datum;
+use crate::sim::clients::WriteDigest;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::members::{Members, Step};
-use crate::sim::misfit::Misfit;
+use crate::sim::members::{Members, MembershipChange};
+use crate::sim::misfit::ValidationError;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{Protocol, Ticket, Timer};
-use crate::sim::reign::{Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::reign::{Role, RoleState};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
@@ -31,76 +31,82 @@ pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('P', number)
 }
 
-/// What a node does at present, besides accepting and learning.
+/// The state of a node's proposer. Its acceptor and learner are always active.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Part {
-    /// It proposes nothing. With a leader: the ballot under which it leads.
+pub enum Phase {
+    /// Not proposing. `leader` is the ballot of the current leader, if known.
     Follower { leader: Option<Ballot> },
-    /// It asks whether anybody hears a leader, and who is the newest that it was told of.
-    Asking { answers: NodeSet, leader: Option<Word> },
-    /// Nobody hears one: it runs soon, unless somebody else does before.
+    /// Probing for a live leader (P-16). `leader` is the latest heartbeat reported so far.
+    Probing { replies: NodeSet, leader: Option<HeartbeatId> },
+    /// The probe found no leader. The node will start an election unless another node does so first.
     Waiting,
-    /// Phase 1: it collects promises for its ballot, and what they report.
-    Preparing { ballot: Ballot, from: Slot, promises: NodeSet, refusals: NodeSet, reports: BTreeMap<Slot, Acceptance> },
-    /// Phase 2 of a single decree. Without a value it waits for one to propose.
+    /// Phase 1: collecting promises and the acceptances that they report.
+    Preparing {
+        ballot: Ballot,
+        first_slot: Slot,
+        promises: NodeSet,
+        rejections: NodeSet,
+        reports: BTreeMap<Slot, Acceptance>,
+    },
+    /// Phase 2 in single-decree mode. `value` is `None` until there is a value to propose.
     Accepting { ballot: Ballot, value: Option<Value>, accepts: NodeSet },
-    /// Phase 2 for a whole log.
-    Leading(Leading),
+    /// Phase 2 for all slots, in Multi-Paxos.
+    Leading(Leader),
 }
 
-/// An own promise or acceptance that counts once it is durable.
+/// A reply from the node's acceptor to the node itself, which counts once it is durable.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Own {
+pub(super) enum OwnReply {
     Promise(Ballot),
-    Accept { ballot: Ballot, slot: Slot, value: Value },
+    Accepted { ballot: Ballot, slot: Slot, value: Value },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Paxos {
-    pub(super) me: Place,
+    pub(super) me: ProcessId,
     pub(super) mode: Mode,
-    pub part: Part,
-    // Acceptor.
+    pub phase: Phase,
+    // Acceptor state.
     pub(super) promised: Ballot,
     pub(super) accepted: BTreeMap<Slot, Acceptance>,
-    /// The newest write of a promise or an acceptance: answers wait for it.
-    pub(super) last_write: Option<Ticket>,
-    pub(super) pending: Vec<(Ticket, Own)>,
-    /// To whom it granted a lease, while the grant timer runs; nobody in particular after a restart.
-    pub(super) granted: Option<Place>,
-    // Proposer.
-    pub(super) used: u64,
-    /// The highest ballot it has heard of.
-    pub(super) seen: Ballot,
-    /// The newest heartbeat that it heard, heard of, or sent.
-    pub(super) last_word: Word,
-    /// The newest one of the leader that it last gave up on.
-    pub(super) abandoned: Word,
-    /// Failed tries in a row.
-    pub(super) tries: u32,
-    /// Single decree: what a client of this node wants chosen.
-    pub(super) wanted: Option<(RequestId, Value)>,
-    // Learner.
+    /// The latest disk write of a promise or acceptance. Replies wait until it is durable.
+    pub(super) last_write: Option<WriteId>,
+    pub(super) own_replies: Vec<(WriteId, OwnReply)>,
+    /// The node that holds this acceptor's lease. After a restart, the lease timer runs but the holder is unknown.
+    pub(super) lease_holder: Option<ProcessId>,
+    // Proposer state.
+    pub(super) last_ballot_number: u64,
+    /// The highest ballot that this node has seen.
+    pub(super) highest_seen: Ballot,
+    /// The latest heartbeat that this node has sent, received or learned of from a probe.
+    pub(super) last_heartbeat: HeartbeatId,
+    /// The latest known heartbeat when this node last timed out on a leader.
+    pub(super) abandoned_heartbeat: HeartbeatId,
+    /// Consecutive failed attempts, for exponential backoff.
+    pub(super) failed_attempts: u32,
+    /// In single-decree mode, the client write that this node is trying to get chosen.
+    pub(super) pending_write: Option<(RequestId, Value)>,
+    // Learner state.
     pub(super) chosen: Vec<Value>,
-    /// Who votes, as far as it knows everything to be chosen.
+    /// The voters as of the end of `chosen`.
     pub(super) voters: NodeSet,
-    /// Chosen values behind a hole.
-    pub(super) learned: BTreeMap<Slot, Value>,
-    /// Single decree: the newest acceptance heard from each node.
+    /// Chosen values that follow a gap in the log.
+    pub(super) chosen_after_gap: BTreeMap<Slot, Value>,
+    /// In single-decree mode, the latest acceptance received from each node.
     pub(super) votes: Vec<Option<Acceptance>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum PaxosTimer {
     Heartbeat,
-    Window,
+    LeaderTimeout,
     Round,
-    BackOff,
-    /// The leader's lease runs out.
+    Backoff,
+    /// Expires with the lease that this node holds as leader.
     Lease,
-    /// The lease that this acceptor granted runs out.
-    Grant,
-    /// Nobody hears a leader; unless somebody else runs first, this node will.
+    /// Expires with the lease that this acceptor granted.
+    GrantedLease,
+    /// The random delay between a probe that found no leader and the election.
     Election,
 }
 
@@ -114,17 +120,17 @@ impl Timer for PaxosTimer {
 
     fn from_number(number: u8) -> Self {
         use PaxosTimer::*;
-        [Heartbeat, Window, Round, BackOff, Lease, Grant, Election][usize::from(number)]
+        [Heartbeat, LeaderTimeout, Round, Backoff, Lease, GrantedLease, Election][usize::from(number)]
     }
 }
 
 impl Paxos {
-    /// The ballot it runs or leads under.
+    /// The ballot in which this node is proposing or leading.
     pub fn ballot(&self) -> Option<Ballot> {
-        match &self.part {
-            Part::Follower { .. } | Part::Asking { .. } | Part::Waiting => None,
-            Part::Preparing { ballot, .. } | Part::Accepting { ballot, .. } => Some(*ballot),
-            Part::Leading(leading) => Some(leading.ballot),
+        match &self.phase {
+            Phase::Follower { .. } | Phase::Probing { .. } | Phase::Waiting => None,
+            Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } => Some(*ballot),
+            Phase::Leading(leader) => Some(leader.ballot),
         }
     }
 
@@ -136,34 +142,34 @@ impl Paxos {
         self.accepted.get(&slot).copied()
     }
 
-    /// What it knows to be chosen, from slot 1 on, up to the first hole.
+    /// The values known to be chosen, from slot 1 up to the first gap.
     pub fn chosen(&self) -> &[Value] {
         &self.chosen
     }
 
-    /// The last slot before the first one it does not know to be chosen.
+    /// The last slot of the chosen prefix, or 0.
     pub(super) fn chosen_up_to(&self) -> Slot {
         self.chosen.len() as Slot
     }
 
-    pub(super) fn observe(&mut self, ballot: Ballot) {
-        self.seen = self.seen.max(ballot);
+    pub(super) fn observe_ballot(&mut self, ballot: Ballot) {
+        self.highest_seen = self.highest_seen.max(ballot);
     }
 
-    /// Ends what it proposes or leads; clients that wait are told.
+    /// Stops proposing or leading. A leader also fails its pending client requests.
     pub(super) fn step_down(&mut self, fx: &mut Fx<'_>) {
         use PaxosTimer::*;
-        let part = std::mem::replace(&mut self.part, Part::Follower { leader: None });
-        for timer in [Heartbeat, Round, BackOff, Lease] {
+        let phase = std::mem::replace(&mut self.phase, Phase::Follower { leader: None });
+        for timer in [Heartbeat, Round, Backoff, Lease] {
             fx.cancel_timer(timer);
         }
-        if let Part::Leading(leading) = part {
-            if self.granted == Some(self.me) {
-                // It counts on its lease no more.
-                self.granted = None;
-                fx.cancel_timer(Grant);
+        if let Phase::Leading(leader) = phase {
+            if self.lease_holder == Some(self.me) {
+                // Release the lease that this node granted itself.
+                self.lease_holder = None;
+                fx.cancel_timer(GrantedLease);
             }
-            leading.dismiss(fx);
+            leader.fail_pending_requests(fx);
         }
     }
 }
@@ -173,196 +179,205 @@ impl Protocol for Paxos {
     type Message = PaxosMessage;
     type Timer = PaxosTimer;
     type Disk = PaxosDisk;
-    type Promises = PaxosPromises;
+    type Checker = Invariants;
 
-    const MEMBERS_CHANGE: bool = true;
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
-    fn doubt(nodes: &[PaxosSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.window <= settings.heartbeat).then_some("late_heartbeat")
+    fn settings_warning(nodes: &[PaxosSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.leader_timeout <= settings.heartbeat).then_some("late_heartbeat")
     }
 
-    fn waits_for_votes(settings: &PaxosSettings) -> Option<Micros> {
-        Some(settings.round)
+    fn vote_timeout(settings: &PaxosSettings) -> Option<Micros> {
+        Some(settings.round_timeout)
     }
 
-    fn seed_disk(disk: &mut PaxosDisk, census: Census, _: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
-        disk.seed(census, field, value)
+    fn init_disk_field(
+        disk: &mut PaxosDisk,
+        topology: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk.set_initial_field(topology, field, value)
     }
 
-    fn boot(disk: &PaxosDisk, fx: &mut Fx<'_>) -> Paxos {
+    fn on_start(disk: &PaxosDisk, fx: &mut Fx<'_>) -> Paxos {
         let mut node = Paxos {
             me: fx.me,
             mode: fx.settings.mode,
-            part: Part::Follower { leader: None },
+            phase: Phase::Follower { leader: None },
             promised: disk.promised,
             accepted: disk.accepted.clone(),
             last_write: None,
-            pending: Vec::new(),
-            granted: None,
-            used: disk.used,
-            seen: disk.promised,
-            last_word: Word::default(),
-            abandoned: Word::default(),
-            tries: 0,
-            wanted: None,
+            own_replies: Vec::new(),
+            lease_holder: None,
+            last_ballot_number: disk.last_ballot_number,
+            highest_seen: disk.promised,
+            last_heartbeat: HeartbeatId::default(),
+            abandoned_heartbeat: HeartbeatId::default(),
+            failed_attempts: 0,
+            pending_write: None,
             chosen: disk.chosen.clone(),
-            voters: newest_voters(&disk.chosen).unwrap_or(first_voters(fx.settings, fx.census)),
-            learned: BTreeMap::new(),
-            votes: vec![None; usize::from(fx.census.nodes)],
+            voters: latest_voters(&disk.chosen).unwrap_or(initial_voters(fx.settings, fx.topology)),
+            chosen_after_gap: BTreeMap::new(),
+            votes: vec![None; usize::from(fx.topology.nodes)],
         };
-        node.forget_what_is_forgotten(fx);
+        node.apply_forget_switches(fx);
         node.wait_out_old_leases(fx);
         if fx.settings.mode == Mode::Multi {
-            node.look_for_a_leader(fx.settings.window, fx);
+            node.discover_leader(fx.settings.leader_timeout, fx);
         }
         node
     }
 
-    fn on_message(&mut self, from: Place, message: PaxosMessage, fx: &mut Fx<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: PaxosMessage, fx: &mut Fx<'_>) {
         use PaxosMessage::*;
         match message {
-            Prepare { ballot, from: slot } => self.hear_prepare(from, ballot, slot, fx),
-            Promise { ballot, accepted } => self.hear_promise(from, ballot, &accepted, fx),
-            Accept { ballot, slot, value, chosen } => self.hear_accept(from, ballot, slot, value, chosen, fx),
-            Accepted { ballot, slot, value } => self.hear_accepted(from, ballot, slot, value, fx),
-            Nack { ballot, promised, why } => self.hear_nack(from, ballot, promised, why, fx),
-            Heartbeat { ballot, beat, chosen } => self.hear_heartbeat(from, ballot, beat, chosen, fx),
-            HeartbeatReply { ballot, beat, chosen } => self.hear_reply(from, ballot, beat, chosen, fx),
-            Chosen { from, values, .. } => self.hear_chosen(from, &values, fx),
+            Prepare { ballot, first_slot } => self.on_prepare(from, ballot, first_slot, fx),
+            Promise { ballot, accepted } => self.on_promise(from, ballot, &accepted, fx),
+            Accept { ballot, slot, value, chosen } => self.on_accept(from, ballot, slot, value, chosen, fx),
+            Accepted { ballot, slot, value } => self.on_accepted(from, ballot, slot, value, fx),
+            Nack { ballot, promised, reason } => self.on_nack(from, ballot, promised, reason, fx),
+            Heartbeat { ballot, seq, chosen } => self.on_heartbeat(from, ballot, seq, chosen, fx),
+            HeartbeatReply { ballot, seq, chosen } => self.on_heartbeat_reply(from, ballot, seq, chosen, fx),
+            Chosen { first_slot, values, .. } => self.on_chosen(first_slot, &values, fx),
             Probe { ballot } => {
-                self.observe(ballot);
-                self.hear_probe(from, fx);
+                self.observe_ballot(ballot);
+                self.on_probe(from, fx);
             }
-            ProbeReply { ballot, beat, follows } => self.hear_probe_reply(from, (ballot, beat), follows, fx),
+            ProbeReply { ballot, seq, has_leader } => self.on_probe_reply(from, (ballot, seq), has_leader, fx),
         }
     }
 
     fn on_timer(&mut self, timer: PaxosTimer, fx: &mut Fx<'_>) {
         match timer {
-            PaxosTimer::Heartbeat => self.beat_is_due(fx),
-            PaxosTimer::Window => self.window_is_over(fx),
-            PaxosTimer::Round => self.round_is_over(fx),
-            PaxosTimer::BackOff => self.back_off_is_over(fx),
-            PaxosTimer::Lease => fx.tell("lease_ended", [0; 3]),
-            PaxosTimer::Grant => self.granted = None,
+            PaxosTimer::Heartbeat => self.on_heartbeat_timer(fx),
+            PaxosTimer::LeaderTimeout => self.on_leader_timeout(fx),
+            PaxosTimer::Round => self.on_round_timeout(fx),
+            PaxosTimer::Backoff => self.on_backoff_timer(fx),
+            PaxosTimer::Lease => fx.note("lease_ended", [0; 3]),
+            PaxosTimer::GrantedLease => self.lease_holder = None,
             PaxosTimer::Election => self.start_round(fx),
         }
     }
 
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Fx<'_>) {
-        while let Some(index) = self.pending.iter().position(|(waiting, _)| *waiting <= ticket) {
-            match self.pending.remove(index).1 {
-                Own::Promise(ballot) => self.own_promise(ballot, fx),
-                Own::Accept { ballot, slot, value } => self.hear_accepted(self.me, ballot, slot, value, fx),
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        while let Some(index) = self.own_replies.iter().position(|(required, _)| *required <= write_id) {
+            match self.own_replies.remove(index).1 {
+                OwnReply::Promise(ballot) => self.on_own_promise_saved(ballot, fx),
+                OwnReply::Accepted { ballot, slot, value } => self.on_accepted(self.me, ballot, slot, value, fx),
             }
         }
     }
 
-    fn on_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
-        let not_here = |reason| Answer::Refused(Reason(reason));
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+        let reject = |reason| Response::Rejected(Reason(reason));
         match (fx.settings.mode, request) {
-            (Mode::Single, Request::Write(word)) => self.want_chosen(id, Value::Write { request: id, word }, fx),
-            (Mode::Single, Request::Read(_)) => fx.answer(id, not_here("one_decision_no_reads")),
-            (Mode::Multi, Request::Write(word)) => match self.part {
-                Part::Leading(_) => self.propose_for_client(id, Value::Write { request: id, word }, fx),
-                _ => fx.answer(id, not_here("not_the_leader")),
+            (Mode::SingleDecree, Request::Write(text)) => {
+                self.propose_single_decree(id, Value::Write { request: id, text }, fx)
+            }
+            (Mode::SingleDecree, Request::Read(_)) => fx.respond(id, reject("one_decision_no_reads")),
+            (Mode::Multi, Request::Write(text)) => match self.phase {
+                Phase::Leading(_) => self.propose_for_client(id, Value::Write { request: id, text }, fx),
+                _ => fx.respond(id, reject("not_the_leader")),
             },
-            (Mode::Multi, Request::Read(_)) => match self.part {
-                Part::Leading(_) => self.read_for_client(id, fx),
-                _ => fx.answer(id, not_here("not_the_leader")),
+            (Mode::Multi, Request::Read(_)) => match self.phase {
+                Phase::Leading(_) => self.read_for_client(id, fx),
+                _ => fx.respond(id, reject("not_the_leader")),
             },
         }
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Fx<'_>) {
-        match order {
-            Order::TimeOutNow => self.run_now(fx),
-            Order::ForgetLeader => match &mut self.part {
-                Part::Follower { leader } if leader.is_some() => *leader = None,
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.start_election_now(fx),
+            AdminCommand::ForgetLeader => match &mut self.phase {
+                Phase::Follower { leader } if leader.is_some() => *leader = None,
                 _ => fx.ignore(Reason("follows_nobody")),
             },
-            Order::Transfer(_) => fx.ignore(Reason("paxos_hands_nothing_over")),
-            Order::Resign => self.resign(fx),
-            Order::Fenced(token) => self.fenced(token, fx),
-            Order::Retuned => self.take_up_settings(fx),
+            AdminCommand::Transfer(_) => fx.ignore(Reason("paxos_hands_nothing_over")),
+            AdminCommand::Resign => self.resign(fx),
+            AdminCommand::Fenced(token) => self.on_fenced(token, fx),
+            AdminCommand::SettingsChanged => self.on_settings_changed(fx),
         }
     }
 
-    fn on_change(&mut self, step: Step, nodes: NodeSet, fx: &mut Fx<'_>) {
+    fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
         self.change_voters(step, nodes, fx);
     }
 
     fn members(&self) -> Option<Members> {
-        Some(self.voters_and_learners())
+        Some(self.membership())
     }
 
-    fn written_at(&self, slot: u64) -> Option<Print> {
-        let chosen = self.chosen.get(slot as usize - 1).or_else(|| self.learned.get(&slot));
+    fn digest_at(&self, slot: u64) -> Option<WriteDigest> {
+        let chosen = self.chosen.get(slot as usize - 1).or_else(|| self.chosen_after_gap.get(&slot));
         let value = chosen.copied().or_else(|| self.accepted(slot).map(|accepted| accepted.value));
-        value.map(Value::print)
+        value.map(Value::digest)
     }
 
-    fn written_on(disk: &PaxosDisk, slot: u64) -> Option<Print> {
+    fn digest_on_disk(disk: &PaxosDisk, slot: u64) -> Option<WriteDigest> {
         let accepted = disk.accepted.get(&slot).map(|accepted| accepted.value);
-        disk.chosen.get(slot as usize - 1).copied().or(accepted).map(Value::print)
+        disk.chosen.get(slot as usize - 1).copied().or(accepted).map(Value::digest)
     }
 
-    fn standing(&self) -> Standing {
-        match &self.part {
-            Part::Follower { leader } => Standing {
+    fn role_state(&self) -> RoleState {
+        match &self.phase {
+            Phase::Follower { leader } => RoleState {
                 role: Role::Follower,
-                title: match self.mode {
-                    Mode::Multi if !self.may_vote() => "learner",
+                label_id: match self.mode {
+                    Mode::Multi if !self.is_voter() => "learner",
                     Mode::Multi => "follower",
-                    Mode::Single if self.chosen.is_empty() => "acceptor",
-                    Mode::Single => "learner",
+                    Mode::SingleDecree if self.chosen.is_empty() => "acceptor",
+                    Mode::SingleDecree => "learner",
                 },
-                reign: leader.or((self.promised.number > 0).then_some(self.promised)),
-                follows: leader.filter(|ballot| ballot.by > 0).map(|ballot| Place::Node(ballot.by)),
+                term: leader.or((self.promised.number > 0).then_some(self.promised)),
+                leader: leader.filter(|ballot| ballot.node > 0).map(|ballot| ProcessId::Node(ballot.node)),
                 token: None,
             },
-            Part::Asking { .. } | Part::Waiting => Standing {
+            Phase::Probing { .. } | Phase::Waiting => RoleState {
                 role: Role::Follower,
-                title: if self.part == Part::Waiting { "waiting" } else { "asking" },
-                reign: (self.promised.number > 0).then_some(self.promised),
-                ..Standing::default()
+                label_id: if self.phase == Phase::Waiting { "waiting" } else { "asking" },
+                term: (self.promised.number > 0).then_some(self.promised),
+                ..RoleState::default()
             },
-            Part::Preparing { ballot, .. } => {
-                Standing { role: Role::Candidate, title: "preparing", reign: Some(*ballot), ..Standing::default() }
+            Phase::Preparing { ballot, .. } => {
+                RoleState { role: Role::Candidate, label_id: "preparing", term: Some(*ballot), ..RoleState::default() }
             }
-            Part::Accepting { ballot, .. } => {
-                Standing { role: Role::Candidate, title: "accepting", reign: Some(*ballot), ..Standing::default() }
+            Phase::Accepting { ballot, .. } => {
+                RoleState { role: Role::Candidate, label_id: "accepting", term: Some(*ballot), ..RoleState::default() }
             }
             // P-14: the ballot is the fencing token.
-            Part::Leading(leading) => Standing {
+            Phase::Leading(leader) => RoleState {
                 role: Role::Leader,
-                title: "leader",
-                reign: Some(leading.ballot),
-                follows: Some(self.me),
-                token: Some(leading.ballot),
+                label_id: "leader",
+                term: Some(leader.ballot),
+                leader: Some(self.me),
+                token: Some(leader.ballot),
             },
         }
     }
 
-    fn inspect(&self, disk: &PaxosDisk, page: &mut Inspection) {
-        self.show(disk, page);
+    fn inspect(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
+        self.describe(disk, inspection);
     }
 
-    fn inspect_disk(disk: &PaxosDisk, page: &mut Inspection) {
-        disk.show(page);
+    fn inspect_disk(disk: &PaxosDisk, inspection: &mut Inspection) {
+        disk.describe(inspection);
     }
 }
 
 impl Paxos {
-    fn forget_what_is_forgotten(&mut self, fx: &Fx<'_>) {
-        if switched(fx.settings, Switch::PromisesForgotten) {
+    /// Discards the state that disabled rules say is lost in a crash.
+    fn apply_forget_switches(&mut self, fx: &Fx<'_>) {
+        if switched(fx.settings, Switch::ForgetPromises) {
             self.promised = self.accepted.values().map(|accepted| accepted.ballot).max().unwrap_or_default();
         }
-        if switched(fx.settings, Switch::AcceptedForgotten) {
+        if switched(fx.settings, Switch::ForgetAccepted) {
             self.accepted.clear();
         }
-        if switched(fx.settings, Switch::BallotsForgotten) {
-            (self.used, self.seen) = (0, Ballot::default());
+        if switched(fx.settings, Switch::ForgetBallots) {
+            (self.last_ballot_number, self.highest_seen) = (0, Ballot::default());
         }
     }
 }

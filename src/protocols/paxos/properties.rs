@@ -1,294 +1,342 @@
-//! What Paxos promises, judged from the record of all acceptances (2b), never from what a learner believes.
+//! Checks Paxos's safety properties against the history of all acceptances (phase 2b), not against what learners
+//! believe.
 
 use super::disk::{Acceptance, PaxosRecord};
 use super::process::Paxos;
 use super::settings::PaxosSettings;
 use super::value::Value;
-use super::voters::first_voters;
+use super::voters::initial_voters;
 use super::{Ballot, Slot};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
-use crate::sim::property::{Book, Promise, Promises, View};
-use crate::sim::request::{Answer, Request, RequestId};
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::request::{Request, RequestId, Response};
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
-const ONE_VALUE: usize = 0;
+const AGREEMENT: usize = 0;
 const PROMISES_KEPT: usize = 1;
-const ONE_PER_BALLOT: usize = 2;
-const ASKED_FOR: usize = 3;
-const LEARNED: usize = 4;
-const FRESH_READS: usize = 5;
-const SAFE: usize = 6;
+const ONE_VALUE_PER_BALLOT: usize = 2;
+const VALIDITY: usize = 3;
+const LEARNED_IS_CHOSEN: usize = 4;
+const NO_STALE_READS: usize = 5;
+const SAFE_AT: usize = 6;
 
-/// Who accepted a value under one ballot.
+/// The acceptors that accepted one value in one ballot.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Vote {
-    pair: Acceptance,
-    by: NodeSet,
-    first: Place,
+    acceptance: Acceptance,
+    acceptors: NodeSet,
+    first_acceptor: ProcessId,
 }
 
-/// All that was ever accepted in one slot.
+/// Every acceptance in one slot, and the one that was chosen.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-struct SlotRecord {
+struct SlotHistory {
     votes: Vec<Vote>,
-    chosen: Option<(Acceptance, Place)>,
+    chosen: Option<(Acceptance, ProcessId)>,
 }
 
-/// What was last seen of one node.
+/// One node's state as the checker last saw it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-struct Seen {
-    /// The highest ballot it durably promised, ever.
+struct ObservedNode {
+    /// The highest ballot that the node has ever durably promised.
     promised: Ballot,
-    /// How many slots of its log were compared.
-    learned: usize,
+    /// How many of the node's learned slots have been checked.
+    checked_slots: usize,
 }
 
-/// The observer of Paxos' promises.
+/// Paxos's invariant checker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct PaxosPromises {
-    slots: Vec<SlotRecord>,
-    /// By slot of the place.
-    seen: Vec<Seen>,
-    /// The disks were read at the start.
-    opened: bool,
-    /// The highest ballot that a document put on a disk: what led to it is nobody's doing.
-    given: Ballot,
-    /// Words that clients asked for, by number of the request minus one.
-    words: Vec<u64>,
-    /// Writes answered so far reach up to this slot.
-    written: u64,
-    /// For each read that is under way: what had been answered when it was asked.
-    reads: BTreeMap<RequestId, u64>,
-    /// When clocks were last further apart than leases allow.
-    apart_at: Option<Micros>,
-    /// Who votes at first, and behind which slots others do.
-    lists: Vec<(Slot, NodeSet)>,
+pub struct Invariants {
+    slots: Vec<SlotHistory>,
+    /// Observed state, by process index.
+    nodes: Vec<ObservedNode>,
+    /// Whether the initial disks have been read.
+    is_initialized: bool,
+    /// The highest accepted ballot on the initial disks. Ballots up to it predate the run, so SafeAt skips them.
+    initial_ballot: Ballot,
+    /// The value of each client write, indexed by request id minus 1.
+    requested_values: Vec<u64>,
+    /// The highest slot acknowledged to a client.
+    acknowledged: u64,
+    /// Unanswered reads, each with the value of `acknowledged` when it arrived.
+    pending_reads: BTreeMap<RequestId, u64>,
+    /// When clock drift last exceeded the bound that leases assume.
+    last_drift_at: Option<Micros>,
+    /// The voter sets in slot order, each with the slot after which it applies.
+    voter_sets: Vec<(Slot, NodeSet)>,
 }
 
-impl Promises<Paxos> for PaxosPromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "one_value_chosen", promised: true, needs_disks: true },
-        Promise { id: "promises_survive_crashes", promised: true, needs_disks: true },
-        Promise { id: "one_value_per_ballot", promised: true, needs_disks: true },
-        Promise { id: "chosen_was_asked_for", promised: true, needs_disks: false },
-        Promise { id: "learned_is_chosen", promised: true, needs_disks: true },
-        Promise { id: "reads_are_fresh", promised: true, needs_disks: true },
-        Promise { id: "accepted_is_safe", promised: true, needs_disks: true },
-        Promise { id: "progress_of_duels", promised: false, needs_disks: false },
+impl InvariantChecker<Paxos> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "one_value_chosen", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "promises_survive_crashes", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_value_per_ballot", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "chosen_was_asked_for", guaranteed: true, needs_durable_disks: false },
+        Invariant { id: "learned_is_chosen", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "reads_are_fresh", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "accepted_is_safe", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "progress_of_duels", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Paxos>, touched: Place, book: &mut Book) {
-        let slot = view.census.slot(touched);
-        self.open(view, book);
-        self.judge_clocks(view, book);
-        let Some(process) = &view.processes[slot] else { return };
-        let promised = self.seen[slot].promised;
+    fn check(&mut self, view: &WorldView<'_, Paxos>, node: ProcessId, verdicts: &mut Verdicts) {
+        let node_index = view.topology.slot(node);
+        self.initialize(view, verdicts);
+        self.check_clock_drift(view, verdicts);
+        let Some(process) = &view.processes[node_index] else { return };
+        let promised = self.nodes[node_index].promised;
         if process.promised < promised {
             let numbers = [process.promised.number, promised.number, 0];
-            book.broken(PROMISES_KEPT, [Some(touched), None], numbers);
+            verdicts.record_violation(PROMISES_KEPT, [Some(node), None], numbers);
         }
-        self.judge_learned(process, touched, slot, book);
+        self.check_learned(process, node, node_index, verdicts);
     }
 
-    fn saved(&mut self, view: &View<'_, Paxos>, by: Place, record: &PaxosRecord, book: &mut Book) {
-        let slot = view.census.slot(by);
-        self.open(view, book);
-        let promised = &mut self.seen[slot].promised;
+    fn on_persisted(
+        &mut self,
+        view: &WorldView<'_, Paxos>,
+        node: ProcessId,
+        record: &PaxosRecord,
+        verdicts: &mut Verdicts,
+    ) {
+        let node_index = view.topology.slot(node);
+        self.initialize(view, verdicts);
+        let promised = &mut self.nodes[node_index].promised;
         match *record {
-            PaxosRecord::Promised(ballot) | PaxosRecord::Used(ballot) => {
-                book.checked(PROMISES_KEPT);
+            PaxosRecord::Promised(ballot) | PaxosRecord::BallotUsed(ballot) => {
+                verdicts.record_check(PROMISES_KEPT);
                 *promised = ballot.max(*promised);
             }
             PaxosRecord::Accepted { slot, ballot, value } => {
-                book.checked(PROMISES_KEPT);
+                verdicts.record_check(PROMISES_KEPT);
                 if ballot < *promised {
-                    book.broken(PROMISES_KEPT, [Some(by), None], [ballot.number, promised.number, slot]);
+                    verdicts.record_violation(
+                        PROMISES_KEPT,
+                        [Some(node), None],
+                        [ballot.number, promised.number, slot],
+                    );
                 }
                 *promised = ballot.max(*promised);
-                let pair = Acceptance { ballot, value };
-                self.accepted(slot, pair, by, book);
-                self.judge_safety(slot, pair, by, view.census, book);
+                let acceptance = Acceptance { ballot, value };
+                self.record_acceptance(slot, acceptance, node, verdicts);
+                self.check_safe_at(slot, acceptance, node, view.topology, verdicts);
             }
             PaxosRecord::Chosen(_) => {}
         }
     }
 
-    fn acted(&mut self, view: &View<'_, Paxos>, book: &mut Book) {
-        self.judge_clocks(view, book);
+    fn on_action(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+        self.check_clock_drift(view, verdicts);
     }
 
-    fn asked(&mut self, _: &View<'_, Paxos>, _: Place, id: RequestId, request: Request, _: &mut Book) {
+    fn on_client_request(
+        &mut self,
+        _: &WorldView<'_, Paxos>,
+        _: ProcessId,
+        id: RequestId,
+        request: Request,
+        _: &mut Verdicts,
+    ) {
         let index = id as usize;
-        self.words.resize(index.max(self.words.len()), 0);
+        self.requested_values.resize(index.max(self.requested_values.len()), 0);
         match request {
-            Request::Write(word) => self.words[index - 1] = word.number(),
+            Request::Write(text) => self.requested_values[index - 1] = text.to_u64(),
             Request::Read(_) => {
-                self.reads.insert(id, self.written);
+                self.pending_reads.insert(id, self.acknowledged);
             }
         }
     }
 
-    fn answered(&mut self, _: &View<'_, Paxos>, by: Place, id: RequestId, answer: Answer, book: &mut Book) {
-        match answer {
-            Answer::Written { index } => self.written = self.written.max(index),
-            Answer::Read { as_of } => {
-                book.checked(FRESH_READS);
-                let needed = self.reads.remove(&id).unwrap_or(0);
-                if as_of < needed {
-                    book.broken(FRESH_READS, [Some(by), None], [as_of, needed, u64::from(id)]);
+    fn on_client_response(
+        &mut self,
+        _: &WorldView<'_, Paxos>,
+        node: ProcessId,
+        id: RequestId,
+        response: Response,
+        verdicts: &mut Verdicts,
+    ) {
+        match response {
+            Response::Written { index } => self.acknowledged = self.acknowledged.max(index),
+            Response::Read { as_of } => {
+                verdicts.record_check(NO_STALE_READS);
+                let min_slot = self.pending_reads.remove(&id).unwrap_or(0);
+                if as_of < min_slot {
+                    verdicts.record_violation(NO_STALE_READS, [Some(node), None], [as_of, min_slot, u64::from(id)]);
                 }
             }
-            Answer::Refused(_) | Answer::Unknown(_) => {
-                self.reads.remove(&id);
+            Response::Rejected(_) | Response::Unknown(_) => {
+                self.pending_reads.remove(&id);
             }
         }
     }
 }
 
-impl PaxosPromises {
-    /// What a document put on the disks counts as accepted and promised before the start.
-    fn open(&mut self, view: &View<'_, Paxos>, book: &mut Book) {
-        if self.opened {
+impl Invariants {
+    /// Records the promises and acceptances on the scenario's initial disks. Runs only once.
+    fn initialize(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+        if self.is_initialized {
             return;
         }
-        self.opened = true;
-        self.lists.push((0, first_voters(&view.settings[0], view.census)));
-        self.seen.resize(view.disks.len(), Seen::default());
-        for (slot, disk) in view.disks.iter().enumerate() {
-            self.seen[slot].promised = disk.promised;
-            for (&number, &pair) in &disk.accepted {
-                self.given = self.given.max(pair.ballot);
-                self.accepted(number, pair, view.census.place(slot), book);
+        self.is_initialized = true;
+        self.voter_sets.push((0, initial_voters(&view.settings[0], view.topology)));
+        self.nodes.resize(view.disks.len(), ObservedNode::default());
+        for (node_index, disk) in view.disks.iter().enumerate() {
+            self.nodes[node_index].promised = disk.promised;
+            for (&log_slot, &acceptance) in &disk.accepted {
+                self.initial_ballot = self.initial_ballot.max(acceptance.ballot);
+                self.record_acceptance(log_slot, acceptance, view.topology.process_at(node_index), verdicts);
             }
         }
     }
 
-    /// SafeAt (Voting.tla): under every smaller ballot a quorum voted for this very value or can no longer vote.
-    fn judge_safety(&self, slot: Slot, pair: Acceptance, by: Place, census: Census, book: &mut Book) {
+    /// Checks SafeAt (Voting.tla): in every lower ballot, each member of some quorum voted for this value or can no
+    /// longer vote.
+    fn check_safe_at(
+        &self,
+        slot: Slot,
+        acceptance: Acceptance,
+        node: ProcessId,
+        topology: Topology,
+        verdicts: &mut Verdicts,
+    ) {
         let Some(record) = self.slots.get(slot.saturating_sub(1) as usize) else { return };
-        book.checked(SAFE);
-        for earlier in
-            record.votes.iter().filter(|vote| vote.pair.ballot < pair.ballot && vote.pair.ballot > self.given)
+        verdicts.record_check(SAFE_AT);
+        for earlier in record
+            .votes
+            .iter()
+            .filter(|vote| vote.acceptance.ballot < acceptance.ballot && vote.acceptance.ballot > self.initial_ballot)
         {
-            let ballot = earlier.pair.ballot;
-            let harmless = |place: &Place| {
-                let mut votes = record.votes.iter().filter(|vote| vote.pair.ballot == ballot);
-                match votes.find(|vote| vote.by.contains(*place)) {
-                    Some(vote) => vote.pair.value == pair.value,
-                    None => self.seen[census.slot(*place)].promised > ballot,
+            let ballot = earlier.acceptance.ballot;
+            let is_safe = |acceptor: &ProcessId| {
+                let mut votes = record.votes.iter().filter(|vote| vote.acceptance.ballot == ballot);
+                match votes.find(|vote| vote.acceptors.contains(*acceptor)) {
+                    Some(vote) => vote.acceptance.value == acceptance.value,
+                    None => self.nodes[topology.slot(*acceptor)].promised > ballot,
                 }
             };
-            // An earlier ballot needed a majority of one of these lists.
-            let harmless: NodeSet = census.nodes().filter(harmless).collect();
-            if !self.lists.iter().any(|(_, voters)| harmless.is_majority_of(*voters)) {
-                book.broken(SAFE, [Some(earlier.first), Some(by)], [slot, ballot.number, pair.ballot.number]);
+            // The earlier ballot needed a majority of one of these voter sets.
+            let safe_nodes: NodeSet = topology.nodes().filter(is_safe).collect();
+            if !self.voter_sets.iter().any(|(_, voters)| safe_nodes.is_majority_of(*voters)) {
+                verdicts.record_violation(
+                    SAFE_AT,
+                    [Some(earlier.first_acceptor), Some(node)],
+                    [slot, ballot.number, acceptance.ballot.number],
+                );
             }
         }
     }
 
-    /// One more 2b in the record.
-    fn accepted(&mut self, slot: Slot, pair: Acceptance, by: Place, book: &mut Book) {
-        let list = self
-            .lists
+    /// Records an acceptance (phase 2b), and checks that each ballot has one value and that only one value is chosen.
+    fn record_acceptance(&mut self, slot: Slot, acceptance: Acceptance, node: ProcessId, verdicts: &mut Verdicts) {
+        let voter_set = self
+            .voter_sets
             .iter()
             .rev()
             .find(|(after, _)| *after < slot.max(1))
-            .map_or(NodeSet::default(), |(_, list)| *list);
+            .map_or(NodeSet::default(), |(_, voter_set)| *voter_set);
         let index = slot.saturating_sub(1) as usize;
         if self.slots.len() <= index {
-            self.slots.resize(index + 1, SlotRecord::default());
+            self.slots.resize(index + 1, SlotHistory::default());
         }
         let record = &mut self.slots[index];
-        if let Some(other) = record.votes.iter().find(|vote| vote.pair.ballot == pair.ballot && vote.pair != pair) {
-            book.broken(ONE_PER_BALLOT, [Some(other.first), Some(by)], [slot, pair.ballot.number, 0]);
+        if let Some(other) = record
+            .votes
+            .iter()
+            .find(|vote| vote.acceptance.ballot == acceptance.ballot && vote.acceptance != acceptance)
+        {
+            verdicts.record_violation(
+                ONE_VALUE_PER_BALLOT,
+                [Some(other.first_acceptor), Some(node)],
+                [slot, acceptance.ballot.number, 0],
+            );
         }
-        book.checked(ONE_PER_BALLOT);
-        let found = record.votes.iter().position(|vote| vote.pair == pair).unwrap_or_else(|| {
-            record.votes.push(Vote { pair, by: NodeSet::default(), first: by });
+        verdicts.record_check(ONE_VALUE_PER_BALLOT);
+        let position = record.votes.iter().position(|vote| vote.acceptance == acceptance).unwrap_or_else(|| {
+            record.votes.push(Vote { acceptance, acceptors: NodeSet::default(), first_acceptor: node });
             record.votes.len() - 1
         });
-        let voters = &mut record.votes[found].by;
-        voters.insert(by);
-        if !voters.is_majority_of(list) {
+        let acceptors = &mut record.votes[position].acceptors;
+        acceptors.insert(node);
+        if !acceptors.is_majority_of(voter_set) {
             return;
         }
-        book.checked(ONE_VALUE);
+        verdicts.record_check(AGREEMENT);
         match record.chosen {
-            Some((chosen, place)) if chosen.value != pair.value => {
-                let numbers = [slot, chosen.ballot.number, pair.ballot.number];
-                book.broken(ONE_VALUE, [Some(place), Some(by)], numbers);
+            Some((chosen, other)) if chosen.value != acceptance.value => {
+                let numbers = [slot, chosen.ballot.number, acceptance.ballot.number];
+                verdicts.record_violation(AGREEMENT, [Some(other), Some(node)], numbers);
             }
             Some(_) => {}
             None => {
-                record.chosen = Some((pair, by));
-                if let Some(next) = pair.value.voters() {
-                    self.others_vote(slot, next);
+                record.chosen = Some((acceptance, node));
+                if let Some(next) = acceptance.value.voters() {
+                    self.record_voter_change(slot, next);
                 }
-                self.judge_validity(slot, pair.value, by, book);
+                self.check_validity(slot, acceptance.value, node, verdicts);
             }
         }
     }
 
-    /// Behind this slot others vote: what only the old ones accepted there is not chosen.
-    fn others_vote(&mut self, slot: Slot, voters: NodeSet) {
-        self.lists.push((slot, voters));
-        self.lists.sort_unstable_by_key(|(after, _)| *after);
+    /// Records new voters after `slot`, and recomputes which later slots are chosen by a majority of them.
+    fn record_voter_change(&mut self, slot: Slot, voters: NodeSet) {
+        self.voter_sets.push((slot, voters));
+        self.voter_sets.sort_unstable_by_key(|(after, _)| *after);
         for record in self.slots.iter_mut().skip(slot as usize) {
-            let vote = record.votes.iter().find(|vote| vote.by.is_majority_of(voters));
-            record.chosen = vote.map(|vote| (vote.pair, vote.first));
+            let vote = record.votes.iter().find(|vote| vote.acceptors.is_majority_of(voters));
+            record.chosen = vote.map(|vote| (vote.acceptance, vote.first_acceptor));
         }
     }
 
-    fn judge_validity(&self, slot: Slot, value: Value, by: Place, book: &mut Book) {
-        book.checked(ASKED_FOR);
-        if let (Value::Write { word, .. }, Some(id)) = (value, value.request())
-            && self.words.get(id as usize - 1) != Some(&word.number())
+    fn check_validity(&self, slot: Slot, value: Value, node: ProcessId, verdicts: &mut Verdicts) {
+        verdicts.record_check(VALIDITY);
+        if let (Value::Write { text, .. }, Some(id)) = (value, value.request())
+            && self.requested_values.get(id as usize - 1) != Some(&text.to_u64())
         {
-            book.broken(ASKED_FOR, [Some(by), None], [slot, u64::from(id), 0]);
+            verdicts.record_violation(VALIDITY, [Some(node), None], [slot, u64::from(id), 0]);
         }
     }
 
-    /// What a node has newly learned must be what the record says is chosen.
-    fn judge_learned(&mut self, process: &Paxos, place: Place, slot: usize, book: &mut Book) {
-        let learned = &mut self.seen[slot].learned;
+    /// Checks that the values a node has newly learned were actually chosen.
+    fn check_learned(&mut self, process: &Paxos, node: ProcessId, node_index: usize, verdicts: &mut Verdicts) {
+        let checked = &mut self.nodes[node_index].checked_slots;
         let chosen = process.chosen();
-        *learned = (*learned).min(chosen.len());
-        while *learned < chosen.len() {
-            book.checked(LEARNED);
-            let record = self.slots.get(*learned).and_then(|record| record.chosen);
-            if record.is_none_or(|(pair, _)| pair.value != chosen[*learned]) {
-                book.broken(LEARNED, [Some(place), None], [*learned as u64 + 1, 0, 0]);
+        *checked = (*checked).min(chosen.len());
+        while *checked < chosen.len() {
+            verdicts.record_check(LEARNED_IS_CHOSEN);
+            let record = self.slots.get(*checked).and_then(|record| record.chosen);
+            if record.is_none_or(|(acceptance, _)| acceptance.value != chosen[*checked]) {
+                verdicts.record_violation(LEARNED_IS_CHOSEN, [Some(node), None], [*checked as u64 + 1, 0, 0]);
             }
-            *learned += 1;
+            *checked += 1;
         }
     }
 
-    /// Leases allow clocks to differ by so much; beyond that fresh reads are not promised.
-    fn judge_clocks(&mut self, view: &View<'_, Paxos>, book: &mut Book) {
-        if !view.kernel.strain.by_act && self.apart_at.is_none() {
+    /// Suspends the stale read invariant from when clock drift exceeds its bound until two lease durations after that
+    /// ends.
+    fn check_clock_drift(&mut self, view: &WorldView<'_, Paxos>, verdicts: &mut Verdicts) {
+        if !view.kernel.disruption.from_action && self.last_drift_at.is_none() {
             return;
         }
-        let longest = view.settings.iter().map(|settings| settings.lease).max().unwrap_or(0);
-        if clocks_are_apart(view) {
-            self.apart_at = Some(view.now);
-            book.suspended(FRESH_READS, "clocks_are_apart");
-        } else if self.apart_at.is_some_and(|at| view.now > at + 2 * longest) {
-            self.apart_at = None;
-            book.resumed(FRESH_READS);
+        let max_lease = view.settings.iter().map(|settings| settings.lease_duration).max().unwrap_or(0);
+        if exceeds_max_drift(view) {
+            self.last_drift_at = Some(view.now);
+            verdicts.suspend(NO_STALE_READS, "clocks_are_apart");
+        } else if self.last_drift_at.is_some_and(|at| view.now > at + 2 * max_lease) {
+            self.last_drift_at = None;
+            verdicts.resume(NO_STALE_READS);
         }
     }
 }
 
-/// Whether some follower's clock may run more ahead of some leader's than the leader takes off its lease.
-fn clocks_are_apart(view: &View<'_, Paxos>) -> bool {
+/// Whether leases are enabled and two clock rates differ by more than the leader subtracts from its lease.
+fn exceeds_max_drift(view: &WorldView<'_, Paxos>) -> bool {
     let uses_leases = |settings: &PaxosSettings| settings.uses_leases();
     if !view.settings.iter().any(uses_leases) {
         return false;
     }
-    let rates = (0..view.settings.len()).map(|slot| 1_000_000 + i128::from(view.kernel.drift(slot)));
+    let rates = (0..view.settings.len()).map(|node_index| 1_000_000 + i128::from(view.kernel.drift(node_index)));
     let (slowest, fastest) = (rates.clone().min().unwrap_or(1_000_000), rates.max().unwrap_or(1_000_000));
-    let taken_off = view.settings.iter().map(|settings| i128::from(settings.drift)).min().unwrap_or(0);
-    (1_000_000 - taken_off) * fastest > 1_000_000 * slowest
+    let allowed_drift = view.settings.iter().map(|settings| i128::from(settings.max_drift_ppm)).min().unwrap_or(0);
+    (1_000_000 - allowed_drift) * fastest > 1_000_000 * slowest
 }

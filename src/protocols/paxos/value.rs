@@ -1,26 +1,26 @@
-//! What can be chosen.
+//! The values that Paxos can choose for a slot.
 
-use crate::sim::clients::Print;
+use crate::sim::clients::WriteDigest;
 use crate::sim::node_set::NodeSet;
-use crate::sim::request::{RequestId, Word};
+use crate::sim::request::{RequestId, ShortText};
 use std::fmt;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {
-    /// Fills a hole in the log (P-9).
+    /// Fills a gap in the log (P-9).
     NoOp,
-    /// What a client asked for; request 0 stands for a value that a document put there.
-    Write { request: RequestId, word: Word },
-    /// Only these vote from here on (P-17).
+    /// A client write. Request 0 marks a value from the scenario's initial state.
+    Write { request: RequestId, text: ShortText },
+    /// The voters for all later slots (P-17).
     Voters(NodeSet),
 }
 
 impl Value {
-    /// For messages and cells; 0 for what no client wrote.
+    /// The written text as a number, for event fields. 0 if the value is not a client write.
     pub fn number(self) -> u64 {
         match self {
             Value::NoOp | Value::Voters(_) => 0,
-            Value::Write { word, .. } => word.number(),
+            Value::Write { text, .. } => text.to_u64(),
         }
     }
 
@@ -28,7 +28,7 @@ impl Value {
         if let Value::Voters(nodes) = self { Some(nodes) } else { None }
     }
 
-    pub fn print(self) -> Print {
+    pub fn digest(self) -> WriteDigest {
         (self.request().unwrap_or(0).into(), self.number())
     }
 
@@ -48,7 +48,7 @@ impl fmt::Display for Value {
                 f.write_str("voters")?;
                 nodes.nodes().try_for_each(|node| write!(f, " {node}"))
             }
-            Value::Write { word, .. } => word.fmt(f),
+            Value::Write { text, .. } => text.fmt(f),
         }
     }
 }

@@ -1,92 +1,92 @@
-//! Who counts as an acceptor, and how that changes: a list of voters is a value in the log like others (P-17). Everybody else gets the
-//! log and counts for nothing.
-//!
-//! After the views of riak_ensemble (`riak_ensemble_peer.erl`, `riak_ensemble_msg.erl`): while there are two, a quorum is needed in both.
+//! Membership changes: the voter set is a value in the log (P-17). Other nodes receive the log but don't count toward
+//! quorums.
+//! Based on riak_ensemble's views (`riak_ensemble_peer.erl`, `riak_ensemble_msg.erl`): during a change, both sets need
+//! a majority.
 
-use super::leader::Leading;
-use super::process::{Fx, Part, Paxos, PaxosTimer, rule};
+use super::leader::Leader;
+use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::settings::{Mode, PaxosSettings};
 use super::switches::{Switch, switched};
 use super::value::Value;
-use crate::sim::members::{Members, Step};
+use crate::sim::members::{Members, MembershipChange};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Census;
+use crate::sim::place::Topology;
 use crate::sim::rule::Reason;
 
-/// Who votes until the log says otherwise.
-pub(super) fn first_voters(settings: &PaxosSettings, census: Census) -> NodeSet {
-    NodeSet::up_to(if settings.members == 0 { census.nodes } else { settings.members.min(census.nodes) })
+/// The voters until the log contains a voter set.
+pub(super) fn initial_voters(settings: &PaxosSettings, topology: Topology) -> NodeSet {
+    NodeSet::up_to(if settings.members == 0 { topology.nodes } else { settings.members.min(topology.nodes) })
 }
 
-/// The newest list of voters among these values, from the last back.
-pub(super) fn newest_voters(values: &[Value]) -> Option<NodeSet> {
+/// The last voter set in `values`.
+pub(super) fn latest_voters(values: &[Value]) -> Option<NodeSet> {
     values.iter().rev().find_map(|value| value.voters())
 }
 
 impl Paxos {
-    /// Lists that this node has accepted and does not know to be chosen.
-    fn open_lists(&self) -> impl Iterator<Item = NodeSet> {
-        self.accepted.range(self.chosen_up_to() + 1..).filter_map(|(_, pair)| pair.value.voters())
+    /// Voter sets that this node has accepted beyond its chosen prefix.
+    fn pending_voter_sets(&self) -> impl Iterator<Item = NodeSet> {
+        self.accepted.range(self.chosen_up_to() + 1..).filter_map(|(_, acceptance)| acceptance.value.voters())
     }
 
-    /// Whether these can decide something: a majority of the voters, and of whoever else may be chosen to vote.
+    /// Whether `nodes` include a majority of the current voters and of every pending voter set.
     pub(super) fn is_quorum(&self, nodes: NodeSet, fx: &Fx<'_>) -> bool {
-        let mut open = self.open_lists().peekable();
-        let alone = switched(fx.settings, Switch::NewVotersAlone) && open.peek().is_some();
-        (alone || nodes.is_majority_of(self.voters)) && open.all(|list| nodes.is_majority_of(list))
+        let mut pending = self.pending_voter_sets().peekable();
+        let ignore_old_voters = switched(fx.settings, Switch::SkipJointQuorum) && pending.peek().is_some();
+        (ignore_old_voters || nodes.is_majority_of(self.voters)) && pending.all(|voters| nodes.is_majority_of(voters))
     }
 
-    pub(super) fn may_vote(&self) -> bool {
-        self.voters.contains(self.me) || self.open_lists().any(|list| list.contains(self.me))
+    pub(super) fn is_voter(&self) -> bool {
+        self.voters.contains(self.me) || self.pending_voter_sets().any(|voters| voters.contains(self.me))
     }
 
-    pub(super) fn voters_and_learners(&self) -> Members {
-        let everybody = NodeSet::up_to(self.votes.len() as u8);
-        let voters = self.open_lists().last().unwrap_or(self.voters);
+    pub(super) fn membership(&self) -> Members {
+        let all_nodes = NodeSet::up_to(self.votes.len() as u8);
+        let voters = self.pending_voter_sets().last().unwrap_or(self.voters);
         let before = if voters == self.voters { NodeSet::default() } else { self.voters };
-        Members { voters, before, learners: everybody - (voters | before) }
+        Members { voters, outgoing_voters: before, learners: all_nodes - (voters | before) }
     }
 
-    pub(super) fn change_voters(&mut self, step: Step, nodes: NodeSet, fx: &mut Fx<'_>) {
+    pub(super) fn change_voters(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
         fx.because(rule(17));
         let next = match step {
-            Step::Add | Step::Promote => self.voters | nodes,
-            Step::Learn | Step::Remove => self.voters - nodes,
-            Step::Replace => nodes,
-            Step::Force => return fx.ignore(Reason("majority_decides")),
+            MembershipChange::Add | MembershipChange::Promote => self.voters | nodes,
+            MembershipChange::AddLearner | MembershipChange::Remove => self.voters - nodes,
+            MembershipChange::Replace => nodes,
+            MembershipChange::ForceReplace => return fx.ignore(Reason("majority_decides")),
         };
-        let why = match &self.part {
-            _ if fx.settings.mode == Mode::Single => "one_decision_same_voters",
-            Part::Leading(_) if self.open_lists().next().is_some() => "change_not_chosen",
-            Part::Leading(_) if next == self.voters => "same_voters",
-            Part::Leading(_) if next.is_empty() => "nobody_left",
-            Part::Leading(_) => "",
+        let reason = match &self.phase {
+            _ if fx.settings.mode == Mode::SingleDecree => "one_decision_same_voters",
+            Phase::Leading(_) if self.pending_voter_sets().next().is_some() => "change_not_chosen",
+            Phase::Leading(_) if next == self.voters => "same_voters",
+            Phase::Leading(_) if next.is_empty() => "nobody_left",
+            Phase::Leading(_) => "",
             _ => "not_the_leader",
         };
-        if !why.is_empty() {
-            return fx.ignore(Reason(why));
+        if !reason.is_empty() {
+            return fx.ignore(Reason(reason));
         }
-        fx.tell("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+        fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
         self.propose_next(Value::Voters(next), fx);
     }
 
-    /// Other voters are chosen. What the old ones granted is over, and a leader without a vote stops.
-    pub(super) fn take_up_voters(&mut self, fx: &mut Fx<'_>) {
-        let Part::Leading(leading) = &mut self.part else { return };
+    /// Drops the lease that the old voters granted, and steps down if the leader is no longer a voter.
+    pub(super) fn on_voters_chosen(&mut self, fx: &mut Fx<'_>) {
+        let Phase::Leading(leader) = &mut self.phase else { return };
         fx.because(rule(17));
-        leading.forget_lease();
+        leader.drop_lease();
         fx.cancel_timer(PaxosTimer::Lease);
         if !self.voters.contains(self.me) {
             fx.ignore(Reason("has_no_vote"));
             self.step_down(fx);
-            self.look_for_a_leader(fx.settings.deference, fx);
+            self.discover_leader(fx.settings.deferral_timeout, fx);
         }
     }
 }
 
-impl Leading {
-    fn forget_lease(&mut self) {
-        self.beats.clear();
-        (self.lease_from, self.lease_until) = (None, 0);
+impl Leader {
+    fn drop_lease(&mut self) {
+        self.pending_heartbeats.clear();
+        (self.lease_start, self.lease_end) = (None, 0);
     }
 }

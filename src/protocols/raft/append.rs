@@ -1,142 +1,145 @@
-//! What a server does with the leader's entries and signs of life (Raft 5.3).
+//! How a follower handles AppendEntries, including heartbeats (R-10 to R-12, Raft 5.3).
 
 use super::disk::Record;
 use super::log::Entry;
-use super::message::{Append, AppendReply, Message};
+use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::role::Role;
 use super::rules::{self, reason};
-use super::server::{Fx, Raft, Unsaved};
+use super::server::{Fx, Raft, UnsavedWrite};
 use super::switches::{RULES_CAN_GO, Switch, switched};
 use super::timer::Timer;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 
-/// An acknowledgement is a promise: it leaves once everything written so far is durable (0.2).
-pub(super) fn acknowledge(to: Place, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {
-    let reply = AppendReply { term, success: true, index, hint_term: 0, round };
-    fx.send_after(fx.last_write(), to, Message::AppendReply(reply));
+/// Sends a successful AppendEntries reply once every write so far is durable (0.2).
+pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {
+    let reply = AppendEntriesReply { term, success: true, index, hint_term: 0, round };
+    fx.send_after(fx.last_write(), to, Message::AppendEntriesReply(reply));
 }
 
 impl Raft {
-    pub(super) fn on_append(&mut self, from: Place, append: Append, fx: &mut Fx<'_>) {
-        if append.term < self.current_term && !switched(fx.settings, Switch::AcceptStaleAppend) {
-            return self.answer_stale_leader(from, fx);
+    pub(super) fn on_append_entries(&mut self, from: ProcessId, request: AppendEntries, fx: &mut Fx<'_>) {
+        if request.term < self.current_term && !switched(fx.settings, Switch::AcceptStaleAppend) {
+            return self.reject_stale_leader(from, fx);
         }
-        if append.term > self.current_term {
-            self.move_to_term(append.term, fx);
+        if request.term > self.current_term {
+            self.advance_term(request.term, fx);
         }
-        if self.leads() {
-            return fx.ignore(reason::LEADS_ALREADY);
+        if self.is_leader() {
+            return fx.ignore(reason::ALREADY_LEADER);
         }
-        self.follow(from, fx);
-        self.take(from, append, fx);
+        self.follow_leader(from, fx);
+        self.handle_entries(from, request, fx);
     }
 
-    /// R-2; with PreVote or CheckQuorum it is what frees a server whose term ran ahead, and etcd answers only then.
-    /// Whoever leads again by then must not take this for a confirmation: it answers no round of this term.
-    fn answer_stale_leader(&self, from: Place, fx: &mut Fx<'_>) {
-        let frees = fx.settings.pre_vote || fx.settings.check_quorum;
-        fx.because(if frees { rules::FREE_THE_STUCK } else { rules::LOWER_TERM });
-        fx.ignore(reason::OLD_TERM);
-        if fx.settings.etcd_rules && !frees || switched(fx.settings, Switch::SilentToStaleLeader) {
+    /// rejects a request from an earlier term. With PreVote or CheckQuorum, the reply lets a server with a higher
+    /// term rejoin, and etcd replies only in that case. The reply carries round 0, so a sender that has since
+    /// been reelected cannot count it toward a read.
+    fn reject_stale_leader(&self, from: ProcessId, fx: &mut Fx<'_>) {
+        let must_reply = fx.settings.pre_vote || fx.settings.check_quorum;
+        fx.because(if must_reply { rules::REPLY_TO_STALE_LEADER } else { rules::LOWER_TERM });
+        fx.ignore(reason::STALE_TERM);
+        if fx.settings.etcd_rules && !must_reply || switched(fx.settings, Switch::IgnoreStaleLeader) {
             return;
         }
         let term = self.current_term;
-        let reply = AppendReply { term, success: false, index: self.log.last_index(), hint_term: 0, round: 0 };
-        self.send(from, Message::AppendReply(reply), fx);
+        let reply = AppendEntriesReply { term, success: false, index: self.log.last_index(), hint_term: 0, round: 0 };
+        self.send(from, Message::AppendEntriesReply(reply), fx);
     }
 
-    /// The leader of this term was heard: its candidates give way, its followers wait anew (1.3 c).
-    fn follow(&mut self, leader: Place, fx: &mut Fx<'_>) {
-        self.forget_forced_members();
-        self.hear_of_leader(leader, fx);
+    /// Follows the leader of the current term: a candidate steps down, and a follower resets its election timer
+    /// (1.3 c).
+    fn follow_leader(&mut self, leader: ProcessId, fx: &mut Fx<'_>) {
+        self.take_forced_members();
+        self.fail_reads_on_leader_change(leader, fx);
         match &mut self.role {
-            Role::Follower { leader: known } => {
-                *known = Some(leader);
-                self.wait_again(fx);
+            Role::Follower { leader: known_leader } => {
+                *known_leader = Some(leader);
+                self.extend_election_timer(fx);
             }
             _ => {
-                fx.because(rules::END_OF_CANDIDACY);
+                fx.because(rules::ELECTION_RESULT);
                 self.role = Role::Follower { leader: Some(leader) };
                 self.restart_election_timer(fx);
             }
         }
         if fx.settings.check_quorum {
-            let loyal = fx.settings.by_own_ticks(fx.settings.minimum_election_timeout(), fx.now);
-            fx.set_timer(Timer::Heard, loyal);
+            let sticky_for = fx.settings.align_to_tick(fx.settings.minimum_election_timeout(), fx.now);
+            fx.set_timer(Timer::LeaderContact, sticky_for);
         }
     }
 
-    fn take(&mut self, from: Place, append: Append, fx: &mut Fx<'_>) {
-        let Append { prev_index, prev_term, commit, round, .. } = append;
+    /// Runs the consistency check, appends the entries, advances the commit index and replies.
+    fn handle_entries(&mut self, from: ProcessId, request: AppendEntries, fx: &mut Fx<'_>) {
+        let AppendEntries { prev_index, prev_term, leader_commit, round, .. } = request;
         let term = self.current_term;
-        if self.is_loading() {
-            return self.answer_while_loading(from, round, fx);
+        if self.is_installing_snapshot() {
+            return self.reply_while_installing(from, round, fx);
         }
-        if RULES_CAN_GO && append.snapshot {
-            return self.load(from, append, fx);
+        if RULES_CAN_GO && request.is_snapshot {
+            return self.on_install_snapshot(from, request, fx);
         }
         if self.log.term_at(prev_index) != Some(prev_term) {
-            fx.because(rules::PREVIOUS_ENTRY);
-            fx.ignore(reason::PREVIOUS_ENTRY_DIFFERS);
-            let index = self.log.last_index_not_above(prev_index, prev_term);
+            fx.because(rules::CONSISTENCY_CHECK);
+            fx.ignore(reason::LOG_MISMATCH);
+            let index = self.log.find_conflict_by_term(prev_index, prev_term);
             let hint_term = self.log.term_at(index).unwrap_or(0);
-            let reply = AppendReply { term, success: false, index, hint_term, round };
-            return self.send(from, Message::AppendReply(reply), fx);
+            let reply = AppendEntriesReply { term, success: false, index, hint_term, round };
+            return self.send(from, Message::AppendEntriesReply(reply), fx);
         }
-        let matched = prev_index + append.entries.len() as u64;
-        let stores = !append.entries.is_empty() || switched(fx.settings, Switch::TruncateAlways);
-        if stores {
+        let match_index = prev_index + request.entries.len() as u64;
+        let should_append = !request.entries.is_empty() || switched(fx.settings, Switch::AlwaysTruncate);
+        if should_append {
             fx.because(rules::APPEND_ENTRIES);
-            self.store(prev_index, &append.entries, fx);
+            self.append_to_log(prev_index, &request.entries, fx);
         }
-        let known_to_match =
-            if switched(fx.settings, Switch::CommitToOwnEnd) { self.log.last_index() } else { matched };
+        let commit_limit =
+            if switched(fx.settings, Switch::CommitUnmatchedEntries) { self.log.last_index() } else { match_index };
         fx.because(rules::FOLLOWER_COMMIT);
-        self.learn_commit(commit.min(known_to_match), fx);
-        self.cut_log(rules::FOLLOWER_COMMIT, fx);
-        if stores {
-            // What the message was taken for, and what is answered.
+        self.update_follower_commit(leader_commit.min(commit_limit), fx);
+        self.maybe_compact(rules::FOLLOWER_COMMIT, fx);
+        if should_append {
+            // Attribute the reply to the append rule, not to the commit rule.
             fx.because(rules::APPEND_ENTRIES);
         }
-        acknowledge(from, term, matched, round, fx);
+        acknowledge(from, term, match_index, round, fx);
     }
 
-    /// only a real conflict cuts the log; a short message never does. Appends what is missing.
-    pub(super) fn store(&mut self, prev_index: u64, entries: &[Entry], fx: &mut Fx<'_>) {
-        let mut keep = prev_index;
-        let mut known = 0;
+    /// appends the missing entries. Only a conflicting entry truncates the log, never a shorter message.
+    pub(super) fn append_to_log(&mut self, prev_index: u64, entries: &[Entry], fx: &mut Fx<'_>) {
+        let mut keep_up_to = prev_index;
+        let mut present = 0;
         for entry in entries {
-            if self.log.term_at(keep + 1) != Some(entry.term) {
+            if self.log.term_at(keep_up_to + 1) != Some(entry.term) {
                 break;
             }
-            keep += 1;
-            known += 1;
+            keep_up_to += 1;
+            present += 1;
         }
-        let missing = &entries[known..];
-        let cuts =
-            self.log.last_index() > keep && (!missing.is_empty() || switched(fx.settings, Switch::TruncateAlways));
-        if missing.is_empty() && !cuts {
+        let missing = &entries[present..];
+        let truncates = self.log.last_index() > keep_up_to
+            && (!missing.is_empty() || switched(fx.settings, Switch::AlwaysTruncate));
+        if missing.is_empty() && !truncates {
             return;
         }
-        if cuts {
-            fx.tell("truncated", [keep + 1, self.log.last_index(), 0]);
-            self.cut_after(keep);
+        if truncates {
+            fx.note("truncated", [keep_up_to + 1, self.log.last_index(), 0]);
+            self.truncate_log(keep_up_to);
         }
         for &entry in missing {
             self.log.push(entry);
         }
-        self.unsaved.push_back(Unsaved::Log { up_to: self.log.last_index() });
-        fx.save(Record::Log { keep, entries: missing.to_vec(), cut: self.log.cut });
-        self.heed_members(fx);
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: self.log.last_index() });
+        fx.persist(Record::Log { keep_up_to, entries: missing.to_vec(), snapshot_index: self.log.snapshot_index });
+        self.refresh_membership(fx);
     }
 
-    /// Forgets the entries after `keep`, and that they were ever on their way to the disk.
-    fn cut_after(&mut self, keep: u64) {
-        self.log.truncate(keep);
-        self.saved_index = self.saved_index.min(keep);
-        for write in &mut self.unsaved {
-            if let Unsaved::Log { up_to } = write {
-                *up_to = (*up_to).min(keep);
+    /// Drops the entries after `keep_up_to`, and stops pending disk writes from marking them durable.
+    fn truncate_log(&mut self, keep_up_to: u64) {
+        self.log.truncate(keep_up_to);
+        self.durable_index = self.durable_index.min(keep_up_to);
+        for write in &mut self.unsaved_writes {
+            if let UnsavedWrite::Log { up_to } = write {
+                *up_to = (*up_to).min(keep_up_to);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! CheckQuorum: a leader that a quorum does not answer steps down (thesis 6.2, etcd).
+//! CheckQuorum: a leader steps down if it doesn't hear from a quorum (R-21, thesis 6.2, etcd).
 
 use super::role::Role;
 use super::rules::{self, reason};
@@ -6,25 +6,25 @@ use super::server::{Fx, Raft};
 use super::timer::Timer;
 
 impl Raft {
-    /// once per minimum election timeout. The term is kept, as etcd keeps it.
+    /// runs once per minimum election timeout. As in etcd, a leader that steps down keeps its term.
     pub(super) fn on_quorum_check(&mut self, fx: &mut Fx<'_>) {
-        if self.is_held_up(fx) {
-            // Nobody was asked meanwhile, and no time counted.
-            fx.because(rules::ONE_LOOP);
+        if self.is_blocked_on_disk(fx) {
+            // The blocked loop sent no heartbeats and counted no ticks, so skip this check.
+            fx.because(rules::ETCD_LOOP);
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
-            return fx.ignore(reason::DISK_IS_BUSY);
+            return fx.ignore(reason::DISK_BUSY);
         }
         let me = self.me;
-        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NOT_LEADING_ANY_MORE) };
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
         fx.because(rules::CHECK_QUORUM);
-        let mut heard = std::mem::take(&mut leader.heard);
-        heard.insert(me);
-        if self.is_quorum(heard, 0) {
+        let mut active = std::mem::take(&mut leader.recently_active);
+        active.insert(me);
+        if self.is_quorum(active, 0) {
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
-            return fx.ignore(reason::QUORUM_HEARD);
+            return fx.ignore(reason::QUORUM_ACTIVE);
         }
         let members = self.members();
-        fx.tell("quorum_lost", [(heard & members.voters).len() as u64, members.quorum() as u64, 0]);
+        fx.note("quorum_lost", [(active & members.voters).len() as u64, members.quorum() as u64, 0]);
         self.become_follower(None, fx);
     }
 }

@@ -1,128 +1,133 @@
-//! What a server shows of itself.
+//! Describes a Raft server's state for the inspector and the cluster view.
 
 use super::disk::Disk;
 use super::log::Log;
-use super::role::{Leader, Role, Votes, seat};
+use super::role::{Leader, Role, Votes, progress_index};
 use super::server::Raft;
 use super::timer::Timer;
-use crate::sim::inspection::{Bench, Cell, Inspection, Seat, Shown, Slip};
+use crate::sim::inspection::{CastVote, DisplayValue, Inspection, LogCell, QuorumCount, VoterStatus};
 use crate::sim::members::Members;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol::Timer as _;
-use crate::sim::reign::Reign;
+use crate::sim::reign::Term;
 
-/// Older entries are not drawn.
-const STRIP: u64 = 40;
+/// How many of the latest log entries are drawn.
+const MAX_VISIBLE_ENTRIES: u64 = 40;
 
-pub(super) fn process(raft: &Raft, disk: &Disk, page: &mut Inspection) {
-    let asked = Reign::counted(raft.current_term + 1);
-    page.line = Some(("term", Shown::Number(raft.current_term)));
-    page.ring_timer = (!raft.leads()).then_some(Timer::Election.number());
-    page.slip = raft.voted_for.map(|to| Slip { to, reign: Reign::counted(raft.current_term), binding: true });
+pub(super) fn inspect_server(raft: &Raft, disk: &Disk, inspection: &mut Inspection) {
+    let next_term = Term::new(raft.current_term + 1);
+    inspection.subtitle = Some(("term", DisplayValue::Number(raft.current_term)));
+    inspection.displayed_timer = (!raft.is_leader()).then_some(Timer::Election.number());
+    inspection.vote =
+        raft.voted_for.map(|to| CastVote { candidate: to, term: Term::new(raft.current_term), binding: true });
     if let Role::PreCandidate { .. } = raft.role {
-        page.line = Some(("term_asked", Shown::Number(asked.number)));
-        page.slip = Some(Slip { to: raft.me, reign: asked, binding: false });
+        inspection.subtitle = Some(("term_asked", DisplayValue::Number(next_term.number)));
+        inspection.vote = Some(CastVote { candidate: raft.me, term: next_term, binding: false });
     }
-    strip(&raft.log, raft.commit_index, page);
-    durable_rows(disk, page);
-    page.row("commit", Shown::Number(raft.commit_index));
-    page.row("last_index", Shown::Number(raft.log.last_index()));
-    page.row("leader", raft.leader().map_or(Shown::Nothing, Shown::Place));
-    if raft.members_have_changed() || raft.members() != Members::all(raft.census) {
-        members_rows(raft.members(), page);
+    add_log_strip(&raft.log, raft.commit_index, inspection);
+    add_disk_rows(disk, inspection);
+    inspection.add_row("commit", DisplayValue::Number(raft.commit_index));
+    inspection.add_row("last_index", DisplayValue::Number(raft.log.last_index()));
+    inspection.add_row("leader", raft.leader().map_or(DisplayValue::Empty, DisplayValue::Process));
+    if raft.has_config_entry() || raft.members() != Members::all_voters(raft.topology) {
+        add_member_rows(raft.members(), inspection);
     }
-    if let Some(index) = raft.loads_up_to() {
-        page.row("loading", Shown::Number(index));
+    if let Some(index) = raft.pending_snapshot_index() {
+        inspection.add_row("loading", DisplayValue::Number(index));
     }
-    if !raft.has_saved_all() {
-        page.row("term_in_memory", Shown::Number(raft.current_term));
-        page.row("vote_in_memory", raft.voted_for.map_or(Shown::Nothing, Shown::Place));
-        page.row("log_in_memory", terms(&raft.log));
+    if !raft.is_fully_persisted() {
+        inspection.add_row("term_in_memory", DisplayValue::Number(raft.current_term));
+        inspection.add_row("vote_in_memory", raft.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
+        inspection.add_row("log_in_memory", log_terms(&raft.log));
     }
     match &raft.role {
-        Role::Follower { .. } => raft.show_own_reads(page),
-        Role::PreCandidate { votes } => count_votes("pre_votes", false, votes, raft, page),
-        Role::Candidate { votes } => count_votes("votes", true, votes, raft, page),
-        Role::Leader(leader) => count_heard(leader, raft, page),
+        Role::Follower { .. } => raft.inspect_follower_reads(inspection),
+        Role::PreCandidate { votes } => add_vote_tally("pre_votes", false, votes, raft, inspection),
+        Role::Candidate { votes } => add_vote_tally("votes", true, votes, raft, inspection),
+        Role::Leader(leader) => add_leader_state(leader, raft, inspection),
     }
 }
 
-pub(super) fn disk(disk: &Disk, page: &mut Inspection) {
-    page.line = Some(("term", Shown::Number(disk.term)));
-    page.slip = disk.vote.map(|to| Slip { to, reign: Reign::counted(disk.term), binding: true });
-    strip(&disk.log, 0, page);
-    durable_rows(disk, page);
+pub(super) fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+    inspection.subtitle = Some(("term", DisplayValue::Number(disk.term)));
+    inspection.vote = disk.vote.map(|to| CastVote { candidate: to, term: Term::new(disk.term), binding: true });
+    add_log_strip(&disk.log, 0, inspection);
+    add_disk_rows(disk, inspection);
 }
 
-fn members_rows(members: Members, page: &mut Inspection) {
-    let listed = |nodes: NodeSet| Shown::Places(nodes.nodes().collect());
-    page.row("members", listed(members.voters));
-    if !members.before.is_empty() {
-        page.row("members_before", listed(members.before));
+fn add_member_rows(members: Members, inspection: &mut Inspection) {
+    let node_list = |nodes: NodeSet| DisplayValue::Processes(nodes.nodes().collect());
+    inspection.add_row("members", node_list(members.voters));
+    if !members.outgoing_voters.is_empty() {
+        inspection.add_row("members_before", node_list(members.outgoing_voters));
     }
-    page.row("learners", listed(members.learners));
+    inspection.add_row("learners", node_list(members.learners));
 }
 
-fn durable_rows(disk: &Disk, page: &mut Inspection) {
-    page.on_disk("term", Shown::Number(disk.term));
-    page.on_disk("vote", disk.vote.map_or(Shown::Nothing, Shown::Place));
-    page.on_disk("log", terms(&disk.log));
-    if disk.log.cut_at() > 0 {
-        page.on_disk("snapshot", Shown::Number(disk.log.cut_at()));
+fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
+    inspection.add_durable_row("term", DisplayValue::Number(disk.term));
+    inspection.add_durable_row("vote", disk.vote.map_or(DisplayValue::Empty, DisplayValue::Process));
+    inspection.add_durable_row("log", log_terms(&disk.log));
+    if disk.log.snapshot_index() > 0 {
+        inspection.add_durable_row("snapshot", DisplayValue::Number(disk.log.snapshot_index()));
     }
 }
 
-fn terms(log: &Log) -> Shown {
-    Shown::Numbers(log.after(log.cut_at(), usize::MAX).iter().map(|entry| entry.term).collect())
+fn log_terms(log: &Log) -> DisplayValue {
+    DisplayValue::Numbers(log.entries_after(log.snapshot_index(), usize::MAX).iter().map(|entry| entry.term).collect())
 }
 
-fn strip(log: &Log, commit_index: u64, page: &mut Inspection) {
-    let first = log.last_index().saturating_sub(STRIP).max(log.cut_at()) + 1;
-    page.strip_start = first;
-    let cell = |(entry, index): (&super::log::Entry, u64)| Cell {
+fn add_log_strip(log: &Log, commit_index: u64, inspection: &mut Inspection) {
+    let first = log.last_index().saturating_sub(MAX_VISIBLE_ENTRIES).max(log.snapshot_index()) + 1;
+    inspection.log_start = first;
+    let cell = |(entry, index): (&super::log::Entry, u64)| LogCell {
         number: entry.term,
-        letter: ' ',
-        reign: Reign::counted(entry.term),
+        prefix: ' ',
+        term: Term::new(entry.term),
         settled: index <= commit_index,
     };
-    page.strip = log.after(first - 1, STRIP as usize).iter().zip(first..).map(cell).collect();
+    inspection.log = log.entries_after(first - 1, MAX_VISIBLE_ENTRIES as usize).iter().zip(first..).map(cell).collect();
 }
 
-fn count_votes(counts: &'static str, binding: bool, votes: &Votes, raft: &Raft, page: &mut Inspection) {
-    let (census, members) = (raft.census, raft.members());
-    let granted = census.nodes().filter(|&node| votes.granted.contains(node)).collect();
-    let refused = census.nodes().filter(|&node| votes.refused.contains(node)).collect();
-    let seat = |node: Place| match node {
-        node if votes.granted.contains(node) => Seat::Taken,
-        node if votes.refused.contains(node) => Seat::Refused,
-        _ => Seat::Empty,
+fn add_vote_tally(counts: &'static str, binding: bool, votes: &Votes, raft: &Raft, inspection: &mut Inspection) {
+    let (topology, members) = (raft.topology, raft.members());
+    let granted = topology.nodes().filter(|&node| votes.granted.contains(node)).collect();
+    let rejected = topology.nodes().filter(|&node| votes.rejected.contains(node)).collect();
+    let vote_of = |node: ProcessId| match node {
+        node if votes.granted.contains(node) => VoterStatus::Counted,
+        node if votes.rejected.contains(node) => VoterStatus::Rejected,
+        _ => VoterStatus::Pending,
     };
-    let seats: Vec<(Place, Seat)> =
-        census.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, seat(node))).collect();
-    page.bench = Some(Bench { counts, seats, needed: members.quorum() as u8, binding });
-    page.row(counts, Shown::Places(granted));
-    page.row("refused", Shown::Places(refused));
+    let seats: Vec<(ProcessId, VoterStatus)> =
+        topology.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, vote_of(node))).collect();
+    inspection.quorum = Some(QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding });
+    inspection.add_row(counts, DisplayValue::Processes(granted));
+    inspection.add_row("refused", DisplayValue::Processes(rejected));
 }
 
-/// Followers heard within one election timeout: they answered one of the last heartbeats. While two majorities are needed, those
-/// that have the change of members on disk.
-fn count_heard(leader: &Leader, raft: &Raft, page: &mut Inspection) {
-    let (me, census, members) = (raft.me, raft.census, raft.members());
-    let changes = !members.before.is_empty();
-    let counts = |node: Place| match changes {
-        true => leader.progress[seat(node)].matched >= raft.log.changed_at(),
-        false => node == me || leader.hears(node),
+/// Adds the leader's rows and its quorum tally: the followers that replied within one election timeout or, during joint
+/// consensus, those that have persisted the joint configuration.
+fn add_leader_state(leader: &Leader, raft: &Raft, inspection: &mut Inspection) {
+    let (me, topology, members) = (raft.me, raft.topology, raft.members());
+    let is_joint = !members.outgoing_voters.is_empty();
+    let is_counted = |node: ProcessId| match is_joint {
+        true => leader.progress[progress_index(node)].match_index >= raft.log.config_index(),
+        false => node == me || leader.is_responsive(node),
     };
-    let voters = census.nodes().filter(|&node| members.may_vote(node));
-    let seats = voters.map(|node| (node, if counts(node) { Seat::Taken } else { Seat::Empty })).collect();
+    let voters = topology.nodes().filter(|&node| members.may_vote(node));
+    let seats =
+        voters.map(|node| (node, if is_counted(node) { VoterStatus::Counted } else { VoterStatus::Pending })).collect();
     let needed = members.quorum() as u8;
-    page.bench = Some(Bench { counts: if changes { "holds" } else { "heard" }, seats, needed, binding: true });
-    // It sends itself nothing: its own next entry is the one that its log lacks.
-    let next = |node| if node == me { raft.log.last_index() + 1 } else { leader.progress[seat(node)].next };
-    page.row("next", Shown::Numbers(census.nodes().map(next).collect()));
-    page.row("match", Shown::Numbers(leader.progress.iter().map(|progress| progress.matched).collect()));
-    page.row("transfer", leader.transfer.map_or(Shown::Nothing, Shown::Place));
-    page.row("writes_pending", Shown::Number(leader.writes.len() as u64));
-    page.row("reads_pending", Shown::Number(leader.reads.len() as u64));
+    inspection.quorum =
+        Some(QuorumCount { label_id: if is_joint { "holds" } else { "heard" }, voters: seats, needed, binding: true });
+    // The leader doesn't replicate to itself, so its own next index is one past its log.
+    let next_index =
+        |node| if node == me { raft.log.last_index() + 1 } else { leader.progress[progress_index(node)].next_index };
+    inspection.add_row("next", DisplayValue::Numbers(topology.nodes().map(next_index).collect()));
+    inspection
+        .add_row("match", DisplayValue::Numbers(leader.progress.iter().map(|progress| progress.match_index).collect()));
+    inspection.add_row("transfer", leader.transfer_target.map_or(DisplayValue::Empty, DisplayValue::Process));
+    inspection.add_row("writes_pending", DisplayValue::Number(leader.pending_writes.len() as u64));
+    inspection.add_row("reads_pending", DisplayValue::Number(leader.pending_reads.len() as u64));
 }

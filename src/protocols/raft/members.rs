@@ -1,278 +1,284 @@
-//! Members come and go: one at a time, or by way of both majorities (thesis 4). In the engine that every visitor of the page
-//! loads all nodes vote, for ever, and nothing is left of this.
+//! Membership changes, one server at a time or by joint consensus (R-26 to R-29, thesis 4). In the minimal build, every
+//! node is always a voter.
 
-use super::log::{Command, Log, MEMBERS_CHANGE};
-use super::role::{Progress, Role, seat};
+use super::log::{Command, DYNAMIC_MEMBERSHIP, Log};
+use super::role::{Progress, Role, progress_index};
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
 use super::switches::{Switch, switched};
 use super::timer::Timer;
-use crate::sim::members::{Members, Step};
+use crate::sim::members::{Members, MembershipChange};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
+use crate::sim::place::{ProcessId, Topology};
 use crate::sim::rule::Reason;
 
-/// Who counts, for one server.
+/// One server's view of the cluster configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Roster {
-    /// What it was told when it was started for the first time: true until its log says something else.
-    first: Members,
-    now: Members,
-    /// An operator said so, and it stands in no log yet.
+pub(super) struct Membership {
+    /// The bootstrap configuration, which applies until the log contains one.
+    initial: Members,
+    current: Members,
+    /// A configuration that an operator forced and that is not in the log yet.
     forced: Option<Members>,
-    /// An operator ever said so in this life.
+    /// Whether an operator has forced a configuration since the server last started.
     was_forced: bool,
 }
 
-impl Roster {
-    pub(super) fn of(settings: &Settings, census: Census, log: &Log) -> Roster {
+impl Membership {
+    pub(super) fn new(settings: &Settings, topology: Topology, log: &Log) -> Membership {
         let voters = match settings.members {
-            0 => census.nodes.saturating_sub(settings.learners),
-            members => members.min(census.nodes),
+            0 => topology.nodes.saturating_sub(settings.learners),
+            members => members.min(topology.nodes),
         };
-        let known = NodeSet::up_to(voters.saturating_add(settings.learners).min(census.nodes));
+        let all_members = NodeSet::up_to(voters.saturating_add(settings.learners).min(topology.nodes));
         let voters = NodeSet::up_to(voters);
-        let first = Members { voters, learners: known - voters, ..Members::default() };
-        // All that a server that starts knows to be committed is what its snapshot stands for.
-        let known = if switched(settings, Switch::MembersOnceCommitted) { log.cut_at() } else { u64::MAX };
-        let now = log.members_up_to(known).map_or(first, |(_, members)| members);
-        Roster { first, now, forced: None, was_forced: false }
+        let initial = Members { voters, learners: all_members - voters, ..Members::default() };
+        // A starting server knows only the entries in its snapshot to be committed.
+        let limit = if switched(settings, Switch::UseCommittedConfig) { log.snapshot_index() } else { u64::MAX };
+        let current = log.config_up_to(limit).map_or(initial, |(_, members)| members);
+        Membership { initial, current, forced: None, was_forced: false }
     }
 }
 
 impl Raft {
-    /// Who counts now.
+    /// The configuration that this server uses for quorums.
     pub fn members(&self) -> Members {
-        self.roster.first().map_or(Members::all(self.census), |roster| roster.now)
+        self.membership.first().map_or(Members::all_voters(self.topology), |membership| membership.current)
     }
 
-    /// The newest configuration in the log, committed or not; without one, the first.
+    /// The forced configuration, else the latest one in the log (committed or not), else the initial one.
     pub(super) fn configuration(&self) -> Members {
-        self.forced().unwrap_or_else(|| self.configuration_up_to(u64::MAX))
+        self.forced_members().unwrap_or_else(|| self.configuration_up_to(u64::MAX))
     }
 
-    /// What an operator has told this server by force, while it stands in no log.
-    fn forced(&self) -> Option<Members> {
-        self.roster.first().and_then(|roster| roster.forced)
+    fn forced_members(&self) -> Option<Members> {
+        self.membership.first().and_then(|membership| membership.forced)
     }
 
-    /// Whether an operator has overruled the majority here.
+    /// Whether an operator has forced a configuration since this server last started.
     pub(super) fn was_forced(&self) -> bool {
-        self.roster.first().is_some_and(|roster| roster.was_forced)
+        self.membership.first().is_some_and(|membership| membership.was_forced)
     }
 
     fn configuration_up_to(&self, index: u64) -> Members {
-        match (self.log.members_up_to(index), self.roster.first()) {
+        match (self.log.config_up_to(index), self.membership.first()) {
             (Some((_, members)), _) => members,
-            (None, Some(roster)) => roster.first,
-            (None, None) => Members::all(self.census),
+            (None, Some(membership)) => membership.initial,
+            (None, None) => Members::all_voters(self.topology),
         }
     }
 
-    /// Whether the log has ever said who they are.
-    pub(super) fn members_have_changed(&self) -> bool {
-        self.log.changed_at() > 0
+    pub(super) fn has_config_entry(&self) -> bool {
+        self.log.config_index() > 0
     }
 
-    /// Whether these can decide something, and so many more than they are.
-    pub(super) fn is_quorum(&self, nodes: NodeSet, more: usize) -> bool {
-        if !MEMBERS_CHANGE {
-            return nodes.len() + more >= self.census.quorum();
+    /// Whether `nodes`, plus `extra` additional votes, form a quorum. Joint consensus requires both majorities.
+    pub(super) fn is_quorum(&self, nodes: NodeSet, extra: usize) -> bool {
+        if !DYNAMIC_MEMBERSHIP {
+            return nodes.len() + extra >= self.topology.quorum();
         }
         let members = self.members();
-        let is_enough = |voters: NodeSet| (nodes & voters).len() + more > voters.len() / 2;
-        is_enough(members.voters) && (members.before.is_empty() || is_enough(members.before))
+        let has_majority = |voters: NodeSet| (nodes & voters).len() + extra > voters.len() / 2;
+        has_majority(members.voters) && (members.outgoing_voters.is_empty() || has_majority(members.outgoing_voters))
     }
 
-    /// Whether it asks for votes when it hears no leader: no learner does, nor who is no member. Who is being removed may be
-    /// needed until that is committed (thesis 4.2.2).
-    pub(super) fn stands(&self) -> bool {
-        if !MEMBERS_CHANGE || self.members().may_vote(self.me) {
+    /// Whether this server may start an election. Learners and non-members may not, but a voter that is being removed
+    /// may be needed until its removal is committed (thesis 4.2.2).
+    pub(super) fn can_campaign(&self) -> bool {
+        if !DYNAMIC_MEMBERSHIP || self.members().may_vote(self.me) {
             return true;
         }
-        let changed_at = self.log.changed_at();
-        changed_at > self.commit_index && self.configuration_up_to(changed_at - 1).may_vote(self.me)
+        let config_index = self.log.config_index();
+        config_index > self.commit_index && self.configuration_up_to(config_index - 1).may_vote(self.me)
     }
 
-    /// What a follower is that never stands for election.
-    pub(super) fn title_of_others(&self) -> &'static str {
+    /// The role name shown for a follower that cannot start an election.
+    pub(super) fn non_voter_title(&self) -> &'static str {
         if self.members().learners.contains(self.me) { "learner" } else { "outside" }
     }
 
-    /// The other servers whose votes count.
-    pub(super) fn voters(&self, fx: &Fx<'_>) -> impl Iterator<Item = Place> + use<> {
+    pub(super) fn voting_peers(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
         let members = self.members();
-        fx.peers().filter(move |&peer| !MEMBERS_CHANGE || members.may_vote(peer))
+        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || members.may_vote(peer))
     }
 
-    /// The other servers that a leader sends its log to: all members, and whoever is being removed until that is committed.
-    pub(super) fn audience(&self, fx: &Fx<'_>) -> impl Iterator<Item = Place> + use<> {
-        let mut audience = NodeSet::default();
-        if MEMBERS_CHANGE {
-            let changed_at = self.log.changed_at();
-            audience = self.configuration().everybody();
-            if changed_at > self.commit_index {
-                audience = audience | self.configuration_up_to(changed_at - 1).everybody();
+    /// The peers that a leader replicates to: all members, and removed servers until their removal is committed.
+    pub(super) fn replication_targets(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
+        let mut targets = NodeSet::default();
+        if DYNAMIC_MEMBERSHIP {
+            let config_index = self.log.config_index();
+            targets = self.configuration().all_nodes();
+            if config_index > self.commit_index {
+                targets = targets | self.configuration_up_to(config_index - 1).all_nodes();
             }
         }
-        fx.peers().filter(move |&peer| !MEMBERS_CHANGE || audience.contains(peer))
+        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || targets.contains(peer))
     }
 
-    /// Log or commit index have changed: so may have who counts, and whether this server waits for a leader.
-    pub(super) fn heed_members(&mut self, fx: &mut Fx<'_>) {
-        if !MEMBERS_CHANGE {
+    /// Recomputes the configuration after the log or commit index changes, and starts or stops the election timer to
+    /// match.
+    pub(super) fn refresh_membership(&mut self, fx: &mut Fx<'_>) {
+        if !DYNAMIC_MEMBERSHIP {
             return;
         }
-        let mut now = self.configuration();
-        if switched(fx.settings, Switch::MembersOnceCommitted) && self.forced().is_none() {
-            now = self.configuration_up_to(self.commit_index);
+        let mut current = self.configuration();
+        if switched(fx.settings, Switch::UseCommittedConfig) && self.forced_members().is_none() {
+            current = self.configuration_up_to(self.commit_index);
         }
-        if switched(fx.settings, Switch::NewMajorityAlone) {
-            now.before = NodeSet::default();
+        if switched(fx.settings, Switch::SkipJointConsensus) {
+            current.outgoing_voters = NodeSet::default();
         }
-        if !self.members_have_changed() && now == self.members() {
+        if !self.has_config_entry() && current == self.members() {
             return;
         }
-        self.roster.iter_mut().for_each(|roster| roster.now = now);
-        if !self.stands() {
+        self.membership.iter_mut().for_each(|membership| membership.current = current);
+        if !self.can_campaign() {
             fx.cancel_timer(Timer::Election);
-        } else if !self.leads() && !fx.is_running(Timer::Election) {
+        } else if !self.is_leader() && !fx.is_running(Timer::Election) {
             self.restart_election_timer(fx);
         }
     }
 
-    /// An operator overrules a majority that is gone for good, as with etcd's force-new-cluster or Consul's peers.json: only these
-    /// count for this server, which asks them to elect it.
+    /// Overrides the configuration after a quorum is permanently lost, like etcd's force-new-cluster or Consul's
+    /// peers.json, and starts an election among `voters`.
     fn force_members(&mut self, voters: NodeSet, fx: &mut Fx<'_>) {
         if !voters.contains(self.me) {
             return fx.ignore(reason::NOT_A_MEMBER);
         }
-        if self.leads() {
+        if self.is_leader() {
             self.become_follower(None, fx);
         }
         let forced = Some(Members { voters, ..Members::default() });
-        self.roster.iter_mut().for_each(|roster| (roster.forced, roster.was_forced) = (forced, true));
-        fx.tell("members_forced", [0, voters.len() as u64, voters.len() as u64 / 2 + 1]);
-        self.heed_members(fx);
+        self.membership.iter_mut().for_each(|membership| (membership.forced, membership.was_forced) = (forced, true));
+        fx.note("members_forced", [0, voters.len() as u64, voters.len() as u64 / 2 + 1]);
+        self.refresh_membership(fx);
         self.campaign(true, fx);
     }
 
-    /// It leads, and writes down what it was told by force.
-    pub(super) fn write_forced_members(&mut self, fx: &mut Fx<'_>) {
-        if let Some(members) = self.forget_forced_members() {
+    /// Appends the forced configuration, if any, to a new leader's log.
+    pub(super) fn append_forced_members(&mut self, fx: &mut Fx<'_>) {
+        if let Some(members) = self.take_forced_members() {
             self.append_members(members, fx);
         }
     }
 
-    /// Also once it hears a leader: whatever was to be overruled is there again.
-    pub(super) fn forget_forced_members(&mut self) -> Option<Members> {
-        self.roster.first_mut().and_then(|roster| roster.forced.take())
+    /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster has
+    /// recovered.
+    pub(super) fn take_forced_members(&mut self) -> Option<Members> {
+        self.membership.first_mut().and_then(|membership| membership.forced.take())
     }
 
-    /// a change begins once the one before is committed, and an entry of the leader's own term.
-    pub(super) fn on_change_of_members(&mut self, step: Step, nodes: NodeSet, fx: &mut Fx<'_>) {
-        if step == Step::Force {
+    /// starts a change only after the previous change and an entry from the current term are committed.
+    pub(super) fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        if step == MembershipChange::ForceReplace {
             return self.force_members(nodes, fx);
         }
-        let Role::Leader(leader) = &self.role else { return fx.ignore(reason::NOT_THE_LEADER) };
-        let now = self.configuration();
-        let next = match changed(now, step, nodes) {
+        let Role::Leader(leader) = &self.role else { return fx.ignore(reason::NOT_LEADER) };
+        let current = self.configuration();
+        let next = match apply_change(current, step, nodes) {
             Ok(next) => next,
-            Err(why) => return fx.ignore(why),
+            Err(reason) => return fx.ignore(reason),
         };
-        // to take the target's vote calls the handover off.
-        if leader.transfer.is_some_and(|target| next.voters.contains(target)) {
-            return fx.ignore(reason::HANDING_OVER);
+        // a change that takes away the transfer target's vote is allowed, and aborts the transfer.
+        if leader.transfer_target.is_some_and(|target| next.voters.contains(target)) {
+            return fx.ignore(reason::TRANSFER_IN_PROGRESS);
         }
-        fx.because(rules::ONE_CHANGE);
-        let is_open = self.log.changed_at() > self.commit_index || !now.before.is_empty();
-        if is_open && !switched(fx.settings, Switch::ChangesOverlap) {
+        fx.because(rules::ONE_CHANGE_AT_A_TIME);
+        let is_changing = self.log.config_index() > self.commit_index || !current.outgoing_voters.is_empty();
+        if is_changing && !switched(fx.settings, Switch::AllowConcurrentChanges) {
             return fx.ignore(reason::CHANGE_NOT_COMMITTED);
         }
-        if !self.own_term_is_committed() && !switched(fx.settings, Switch::ChangeInOldTerm) {
-            return fx.ignore(reason::OWN_TERM_NOT_COMMITTED);
+        if !self.has_committed_in_term() && !switched(fx.settings, Switch::ChangeBeforeTermCommit) {
+            return fx.ignore(reason::NO_COMMIT_IN_TERM);
         }
-        fx.because(if step == Step::Replace { rules::BOTH_MAJORITIES } else { rules::NEWEST_MEMBERS });
-        let tale = match step {
-            Step::Learn if !(nodes & now.voters).is_empty() => "member_listens",
-            Step::Add => "member_joins",
-            Step::Learn => "learner_joins",
-            Step::Promote => "learner_votes",
-            Step::Remove => "member_leaves",
-            Step::Replace | Step::Force => "two_majorities",
+        fx.because(if step == MembershipChange::Replace { rules::JOINT_CONSENSUS } else { rules::LATEST_CONFIG });
+        let event = match step {
+            MembershipChange::AddLearner if !(nodes & current.voters).is_empty() => "member_listens",
+            MembershipChange::Add => "member_joins",
+            MembershipChange::AddLearner => "learner_joins",
+            MembershipChange::Promote => "learner_votes",
+            MembershipChange::Remove => "member_leaves",
+            MembershipChange::Replace | MembershipChange::ForceReplace => "two_majorities",
         };
-        let node = nodes.nodes().next().map_or(0, Place::number);
-        fx.tell(tale, [node.into(), next.voters.len() as u64, next.quorum() as u64]);
+        let node = nodes.nodes().next().map_or(0, ProcessId::number);
+        fx.note(event, [node.into(), next.voters.len() as u64, next.quorum() as u64]);
         self.append_members(next, fx);
     }
 
-    /// they count as soon as they stand in the log.
+    /// appends a configuration, which takes effect immediately.
     fn append_members(&mut self, next: Members, fx: &mut Fx<'_>) {
-        let joins = next.everybody() - self.configuration().everybody();
-        let index = self.append_own(Command::Members(next), fx);
+        let added = next.all_nodes() - self.configuration().all_nodes();
+        let index = self.append_as_leader(Command::Members(next), fx);
         if let Role::Leader(leader) = &mut self.role {
-            // Whatever it had when it was a member before, it may have lost.
-            joins.nodes().for_each(|node| leader.progress[seat(node)] = Progress::unknown(index, leader.patience));
-            // Who had no time to answer yet must not cost the leader its office (etcd-io/raft, confchange, initProgress).
-            leader.heard = leader.heard | joins;
-            if leader.transfer.is_some_and(|target| !next.voters.contains(target)) {
-                leader.transfer = None;
+            // A returning member may have lost its log, so reset its progress.
+            added.nodes().for_each(|node| {
+                leader.progress[progress_index(node)] = Progress::new(index, leader.heartbeats_per_timeout)
+            });
+            // New members count as active, so that CheckQuorum doesn't fail before they can reply (etcd-io/raft,
+            // confchange, initProgress).
+            leader.recently_active = leader.recently_active | added;
+            if leader.transfer_target.is_some_and(|target| !next.voters.contains(target)) {
+                leader.transfer_target = None;
                 fx.cancel_timer(Timer::Transfer);
             }
         }
-        self.heed_members(fx);
-        self.send_append_to_all(fx);
-        // Whoever did not answer may be no member any more.
+        self.refresh_membership(fx);
+        self.broadcast_append(fx);
+        // Pending reads may have been waiting for a server that is no longer a member.
         self.serve_reads(fx);
     }
 
-    /// More is committed than before. Two majorities become one; who was removed hears of it; and a leader that is no
-    /// member any more steps down.
-    pub(super) fn settle_members(&mut self, before: u64, fx: &mut Fx<'_>) {
-        let changed_at = self.log.changed_at();
-        if !MEMBERS_CHANGE || changed_at == 0 || changed_at > self.commit_index {
+    /// Continues a membership change once its entry is committed: leaves joint consensus, notifies removed
+    /// servers, and steps down if the leader itself is no longer a voter.
+    pub(super) fn finish_membership_change(&mut self, old_commit: u64, fx: &mut Fx<'_>) {
+        let config_index = self.log.config_index();
+        if !DYNAMIC_MEMBERSHIP || config_index == 0 || config_index > self.commit_index {
             return;
         }
         let members = self.configuration();
-        if !members.before.is_empty() {
-            fx.because(rules::BOTH_MAJORITIES);
-            fx.tell("one_majority", [0, members.voters.len() as u64, members.quorum() as u64]);
-            return self.append_members(Members { before: NodeSet::default(), ..members }, fx);
+        if !members.outgoing_voters.is_empty() {
+            fx.because(rules::JOINT_CONSENSUS);
+            fx.note("one_majority", [0, members.voters.len() as u64, members.quorum() as u64]);
+            return self.append_members(Members { outgoing_voters: NodeSet::default(), ..members }, fx);
         }
-        if changed_at <= before {
+        if config_index <= old_commit {
             return;
         }
-        let gone = self.configuration_up_to(changed_at - 1).everybody() - members.everybody();
-        (gone - self.me.into()).nodes().for_each(|node| self.send_append(node, fx));
+        let removed = self.configuration_up_to(config_index - 1).all_nodes() - members.all_nodes();
+        (removed - self.me.into()).nodes().for_each(|node| self.send_append(node, fx));
         if !members.voters.contains(self.me) {
             fx.because(rules::REMOVED_LEADER);
-            fx.tell("removed_itself", [self.current_term, 0, 0]);
-            self.send_append_to_all(fx);
+            fx.note("removed_itself", [self.current_term, 0, 0]);
+            self.broadcast_append(fx);
             self.become_follower(None, fx);
         }
     }
 
-    /// One more than counted, where R-28 is taken out.
-    pub(super) fn counts_itself_though_removed(&self, fx: &Fx<'_>) -> usize {
-        let is_removed = MEMBERS_CHANGE && !self.members().may_vote(self.me);
-        usize::from(is_removed && switched(fx.settings, Switch::CountTheRemoved))
+    /// The extra count that a removed leader gives itself: 1 if R-28 is disabled, otherwise 0.
+    pub(super) fn removed_leader_count(&self, fx: &Fx<'_>) -> usize {
+        let is_removed = DYNAMIC_MEMBERSHIP && !self.members().may_vote(self.me);
+        usize::from(is_removed && switched(fx.settings, Switch::CountRemovedLeader))
     }
 }
 
-/// The members after this step, or why it makes no sense.
-fn changed(now: Members, step: Step, nodes: NodeSet) -> Result<Members, Reason> {
-    let Members { voters, learners, .. } = now;
+/// Returns the configuration after `step`, or the reason why the step is invalid.
+fn apply_change(current: Members, step: MembershipChange, nodes: NodeSet) -> Result<Members, Reason> {
+    let Members { voters, learners, .. } = current;
     let next = match step {
-        Step::Add if !(nodes & voters).is_empty() => return Err(reason::A_MEMBER_ALREADY),
-        Step::Learn if !(nodes & learners).is_empty() => return Err(reason::A_MEMBER_ALREADY),
-        Step::Promote if !(nodes - learners).is_empty() => return Err(reason::NOT_A_LEARNER),
-        Step::Remove if !(nodes - now.everybody()).is_empty() => return Err(reason::NOT_A_MEMBER),
-        Step::Replace if nodes == voters => return Err(reason::A_MEMBER_ALREADY),
-        Step::Learn => Members { voters: voters - nodes, learners: learners | nodes, ..now },
-        Step::Add | Step::Promote => Members { voters: voters | nodes, learners: learners - nodes, ..now },
-        Step::Remove => Members { voters: voters - nodes, learners: learners - nodes, ..now },
-        Step::Replace | Step::Force => Members { voters: nodes, before: voters, learners: learners - nodes },
+        MembershipChange::Add if !(nodes & voters).is_empty() => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::AddLearner if !(nodes & learners).is_empty() => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::Promote if !(nodes - learners).is_empty() => return Err(reason::NOT_A_LEARNER),
+        MembershipChange::Remove if !(nodes - current.all_nodes()).is_empty() => return Err(reason::NOT_A_MEMBER),
+        MembershipChange::Replace if nodes == voters => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::AddLearner => Members { voters: voters - nodes, learners: learners | nodes, ..current },
+        MembershipChange::Add | MembershipChange::Promote => {
+            Members { voters: voters | nodes, learners: learners - nodes, ..current }
+        }
+        MembershipChange::Remove => Members { voters: voters - nodes, learners: learners - nodes, ..current },
+        MembershipChange::Replace | MembershipChange::ForceReplace => {
+            Members { voters: nodes, outgoing_voters: voters, learners: learners - nodes }
+        }
     };
-    if next.voters.is_empty() { Err(reason::NOBODY_LEFT) } else { Ok(next) }
+    if next.voters.is_empty() { Err(reason::NO_VOTERS_LEFT) } else { Ok(next) }
 }

@@ -1,21 +1,6 @@
-//! Raft, beside its paper: Ongaro and Ousterhout 2014, Ongaro's thesis, and what etcd added to it.
-//!
-//! Rule numbers are those of `rules.rs`; every decision names one. Where to look:
-//!
-//! | rules | file |
-//! |---|---|
-//! | R-1, R-2: terms | `term.rs` |
-//! | R-3 to R-9: elections and votes | `election.rs`, `vote.rs` |
-//! | R-6c: what waits for the disk | `one_loop.rs` |
-//! | R-10 to: copying the log | `append.rs` (follower), `replicate.rs` (leader) |
-//! | R-12 to R-14: commitment | `commit.rs` |
-//! | R-5b: priorities | `priority.rs` |
-//! | R-16: reads; writes | `read.rs`, `follower_read.rs`, `write.rs` |
-//! | R-17 to R-20: PreVote | `prevote.rs` |
-//! | R-21 to R-23: CheckQuorum and loyal voters | `check_quorum.rs` |
-//! | R-24, R-25: handing leadership over | `transfer.rs` |
-//! | R-26 to R-29: members come and go | `members.rs` |
-//! | R-30, R-31: snapshots | `snapshot.rs` |
+//! Raft, following Ongaro and Ousterhout 2014 (cited as "Raft"), Ongaro's thesis and etcd's extensions.
+//! Start at `server.rs`, which holds the state and dispatches events. Every decision cites a rule such as R-5.
+//! The rules are listed in `rules.rs` and explained in docs/protocols/raft.md.
 
 mod append;
 mod check_quorum;
@@ -50,11 +35,12 @@ mod write;
 pub use disk::{Disk, Record};
 pub use log::{Command, Entry, Log};
 pub use message::{
-    APPEND, APPEND_REPLY, HEARTBEAT, PRE_VOTE, PRE_VOTE_REQUEST, SNAPSHOT, TIMEOUT_NOW, VOTE, VOTE_REQUEST,
+    APPEND_ENTRIES, APPEND_ENTRIES_REPLY, HEARTBEAT, INSTALL_SNAPSHOT, PRE_VOTE_REPLY, PRE_VOTE_REQUEST, REQUEST_VOTE,
+    REQUEST_VOTE_REPLY, TIMEOUT_NOW,
 };
-pub use message::{Append, AppendReply, Ballot, Message};
-pub use properties::RaftPromises;
-pub use read::Reads;
+pub use message::{AppendEntries, AppendEntriesReply, Message, RequestVote};
+pub use properties::Invariants;
+pub use read::ReadMode;
 pub use role::{Leader, Progress, Role, Votes};
 pub use rules::reason;
 pub use server::Raft;

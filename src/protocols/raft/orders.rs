@@ -1,47 +1,47 @@
-//! What operators, and the store, tell a server.
+//! Admin commands from operators, and fencing rejections from the store.
 
 use super::role::Role;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::reign::Token;
+use crate::sim::reign::FencingToken;
 
 impl Raft {
-    /// Gives up leadership in its own term and waits like any follower.
+    /// Steps down to follower without changing the term.
     pub(super) fn on_resign(&mut self, fx: &mut Fx<'_>) {
-        if !self.leads() {
-            return fx.ignore(reason::NOT_THE_LEADER);
+        if !self.is_leader() {
+            return fx.ignore(reason::NOT_LEADER);
         }
-        fx.tell("resigned", [self.current_term, 0, 0]);
+        fx.note("resigned", [self.current_term, 0, 0]);
         self.become_follower(None, fx);
     }
 
-    /// Forgets whom it follows, and with that its loyalty.
+    /// Forgets the current leader, which ends leader stickiness.
     pub(super) fn on_forget_leader(&mut self, fx: &mut Fx<'_>) {
-        if super::read::rest_on_loyalty(fx.settings) {
-            return fx.ignore(reason::LOYALTY_IS_NEEDED);
+        if super::read::uses_lease_reads(fx.settings) {
+            return fx.ignore(reason::LEASE_NEEDS_STICKINESS);
         }
-        let Role::Follower { leader } = &mut self.role else { return fx.ignore(reason::NOT_FOLLOWING) };
+        let Role::Follower { leader } = &mut self.role else { return fx.ignore(reason::NOT_FOLLOWER) };
         if leader.take().is_none() {
             return fx.ignore(reason::NOTHING_TO_DO);
         }
-        fx.cancel_timer(Timer::Heard);
+        fx.cancel_timer(Timer::LeaderContact);
     }
 
-    /// The store has seen a newer leader: this one stops (F-2).
-    pub(super) fn on_fenced(&mut self, token: Token, fx: &mut Fx<'_>) {
-        if !self.leads() || token.number <= self.current_term {
+    /// Steps down if the store has seen a higher fencing token (F-2).
+    pub(super) fn on_fenced(&mut self, token: FencingToken, fx: &mut Fx<'_>) {
+        if !self.is_leader() || token.number <= self.current_term {
             return fx.ignore(reason::NOTHING_TO_DO);
         }
-        fx.tell("fenced", [token.number, 0, 0]);
+        fx.note("fenced", [token.number, 0, 0]);
         self.become_follower(None, fx);
     }
 
-    /// New settings act now for a leader; a follower's next timer uses them, at the latest from the next heartbeat on.
-    pub(super) fn on_retuned(&mut self, fx: &mut Fx<'_>) {
-        self.heed_members(fx);
-        if !self.leads() {
-            self.drawn = 0;
+    /// A leader applies new settings immediately. A follower applies them when it next resets its election timer.
+    pub(super) fn on_settings_changed(&mut self, fx: &mut Fx<'_>) {
+        self.refresh_membership(fx);
+        if !self.is_leader() {
+            self.randomized_timeout = 0;
             return;
         }
         fx.because(rules::LEADER_APPENDS);

@@ -1,28 +1,28 @@
-//! The bundles of settings that people know.
+//! Settings presets from the Raft paper and from real systems.
 
-use super::read::Reads;
+use super::read::ReadMode;
 use super::settings::Settings;
 use super::switches::Switches;
 use crate::sim::time::{MILLISECOND, SECOND};
 
 impl Settings {
-    /// 150-300 ms, heartbeat every 75 ms (paper 9.3).
+    /// The paper's settings: an election timeout of 150 to 300 ms and a heartbeat every 75 ms (Raft 9.3).
     pub fn paper() -> Settings {
         Settings {
             election_timeout: (150 * MILLISECOND, 300 * MILLISECOND),
-            own_timeout: None,
+            timeout_override: None,
             heartbeat: 75 * MILLISECOND,
             tick: 0,
             tick_phase: 0,
             pre_vote: false,
             check_quorum: false,
             reset_on_step_down: false,
-            refused_by_quorum_steps_back: false,
-            write_before_asking: false,
-            tell_commits_at_once: false,
+            concede_lost_elections: false,
+            persist_before_campaign: false,
+            broadcast_commit: false,
             etcd_rules: false,
             etcd_server: false,
-            reads: Reads::ReadIndex,
+            read_mode: ReadMode::ReadIndex,
             follower_reads: false,
             priority: 0,
             members: 0,
@@ -33,8 +33,8 @@ impl Settings {
         }
     }
 
-    /// For links of 30 to 40 ms (thesis 9.4).
-    pub fn wide() -> Settings {
+    /// Settings for links with 30 to 40 ms of latency (thesis 9.4).
+    pub fn wan() -> Settings {
         Settings {
             election_timeout: (300 * MILLISECOND, 600 * MILLISECOND),
             heartbeat: 150 * MILLISECOND,
@@ -42,7 +42,7 @@ impl Settings {
         }
     }
 
-    /// The etcd server's defaults: ticks of 100 ms, 10 to 19 of them.
+    /// The etcd server's defaults: an election timeout of 10 to 19 ticks of 100 ms.
     pub fn etcd() -> Settings {
         Settings {
             election_timeout: (1_000 * MILLISECOND, 1_900 * MILLISECOND),
@@ -51,9 +51,9 @@ impl Settings {
             pre_vote: true,
             check_quorum: true,
             reset_on_step_down: true,
-            refused_by_quorum_steps_back: true,
-            write_before_asking: true,
-            tell_commits_at_once: true,
+            concede_lost_elections: true,
+            persist_before_campaign: true,
+            broadcast_commit: true,
             etcd_rules: true,
             etcd_server: true,
             follower_reads: true,
@@ -61,7 +61,8 @@ impl Settings {
         }
     }
 
-    /// The defaults of raft-rs: 20 to 39 ticks, taken as 100 ms each, heartbeat every second tick.
+    /// The raft-rs defaults: an election timeout of 20 to 39 ticks and a heartbeat every 2 ticks, assuming 100 ms
+    /// ticks.
     pub fn raft_rs() -> Settings {
         Settings {
             election_timeout: (2_000 * MILLISECOND, 3_900 * MILLISECOND),
@@ -73,9 +74,9 @@ impl Settings {
         }
     }
 
-    /// The defaults of TiKV (components/raftstore/src/store/config.rs): ticks of 1 s, 10 to 19 of them, heartbeat every
-    /// second tick. Followers learn with the next message what is committed (peer.rs, skip_bcast_commit), and the leader answers
-    /// reads alone while its lease runs (peer.rs, RequestInspector).
+    /// TiKV's defaults (components/raftstore/src/store/config.rs): an election timeout of 10 to 19 ticks of 1 s and a
+    /// heartbeat every 2 ticks. The commit index is sent with the next message (peer.rs, skip_bcast_commit), and the
+    /// leader serves lease reads (peer.rs, RequestInspector).
     pub fn tikv() -> Settings {
         Settings {
             election_timeout: (10 * SECOND, 19 * SECOND),
@@ -83,21 +84,22 @@ impl Settings {
             tick: SECOND,
             pre_vote: true,
             check_quorum: true,
-            tell_commits_at_once: false,
-            reads: Reads::Lease,
+            broadcast_commit: false,
+            read_mode: ReadMode::Lease,
             follower_reads: false,
             ..Settings::raft_rs()
         }
     }
 
-    /// CockroachDB's leader leases (pkg/base/config.go): each second, stores promise the leader's store their support for another
-    /// 3 s, and wait up to 2 s more before they stand. The last half second of a lease is not used, for clocks may differ by that much.
+    /// CockroachDB's leader leases (pkg/base/config.go). Every second, stores extend their support for the leader by 3
+    /// s, and they wait up to 2 s longer before starting an election. The last 0.5 s of a lease is unused to allow for
+    /// clock skew.
     pub fn cockroachdb() -> Settings {
         Settings {
             election_timeout: (3 * SECOND, 5 * SECOND),
             heartbeat: SECOND,
             tick: 500 * MILLISECOND,
-            tell_commits_at_once: true,
+            broadcast_commit: true,
             ..Settings::tikv()
         }
     }

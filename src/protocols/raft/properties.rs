@@ -1,4 +1,4 @@
-//! What Raft promises, judged from the world as a whole after every event.
+//! Checks Raft's safety properties against the whole cluster after every event.
 
 mod first_seen;
 mod ledger;
@@ -7,108 +7,139 @@ mod watched;
 use super::role::Role;
 use super::server::Raft;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
-use crate::sim::request::{Answer, Request, RequestId};
-use ledger::Ledger;
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::request::{Request, RequestId, Response};
+use ledger::History;
 use std::collections::VecDeque;
-use watched::Watched;
+use watched::ObservedNode;
 
-const fn promise(id: &'static str, needs_disks: bool) -> Promise {
-    Promise { id, promised: true, needs_disks }
+const fn invariant(id: &'static str, needs_disks: bool) -> Invariant {
+    Invariant { id, guaranteed: true, needs_durable_disks: needs_disks }
 }
 
-// Their places in the list.
-const ONE_LEADER: usize = 0;
-const APPEND_ONLY: usize = 1;
-const LOGS_AGREE: usize = 2;
-const SURVIVE: usize = 3;
-const SAME_APPLIED: usize = 4;
-const ONE_VOTE: usize = 5;
-const TERMS: usize = 6;
-const COMMIT: usize = 7;
-const QUORUM: usize = 8;
-const FRESH: usize = 9;
+// Indexes into the invariant list below.
+const ELECTION_SAFETY: usize = 0;
+const LEADER_APPEND_ONLY: usize = 1;
+const LOG_MATCHING: usize = 2;
+const LEADER_COMPLETENESS: usize = 3;
+const STATE_MACHINE_SAFETY: usize = 4;
+const ONE_VOTE_PER_TERM: usize = 5;
+const MONOTONIC_TERM: usize = 6;
+const MONOTONIC_COMMIT: usize = 7;
+const COMMIT_QUORUM: usize = 8;
+const NO_STALE_READS: usize = 9;
 
-/// Reads that are remembered while they wait; older ones are forgotten.
-const READS: usize = 1_024;
+/// How many unanswered reads are tracked. The oldest is dropped first.
+const MAX_PENDING_READS: usize = 1_024;
 
-/// What was seen so far. It grows with terms and entries, never with time.
+/// Raft's invariant checker. Its memory use grows with terms and entries, not with simulated time.
 #[derive(Clone, Debug, Default)]
-pub struct RaftPromises {
-    /// By slot: what the node was when last looked at.
-    watched: Vec<Watched>,
-    ledger: Ledger,
-    /// The highest index a client was told is written.
+pub struct Invariants {
+    /// Each node's state at its last check, by process slot.
+    nodes: Vec<ObservedNode>,
+    history: History,
+    /// The highest index acknowledged to a client.
     acknowledged: u64,
-    /// Reads asked and not answered, with what was acknowledged when they were asked.
-    reads: VecDeque<(RequestId, u64)>,
+    /// Unanswered reads, each with the value of `acknowledged` when it arrived.
+    pending_reads: VecDeque<(RequestId, u64)>,
 }
 
-impl Promises<Raft> for RaftPromises {
-    const LIST: &'static [Promise] = &[
-        promise("one_leader_per_term", true),
-        promise("leader_append_only", false),
-        promise("logs_agree", true),
-        promise("committed_survive", true),
-        promise("same_applied", true),
-        promise("one_vote_per_term", true),
-        promise("terms_never_fall", true),
-        promise("commit_never_falls", false),
-        promise("commit_has_quorum", true),
-        promise("fresh_reads", true),
-        Promise { id: "one_believes", promised: false, needs_disks: false },
+impl InvariantChecker<Raft> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        invariant("one_leader_per_term", true),
+        invariant("leader_append_only", false),
+        invariant("logs_agree", true),
+        invariant("committed_survive", true),
+        invariant("same_applied", true),
+        invariant("one_vote_per_term", true),
+        invariant("terms_never_fall", true),
+        invariant("commit_never_falls", false),
+        invariant("commit_has_quorum", true),
+        invariant("fresh_reads", true),
+        Invariant { id: "one_believes", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Raft>, touched: Place, book: &mut Book) {
-        let slot = view.census.slot(touched);
-        if self.watched.len() <= slot {
-            self.watched.resize_with(view.census.processes(), Watched::default);
+    fn check(&mut self, view: &WorldView<'_, Raft>, node: ProcessId, verdicts: &mut Verdicts) {
+        let slot = view.topology.slot(node);
+        if self.nodes.len() <= slot {
+            self.nodes.resize_with(view.topology.process_count(), ObservedNode::default);
         }
-        let life = view.lives[slot];
+        let incarnation = view.incarnations[slot];
         let Some(raft) = &view.processes[slot] else {
-            return self.watched[slot].forget(view.disk(touched));
+            return self.nodes[slot].on_crash(view.disk(node));
         };
         if raft.was_forced() {
-            // Whoever overrules a majority may lose what it decided.
-            (0..Self::LIST.len()).filter(|&index| Self::LIST[index].needs_disks).for_each(|index| {
-                book.suspended(index, "majority_overruled");
-            });
+            // Forcing a configuration can lose committed entries.
+            (0..Self::INVARIANTS.len()).filter(|&index| Self::INVARIANTS[index].needs_durable_disks).for_each(
+                |index| {
+                    verdicts.suspend(index, "majority_overruled");
+                },
+            );
         }
-        // Most events change nothing here: a sign of life, an answer to one.
-        if self.watched[slot].is_up_to_date(raft, life) {
+        // Fast path: most events, such as heartbeats and their replies, change nothing relevant.
+        if self.nodes[slot].is_up_to_date(raft, incarnation) {
             return;
         }
-        self.check_terms_and_votes(touched, slot, raft, life, book);
-        self.check_log(touched, slot, raft, life, book);
-        self.check_leadership(touched, slot, raft, life, view, book);
-        self.check_commit(touched, slot, raft, life, view, book);
-        self.watched[slot].remember(raft, life);
+        self.check_terms_and_votes(node, slot, raft, incarnation, verdicts);
+        self.check_log(node, slot, raft, incarnation, verdicts);
+        self.check_leadership(node, slot, raft, incarnation, view, verdicts);
+        self.check_commit(node, slot, raft, incarnation, view, verdicts);
+        self.nodes[slot].update(raft, incarnation);
     }
 
-    fn asked(&mut self, _: &View<'_, Raft>, _: Place, id: RequestId, request: Request, _: &mut Book) {
+    fn on_client_request(
+        &mut self,
+        _: &WorldView<'_, Raft>,
+        _: ProcessId,
+        id: RequestId,
+        request: Request,
+        _: &mut Verdicts,
+    ) {
         if let Request::Read(_) = request {
-            if self.reads.len() == READS {
-                self.reads.pop_front();
+            if self.pending_reads.len() == MAX_PENDING_READS {
+                self.pending_reads.pop_front();
             }
-            self.reads.push_back((id, self.acknowledged));
+            self.pending_reads.push_back((id, self.acknowledged));
         }
     }
 
-    fn leads_without(&mut self, view: &View<'_, Raft>, leader: Place, _: RequestId, index: u64, book: &mut Book) {
+    fn on_leader_missing_write(
+        &mut self,
+        view: &WorldView<'_, Raft>,
+        leader: ProcessId,
+        _: RequestId,
+        index: u64,
+        verdicts: &mut Verdicts,
+    ) {
         let term = view.process(leader).map_or(0, |raft| raft.current_term);
-        book.followed(SURVIVE, [Some(leader), None], [index, term, view.now]);
+        verdicts.record_violation_if_voided(LEADER_COMPLETENESS, [Some(leader), None], [index, term, view.now]);
     }
 
-    fn answered(&mut self, view: &View<'_, Raft>, by: Place, id: RequestId, answer: Answer, book: &mut Book) {
-        let asked = self.reads.iter().position(|&(read, _)| read == id).and_then(|at| self.reads.remove(at));
-        match (answer, asked) {
-            (Answer::Written { index }, _) => self.acknowledged = self.acknowledged.max(index),
-            (Answer::Read { as_of }, Some((_, acknowledged))) => {
-                book.checked(FRESH);
+    fn on_client_response(
+        &mut self,
+        view: &WorldView<'_, Raft>,
+        node: ProcessId,
+        id: RequestId,
+        response: Response,
+        verdicts: &mut Verdicts,
+    ) {
+        let pending = self
+            .pending_reads
+            .iter()
+            .position(|&(read, _)| read == id)
+            .and_then(|position| self.pending_reads.remove(position));
+        match (response, pending) {
+            (Response::Written { index }, _) => self.acknowledged = self.acknowledged.max(index),
+            (Response::Read { as_of }, Some((_, acknowledged))) => {
+                verdicts.record_check(NO_STALE_READS);
                 if as_of < acknowledged {
-                    super::read::excuse(&view.settings[view.census.slot(by)], FRESH, book);
-                    book.broken(FRESH, [Some(by), None], [as_of, acknowledged, 0]);
+                    super::read::suspend_if_not_guaranteed(
+                        &view.settings[view.topology.slot(node)],
+                        NO_STALE_READS,
+                        verdicts,
+                    );
+                    verdicts.record_violation(NO_STALE_READS, [Some(node), None], [as_of, acknowledged, 0]);
                 }
             }
             _ => {}
@@ -116,134 +147,179 @@ impl Promises<Raft> for RaftPromises {
     }
 }
 
-impl RaftPromises {
-    /// 6 and 7: one vote per term, terms that never fall, across crashes.
-    fn check_terms_and_votes(&mut self, place: Place, slot: usize, raft: &Raft, life: u32, book: &mut Book) {
-        let seen = &mut self.watched[slot];
-        let floor = if seen.life == life { seen.term } else { seen.saved_term };
-        if raft.current_term != seen.term {
-            book.checked(TERMS);
-        }
-        if raft.current_term < floor {
-            book.broken(TERMS, [Some(place), None], [floor, raft.current_term, 0]);
-        }
-        // What is not on disk yet has been promised to nobody.
-        if !raft.has_saved_all() {
-            return;
-        }
-        seen.saved_term = seen.saved_term.max(raft.current_term);
-        let Some(vote) = raft.voted_for else { return };
-        if let Some(other) = seen.vote_differs(raft.current_term, vote) {
-            book.broken(ONE_VOTE, [Some(place), Some(other)], [raft.current_term, u64::from(vote.number()), 0]);
-        } else {
-            book.checked(ONE_VOTE);
-        }
-    }
-
-    /// 2 and 3: a leader only adds to its log; logs with the same entry are the same up to it.
-    fn check_log(&mut self, place: Place, slot: usize, raft: &Raft, life: u32, book: &mut Book) {
-        let seen = &mut self.watched[slot];
-        if seen.log_is(&raft.log) {
-            return;
-        }
-        let same = seen.common_prefix(&raft.log);
-        let led_on = seen.leads && seen.life == life && raft.leads() && seen.term == raft.current_term;
-        if led_on {
-            book.checked(APPEND_ONLY);
-            if same < seen.last_index() {
-                book.broken(APPEND_ONLY, [Some(place), None], [raft.current_term, same + 1, 0]);
-            }
-        }
-        seen.truncate(same);
-        for index in same + 1..=raft.log.last_index() {
-            let Some(&entry) = raft.log.entry(index) else { return };
-            let print = seen.push(entry);
-            book.checked(LOGS_AGREE);
-            if let Some(other) = self.ledger.disagrees(index, entry.term, print, place) {
-                book.broken(LOGS_AGREE, [Some(place), Some(other)], [index, entry.term, 0]);
-            }
-        }
-    }
-
-    /// 1 and 4: at most one server leads a term, in one life; a new leader has everything committed before.
-    fn check_leadership(
+impl Invariants {
+    /// Checks that a server votes once per term and that its term never decreases, even across crashes.
+    fn check_terms_and_votes(
         &mut self,
-        place: Place,
+        node: ProcessId,
         slot: usize,
         raft: &Raft,
-        life: u32,
-        view: &View<'_, Raft>,
-        book: &mut Book,
+        incarnation: u32,
+        verdicts: &mut Verdicts,
     ) {
-        let seen = &self.watched[slot];
-        let new = !(seen.leads && seen.life == life && seen.term == raft.current_term);
-        if !raft.leads() || !new {
+        let observed = &mut self.nodes[slot];
+        let min_term = if observed.incarnation == incarnation { observed.term } else { observed.durable_term };
+        if raft.current_term != observed.term {
+            verdicts.record_check(MONOTONIC_TERM);
+        }
+        if raft.current_term < min_term {
+            verdicts.record_violation(MONOTONIC_TERM, [Some(node), None], [min_term, raft.current_term, 0]);
+        }
+        // A vote is not binding until it is durable.
+        if !raft.is_fully_persisted() {
+            return;
+        }
+        observed.durable_term = observed.durable_term.max(raft.current_term);
+        let Some(vote) = raft.voted_for else { return };
+        if let Some(other) = observed.record_vote(raft.current_term, vote) {
+            verdicts.record_violation(
+                ONE_VOTE_PER_TERM,
+                [Some(node), Some(other)],
+                [raft.current_term, u64::from(vote.number()), 0],
+            );
+        } else {
+            verdicts.record_check(ONE_VOTE_PER_TERM);
+        }
+    }
+
+    /// Checks Leader Append-Only and Log Matching.
+    fn check_log(&mut self, node: ProcessId, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
+        let observed = &mut self.nodes[slot];
+        if observed.has_same_log(&raft.log) {
+            return;
+        }
+        let prefix_len = observed.common_prefix_len(&raft.log);
+        let is_same_tenure = observed.is_leader
+            && observed.incarnation == incarnation
+            && raft.is_leader()
+            && observed.term == raft.current_term;
+        if is_same_tenure {
+            verdicts.record_check(LEADER_APPEND_ONLY);
+            if prefix_len < observed.last_index() {
+                verdicts.record_violation(
+                    LEADER_APPEND_ONLY,
+                    [Some(node), None],
+                    [raft.current_term, prefix_len + 1, 0],
+                );
+            }
+        }
+        observed.truncate(prefix_len);
+        for index in prefix_len + 1..=raft.log.last_index() {
+            let Some(&entry) = raft.log.entry(index) else { return };
+            let digest = observed.push(entry);
+            verdicts.record_check(LOG_MATCHING);
+            if let Some(other) = self.history.record_entry(index, entry.term, digest, node) {
+                verdicts.record_violation(LOG_MATCHING, [Some(node), Some(other)], [index, entry.term, 0]);
+            }
+        }
+    }
+
+    /// Checks Election Safety and Leader Completeness for a new leader. A restarted server counts as a different
+    /// leader.
+    fn check_leadership(
+        &mut self,
+        node: ProcessId,
+        slot: usize,
+        raft: &Raft,
+        incarnation: u32,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
+    ) {
+        let observed = &self.nodes[slot];
+        let is_new_tenure =
+            !(observed.is_leader && observed.incarnation == incarnation && observed.term == raft.current_term);
+        if !raft.is_leader() || !is_new_tenure {
             return;
         }
         let term = raft.current_term;
-        book.checked(ONE_LEADER);
-        if let Some((other, other_life)) = self.ledger.other_leader(term, place, life) {
-            book.broken(ONE_LEADER, [Some(other), Some(place)], [term, u64::from(other_life), u64::from(life)]);
+        verdicts.record_check(ELECTION_SAFETY);
+        if let Some((other, other_incarnation)) = self.history.record_leader(term, node, incarnation) {
+            verdicts.record_violation(
+                ELECTION_SAFETY,
+                [Some(other), Some(node)],
+                [term, u64::from(other_incarnation), u64::from(incarnation)],
+            );
         }
-        book.checked(SURVIVE);
-        if let Some(index) = self.ledger.lacks_committed(term, seen) {
-            book.broken(SURVIVE, [Some(place), None], [index, term, view.now]);
+        verdicts.record_check(LEADER_COMPLETENESS);
+        if let Some(index) = self.history.first_missing_commit(term, observed) {
+            verdicts.record_violation(LEADER_COMPLETENESS, [Some(node), None], [index, term, view.now]);
         }
     }
 
-    /// 5, 8 and 9: what is committed is the same everywhere, held by a quorum, and stays committed.
+    /// Checks State Machine Safety, that the commit index never decreases, and that a quorum stores each committed
+    /// entry.
     fn check_commit(
         &mut self,
-        place: Place,
+        node: ProcessId,
         slot: usize,
         raft: &Raft,
-        life: u32,
-        view: &View<'_, Raft>,
-        book: &mut Book,
+        incarnation: u32,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
     ) {
-        let seen = &self.watched[slot];
-        let before = if seen.life == life { seen.commit } else { 0 };
-        // What a document's snapshot stands for was committed before the run began.
-        let given = if seen.life == 0 { raft.log.cut_at() } else { 0 };
-        if raft.commit_index == before {
+        let observed = &self.nodes[slot];
+        let old_commit = if observed.incarnation == incarnation { observed.commit_index } else { 0 };
+        // Entries in a scenario's initial snapshot were committed before the run began.
+        let initial_commit = if observed.incarnation == 0 { raft.log.snapshot_index() } else { 0 };
+        if raft.commit_index == old_commit {
             return;
         }
-        book.checked(COMMIT);
-        if raft.commit_index < before || raft.commit_index > raft.log.last_index() {
-            book.broken(COMMIT, [Some(place), None], [before, raft.commit_index, raft.log.last_index()]);
+        verdicts.record_check(MONOTONIC_COMMIT);
+        if raft.commit_index < old_commit || raft.commit_index > raft.log.last_index() {
+            verdicts.record_violation(
+                MONOTONIC_COMMIT,
+                [Some(node), None],
+                [old_commit, raft.commit_index, raft.log.last_index()],
+            );
         }
-        for index in before + 1..=raft.commit_index.min(raft.log.last_index()) {
+        for index in old_commit + 1..=raft.commit_index.min(raft.log.last_index()) {
             let Some(&entry) = raft.log.entry(index) else { return };
-            let print = self.watched[slot].print_at(index);
-            book.checked(SAME_APPLIED);
-            if let Some(other) = self.ledger.applied_otherwise(index, print, place, raft.current_term) {
-                book.broken(SAME_APPLIED, [Some(other), Some(place)], [index, entry.term, 0]);
+            let digest = self.nodes[slot].digest_at(index);
+            verdicts.record_check(STATE_MACHINE_SAFETY);
+            if let Some(other) = self.history.record_commit(index, digest, node, raft.current_term) {
+                verdicts.record_violation(STATE_MACHINE_SAFETY, [Some(other), Some(node)], [index, entry.term, 0]);
             }
         }
-        let first_here = self.ledger.take_newly_committed();
-        for index in first_here.into_iter().filter(|&index| index > given) {
-            self.check_newly_committed(place, index, raft, view, book);
+        let newly_committed = self.history.take_newly_committed();
+        for index in newly_committed.into_iter().filter(|&index| index > initial_commit) {
+            self.check_newly_committed(node, index, raft, view, verdicts);
         }
     }
 
-    /// An index was committed for the first time: a quorum must hold it, and every later leader.
-    fn check_newly_committed(&mut self, place: Place, index: u64, raft: &Raft, view: &View<'_, Raft>, book: &mut Book) {
+    /// Checks that a quorum and every leader of a later term have an entry that was just committed for the first time.
+    fn check_newly_committed(
+        &mut self,
+        node: ProcessId,
+        index: u64,
+        raft: &Raft,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
+    ) {
         let entry = raft.log.entry(index);
-        book.checked(QUORUM);
-        let holders: NodeSet = view.census.nodes().filter(|&node| view.disk(node).log.entry(index) == entry).collect();
-        // Of those who count by its log, whoever it has counted.
+        verdicts.record_check(COMMIT_QUORUM);
+        let replicas: NodeSet =
+            view.topology.nodes().filter(|&replica| view.disk(replica).log.entry(index) == entry).collect();
+        // Use the configuration in the committing server's log, whichever servers it actually counted.
         let members = raft.configuration();
-        if !members.is_majority(holders) {
-            let held = (holders & members.voters).len();
-            book.broken(QUORUM, [Some(place), None], [index, held as u64, members.quorum() as u64]);
+        if !members.is_majority(replicas) {
+            let replica_count = (replicas & members.voters).len();
+            verdicts.record_violation(
+                COMMIT_QUORUM,
+                [Some(node), None],
+                [index, replica_count as u64, members.quorum() as u64],
+            );
         }
-        let print = self.watched[view.census.slot(place)].print_at(index);
+        let digest = self.nodes[view.topology.slot(node)].digest_at(index);
         for (slot, other) in view.processes.iter().enumerate() {
             let Some(other) = other else { continue };
-            let later = matches!(other.role, Role::Leader(_)) && other.current_term > raft.current_term;
-            if later && self.watched[slot].leads && self.watched[slot].print_at(index) != print {
-                let leader = Some(view.census.place(slot));
-                book.broken(SURVIVE, [leader, Some(place)], [index, other.current_term, view.now]);
+            let is_later_leader = matches!(other.role, Role::Leader(_)) && other.current_term > raft.current_term;
+            if is_later_leader && self.nodes[slot].is_leader && self.nodes[slot].digest_at(index) != digest {
+                let leader = Some(view.topology.process_at(slot));
+                verdicts.record_violation(
+                    LEADER_COMPLETENESS,
+                    [leader, Some(node)],
+                    [index, other.current_term, view.now],
+                );
             }
         }
     }

@@ -1,154 +1,157 @@
-//! Reads without a write: by the read index (thesis 6.4), under a lease (6.4.1), or from whatever a server knows.
+//! Reads that bypass the log: ReadIndex (R-16, thesis 6.4), lease reads (6.4.1) and local reads.
 
-use super::log::KEPT;
+use super::log::FULL_ONLY;
 use super::message::Message;
 use super::role::{PendingRead, Role};
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
 use super::switches::{RULES_CAN_GO, Switch, switched};
-use crate::sim::place::Place;
-use crate::sim::property::Book;
-use crate::sim::request::{Answer, RequestId};
+use crate::sim::place::ProcessId;
+use crate::sim::property::Verdicts;
+use crate::sim::request::{RequestId, Response};
 use crate::sim::rule::Rule;
 use crate::sim::time::Micros;
 
-const UNDER_LEASE: Rule = Rule::part('R', 16, 'b');
-const FROM_OWN_STATE: Rule = Rule::part('R', 16, 'c');
+const LEASE_READ: Rule = Rule::with_suffix('R', 16, 'b');
+const LOCAL_READ: Rule = Rule::with_suffix('R', 16, 'c');
 
-/// Whom a server asks before it answers a read.
+/// How a server confirms that its state is current before it serves a read.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Reads {
-    /// A majority, each time.
+pub enum ReadMode {
+    /// The leader contacts a quorum for every read.
     ReadIndex,
-    /// Nobody, while the last heartbeat that a majority answered is young enough.
+    /// The leader skips the round trip if a quorum has acknowledged a recent enough heartbeat.
     Lease,
-    /// Nobody.
+    /// Any server responds from its own state, which may be stale.
     Local,
 }
 
-impl Reads {
-    pub(super) const ALL: &'static [&'static str] = &["read_index", "lease", "local"];
+impl ReadMode {
+    pub(super) const IDS: &'static [&'static str] = &["read_index", "lease", "local"];
 
-    pub(super) fn chosen(choice: u8) -> Reads {
-        [Reads::ReadIndex, Reads::Lease, Reads::Local][usize::from(choice).min(2)]
+    pub(super) fn from_index(index: u8) -> ReadMode {
+        [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local][usize::from(index).min(2)]
     }
 }
 
-fn reads(settings: &Settings) -> Reads {
-    if RULES_CAN_GO { settings.reads } else { Reads::ReadIndex }
+fn read_mode(settings: &Settings) -> ReadMode {
+    if RULES_CAN_GO { settings.read_mode } else { ReadMode::ReadIndex }
 }
 
-/// Whether an old leader may answer because nobody who heard it votes for another. etcd's library lets nobody forget a leader then
-/// (etcd-io/raft, raft.go, MsgForgetLeader).
-pub(super) fn rest_on_loyalty(settings: &Settings) -> bool {
-    reads(settings) == Reads::Lease
+/// Whether reads use a lease and therefore rely on leader stickiness. If so, etcd's library doesn't let a follower
+/// forget its leader (etcd-io/raft, raft.go, MsgForgetLeader).
+pub(super) fn uses_lease_reads(settings: &Settings) -> bool {
+    read_mode(settings) == ReadMode::Lease
 }
 
-/// For how long after it asked a leader may answer alone: a tick or a tenth less than any voter that heard it is loyal.
-/// For TiKV that is 9 s of 10 s (components/raftstore/src/store/config.rs, raft-store-max-leader-lease).
-fn lease(settings: &Settings) -> Micros {
-    let loyal = settings.minimum_election_timeout();
-    loyal.saturating_sub(settings.tick.max(loyal / 10))
+/// The lease duration, measured from sending a heartbeat: the leader stickiness period minus one tick or 10%,
+/// whichever is larger. For TiKV, that is 9 s of 10 s (components/raftstore/src/store/config.rs,
+/// raft-store-max-leader-lease).
+fn lease_duration(settings: &Settings) -> Micros {
+    let sticky_for = settings.minimum_election_timeout();
+    sticky_for.saturating_sub(settings.tick.max(sticky_for / 10))
 }
 
-/// Voters that are not loyal elect somebody else while the lease runs: etcd's library refuses such settings.
-pub(super) fn doubt(nodes: &[Settings]) -> Option<&'static str> {
-    let is_unsafe = |settings: &Settings| reads(settings) == Reads::Lease && !settings.check_quorum;
+/// Warns about lease reads without CheckQuorum, where voters can elect a new leader during a lease. etcd's library
+/// rejects this.
+pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+    let is_unsafe = |settings: &Settings| read_mode(settings) == ReadMode::Lease && !settings.check_quorum;
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
 }
 
-/// An old answer breaks no promise where none was made.
-pub(super) fn excuse(settings: &Settings, promise: usize, book: &mut Book) {
-    match reads(settings) {
-        Reads::ReadIndex => {}
-        Reads::Lease => book.suspended(promise, "reads_trust_clocks"),
-        Reads::Local => book.suspended(promise, "reads_ask_nobody"),
+/// Suspends the stale read invariant if the read mode doesn't guarantee it.
+pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, verdicts: &mut Verdicts) {
+    match read_mode(settings) {
+        ReadMode::ReadIndex => {}
+        ReadMode::Lease => verdicts.suspend(invariant, "reads_trust_clocks"),
+        ReadMode::Local => verdicts.suspend(invariant, "reads_ask_nobody"),
     }
 }
 
 impl Raft {
-    /// the own term must be committed, then a quorum must answer a round begun after the request.
+    /// a read requires a commit in the current term, then a quorum's replies to a round that began after the
+    /// request.
     pub(super) fn on_read(&mut self, id: RequestId, fx: &mut Fx<'_>) {
-        if reads(fx.settings) == Reads::Local {
-            fx.because(FROM_OWN_STATE);
-            return fx.answer(id, Answer::Read { as_of: self.commit_index });
+        if read_mode(fx.settings) == ReadMode::Local {
+            fx.because(LOCAL_READ);
+            return fx.respond(id, Response::Read { as_of: self.commit_index });
         }
-        if !self.leads() {
+        if !self.is_leader() {
             return if RULES_CAN_GO && fx.settings.follower_reads {
-                self.ask_leader(id, fx)
+                self.start_follower_read(id, fx)
             } else {
-                self.refuse_as_follower(id, fx)
+                self.reject_as_follower(id, fx)
             };
         }
-        self.confirm(id, [fx.me; KEPT], fx);
+        self.start_leader_read(id, [fx.me; FULL_ONLY], fx);
     }
 
-    /// Its client reads, or that of a follower.
-    pub(super) fn confirm(&mut self, id: RequestId, asked_by: [Place; KEPT], fx: &mut Fx<'_>) {
+    /// Starts a read on the leader, for one of its own clients or on behalf of a follower.
+    pub(super) fn start_leader_read(&mut self, id: RequestId, origin: [ProcessId; FULL_ONLY], fx: &mut Fx<'_>) {
         fx.because(rules::READ);
         let index = self.commit_index;
-        let may_begin = self.own_term_is_committed() || switched(fx.settings, Switch::NoNoop);
+        let can_start = self.has_committed_in_term() || switched(fx.settings, Switch::SkipNoop);
         let Role::Leader(leader) = &mut self.role else { return };
-        if !may_begin {
-            leader.reads.push_back(PendingRead { id, round: None, index, asked_by });
-            return fx.ignore(reason::OWN_TERM_NOT_COMMITTED);
+        if !can_start {
+            leader.pending_reads.push_back(PendingRead { id, round: None, index, origin });
+            return fx.ignore(reason::NO_COMMIT_IN_TERM);
         }
-        if reads(fx.settings) == Reads::Lease && self.has_lease(fx) {
-            fx.because(UNDER_LEASE);
-            return self.answer_read(PendingRead { id, round: None, index, asked_by }, fx);
+        if read_mode(fx.settings) == ReadMode::Lease && self.has_lease(fx) {
+            fx.because(LEASE_READ);
+            return self.respond_to_read(PendingRead { id, round: None, index, origin }, fx);
         }
         let Role::Leader(leader) = &mut self.role else { return };
         leader.round += 1;
-        leader.reads.push_back(PendingRead { id, round: Some(leader.round), index, asked_by });
-        self.send_append_to_all(fx);
+        leader.pending_reads.push_back(PendingRead { id, round: Some(leader.round), index, origin });
+        self.broadcast_append(fx);
         self.serve_reads(fx);
     }
 
-    /// The own term is committed: reads that waited for it begin their round.
-    pub(super) fn begin_waiting_reads(&mut self, fx: &mut Fx<'_>) {
+    /// Starts a confirmation round for the reads that were waiting for the first commit of this term.
+    pub(super) fn start_deferred_reads(&mut self, fx: &mut Fx<'_>) {
         let index = self.commit_index;
         let Role::Leader(leader) = &mut self.role else { return };
-        if leader.reads.is_empty() || index < leader.first_index {
+        if leader.pending_reads.is_empty() || index < leader.term_start_index {
             return;
         }
         leader.round += 1;
-        for read in leader.reads.iter_mut().filter(|read| read.round.is_none()) {
+        for read in leader.pending_reads.iter_mut().filter(|read| read.round.is_none()) {
             read.round = Some(leader.round);
             read.index = index;
         }
         fx.because(rules::READ);
-        self.send_append_to_all(fx);
+        self.broadcast_append(fx);
         self.serve_reads(fx);
     }
 
-    /// Answers the reads whose round a quorum answered, this server included.
+    /// Serves the reads whose round a quorum has acknowledged, counting the leader itself.
     pub(super) fn serve_reads(&mut self, fx: &mut Fx<'_>) {
         let me = self.me;
         let Role::Leader(leader) = &mut self.role else { return };
-        if leader.reads.is_empty() {
+        if leader.pending_reads.is_empty() {
             return;
         }
-        leader.progress[super::role::seat(me)].round = leader.round;
+        leader.progress[super::role::progress_index(me)].round = leader.round;
         while let Role::Leader(leader) = &self.role
-            && let Some(&read) = leader.reads.front()
+            && let Some(&read) = leader.pending_reads.front()
         {
             let Some(round) = read.round else { return };
-            if !self.is_quorum(leader.nodes(|progress| progress.round >= round), 0) {
+            if !self.is_quorum(leader.nodes_where(|progress| progress.round >= round), 0) {
                 return;
             }
             if let Role::Leader(leader) = &mut self.role {
-                leader.reads.pop_front();
+                leader.pending_reads.pop_front();
             }
             fx.because(rules::READ);
-            self.answer_read(read, fx);
+            self.respond_to_read(read, fx);
         }
     }
 
-    fn answer_read(&self, read: PendingRead, fx: &mut Fx<'_>) {
+    fn respond_to_read(&self, read: PendingRead, fx: &mut Fx<'_>) {
         let Some(follower) = read.follower(self.me) else {
-            // What is committed is applied at once here, so the state has everything up to the read index.
-            return fx.answer(read.id, Answer::Read { as_of: read.index.max(self.commit_index) });
+            // Entries are applied as soon as they commit, so the state includes the read index.
+            return fx.respond(read.id, Response::Read { as_of: read.index.max(self.commit_index) });
         };
         if let Some(message) = Message::read_index(self.current_term, read.id, Some(read.index)) {
             self.send(follower, message, fx);
@@ -157,34 +160,34 @@ impl Raft {
 }
 
 impl Raft {
-    /// R-16b: rounds are named by the time at which they begin, so that an answer says how old the question is.
-    pub(super) fn begin_lease(&mut self, fx: &Fx<'_>) {
-        if reads(fx.settings) == Reads::Lease
+    /// R-16b: with lease reads, a round's number is its start time, so a reply shows when the request was sent.
+    pub(super) fn start_lease_round(&mut self, fx: &Fx<'_>) {
+        if read_mode(fx.settings) == ReadMode::Lease
             && let Role::Leader(leader) = &mut self.role
         {
             leader.round = leader.round.max(fx.now);
         }
     }
 
-    /// Whether a majority, this server included, answered a round that began within the lease. Who hands over has none: its
-    /// successor need not wait.
+    /// Whether a quorum, counting the leader, acknowledged a round that began within the lease duration. A leadership
+    /// transfer voids the lease, because the target doesn't wait for it to expire.
     fn has_lease(&self, fx: &Fx<'_>) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        let is_young = |round: Micros| round > 0 && fx.now < round + lease(fx.settings);
-        let answered = leader.nodes(|progress| is_young(progress.round)) | self.me.into();
-        leader.transfer.is_none() && self.is_quorum(answered, 0)
+        let is_within_lease = |round: Micros| round > 0 && fx.now < round + lease_duration(fx.settings);
+        let acked = leader.nodes_where(|progress| is_within_lease(progress.round)) | self.me.into();
+        leader.transfer_target.is_none() && self.is_quorum(acked, 0)
     }
 
-    /// Writes and reads go to the leader; whoever it is, as far as this server knows.
-    pub(super) fn refuse_as_follower(&self, id: RequestId, fx: &mut Fx<'_>) {
-        let why = match self.leader() {
+    /// Rejects a client request and names the leader, if known.
+    pub(super) fn reject_as_follower(&self, id: RequestId, fx: &mut Fx<'_>) {
+        let reason = match self.leader() {
             Some(leader) => {
-                fx.tell("leader_is", [u64::from(leader.number()), 0, 0]);
-                reason::NOT_THE_LEADER
+                fx.note("leader_is", [u64::from(leader.number()), 0, 0]);
+                reason::NOT_LEADER
             }
             None => reason::NO_LEADER_KNOWN,
         };
-        fx.ignore(why);
-        fx.answer(id, Answer::Refused(why));
+        fx.ignore(reason);
+        fx.respond(id, Response::Rejected(reason));
     }
 }

@@ -1,135 +1,138 @@
-//! The leader's side of the log: its own entries, what it sends, what the answers teach it (Raft 5.3).
+//! The leader's side of log replication: appending entries, sending AppendEntries and handling replies (R-15, Raft
+//! 5.3).
 
 use super::disk::Record;
 use super::log::{Command, Entry};
-use super::message::{Append, AppendReply, Message};
-use super::role::{Role, seat};
+use super::message::{AppendEntries, AppendEntriesReply, Message};
+use super::role::{Role, progress_index};
 use super::rules::{self, reason};
-use super::server::{Fx, Raft, Unsaved};
+use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 
-/// At most this many entries travel in one message.
-const BATCH: usize = 64;
+const MAX_ENTRIES_PER_MESSAGE: usize = 64;
 
 impl Raft {
-    /// a leader only ever adds to its log.
-    pub(super) fn append_own(&mut self, command: Command, fx: &mut Fx<'_>) -> u64 {
+    /// appends an entry to the leader's log and returns its index. A leader never removes entries.
+    pub(super) fn append_as_leader(&mut self, command: Command, fx: &mut Fx<'_>) -> u64 {
         let entry = Entry { term: self.current_term, command };
-        let keep = self.log.last_index();
+        let keep_up_to = self.log.last_index();
         self.log.push(entry);
-        self.unsaved.push_back(Unsaved::Log { up_to: keep + 1 });
-        fx.save(Record::Log { keep, entries: vec![entry], cut: self.log.cut });
-        keep + 1
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to + 1 });
+        fx.persist(Record::Log { keep_up_to, entries: vec![entry], snapshot_index: self.log.snapshot_index });
+        keep_up_to + 1
     }
 
-    pub(super) fn on_heartbeat_due(&mut self, fx: &mut Fx<'_>) {
-        let is_held_up = self.is_held_up(fx);
-        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NOT_LEADING_ANY_MORE) };
-        if is_held_up {
-            fx.because(rules::ONE_LOOP);
+    pub(super) fn on_heartbeat_timer(&mut self, fx: &mut Fx<'_>) {
+        let is_blocked = self.is_blocked_on_disk(fx);
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
+        if is_blocked {
+            fx.because(rules::ETCD_LOOP);
             fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
-            return fx.ignore(reason::DISK_IS_BUSY);
+            return fx.ignore(reason::DISK_BUSY);
         }
-        leader.held_up_by = fx.last_write_before();
-        let most = leader.patience.saturating_add(1);
+        leader.blocking_write = fx.last_write_before();
+        let max_missed = leader.heartbeats_per_timeout.saturating_add(1);
         for progress in &mut leader.progress {
-            progress.quiet = most.min(progress.quiet.saturating_add(1));
+            progress.missed_heartbeats = max_missed.min(progress.missed_heartbeats.saturating_add(1));
         }
         fx.because(rules::LEADER_APPENDS);
         fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
-        self.send_append_to_all(fx);
+        self.broadcast_append(fx);
     }
 
-    pub(super) fn send_append_to_all(&mut self, fx: &mut Fx<'_>) {
-        self.begin_lease(fx);
-        for peer in self.audience(fx) {
+    pub(super) fn broadcast_append(&mut self, fx: &mut Fx<'_>) {
+        self.start_lease_round(fx);
+        for peer in self.replication_targets(fx) {
             self.send_append(peer, fx);
         }
     }
 
-    /// Sends what the server lacks, or a sign of life. Entries count as received until an answer says otherwise.
-    pub(super) fn send_append(&mut self, to: Place, fx: &mut Fx<'_>) {
+    /// Sends the entries that a follower lacks, or a heartbeat. `next_index` advances without waiting for the reply.
+    pub(super) fn send_append(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let progress = &mut leader.progress[seat(to)];
-        let prev_index = progress.next - 1;
-        if prev_index < self.log.cut_at() {
+        let progress = &mut leader.progress[progress_index(to)];
+        let prev_index = progress.next_index - 1;
+        if prev_index < self.log.snapshot_index() {
             return self.send_snapshot(to, fx);
         }
-        let entries = self.log.after(prev_index, BATCH).to_vec();
-        progress.next += entries.len() as u64;
-        let append = Append {
+        let entries = self.log.entries_after(prev_index, MAX_ENTRIES_PER_MESSAGE).to_vec();
+        progress.next_index += entries.len() as u64;
+        let request = AppendEntries {
             term: self.current_term,
             prev_index,
             prev_term: self.log.term_at(prev_index).unwrap_or(0),
             entries,
-            commit: self.commit_index,
+            leader_commit: self.commit_index,
             round: leader.round,
-            snapshot: false,
+            is_snapshot: false,
         };
-        self.send(to, Message::Append(append), fx);
+        self.send(to, Message::AppendEntries(request), fx);
     }
 
-    pub(super) fn on_append_reply(&mut self, from: Place, reply: AppendReply, fx: &mut Fx<'_>) {
+    pub(super) fn on_append_entries_reply(&mut self, from: ProcessId, reply: AppendEntriesReply, fx: &mut Fx<'_>) {
         if reply.term > self.current_term {
-            return self.move_to_term(reply.term, fx);
+            return self.advance_term(reply.term, fx);
         }
         if reply.term < self.current_term {
             fx.because(rules::LOWER_TERM);
-            return fx.ignore(reason::OLD_REPLY);
+            return fx.ignore(reason::STALE_REPLY);
         }
-        let last = self.log.last_index();
-        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NOT_LEADING_ANY_MORE) };
-        leader.heard.insert(from);
-        let progress = &mut leader.progress[seat(from)];
-        progress.quiet = 0;
+        let last_index = self.log.last_index();
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
+        leader.recently_active.insert(from);
+        let progress = &mut leader.progress[progress_index(from)];
+        progress.missed_heartbeats = 0;
         progress.round = progress.round.max(reply.round);
         if reply.success {
-            self.on_match(from, reply.index.min(last), fx);
+            self.on_append_success(from, reply.index.min(last_index), fx);
         } else {
-            self.on_mismatch(from, reply, fx);
+            self.on_append_rejected(from, reply, fx);
         }
         self.serve_reads(fx);
     }
 
-    fn on_match(&mut self, from: Place, index: u64, fx: &mut Fx<'_>) {
-        let last = self.log.last_index();
+    fn on_append_success(&mut self, from: ProcessId, index: u64, fx: &mut Fx<'_>) {
+        let last_index = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
-        let progress = &mut leader.progress[seat(from)];
-        let news = index > progress.matched;
+        let progress = &mut leader.progress[progress_index(from)];
+        let has_advanced = index > progress.match_index;
         fx.because(rules::LEADER_COMMIT);
-        progress.matched = progress.matched.max(index);
-        progress.next = progress.next.max(index + 1);
-        if progress.round >= progress.doubt {
-            progress.doubt = 0;
+        progress.match_index = progress.match_index.max(index);
+        progress.next_index = progress.next_index.max(index + 1);
+        if progress.round >= progress.recheck_round {
+            progress.recheck_round = 0;
         }
-        if news {
+        if has_advanced {
             self.advance_commit(fx);
         }
-        if matches!(&self.role, Role::Leader(leader) if leader.progress[seat(from)].next <= last) {
+        if matches!(&self.role, Role::Leader(leader) if leader.progress[progress_index(from)].next_index <= last_index)
+        {
             self.send_append(from, fx);
         }
-        self.hand_over_if_ready(from, fx);
+        self.maybe_send_timeout_now(from, fx);
     }
 
-    /// The logs differ before what was sent: go back to where they may agree (R-10, thesis 3.5), but not behind what was
-    /// confirmed: such a refusal is late (etcd-io/raft, tracker/progress.go, MaybeDecrTo). Only who says so again to what
-    /// was sent since has lost its disk.
-    fn on_mismatch(&mut self, from: Place, reply: AppendReply, fx: &mut Fx<'_>) {
-        fx.because(rules::PREVIOUS_ENTRY);
-        let agreed = self.log.last_index_not_above(reply.index, reply.hint_term);
+    /// Moves `next_index` back to where the logs may match (R-10, thesis 3.5). A rejection of acknowledged entries is
+    /// treated as a delayed message (etcd-io/raft, tracker/progress.go, MaybeDecrTo), unless the follower repeats it in
+    /// a later round, which means that it lost its disk.
+    fn on_append_rejected(&mut self, from: ProcessId, reply: AppendEntriesReply, fx: &mut Fx<'_>) {
+        fx.because(rules::CONSISTENCY_CHECK);
+        let possible_match = self.log.find_conflict_by_term(reply.index, reply.hint_term);
         let Role::Leader(leader) = &mut self.role else { return };
-        let progress = &mut leader.progress[seat(from)];
-        let is_confirmed = agreed < progress.matched;
-        // What answers an earlier round than was heard since is late without a doubt.
-        if is_confirmed && progress.doubt == 0 && reply.round >= progress.round {
+        let progress = &mut leader.progress[progress_index(from)];
+        let contradicts_ack = possible_match < progress.match_index;
+        // Start a recheck, unless the follower has since replied to a later round, which proves the rejection stale.
+        if contradicts_ack && progress.recheck_round == 0 && reply.round >= progress.round {
             leader.round += 1;
-            progress.doubt = leader.round;
+            progress.recheck_round = leader.round;
         }
-        if agreed + 1 >= progress.next || is_confirmed && reply.round < progress.doubt.max(progress.round) {
-            return fx.ignore(reason::OLD_REPLY);
+        if possible_match + 1 >= progress.next_index
+            || contradicts_ack && reply.round < progress.recheck_round.max(progress.round)
+        {
+            return fx.ignore(reason::STALE_REPLY);
         }
-        progress.next = agreed + 1;
+        progress.next_index = possible_match + 1;
         self.send_append(from, fx);
     }
 }

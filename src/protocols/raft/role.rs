@@ -1,18 +1,18 @@
-//! Roles. Each holds its own data and nothing else's.
+//! Server roles and the state that belongs to each.
 
-use super::log::KEPT;
+use super::log::FULL_ONLY;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
-use crate::sim::protocol::Ticket;
+use crate::sim::place::ProcessId;
+use crate::sim::protocol::WriteId;
 use crate::sim::request::RequestId;
 use std::collections::VecDeque;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
     Follower {
-        leader: Option<Place>,
+        leader: Option<ProcessId>,
     },
-    /// Asks whether it would be elected.
+    /// Collecting pre-votes before starting an election.
     PreCandidate {
         votes: Votes,
     },
@@ -22,72 +22,78 @@ pub enum Role {
     Leader(Leader),
 }
 
-/// Who answered, by distinct voter.
+/// The replies that a candidate has received, one per voter.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Votes {
     pub granted: NodeSet,
-    pub refused: NodeSet,
-    /// Grants counted once more than their voter allows; moves only where R-3 is broken on purpose.
-    pub doubles: u8,
+    pub rejected: NodeSet,
+    /// Duplicate votes that were counted anyway. Nonzero only if R-3 is disabled.
+    pub duplicates: u8,
 }
 
-/// What a leader knows of a server's log.
+/// The leader's view of one server's log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
-    /// The next entry to send.
-    pub next: u64,
-    /// The last entry known to be durable there. Never falls within a term.
-    pub matched: u64,
-    /// The newest round it answered.
+    /// The index of the next entry to send.
+    pub next_index: u64,
+    /// The highest index known to be durable on the server. Never decreases within a term.
+    pub match_index: u64,
+    /// The latest round that the server has acknowledged.
     pub round: u64,
-    /// It refused what it had confirmed before: a late answer, unless it does so again in this round or a later one. 0 if
-    /// there is no doubt.
-    pub doubt: u64,
-    /// Heartbeats sent since it last answered; counted no further than [`Leader::patience`] plus one.
-    pub quiet: u8,
+    /// Set when the server rejects entries that it has already acknowledged, and 0 otherwise. The rejection counts as
+    /// stale unless the server repeats it in this round or a later one.
+    pub recheck_round: u64,
+    /// Heartbeats sent since the server last replied, capped at `heartbeats_per_timeout` + 1.
+    pub missed_heartbeats: u8,
 }
 
 impl Progress {
-    /// Nothing is known of a server's log but that the next entry may fit.
-    pub(super) fn unknown(next: u64, patience: u8) -> Progress {
-        Progress { next, matched: 0, round: 0, doubt: 0, quiet: patience.saturating_add(1) }
+    /// Progress for a server that has not replied yet.
+    pub(super) fn new(next_index: u64, heartbeats_per_timeout: u8) -> Progress {
+        Progress {
+            next_index,
+            match_index: 0,
+            round: 0,
+            recheck_round: 0,
+            missed_heartbeats: heartbeats_per_timeout.saturating_add(1),
+        }
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leader {
-    /// By node; the own entry is what is durable here.
+    /// Progress of each node. The leader's own element tracks its disk writes.
     pub progress: Vec<Progress>,
-    /// Index of the first entry of its own term.
-    pub first_index: u64,
-    /// Who answered since the last check.
-    pub heard: NodeSet,
-    /// How many heartbeats an election timeout holds: whoever leaves more unanswered is not heard.
-    pub patience: u8,
-    /// The newest quorum round.
+    /// The index of the first entry from the leader's term.
+    pub term_start_index: u64,
+    /// The nodes that have replied since the last quorum check.
+    pub recently_active: NodeSet,
+    /// Heartbeats per election timeout. A follower that misses more counts as unresponsive.
+    pub heartbeats_per_timeout: u8,
+    /// The latest read confirmation round.
     pub round: u64,
-    /// The newest heartbeat leaves once this write is durable (R-6c).
-    pub held_up_by: Ticket,
-    /// To whom it hands over.
-    pub transfer: Option<Place>,
-    /// Writes appended and not yet committed, oldest first.
-    pub writes: VecDeque<PendingWrite>,
-    /// Reads not yet confirmed, oldest first.
-    pub reads: VecDeque<PendingRead>,
+    /// The disk write that must complete before the latest heartbeat is sent (R-6c).
+    pub blocking_write: WriteId,
+    /// The target of the leadership transfer in progress.
+    pub transfer_target: Option<ProcessId>,
+    /// Client writes that are appended but not yet acknowledged, oldest first.
+    pub pending_writes: VecDeque<PendingWrite>,
+    /// Reads that are waiting for a quorum's confirmation, oldest first.
+    pub pending_reads: VecDeque<PendingRead>,
 }
 
 impl Leader {
-    /// Whether this server answered within about one election timeout.
-    pub fn hears(&self, node: Place) -> bool {
-        self.progress[seat(node)].quiet <= self.patience
+    /// Whether `node` has replied within about one election timeout.
+    pub fn is_responsive(&self, node: ProcessId) -> bool {
+        self.progress[progress_index(node)].missed_heartbeats <= self.heartbeats_per_timeout
     }
 
-    /// The nodes of which this is true.
-    pub(super) fn nodes(&self, fits: impl Fn(&Progress) -> bool) -> NodeSet {
+    /// The nodes whose progress satisfies `predicate`.
+    pub(super) fn nodes_where(&self, predicate: impl Fn(&Progress) -> bool) -> NodeSet {
         (1..)
-            .map(Place::Node)
+            .map(ProcessId::Node)
             .zip(&self.progress)
-            .filter(|(_, progress)| fits(progress))
+            .filter(|(_, progress)| predicate(progress))
             .map(|(node, _)| node)
             .collect()
     }
@@ -102,22 +108,22 @@ pub struct PendingWrite {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct PendingRead {
     pub id: RequestId,
-    /// The round that must be answered by a quorum; absent until the leader's own term is committed.
+    /// The round that a quorum must acknowledge. `None` until the leader has committed an entry in its term.
     pub round: Option<u64>,
-    /// The commit index when that round began: the read must see everything up to it.
+    /// The read index: the commit index when the round began. The read must reflect every entry up to it.
     pub index: u64,
-    /// Whose client reads, where that can be a follower's (R-16d).
-    pub asked_by: [Place; KEPT],
+    /// The server that received the client's request, which may be a follower (R-16d).
+    pub origin: [ProcessId; FULL_ONLY],
 }
 
 impl PendingRead {
-    /// The follower that is to be told how far it must be.
-    pub(super) fn follower(&self, me: Place) -> Option<Place> {
-        self.asked_by.first().copied().filter(|&by| by != me)
+    /// The follower that is waiting for the read index, or `None` if the read came from the leader's own client.
+    pub(super) fn follower(&self, me: ProcessId) -> Option<ProcessId> {
+        self.origin.first().copied().filter(|&origin| origin != me)
     }
 }
 
-/// The place of a node in [`Leader::progress`].
-pub(super) fn seat(node: Place) -> usize {
+/// The index of `node` in `Leader::progress`.
+pub(super) fn progress_index(node: ProcessId) -> usize {
     usize::from(node.number()).saturating_sub(1)
 }

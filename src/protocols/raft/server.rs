@@ -1,71 +1,72 @@
-//! One Raft server: its state (Raft figure 2), and which rule answers what.
+//! A Raft server's state (Raft figure 2) and event dispatch.
 
 use super::disk::{self, Disk};
-use super::follower_read::OwnRead;
-use super::log::{KEPT, Log, MEMBERS_CHANGE};
-use super::members::Roster;
+use super::follower_read::FollowerRead;
+use super::log::{DYNAMIC_MEMBERSHIP, FULL_ONLY, Log};
+use super::members::Membership;
 use super::message::Message;
-use super::properties::RaftPromises;
+use super::properties::Invariants;
 use super::role::Role;
 use super::rules::{self, reason};
 use super::settings::Settings;
-use super::snapshot::Load;
+use super::snapshot::PendingSnapshot;
 use super::switches::{RULES_CAN_GO, Switch, switched};
 use super::timer::Timer;
-use crate::sim::clients::Print;
-use crate::sim::datum::Datum;
+use crate::sim::clients::WriteDigest;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::members::{Members, Step};
-use crate::sim::misfit::Misfit;
+use crate::sim::members::{Members, MembershipChange};
+use crate::sim::misfit::ValidationError;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{Protocol, Ticket};
-use crate::sim::reign::{Reign, Role as Belief, Standing};
-use crate::sim::request::{Order, Request, RequestId};
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{Protocol, WriteId};
+use crate::sim::reign::{Role as Belief, RoleState, Term};
+use crate::sim::request::{AdminCommand, Request, RequestId};
 use crate::sim::time::Micros;
 use std::collections::VecDeque;
 
 pub(super) type Fx<'a> = Effects<'a, Raft>;
 
-/// A write to disk that was asked for and is not durable yet.
+/// A disk write that has been issued but is not durable yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Unsaved {
-    /// Term and vote.
+pub(super) enum UnsavedWrite {
+    /// The term and vote.
     Vote { term: u64 },
-    /// The log up to this index, as far as it is still part of the log.
+    /// The log up to `up_to`, which is lowered if the log is truncated in the meantime.
     Log { up_to: u64 },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Raft {
-    pub me: Place,
-    pub census: Census,
+    pub me: ProcessId,
+    pub topology: Topology,
     pub current_term: u64,
-    pub voted_for: Option<Place>,
+    pub voted_for: Option<ProcessId>,
     pub log: Log,
     pub commit_index: u64,
     pub role: Role,
-    /// The election time-out drawn last, where it is kept until role or term change; 0: drawn anew each time.
-    pub(super) drawn: Micros,
-    /// The log up to here is on this server's disk.
-    pub(super) saved_index: u64,
-    /// Oldest first; the disk finishes them in this order.
-    pub(super) unsaved: VecDeque<Unsaved>,
-    /// Who counts, where that can change.
-    pub(super) roster: [Roster; KEPT],
-    /// The snapshot that it loads, where there are any.
-    pub(super) loading: [Option<Load>; KEPT],
-    /// Clients' reads that it answers without leading, oldest first.
-    pub(super) own_reads: [Vec<OwnRead>; KEPT],
+    /// With etcd's rules, the election timeout to reuse until the role or term changes. 0 means pick a new one at each
+    /// reset.
+    pub(super) randomized_timeout: Micros,
+    /// The last log index that is durable on this server's disk.
+    pub(super) durable_index: u64,
+    /// Disk writes in progress, in the order in which they will complete.
+    pub(super) unsaved_writes: VecDeque<UnsavedWrite>,
+    /// This server's view of the cluster configuration.
+    pub(super) membership: [Membership; FULL_ONLY],
+    /// The snapshot that is being installed.
+    pub(super) pending_snapshot: [Option<PendingSnapshot>; FULL_ONLY],
+    /// Client reads that this server is serving as a follower, oldest first.
+    pub(super) follower_reads: [Vec<FollowerRead>; FULL_ONLY],
 }
 
 impl Raft {
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    pub fn leader(&self) -> Option<Place> {
+    pub fn leader(&self) -> Option<ProcessId> {
         match self.role {
             Role::Follower { leader } => leader,
             Role::Leader(_) => Some(self.me),
@@ -73,14 +74,15 @@ impl Raft {
         }
     }
 
-    /// Whether everything this server remembers of its term, vote and log is on its disk.
-    pub fn has_saved_all(&self) -> bool {
-        self.unsaved.is_empty()
+    /// Whether the in-memory term, vote and log are all durable.
+    pub fn is_fully_persisted(&self) -> bool {
+        self.unsaved_writes.is_empty()
     }
 
-    /// R-14's other half: the leader's own term is committed, so its commit index is up to date.
-    pub fn own_term_is_committed(&self) -> bool {
-        matches!(&self.role, Role::Leader(leader) if self.commit_index >= leader.first_index)
+    /// Whether this server is a leader that has committed an entry in its term, so that its commit index is current
+    ///
+    pub fn has_committed_in_term(&self) -> bool {
+        matches!(&self.role, Role::Leader(leader) if self.commit_index >= leader.term_start_index)
     }
 }
 
@@ -89,65 +91,71 @@ impl Protocol for Raft {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Promises = RaftPromises;
+    type Checker = Invariants;
 
-    const KNOWS_WHAT_READS_FIND: bool = RULES_CAN_GO;
-    const MEMBERS_CHANGE: bool = MEMBERS_CHANGE;
-    const MEMBERS_LEAVE: bool = true;
+    const RECORDS_READ_VALUES: bool = RULES_CAN_GO;
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = DYNAMIC_MEMBERSHIP;
+    const SUPPORTS_MEMBER_REMOVAL: bool = true;
 
-    fn doubt(nodes: &[Settings]) -> Option<&'static str> {
-        super::settings::doubt(nodes).or_else(|| super::read::doubt(nodes))
+    fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+        super::settings::settings_warning(nodes).or_else(|| super::read::settings_warning(nodes))
     }
 
-    fn waits_for_votes(settings: &Settings) -> Option<Micros> {
-        Some(settings.own_timeout.unwrap_or(settings.election_timeout).1)
+    fn vote_timeout(settings: &Settings) -> Option<Micros> {
+        Some(settings.timeout_override.unwrap_or(settings.election_timeout).1)
     }
 
-    fn seed_disk(disk: &mut Disk, census: Census, _me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
-        disk::seed(disk, census, field, value)
+    fn init_disk_field(
+        disk: &mut Disk,
+        topology: Topology,
+        _me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk::set_initial_field(disk, topology, field, value)
     }
 
-    fn settle_disks(disks: &mut Vec<(Place, Disk)>) {
+    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
         if RULES_CAN_GO {
-            disk::agree_on_snapshots(disks);
+            disk::reconcile_snapshots(disks);
         }
     }
 
-    fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Raft {
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Raft {
         let mut raft = Raft {
             me: fx.me,
-            census: fx.census,
+            topology: fx.topology,
             current_term: disk.term,
             voted_for: disk.vote,
             log: disk.log.clone(),
-            // What a snapshot stands for is committed.
-            commit_index: disk.log.cut_at(),
+            // A snapshot contains only committed entries.
+            commit_index: disk.log.snapshot_index(),
             role: Role::Follower { leader: None },
-            drawn: 0,
-            saved_index: disk.log.last_index(),
-            unsaved: VecDeque::new(),
-            roster: [Roster::of(fx.settings, fx.census, &disk.log); KEPT],
-            loading: [const { None }; KEPT],
-            own_reads: [const { Vec::new() }; KEPT],
+            randomized_timeout: 0,
+            durable_index: disk.log.last_index(),
+            unsaved_writes: VecDeque::new(),
+            membership: [Membership::new(fx.settings, fx.topology, &disk.log); FULL_ONLY],
+            pending_snapshot: [const { None }; FULL_ONLY],
+            follower_reads: [const { Vec::new() }; FULL_ONLY],
         };
-        raft.wait_first(fx);
+        raft.start_first_election_timer(fx);
         raft
     }
 
-    fn on_message(&mut self, from: Place, message: Message, fx: &mut Fx<'_>) {
-        if self.leads() && message.term() > self.current_term && switched(fx.settings, Switch::ClingToOffice) {
-            return fx.ignore(reason::LEADS_ALREADY);
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        if self.is_leader() && message.term() > self.current_term && switched(fx.settings, Switch::IgnoreHigherTerm) {
+            return fx.ignore(reason::ALREADY_LEADER);
         }
-        if self.is_loading() && switched(fx.settings, Switch::DeafWhileLoading) {
-            return fx.ignore(reason::LOADING);
+        if self.is_installing_snapshot() && switched(fx.settings, Switch::IgnoreMessagesDuringInstall) {
+            return fx.ignore(reason::INSTALLING_SNAPSHOT);
         }
         match message {
-            Message::Append(append) => self.on_append(from, append, fx),
-            Message::AppendReply(reply) => self.on_append_reply(from, reply, fx),
-            Message::VoteRequest(ballot) => self.on_vote_request(from, ballot, fx),
-            Message::Vote { term, granted } => self.on_vote(from, term, granted, fx),
-            Message::PreVoteRequest(ballot) => self.on_pre_vote_request(from, ballot, fx),
-            Message::PreVote { term, granted } => self.on_pre_vote(from, term, granted, fx),
+            Message::AppendEntries(request) => self.on_append_entries(from, request, fx),
+            Message::AppendEntriesReply(reply) => self.on_append_entries_reply(from, reply, fx),
+            Message::RequestVote(request) => self.on_request_vote(from, request, fx),
+            Message::RequestVoteReply { term, granted } => self.on_request_vote_reply(from, term, granted, fx),
+            Message::PreVoteRequest(request) => self.on_pre_vote_request(from, request, fx),
+            Message::PreVoteReply { term, granted } => self.on_pre_vote_reply(from, term, granted, fx),
             Message::TimeoutNow { term } => self.on_timeout_now(term, fx),
             Message::ReadIndex(read) => self.on_read_index(from, read, fx),
         }
@@ -156,106 +164,106 @@ impl Protocol for Raft {
     fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match timer {
             Timer::Election => self.on_election_timeout(fx),
-            Timer::Heartbeat => self.on_heartbeat_due(fx),
-            Timer::Heard => fx.ignore(reason::NO_LONGER_HEARD),
+            Timer::Heartbeat => self.on_heartbeat_timer(fx),
+            Timer::LeaderContact => fx.ignore(reason::LEADER_CONTACT_EXPIRED),
             Timer::QuorumCheck => self.on_quorum_check(fx),
-            Timer::Transfer => self.on_transfer_deadline(fx),
-            Timer::Snapshot => self.on_snapshot_loaded(fx),
-            Timer::ReadIndex => self.ask_leader_again(fx),
+            Timer::Transfer => self.on_transfer_timeout(fx),
+            Timer::Snapshot => self.finish_snapshot_install(fx),
+            Timer::ReadIndex => self.retry_read_index(fx),
         }
     }
 
-    fn on_saved(&mut self, _ticket: Ticket, fx: &mut Fx<'_>) {
-        match self.unsaved.pop_front() {
-            Some(Unsaved::Vote { term }) => self.on_own_vote_saved(term, fx),
-            Some(Unsaved::Log { up_to }) => self.on_own_log_saved(up_to, fx),
+    fn on_persisted(&mut self, _write_id: WriteId, fx: &mut Fx<'_>) {
+        match self.unsaved_writes.pop_front() {
+            Some(UnsavedWrite::Vote { term }) => self.on_own_vote_saved(term, fx),
+            Some(UnsavedWrite::Log { up_to }) => self.on_own_log_saved(up_to, fx),
             None => {}
         }
     }
 
-    fn on_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
         match request {
-            Request::Write(word) => self.on_write(id, word, fx),
+            Request::Write(text) => self.on_write(id, text, fx),
             Request::Read(_) => self.on_read(id, fx),
         }
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Fx<'_>) {
-        match order {
-            Order::TimeOutNow => self.on_election_timeout(fx),
-            Order::Transfer(target) => self.on_transfer_order(target, fx),
-            Order::Resign => self.on_resign(fx),
-            Order::ForgetLeader => self.on_forget_leader(fx),
-            Order::Fenced(token) => self.on_fenced(token, fx),
-            Order::Retuned => self.on_retuned(fx),
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.on_election_timeout(fx),
+            AdminCommand::Transfer(target) => self.start_transfer(target, fx),
+            AdminCommand::Resign => self.on_resign(fx),
+            AdminCommand::ForgetLeader => self.on_forget_leader(fx),
+            AdminCommand::Fenced(token) => self.on_fenced(token, fx),
+            AdminCommand::SettingsChanged => self.on_settings_changed(fx),
         }
     }
 
-    fn on_change(&mut self, step: Step, nodes: NodeSet, fx: &mut Fx<'_>) {
-        self.on_change_of_members(step, nodes, fx);
+    fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        self.on_membership_change(step, nodes, fx);
     }
 
     fn members(&self) -> Option<Members> {
-        MEMBERS_CHANGE.then(|| self.configuration())
+        DYNAMIC_MEMBERSHIP.then(|| self.configuration())
     }
 
-    fn written_at(&self, index: u64) -> Option<Print> {
-        self.log.print(index)
+    fn digest_at(&self, index: u64) -> Option<WriteDigest> {
+        self.log.digest(index)
     }
 
-    fn written_on(disk: &Disk, index: u64) -> Option<Print> {
-        disk.log.print(index)
+    fn digest_on_disk(disk: &Disk, index: u64) -> Option<WriteDigest> {
+        disk.log.digest(index)
     }
 
-    fn standing(&self) -> Standing {
+    fn role_state(&self) -> RoleState {
         let (role, title) = match self.role {
-            Role::Follower { .. } if !self.stands() => (Belief::Follower, self.title_of_others()),
+            Role::Follower { .. } if !self.can_campaign() => (Belief::Follower, self.non_voter_title()),
             Role::Follower { .. } => (Belief::Follower, "follower"),
             Role::PreCandidate { .. } => (Belief::Candidate, "pre_candidate"),
             Role::Candidate { .. } => (Belief::Candidate, "candidate"),
             Role::Leader(_) => (Belief::Leader, "leader"),
         };
-        let reign = Reign::counted(self.current_term);
-        let token = self.own_term_is_committed().then_some(reign);
-        Standing { role, title, reign: Some(reign), follows: self.leader(), token }
+        let term = Term::new(self.current_term);
+        let token = self.has_committed_in_term().then_some(term);
+        RoleState { role, label_id: title, term: Some(term), leader: self.leader(), token }
     }
 
-    fn inspect(&self, disk: &Disk, page: &mut Inspection) {
-        super::inspect::process(self, disk, page);
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        super::inspect::inspect_server(self, disk, inspection);
     }
 
-    fn inspect_disk(disk: &Disk, page: &mut Inspection) {
-        super::inspect::disk(disk, page);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        super::inspect::inspect_disk(disk, inspection);
     }
 }
 
 impl Raft {
-    /// R-6b: the own vote counts from here.
+    /// R-6b: counts the candidate's own vote now that it is durable.
     fn on_own_vote_saved(&mut self, term: u64, fx: &mut Fx<'_>) {
         let me = self.me;
         if term != self.current_term || self.voted_for != Some(me) {
             return;
         }
         if let Role::Candidate { votes } = &mut self.role {
-            let answered = votes.granted.len() + votes.refused.len();
+            let replies = votes.granted.len() + votes.rejected.len();
             votes.granted.insert(me);
-            if answered == 0 && !self.is_quorum(me.into(), 0) && !switched(fx.settings, Switch::Plurality) {
-                // Nobody has answered yet: nothing to count.
+            if replies == 0 && !self.is_quorum(me.into(), 0) && !switched(fx.settings, Switch::WinByPlurality) {
+                // No replies have arrived yet, so there is nothing to count.
                 return;
             }
-            fx.because(rules::OWN_VOTE_DURABLE);
+            fx.because(rules::PERSIST_OWN_VOTE);
             self.count_votes(fx);
         }
     }
 
-    /// A leader's own copy counts from here (R-6b).
+    /// Advances the durable index. A leader's own copy counts toward a quorum only from this point (R-6b).
     fn on_own_log_saved(&mut self, up_to: u64, fx: &mut Fx<'_>) {
-        self.saved_index = self.saved_index.max(up_to);
-        let (me, saved) = (self.me, self.saved_index);
+        self.durable_index = self.durable_index.max(up_to);
+        let (me, durable_index) = (self.me, self.durable_index);
         if let Role::Leader(leader) = &mut self.role {
-            leader.progress[super::role::seat(me)].matched = saved;
+            leader.progress[super::role::progress_index(me)].match_index = durable_index;
             self.advance_commit(fx);
-            self.answer_writes(fx);
+            self.respond_to_writes(fx);
         }
     }
 }

@@ -1,92 +1,95 @@
-//! The settings of a server.
+//! Raft's settings, with their keys and valid ranges.
 
-use super::read::Reads;
+use super::read::ReadMode;
 use super::switches::{RULES_CAN_GO, Switches};
-use crate::protocols::switches::first_of;
-use crate::sim::settings::{Field, FieldKind, Removable, Value, WITHOUT};
+use crate::protocols::switches::prefix;
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Value};
 use crate::sim::time::{HOUR, MILLISECOND, Micros};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Settings {
-    /// Drawn uniformly at every start of the election timer.
+    /// The range from which the election timeout is drawn uniformly.
     pub election_timeout: (Micros, Micros),
-    /// What this server draws from instead, if it waits longer or shorter than the others. How long a leader counts
-    /// as heard, and may be without answers, is the same for all: in etcd too only the drawn timeout can differ.
-    pub own_timeout: Option<(Micros, Micros)>,
+    /// A per-server range that replaces `election_timeout` for the election timer only. As in etcd, leader stickiness
+    /// and CheckQuorum use the same timeout on all servers.
+    pub timeout_override: Option<(Micros, Micros)>,
     pub heartbeat: Micros,
-    /// Timeouts are whole multiples of it; 0 for none.
+    /// Timeouts are multiples of this duration. 0 disables ticks.
     pub tick: Micros,
-    /// Where in a tick this server's own ticks begin, by its clock; 0: whenever a timer starts. As members of etcd
-    /// start at different times, their ticks never fall together.
+    /// The offset of this server's ticks on its own clock, or 0 to start ticks with each timer. etcd members start at
+    /// different times, so their ticks are never aligned.
     pub tick_phase: Micros,
-    /// Ask before raising the term.
+    /// Run PreVote before incrementing the term.
     pub pre_vote: bool,
-    /// Leaders count who hears them, voters are loyal to a leader they hear.
+    /// Enables CheckQuorum and leader stickiness.
     pub check_quorum: bool,
-    /// etcd: every step back to follower restarts the election timer. Off, the paper's rule.
+    /// Restart the election timer on every transition to follower, as etcd does. Otherwise the paper's rule applies
+    ///
     pub reset_on_step_down: bool,
-    /// etcd: a candidate that a quorum refused becomes a follower of the same term.
-    pub refused_by_quorum_steps_back: bool,
-    /// A candidate sends its requests only once its own vote is on disk (R-6b allows sooner).
-    pub write_before_asking: bool,
-    /// etcd: a leader tells all as soon as it has committed. Off, the next append or heartbeat does (Raft 5.3).
-    pub tell_commits_at_once: bool,
-    /// etcd's library: an old leader is answered only with PreVote or CheckQuorum, an old candidate never; whoever knows
-    /// the leader of a term votes for nobody else in it; a time-out is drawn only when role or term change; and only a
-    /// leader sends before it has written.
+    /// A candidate that a quorum has rejected becomes a follower in the same term, as in etcd.
+    pub concede_lost_elections: bool,
+    /// Send RequestVote only after the candidate's own vote is durable. R-6b allows sending it earlier.
+    pub persist_before_campaign: bool,
+    /// Broadcast a new commit index immediately, as etcd does. Otherwise the next AppendEntries carries it (Raft 5.3).
+    pub broadcast_commit: bool,
+    /// Behave like etcd's library:
+    /// - Reply to a stale leader only with PreVote or CheckQuorum, and never to a stale candidate.
+    /// - Grant no new vote in a term whose leader is known.
+    /// - Pick a new election timeout only when the role or term changes.
+    /// - Persist before sending, except on the leader.
     pub etcd_rules: bool,
-    /// etcd's server: one loop counts ticks, sends and writes, so a slow disk holds up heartbeats too (R-6c); and who
-    /// starts lets most of its first time-out pass at once.
+    /// Behave like the etcd server: one loop handles ticks, sends and writes, so a slow disk delays heartbeats (R-6c),
+    /// and a starting server skips most of its first election timeout.
     pub etcd_server: bool,
-    pub reads: Reads,
-    /// Followers answer reads, once the leader has told them how far they must be (R-16d).
+    pub read_mode: ReadMode,
+    /// Followers serve reads after getting a read index from the leader (R-16d).
     pub follower_reads: bool,
-    /// Whom others vote for first (R-5b).
+    /// This server's election priority. Higher values are preferred (R-5b).
     pub priority: u64,
-    /// Of how many nodes, from the first on, a server that is started for the first time knows that they vote; 0: of all
-    /// but the learners.
+    /// The number of initial voters, starting at node 1. 0 means all nodes except the learners.
     pub members: u8,
-    /// How many behind those are learners.
+    /// The number of initial learners, which follow the voters.
     pub learners: u8,
-    /// After so many committed entries a snapshot takes their place; 0 for never.
+    /// Take a snapshot after this many committed entries. 0 disables snapshots.
     pub snapshot_every: u64,
-    /// How long a server takes to load one.
+    /// How long a server takes to install a snapshot.
     pub snapshot_time: Micros,
-    /// Rules taken out, to see what they are for.
+    /// The rules that are disabled.
     pub switches: Switches,
 }
 
 impl Settings {
-    /// What "recently" means for a loyal voter, and how long a handover may take.
+    /// The shortest election timeout. It also limits leader stickiness and leadership transfers.
     pub fn minimum_election_timeout(&self) -> Micros {
         self.election_timeout.0
     }
 
-    /// From now until a span of whole ticks is over: the tick that runs counts for a whole one.
-    pub(super) fn by_own_ticks(&self, span: Micros, now: Micros) -> Micros {
+    /// Shortens a duration of whole ticks so that it ends on a tick boundary. The current tick counts as a full one.
+    pub(super) fn align_to_tick(&self, duration: Micros, now: Micros) -> Micros {
         if self.tick == 0 || self.tick_phase == 0 {
-            return span;
+            return duration;
         }
-        let into_this_tick = (now + self.tick - self.tick_phase % self.tick) % self.tick;
-        span.saturating_sub(into_this_tick).max(1)
+        let tick_elapsed = (now + self.tick - self.tick_phase % self.tick) % self.tick;
+        duration.saturating_sub(tick_elapsed).max(1)
     }
 
-    /// Rounded up, 1 to 100.
+    /// Heartbeats per minimum election timeout, rounded up and clamped to 1..=100.
     pub(super) fn heartbeats_per_timeout(&self) -> u8 {
         self.minimum_election_timeout().div_ceil(self.heartbeat.max(1)).clamp(1, 100) as u8
     }
 }
 
-/// Settings under which nobody can be elected, or stays elected: etcd and raft-rs draw from a range by themselves, and
-/// refuse a time-out that is not longer than the heartbeat (raft-rs, config.rs, validate).
-pub(super) fn doubt(nodes: &[Settings]) -> Option<&'static str> {
-    let exact = |settings: &Settings| {
-        let (low, high) = settings.own_timeout.unwrap_or(settings.election_timeout);
-        let ticks = |span: Micros| span.checked_div(settings.tick).unwrap_or(span);
+/// Warns about settings that prevent a stable leader: the same fixed timeout on all nodes, or a timeout no longer than
+/// the heartbeat interval. etcd and raft-rs always randomize the timeout and reject the latter (raft-rs, config.rs,
+/// validate).
+pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+    let fixed_timeout = |settings: &Settings| {
+        let (low, high) = settings.timeout_override.unwrap_or(settings.election_timeout);
+        let ticks = |duration: Micros| duration.checked_div(settings.tick).unwrap_or(duration);
         (ticks(low) == ticks(high)).then_some(ticks(low))
     };
-    let first = nodes.first().and_then(exact);
-    if nodes.len() > 1 && first.is_some() && nodes.iter().all(|settings| exact(settings) == first) {
+    let first = nodes.first().and_then(fixed_timeout);
+    if nodes.len() > 1 && first.is_some() && nodes.iter().all(|settings| fixed_timeout(settings) == first) {
         return Some("no_spread");
     }
     nodes.iter().any(|settings| settings.election_timeout.0 <= settings.heartbeat).then_some("timeout_below_heartbeat")
@@ -98,33 +101,33 @@ impl Default for Settings {
     }
 }
 
-/// How many settings there are, and how many the engine that the page loads first knows of: the first ones.
-const COUNT: usize = 19;
-const KNOWN_FIRST: usize = 12;
+/// The number of settings. The minimal build has only the first `MINIMAL_FIELD_COUNT`.
+const FIELD_COUNT: usize = 19;
+const MINIMAL_FIELD_COUNT: usize = 12;
 
-const ALL: [Field; COUNT] = [
+const ALL_FIELDS: [Field; FIELD_COUNT] = [
     Field { key: 0, id: "election_timeout", kind: FieldKind::Range { low: MILLISECOND, high: 24 * HOUR } },
-    Field { key: 1, id: "heartbeat", kind: FieldKind::Span { low: MILLISECOND, high: 24 * HOUR } },
-    Field { key: 2, id: "tick", kind: FieldKind::Span { low: 0, high: HOUR } },
-    Field { key: 3, id: "pre_vote", kind: FieldKind::Switch },
-    Field { key: 4, id: "check_quorum", kind: FieldKind::Switch },
-    Field { key: 5, id: "reset_on_step_down", kind: FieldKind::Switch },
-    Field { key: 6, id: "refused_by_quorum_steps_back", kind: FieldKind::Switch },
-    Field { key: 7, id: "write_before_asking", kind: FieldKind::Switch },
-    Field { key: 8, id: "tick_phase", kind: FieldKind::Span { low: 0, high: HOUR } },
-    Field { key: 9, id: "tell_commits_at_once", kind: FieldKind::Switch },
-    Field { key: 10, id: "etcd_rules", kind: FieldKind::Switch },
-    Field { key: 11, id: "etcd_server", kind: FieldKind::Switch },
-    Field { key: READS, id: "reads", kind: FieldKind::Choice(Reads::ALL) },
-    Field { key: FOLLOWER_READS, id: "follower_reads", kind: FieldKind::Switch },
+    Field { key: 1, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 24 * HOUR } },
+    Field { key: 2, id: "tick", kind: FieldKind::Duration { low: 0, high: HOUR } },
+    Field { key: 3, id: "pre_vote", kind: FieldKind::Bool },
+    Field { key: 4, id: "check_quorum", kind: FieldKind::Bool },
+    Field { key: 5, id: "reset_on_step_down", kind: FieldKind::Bool },
+    Field { key: 6, id: "refused_by_quorum_steps_back", kind: FieldKind::Bool },
+    Field { key: 7, id: "write_before_asking", kind: FieldKind::Bool },
+    Field { key: 8, id: "tick_phase", kind: FieldKind::Duration { low: 0, high: HOUR } },
+    Field { key: 9, id: "tell_commits_at_once", kind: FieldKind::Bool },
+    Field { key: 10, id: "etcd_rules", kind: FieldKind::Bool },
+    Field { key: 11, id: "etcd_server", kind: FieldKind::Bool },
+    Field { key: READS, id: "reads", kind: FieldKind::Choice(ReadMode::IDS) },
+    Field { key: FOLLOWER_READS, id: "follower_reads", kind: FieldKind::Bool },
     Field { key: 13, id: "priority", kind: FieldKind::Count { low: 0, high: 1_000 } },
-    Field { key: MEMBERS, id: "members", kind: FieldKind::Count { low: 0, high: MOST_MEMBERS } },
-    Field { key: LEARNERS, id: "learners", kind: FieldKind::Count { low: 0, high: MOST_MEMBERS } },
+    Field { key: MEMBERS, id: "members", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
+    Field { key: LEARNERS, id: "learners", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
     Field { key: SNAPSHOT_EVERY, id: "snapshot_every", kind: FieldKind::Count { low: 0, high: 1_000_000 } },
-    Field { key: SNAPSHOT_TIME, id: "snapshot_time", kind: FieldKind::Span { low: 0, high: HOUR } },
+    Field { key: SNAPSHOT_TIME, id: "snapshot_time", kind: FieldKind::Duration { low: 0, high: HOUR } },
 ];
 
-/// The keys of settings that stories of the catalogue make use of, whichever engine is here.
+/// Keys of the settings that built-in scenarios use. They are defined in both builds.
 pub const READS: u8 = 12;
 pub const MEMBERS: u8 = 14;
 pub const LEARNERS: u8 = 15;
@@ -132,15 +135,16 @@ pub const SNAPSHOT_EVERY: u8 = 16;
 pub const SNAPSHOT_TIME: u8 = 17;
 pub const FOLLOWER_READS: u8 = 18;
 
-const MOST_MEMBERS: u64 = 25;
+const MAX_MEMBERS: u64 = 25;
 
 impl crate::sim::settings::Settings for Settings {
-    const SWITCHES: &'static [Removable] = Switches::ALL;
-    const FIELDS: &'static [Field] = if RULES_CAN_GO { &ALL } else { &first_of::<Field, KNOWN_FIRST>(&ALL) };
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
+    const FIELDS: &'static [Field] =
+        if RULES_CAN_GO { &ALL_FIELDS } else { &prefix::<Field, MINIMAL_FIELD_COUNT>(&ALL_FIELDS) };
     const PRESETS: &'static [(&'static str, fn() -> Self)] = &[
         ("paper", Settings::paper),
         ("etcd", Settings::etcd),
-        ("wide", Settings::wide),
+        ("wide", Settings::wan),
         ("raft_rs", Settings::raft_rs),
         ("tikv", Settings::tikv),
         ("cockroachdb", Settings::cockroachdb),
@@ -148,61 +152,61 @@ impl crate::sim::settings::Settings for Settings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            WITHOUT => self.switches.value(),
+            DISABLED_RULES_KEY => self.switches.value(),
             0 => {
-                let (low, high) = self.own_timeout.unwrap_or(self.election_timeout);
+                let (low, high) = self.timeout_override.unwrap_or(self.election_timeout);
                 Value::Range(low, high)
             }
-            1 => Value::Span(self.heartbeat),
-            2 => Value::Span(self.tick),
-            3 => Value::Switch(self.pre_vote),
-            4 => Value::Switch(self.check_quorum),
-            5 => Value::Switch(self.reset_on_step_down),
-            6 => Value::Switch(self.refused_by_quorum_steps_back),
-            7 => Value::Switch(self.write_before_asking),
-            8 => Value::Span(self.tick_phase),
-            9 => Value::Switch(self.tell_commits_at_once),
-            10 => Value::Switch(self.etcd_rules),
-            12 if RULES_CAN_GO => Value::Choice(self.reads as u8),
+            1 => Value::Duration(self.heartbeat),
+            2 => Value::Duration(self.tick),
+            3 => Value::Bool(self.pre_vote),
+            4 => Value::Bool(self.check_quorum),
+            5 => Value::Bool(self.reset_on_step_down),
+            6 => Value::Bool(self.concede_lost_elections),
+            7 => Value::Bool(self.persist_before_campaign),
+            8 => Value::Duration(self.tick_phase),
+            9 => Value::Bool(self.broadcast_commit),
+            10 => Value::Bool(self.etcd_rules),
+            12 if RULES_CAN_GO => Value::Choice(self.read_mode as u8),
             13 if RULES_CAN_GO => Value::Count(self.priority),
             MEMBERS if RULES_CAN_GO => Value::Count(self.members.into()),
             LEARNERS if RULES_CAN_GO => Value::Count(self.learners.into()),
             SNAPSHOT_EVERY if RULES_CAN_GO => Value::Count(self.snapshot_every),
-            SNAPSHOT_TIME if RULES_CAN_GO => Value::Span(self.snapshot_time),
-            FOLLOWER_READS if RULES_CAN_GO => Value::Switch(self.follower_reads),
-            _ => Value::Switch(self.etcd_server),
+            SNAPSHOT_TIME if RULES_CAN_GO => Value::Duration(self.snapshot_time),
+            FOLLOWER_READS if RULES_CAN_GO => Value::Bool(self.follower_reads),
+            _ => Value::Bool(self.etcd_server),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (WITHOUT, Value::Count(bits)) => self.switches = Switches::read(bits),
-            (0, Value::Range(low, high)) => (self.election_timeout, self.own_timeout) = ((low, high), None),
-            (1, Value::Span(span)) => self.heartbeat = span,
-            (2, Value::Span(span)) => self.tick = span,
-            (3, Value::Switch(on)) => self.pre_vote = on,
-            (4, Value::Switch(on)) => self.check_quorum = on,
-            (5, Value::Switch(on)) => self.reset_on_step_down = on,
-            (6, Value::Switch(on)) => self.refused_by_quorum_steps_back = on,
-            (7, Value::Switch(on)) => self.write_before_asking = on,
-            (8, Value::Span(span)) => self.tick_phase = span,
-            (9, Value::Switch(on)) => self.tell_commits_at_once = on,
-            (10, Value::Switch(on)) => self.etcd_rules = on,
-            (11, Value::Switch(on)) => self.etcd_server = on,
-            (12, Value::Choice(choice)) if RULES_CAN_GO => self.reads = Reads::chosen(choice),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Range(low, high)) => (self.election_timeout, self.timeout_override) = ((low, high), None),
+            (1, Value::Duration(duration)) => self.heartbeat = duration,
+            (2, Value::Duration(duration)) => self.tick = duration,
+            (3, Value::Bool(on)) => self.pre_vote = on,
+            (4, Value::Bool(on)) => self.check_quorum = on,
+            (5, Value::Bool(on)) => self.reset_on_step_down = on,
+            (6, Value::Bool(on)) => self.concede_lost_elections = on,
+            (7, Value::Bool(on)) => self.persist_before_campaign = on,
+            (8, Value::Duration(duration)) => self.tick_phase = duration,
+            (9, Value::Bool(on)) => self.broadcast_commit = on,
+            (10, Value::Bool(on)) => self.etcd_rules = on,
+            (11, Value::Bool(on)) => self.etcd_server = on,
+            (12, Value::Choice(choice)) if RULES_CAN_GO => self.read_mode = ReadMode::from_index(choice),
             (13, Value::Count(count)) if RULES_CAN_GO => self.priority = count,
             (MEMBERS, Value::Count(count)) if RULES_CAN_GO => self.members = count as u8,
             (LEARNERS, Value::Count(count)) if RULES_CAN_GO => self.learners = count as u8,
             (SNAPSHOT_EVERY, Value::Count(count)) if RULES_CAN_GO => self.snapshot_every = count,
-            (SNAPSHOT_TIME, Value::Span(span)) if RULES_CAN_GO => self.snapshot_time = span,
-            (FOLLOWER_READS, Value::Switch(on)) if RULES_CAN_GO => self.follower_reads = on,
+            (SNAPSHOT_TIME, Value::Duration(duration)) if RULES_CAN_GO => self.snapshot_time = duration,
+            (FOLLOWER_READS, Value::Bool(on)) if RULES_CAN_GO => self.follower_reads = on,
             _ => {}
         }
     }
 
-    fn set_own(&mut self, key: u8, value: Value) {
+    fn set_for_node(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (0, Value::Range(low, high)) => self.own_timeout = Some((low, high)),
+            (0, Value::Range(low, high)) => self.timeout_override = Some((low, high)),
             _ => self.set(key, value),
         }
     }

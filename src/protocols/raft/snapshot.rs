@@ -1,114 +1,119 @@
-//! Snapshots: what the first entries of a log have done stands in their place (Raft 7). A run keeps those entries, so that it can be
-//! judged, but no server sends them or shows them any more. The engine that every visitor of the page loads has nothing of this.
+//! Log compaction and InstallSnapshot (R-30, R-31, Raft 7). Compacted entries stay in the log for the invariant
+//! checker, but are no longer replicated individually or shown. Only in the full build.
 
 use super::append::acknowledge;
 use super::disk::Record;
-use super::message::{Append, AppendReply, Message};
+use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::role::Role;
 use super::rules::{self, reason};
-use super::server::{Fx, Raft, Unsaved};
+use super::server::{Fx, Raft, UnsavedWrite};
 use super::switches::{RULES_CAN_GO, Switch, switched};
 use super::timer::Timer;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Rule;
 
-/// A snapshot on its way into the memory of a server.
+/// A snapshot that a follower is installing.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Load {
-    from: Place,
-    snapshot: Append,
+pub(super) struct PendingSnapshot {
+    from: ProcessId,
+    snapshot: AppendEntries,
 }
 
 impl Raft {
-    /// once enough is committed since the last snapshot, there is a new one. `then` is the rule that goes on.
-    pub(super) fn cut_log(&mut self, then: Rule, fx: &mut Fx<'_>) {
-        let every = if RULES_CAN_GO { fx.settings.snapshot_every } else { 0 };
-        let settled = if switched(fx.settings, Switch::CutUncommitted) { u64::MAX } else { self.commit_index };
-        let index = settled.min(self.saved_index);
-        if every == 0 || index < self.log.cut_at().saturating_add(every) {
+    /// takes a snapshot if enough entries were committed since the last one. Later effects cite `resume_rule`.
+    pub(super) fn maybe_compact(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
+        let threshold = if RULES_CAN_GO { fx.settings.snapshot_every } else { 0 };
+        let limit = if switched(fx.settings, Switch::CompactUncommitted) { u64::MAX } else { self.commit_index };
+        let index = limit.min(self.durable_index);
+        if threshold == 0 || index < self.log.snapshot_index().saturating_add(threshold) {
             return;
         }
-        fx.because(rules::CUT_LOG);
-        self.cut_log_at(index, fx);
-        fx.because(then);
+        fx.because(rules::COMPACT_LOG);
+        self.compact_log(index, fx);
+        fx.because(resume_rule);
     }
 
-    fn cut_log_at(&mut self, index: u64, fx: &mut Fx<'_>) {
-        self.log.cut_up_to(index);
-        let keep = self.log.last_index();
-        self.unsaved.push_back(Unsaved::Log { up_to: keep });
-        fx.save(Record::Log { keep, entries: Vec::new(), cut: self.log.cut });
-        fx.tell("log_cut", [index, self.log.term_at(index).unwrap_or(0), 0]);
+    fn compact_log(&mut self, index: u64, fx: &mut Fx<'_>) {
+        self.log.compact(index);
+        let keep_up_to = self.log.last_index();
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to });
+        fx.persist(Record::Log { keep_up_to, entries: Vec::new(), snapshot_index: self.log.snapshot_index });
+        fx.note("log_cut", [index, self.log.term_at(index).unwrap_or(0), 0]);
     }
 
-    /// whoever lacks entries that are gone here gets the snapshot, with its last index and term.
-    pub(super) fn send_snapshot(&mut self, to: Place, fx: &mut Fx<'_>) {
+    /// sends the snapshot, with its last index and term, to a follower that needs compacted entries.
+    pub(super) fn send_snapshot(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let index = self.log.cut_at();
-        leader.progress[super::role::seat(to)].next = index + 1;
-        let snapshot = Append {
+        let index = self.log.snapshot_index();
+        leader.progress[super::role::progress_index(to)].next_index = index + 1;
+        let snapshot = AppendEntries {
             term: self.current_term,
             prev_index: index,
             prev_term: self.log.term_at(index).unwrap_or(0),
-            entries: self.log.after(0, usize::try_from(index).unwrap_or(usize::MAX)).to_vec(),
-            commit: index,
+            entries: self.log.entries_after(0, usize::try_from(index).unwrap_or(usize::MAX)).to_vec(),
+            leader_commit: index,
             round: leader.round,
-            snapshot: true,
+            is_snapshot: true,
         };
-        self.send(to, Message::Append(snapshot), fx);
+        self.send(to, Message::AppendEntries(snapshot), fx);
     }
 
-    /// Whether it loads a snapshot of the leader of this term. One of an earlier term is never finished.
-    pub(super) fn is_loading(&self) -> bool {
-        let loads = |load: &Option<Load>| load.as_ref().is_some_and(|load| load.snapshot.term == self.current_term);
-        self.loading.first().is_some_and(loads)
+    /// Whether a snapshot from the current term is being installed. One from an earlier term is never completed.
+    pub(super) fn is_installing_snapshot(&self) -> bool {
+        let is_current = |pending: &Option<PendingSnapshot>| {
+            pending.as_ref().is_some_and(|pending| pending.snapshot.term == self.current_term)
+        };
+        self.pending_snapshot.first().is_some_and(is_current)
     }
 
-    /// How far the snapshot goes that it loads.
-    pub(super) fn loads_up_to(&self) -> Option<u64> {
-        let load = self.loading.first().filter(|_| self.is_loading())?;
-        load.as_ref().map(|load| load.snapshot.prev_index)
+    /// The last index of the snapshot that is being installed.
+    pub(super) fn pending_snapshot_index(&self) -> Option<u64> {
+        let pending = self.pending_snapshot.first().filter(|_| self.is_installing_snapshot())?;
+        pending.as_ref().map(|pending| pending.snapshot.prev_index)
     }
 
-    /// a server that loads a snapshot takes no entries, but it hears its leader, and says how far its log goes.
-    pub(super) fn answer_while_loading(&self, from: Place, round: u64, fx: &mut Fx<'_>) {
-        fx.because(rules::LOAD_SNAPSHOT);
-        fx.ignore(reason::LOADING);
-        self.say_how_far(from, round, fx);
+    /// while installing a snapshot, a server accepts no entries but still replies to the leader with its
+    /// progress.
+    pub(super) fn reply_while_installing(&self, from: ProcessId, round: u64, fx: &mut Fx<'_>) {
+        fx.because(rules::INSTALL_SNAPSHOT);
+        fx.ignore(reason::INSTALLING_SNAPSHOT);
+        self.report_progress(from, round, fx);
     }
 
-    fn say_how_far(&self, to: Place, round: u64, fx: &mut Fx<'_>) {
-        let index = self.commit_index.min(self.saved_index);
-        let reply = AppendReply { term: self.current_term, success: true, index, hint_term: 0, round };
-        self.send(to, Message::AppendReply(reply), fx);
+    fn report_progress(&self, to: ProcessId, round: u64, fx: &mut Fx<'_>) {
+        let index = self.commit_index.min(self.durable_index);
+        let reply = AppendEntriesReply { term: self.current_term, success: true, index, hint_term: 0, round };
+        self.send(to, Message::AppendEntriesReply(reply), fx);
     }
 
-    pub(super) fn load(&mut self, from: Place, snapshot: Append, fx: &mut Fx<'_>) {
-        fx.because(rules::LOAD_SNAPSHOT);
+    pub(super) fn on_install_snapshot(&mut self, from: ProcessId, snapshot: AppendEntries, fx: &mut Fx<'_>) {
+        fx.because(rules::INSTALL_SNAPSHOT);
         if snapshot.prev_index <= self.commit_index {
             fx.ignore(reason::NOTHING_TO_DO);
-            return self.say_how_far(from, snapshot.round, fx);
+            return self.report_progress(from, snapshot.round, fx);
         }
-        fx.tell("loads_snapshot", [snapshot.prev_index, snapshot.prev_term, 0]);
-        if let Some(loading) = self.loading.first_mut() {
-            *loading = Some(Load { from, snapshot });
+        fx.note("loads_snapshot", [snapshot.prev_index, snapshot.prev_term, 0]);
+        if let Some(pending) = self.pending_snapshot.first_mut() {
+            *pending = Some(PendingSnapshot { from, snapshot });
         }
         match fx.settings.snapshot_time {
-            0 => self.on_snapshot_loaded(fx),
-            time => fx.set_timer(Timer::Snapshot, time),
+            0 => self.finish_snapshot_install(fx),
+            duration => fx.set_timer(Timer::Snapshot, duration),
         }
     }
 
-    /// What the snapshot holds takes the place of everything up to its last entry.
-    pub(super) fn on_snapshot_loaded(&mut self, fx: &mut Fx<'_>) {
-        let Some(Load { from, snapshot }) = self.loading.first_mut().and_then(Option::take) else { return };
-        fx.because(rules::LOAD_SNAPSHOT);
+    /// Replaces the log up to the snapshot's last entry and acknowledges the snapshot.
+    pub(super) fn finish_snapshot_install(&mut self, fx: &mut Fx<'_>) {
+        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.first_mut().and_then(Option::take) else {
+            return;
+        };
+        fx.because(rules::INSTALL_SNAPSHOT);
         if snapshot.term != self.current_term {
-            return fx.ignore(reason::OLD_TERM);
+            return fx.ignore(reason::STALE_TERM);
         }
-        self.store(0, &snapshot.entries, fx);
-        self.learn_commit(snapshot.prev_index, fx);
-        self.cut_log_at(snapshot.prev_index, fx);
+        self.append_to_log(0, &snapshot.entries, fx);
+        self.update_follower_commit(snapshot.prev_index, fx);
+        self.compact_log(snapshot.prev_index, fx);
         acknowledge(from, self.current_term, snapshot.prev_index, snapshot.round, fx);
     }
 }

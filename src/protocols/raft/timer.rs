@@ -1,31 +1,31 @@
-//! The timers of a server.
+//! A Raft server's timers.
 
 use super::switches::RULES_CAN_GO;
-use crate::protocols::switches::first_of;
+use crate::protocols::switches::prefix;
 use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// Runs out when no leader was heard for long: an election starts.
+    /// The election timeout.
     Election,
-    /// The leader sends a sign of life.
+    /// The leader's heartbeat interval.
     Heartbeat,
-    /// While it runs, this server has heard from a leader within the minimum election timeout.
-    Heard,
-    /// The leader counts who answered since the last count.
+    /// Runs for the minimum election timeout after each AppendEntries, for leader stickiness.
+    LeaderContact,
+    /// The leader's CheckQuorum interval.
     QuorumCheck,
-    /// The leader gives up handing over.
+    /// The deadline for a leadership transfer.
     Transfer,
-    /// A snapshot is loaded.
+    /// Expires when a snapshot has been installed.
     Snapshot,
-    /// The leader has not answered for long: it is asked again (R-16d).
+    /// A follower's retry interval for ReadIndex requests (R-16d).
     ReadIndex,
 }
 
 const ALL: [Timer; 7] = [
     Timer::Election,
     Timer::Heartbeat,
-    Timer::Heard,
+    Timer::LeaderContact,
     Timer::QuorumCheck,
     Timer::Transfer,
     Timer::Snapshot,
@@ -35,7 +35,7 @@ const ALL: [Timer; 7] = [
 const NAMES: [&str; 7] = ["election", "heartbeat", "heard", "quorum_check", "transfer", "snapshot", "read_index"];
 
 impl protocol::Timer for Timer {
-    const NAMES: &'static [&'static str] = if RULES_CAN_GO { &NAMES } else { &first_of::<&str, 5>(&NAMES) };
+    const NAMES: &'static [&'static str] = if RULES_CAN_GO { &NAMES } else { &prefix::<&str, 5>(&NAMES) };
     const ROUTINE: &'static [&'static str] = &["heartbeat"];
 
     fn number(self) -> u8 {

@@ -1,11 +1,10 @@
-//! Nothing: a node of the ring forgets everything when it crashes.
+//! Placeholder disk types: a ring node has no durable state.
 
 use crate::sim::protocol::Disk;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RingDisk;
 
-/// There is no record to write.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum RingRecord {}
 

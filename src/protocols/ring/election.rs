@@ -1,24 +1,24 @@
-//! Ids on their way round: passed on, replaced by a higher one, or stopped (C-1 to C-5).
+//! The ring election: each node forwards, replaces or discards the id that it receives (C-1 to C-5).
 
 use super::message::RingMessage;
-use super::process::{Fx, Part, Ring, RingTimer, rule};
+use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 
 impl Ring {
-    /// C-1: whoever misses a leader sends its own id round.
-    pub(super) fn suspect(&mut self, fx: &mut Fx<'_>) {
-        if self.part == Part::Participant {
+    /// Starts an election because the leader seems to have failed (C-1).
+    pub(super) fn suspect_leader(&mut self, fx: &mut Fx<'_>) {
+        if self.state == State::Participant {
             return fx.ignore(Reason("election_runs"));
         }
         fx.because(rule(1));
         self.send_own_id(fx);
     }
 
-    /// C-9: the election it takes part in has come to nothing.
-    pub(super) fn start_over(&mut self, fx: &mut Fx<'_>) {
-        if switched(fx.settings, Switch::NoStartingOver) {
+    /// Starts a new election after the current one timed out without a result (C-9).
+    pub(super) fn restart_election(&mut self, fx: &mut Fx<'_>) {
+        if switched(fx.settings, Switch::SkipElectionRestart) {
             return;
         }
         fx.because(rule(9));
@@ -26,52 +26,52 @@ impl Ring {
     }
 
     fn send_own_id(&mut self, fx: &mut Fx<'_>) {
-        self.take_part(fx);
-        self.send_on(RingMessage::Election { candidate: self.me, hops: 1 }, fx);
+        self.become_participant(fx);
+        self.forward(RingMessage::Election { candidate: self.me, hops: 1 }, fx);
     }
 
-    pub(super) fn hear_election(&mut self, candidate: Place, hops: u8, fx: &mut Fx<'_>) {
-        // Its owner lives, or did when the id set out: the id must be able to reach it.
-        self.hear_from(candidate);
-        let takes_part = self.part == Part::Participant;
+    pub(super) fn on_election(&mut self, candidate: ProcessId, hops: u8, fx: &mut Fx<'_>) {
+        // The candidate was alive when it sent its id. Stop skipping it so that the id can get back to it.
+        self.mark_alive(candidate);
+        let is_participant = self.state == State::Participant;
         if candidate == self.me {
             fx.because(rule(5));
-            return if takes_part { self.lead(fx) } else { fx.ignore(Reason("takes_no_part")) };
+            return if is_participant { self.become_leader(fx) } else { fx.ignore(Reason("takes_no_part")) };
         }
-        if hops >= self.nodes && !switched(fx.settings, Switch::NoEnd) {
+        if hops >= self.node_count && !switched(fx.settings, Switch::SkipHopLimit) {
             fx.because(rule(9));
             return fx.ignore(Reason("went_all_round"));
         }
-        if candidate > self.me || switched(fx.settings, Switch::NoReplacing) && !takes_part {
+        if candidate > self.me || switched(fx.settings, Switch::SkipIdReplacement) && !is_participant {
             fx.because(rule(2));
-            self.take_part(fx);
-            return self.send_on(RingMessage::Election { candidate, hops }.passed_on(), fx);
+            self.become_participant(fx);
+            return self.forward(RingMessage::Election { candidate, hops }.next_hop(), fx);
         }
-        if !takes_part {
+        if !is_participant {
             fx.because(rule(3));
             return self.send_own_id(fx);
         }
         fx.because(rule(4));
-        if switched(fx.settings, Switch::NoStopping) {
-            return self.send_on(RingMessage::Election { candidate, hops }.passed_on(), fx);
+        if switched(fx.settings, Switch::ForwardLowerIds) {
+            return self.forward(RingMessage::Election { candidate, hops }.next_hop(), fx);
         }
         fx.ignore(Reason("higher_id_on_its_way"));
     }
 
-    /// Who takes part follows nobody, and leads no more.
-    fn take_part(&mut self, fx: &mut Fx<'_>) {
-        self.part = Part::Participant;
-        fx.cancel_timer(RingTimer::Patience);
+    /// Joins the election, which makes the node forget its leader or step down.
+    fn become_participant(&mut self, fx: &mut Fx<'_>) {
+        self.state = State::Participant;
+        fx.cancel_timer(RingTimer::LeaderTimeout);
         fx.cancel_timer(RingTimer::Heartbeat);
-        fx.set_timer(RingTimer::Election, fx.settings.election);
+        fx.set_timer(RingTimer::Election, fx.settings.election_timeout);
     }
 
-    /// C-5: its id has passed everybody, so nobody has a higher one.
-    pub(super) fn lead(&mut self, fx: &mut Fx<'_>) {
+    /// Takes over once the node's own id has circled the ring, which proves that it is the highest (C-5).
+    pub(super) fn become_leader(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(5));
-        self.part = Part::Leader;
+        self.state = State::Leader;
         fx.cancel_timer(RingTimer::Election);
-        fx.set_timer(RingTimer::Heartbeat, fx.settings.heartbeat);
-        self.send_on(RingMessage::Elected { leader: self.me, hops: 1 }, fx);
+        fx.set_timer(RingTimer::Heartbeat, fx.settings.heartbeat_interval);
+        self.forward(RingMessage::Elected { leader: self.me, hops: 1 }, fx);
     }
 }

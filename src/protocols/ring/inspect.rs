@@ -1,22 +1,27 @@
-//! What a node of the ring shows of itself.
+//! Inspector output for a ring node.
 
-use super::process::{Part, Ring, RingTimer};
-use crate::sim::inspection::{Inspection, Shown};
+use super::process::{Ring, RingTimer, State};
+use crate::sim::inspection::{DisplayValue, Inspection};
 use crate::sim::protocol::Timer;
 
 impl Ring {
-    pub(super) fn show(&self, page: &mut Inspection) {
-        let (line, timer) = match self.part {
-            Part::Follower { leader: Some(leader) } => (("follows", Shown::Place(leader)), RingTimer::Patience),
-            Part::Follower { leader: None } => (("follows_nobody", Shown::Nothing), RingTimer::Patience),
-            Part::Participant => (("takes_part", Shown::Nothing), RingTimer::Election),
-            Part::Leader => (("leads", Shown::Nothing), RingTimer::Heartbeat),
+    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+        let (line, timer) = match self.state {
+            State::Follower { leader: Some(leader) } => {
+                (("follows", DisplayValue::Process(leader)), RingTimer::LeaderTimeout)
+            }
+            State::Follower { leader: None } => (("follows_nobody", DisplayValue::Empty), RingTimer::LeaderTimeout),
+            State::Participant => (("takes_part", DisplayValue::Empty), RingTimer::Election),
+            State::Leader => (("leads", DisplayValue::Empty), RingTimer::Heartbeat),
         };
-        page.line = Some(line);
-        page.ring_timer = Some(timer.number());
-        let place_or_nothing = |place: Option<_>| place.map_or(Shown::Nothing, Shown::Place);
-        page.row("leader", place_or_nothing(self.leader()));
-        page.row("neighbour", place_or_nothing(self.neighbour()));
-        page.row("skipped", Shown::Places(self.ahead().filter(|&node| self.skips(node)).collect()));
+        inspection.subtitle = Some(line);
+        inspection.displayed_timer = Some(timer.number());
+        let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
+        inspection.add_row("leader", optional_node(self.leader()));
+        inspection.add_row("neighbour", optional_node(self.successor()));
+        inspection.add_row(
+            "skipped",
+            DisplayValue::Processes(self.successors().filter(|&node| self.is_skipped(node)).collect()),
+        );
     }
 }

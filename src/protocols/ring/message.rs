@@ -1,28 +1,32 @@
-//! What goes round the ring.
+//! Messages that travel around the ring.
 
-use crate::sim::message::{ABSENT, Facts, Kind, Message, Purpose, Shape};
-use crate::sim::place::Place;
-use crate::sim::reign::Reign;
+use crate::sim::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::Term;
 
-/// `hops` counts how often a message was sent since its owner sent it first.
+/// A ring message. `hops` counts the sends so far, starting at 1 for the originator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RingMessage {
-    /// The highest id so far, on its way back to its owner.
-    Election { candidate: Place, hops: u8 },
-    /// The owner's id came back: it leads.
-    Elected { leader: Place, hops: u8 },
-    /// The leader lives.
-    Alive { leader: Place, hops: u8 },
-    /// Tells the neighbour before that its message arrived.
+    /// Carries the highest id seen so far.
+    Election { candidate: ProcessId, hops: u8 },
+    /// Announces the node whose id circled the ring.
+    Elected { leader: ProcessId, hops: u8 },
+    /// The leader's heartbeat.
+    Alive { leader: ProcessId, hops: u8 },
+    /// Confirms receipt to the sender.
     Ack,
 }
 
 impl Message for RingMessage {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "election", fields: &["candidate", "hops"], purposes: &[Purpose::Election, Purpose::Candidacy] },
-        Kind { id: "elected", fields: &["leader", "hops"], purposes: &[Purpose::Election] },
-        Kind { id: "alive", fields: &["leader", "hops"], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "ack", fields: &[], purposes: &[Purpose::SignOfLife] },
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "election",
+            fields: &["candidate", "hops"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind { id: "elected", fields: &["leader", "hops"], purposes: &[Purpose::Election] },
+        MessageKind { id: "alive", fields: &["leader", "hops"], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "ack", fields: &[], purposes: &[Purpose::Heartbeat] },
     ];
 
     fn kind(&self) -> u8 {
@@ -36,32 +40,30 @@ impl Message for RingMessage {
 
     fn shape(&self) -> Shape {
         match self {
-            RingMessage::Election { .. } => Shape::Ask,
-            RingMessage::Elected { .. } => Shape::Order,
-            RingMessage::Alive { .. } => Shape::Beat,
+            RingMessage::Election { .. } => Shape::Request,
+            RingMessage::Elected { .. } => Shape::Command,
+            RingMessage::Alive { .. } => Shape::Heartbeat,
             RingMessage::Ack => Shape::Reply,
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         None
     }
 
-    fn facts(&self) -> Facts {
+    fn field_values(&self) -> FieldValues {
         match *self {
-            RingMessage::Election { candidate: named, hops }
-            | RingMessage::Elected { leader: named, hops }
-            | RingMessage::Alive { leader: named, hops } => {
-                [named.number().into(), hops.into(), ABSENT, ABSENT, ABSENT]
-            }
+            RingMessage::Election { candidate: node, hops }
+            | RingMessage::Elected { leader: node, hops }
+            | RingMessage::Alive { leader: node, hops } => [node.number().into(), hops.into(), ABSENT, ABSENT, ABSENT],
             RingMessage::Ack => [ABSENT; 5],
         }
     }
 }
 
 impl RingMessage {
-    /// The same, sent once more.
-    pub(super) fn passed_on(self) -> RingMessage {
+    /// A copy of the message with the hop count incremented.
+    pub(super) fn next_hop(self) -> RingMessage {
         match self {
             RingMessage::Election { candidate, hops } => {
                 RingMessage::Election { candidate, hops: hops.saturating_add(1) }

@@ -1,77 +1,77 @@
-//! To whom a node sends: the next one in the ring that answers (C-7).
+//! Forwards messages to the next responsive node in the ring and skips nodes that don't acknowledge them (C-7).
 
 use super::message::RingMessage;
-use super::process::{Fx, Part, Ring, RingTimer, rule};
+use super::process::{Fx, Ring, RingTimer, State, rule};
 use super::settings::Direction;
 use super::switches::{Switch, switched};
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 
 impl Ring {
-    /// All others, from the nearest neighbour on.
-    pub(super) fn ahead(&self) -> impl Iterator<Item = Place> + use<> {
-        let (me, nodes, direction) = (self.me.number(), self.nodes, self.direction);
-        (1..nodes).map(move |steps| {
-            let onwards = if direction == Direction::Upwards { steps } else { nodes - steps };
-            Place::Node((me - 1 + onwards) % nodes + 1)
+    /// All other nodes in ring order, nearest first.
+    pub(super) fn successors(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        let (me, node_count, direction) = (self.me.number(), self.node_count, self.direction);
+        (1..node_count).map(move |steps| {
+            let offset = if direction == Direction::Ascending { steps } else { node_count - steps };
+            ProcessId::Node((me - 1 + offset) % node_count + 1)
         })
     }
 
-    /// The nearest one that it does not take for dead; nobody, if it is alone.
-    pub fn neighbour(&self) -> Option<Place> {
-        self.ahead().find(|&node| !self.skips(node))
+    /// The nearest node not presumed dead, or `None` if this node is alone.
+    pub fn successor(&self) -> Option<ProcessId> {
+        self.successors().find(|&node| !self.is_skipped(node))
     }
 
-    pub fn skips(&self, node: Place) -> bool {
+    pub fn is_skipped(&self, node: ProcessId) -> bool {
         self.skipped & 1 << node.number() != 0
     }
 
-    /// Sends this to the neighbour and waits for its answer.
-    pub(super) fn send_on(&mut self, message: RingMessage, fx: &mut Fx<'_>) {
-        let Some(neighbour) = self.neighbour() else {
-            // Alone in the ring: what it sends is back at once.
+    /// Sends a message to the successor and keeps it until it is acknowledged.
+    pub(super) fn forward(&mut self, message: RingMessage, fx: &mut Fx<'_>) {
+        let Some(successor) = self.successor() else {
+            // The node is alone in the ring, so its own id returns immediately.
             let own_id = RingMessage::Election { candidate: self.me, hops: 1 };
-            if message == own_id && self.part == Part::Participant {
-                self.lead(fx);
+            if message == own_id && self.state == State::Participant {
+                self.become_leader(fx);
             }
             return;
         };
-        fx.send(neighbour, message);
-        if self.asked != Some(neighbour) {
-            self.asked = Some(neighbour);
-            self.unanswered.clear();
-            fx.cancel_timer(RingTimer::Answer);
+        fx.send(successor, message);
+        if self.awaiting_ack != Some(successor) {
+            self.awaiting_ack = Some(successor);
+            self.unacked.clear();
+            fx.cancel_timer(RingTimer::Ack);
         }
-        self.unanswered.push(message);
-        if !fx.is_running(RingTimer::Answer) {
-            fx.set_timer(RingTimer::Answer, fx.settings.answer);
+        self.unacked.push(message);
+        if !fx.is_running(RingTimer::Ack) {
+            fx.set_timer(RingTimer::Ack, fx.settings.ack_timeout);
         }
     }
 
-    /// Whoever sends anything lives.
-    pub(super) fn hear_from(&mut self, node: Place) {
+    /// Stops skipping a node that has shown that it is alive.
+    pub(super) fn mark_alive(&mut self, node: ProcessId) {
         self.skipped &= !(1 << node.number());
     }
 
-    pub(super) fn hear_ack(&mut self, from: Place, fx: &mut Fx<'_>) {
-        if self.asked == Some(from) {
-            self.asked = None;
-            self.unanswered.clear();
-            fx.cancel_timer(RingTimer::Answer);
+    pub(super) fn on_ack(&mut self, from: ProcessId, fx: &mut Fx<'_>) {
+        if self.awaiting_ack == Some(from) {
+            self.awaiting_ack = None;
+            self.unacked.clear();
+            fx.cancel_timer(RingTimer::Ack);
         }
     }
 
-    /// C-7: no answer in time, so the neighbour is dead, and what it was sent goes to the one behind it.
-    pub(super) fn skip_neighbour(&mut self, fx: &mut Fx<'_>) {
-        let Some(silent) = self.asked.take() else { return };
-        let unanswered = std::mem::take(&mut self.unanswered);
-        if switched(fx.settings, Switch::NoSkipping) {
+    /// Presumes the successor dead after an ack timeout and resends the unacknowledged messages to the next node (C-7).
+    pub(super) fn skip_successor(&mut self, fx: &mut Fx<'_>) {
+        let Some(silent) = self.awaiting_ack.take() else { return };
+        let unacked = std::mem::take(&mut self.unacked);
+        if switched(fx.settings, Switch::KeepDeadSuccessor) {
             return;
         }
         fx.because(rule(7));
         self.skipped |= 1 << silent.number();
-        fx.tell("skips", [silent.number().into(), 0, 0]);
-        for message in unanswered {
-            self.send_on(message, fx);
+        fx.note("skips", [silent.number().into(), 0, 0]);
+        for message in unacked {
+            self.forward(message, fx);
         }
     }
 }

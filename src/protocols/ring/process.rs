@@ -1,17 +1,17 @@
-//! One node of the ring: what it holds, and which rule each thing it is told goes to.
+//! A ring node's state and its `Protocol` implementation.
 
 use super::disk::RingDisk;
 use super::message::RingMessage;
-use super::properties::RingPromises;
+use super::properties::Invariants;
 use super::settings::{Direction, RingSettings};
-use crate::sim::datum::Datum;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{Protocol, Ticket, Timer};
-use crate::sim::reign::{Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::reign::{Role, RoleState};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Ring>;
@@ -20,36 +20,36 @@ pub(super) const fn rule(number: u8) -> Rule {
     Rule::new('C', number)
 }
 
-/// What a node does at present.
+/// A node's position in the election.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Part {
-    /// It follows somebody, or nobody yet.
+pub enum State {
+    /// No election is in progress. The leader may still be unknown.
     Follower {
-        leader: Option<Place>,
+        leader: Option<ProcessId>,
     },
-    /// It has sent an id on: its own, or a higher one.
+    /// Has sent its own id or forwarded a higher one.
     Participant,
     Leader,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Ring {
-    pub(super) me: Place,
-    pub(super) nodes: u8,
+    pub(super) me: ProcessId,
+    pub(super) node_count: u8,
     pub(super) direction: Direction,
-    pub part: Part,
-    /// Whom it takes for dead: bit n stands for Nn.
+    pub state: State,
+    /// Nodes presumed dead: bit n is set for node n.
     pub(super) skipped: u32,
-    /// Who was sent something and has not answered yet, and what.
-    pub(super) asked: Option<Place>,
-    pub(super) unanswered: Vec<RingMessage>,
+    /// The successor that has yet to acknowledge the messages in `unacked`.
+    pub(super) awaiting_ack: Option<ProcessId>,
+    pub(super) unacked: Vec<RingMessage>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RingTimer {
-    Patience,
+    LeaderTimeout,
     Election,
-    Answer,
+    Ack,
     Heartbeat,
 }
 
@@ -63,40 +63,40 @@ impl Timer for RingTimer {
 
     fn from_number(number: u8) -> Self {
         use RingTimer::*;
-        [Patience, Election, Answer, Heartbeat][usize::from(number)]
+        [LeaderTimeout, Election, Ack, Heartbeat][usize::from(number)]
     }
 }
 
 impl Ring {
-    /// Whom it takes for the leader.
-    pub fn leader(&self) -> Option<Place> {
-        match self.part {
-            Part::Follower { leader } => leader,
-            Part::Participant => None,
-            Part::Leader => Some(self.me),
+    /// The leader according to this node.
+    pub fn leader(&self) -> Option<ProcessId> {
+        match self.state {
+            State::Follower { leader } => leader,
+            State::Participant => None,
+            State::Leader => Some(self.me),
         }
     }
 
     fn forget_leader(&mut self, fx: &mut Fx<'_>) {
-        match &mut self.part {
-            Part::Follower { leader: leader @ Some(_) } => *leader = None,
+        match &mut self.state {
+            State::Follower { leader: leader @ Some(_) } => *leader = None,
             _ => fx.ignore(Reason("follows_nobody")),
         }
     }
 
-    /// Settings changed during the run: what runs takes up the new spans.
-    fn take_up_settings(&mut self, fx: &mut Fx<'_>) {
+    /// Applies a settings change: updates the direction and restarts the running timers with their new durations.
+    fn apply_settings(&mut self, fx: &mut Fx<'_>) {
         self.direction = fx.settings.direction;
-        if fx.is_running(RingTimer::Patience) {
-            self.wait_for_a_leader(fx);
+        if fx.is_running(RingTimer::LeaderTimeout) {
+            self.reset_leader_timeout(fx);
         }
-        for (timer, span) in [
-            (RingTimer::Election, fx.settings.election),
-            (RingTimer::Answer, fx.settings.answer),
-            (RingTimer::Heartbeat, fx.settings.heartbeat),
+        for (timer, duration) in [
+            (RingTimer::Election, fx.settings.election_timeout),
+            (RingTimer::Ack, fx.settings.ack_timeout),
+            (RingTimer::Heartbeat, fx.settings.heartbeat_interval),
         ] {
             if fx.is_running(timer) {
-                fx.set_timer(timer, span);
+                fx.set_timer(timer, duration);
             }
         }
     }
@@ -107,88 +107,97 @@ impl Protocol for Ring {
     type Message = RingMessage;
     type Timer = RingTimer;
     type Disk = RingDisk;
-    type Promises = RingPromises;
+    type Checker = Invariants;
 
-    fn has_tokens(_settings: &RingSettings) -> bool {
+    fn has_fencing_tokens(_settings: &RingSettings) -> bool {
         false
     }
 
-    fn doubt(nodes: &[RingSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.patience.0 <= settings.heartbeat).then_some("late_heartbeat")
+    fn settings_warning(nodes: &[RingSettings]) -> Option<&'static str> {
+        nodes
+            .iter()
+            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
+            .then_some("late_heartbeat")
     }
 
-    fn seed_disk(_: &mut RingDisk, _: Census, _: Place, field: &str, _: &Datum) -> Result<(), Misfit> {
-        Err(Misfit::of("ring_keeps", &[&field]))
+    fn init_disk_field(
+        _: &mut RingDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        _: &DataValue,
+    ) -> Result<(), ValidationError> {
+        Err(ValidationError::new("ring_keeps", &[&field]))
     }
 
-    /// It listens first: whoever leads will be heard soon.
-    fn boot(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
+    /// Starts as a follower, since an existing leader's heartbeat will arrive soon.
+    fn on_start(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
         let mut ring = Ring {
             me: fx.me,
-            nodes: fx.census.nodes,
+            node_count: fx.topology.nodes,
             direction: fx.settings.direction,
-            part: Part::Follower { leader: None },
+            state: State::Follower { leader: None },
             skipped: 0,
-            asked: None,
-            unanswered: Vec::new(),
+            awaiting_ack: None,
+            unacked: Vec::new(),
         };
-        ring.wait_for_a_leader(fx);
+        ring.reset_leader_timeout(fx);
         ring
     }
 
-    fn on_message(&mut self, from: Place, message: RingMessage, fx: &mut Fx<'_>) {
-        self.hear_from(from);
+    fn on_message(&mut self, from: ProcessId, message: RingMessage, fx: &mut Fx<'_>) {
+        self.mark_alive(from);
         if message != RingMessage::Ack {
             fx.send(from, RingMessage::Ack);
         }
         match message {
-            RingMessage::Election { candidate, hops } => self.hear_election(candidate, hops, fx),
-            RingMessage::Elected { leader, hops } => self.hear_elected(leader, hops, fx),
-            RingMessage::Alive { leader, hops } => self.hear_alive(leader, hops, fx),
-            RingMessage::Ack => self.hear_ack(from, fx),
+            RingMessage::Election { candidate, hops } => self.on_election(candidate, hops, fx),
+            RingMessage::Elected { leader, hops } => self.on_elected(leader, hops, fx),
+            RingMessage::Alive { leader, hops } => self.on_alive(leader, hops, fx),
+            RingMessage::Ack => self.on_ack(from, fx),
         }
     }
 
     fn on_timer(&mut self, timer: RingTimer, fx: &mut Fx<'_>) {
         match timer {
-            RingTimer::Patience => self.suspect(fx),
-            RingTimer::Election => self.start_over(fx),
-            RingTimer::Answer => self.skip_neighbour(fx),
-            RingTimer::Heartbeat => self.show_life(fx),
+            RingTimer::LeaderTimeout => self.suspect_leader(fx),
+            RingTimer::Election => self.restart_election(fx),
+            RingTimer::Ack => self.skip_successor(fx),
+            RingTimer::Heartbeat => self.send_heartbeat(fx),
         }
     }
 
-    fn on_saved(&mut self, _ticket: Ticket, _fx: &mut Fx<'_>) {}
+    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
 
-    fn on_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        fx.answer(id, Answer::Refused(Reason("keeps_no_log")));
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Fx<'_>) {
-        match order {
-            Order::TimeOutNow => self.suspect(fx),
-            Order::ForgetLeader => self.forget_leader(fx),
-            Order::Transfer(_) | Order::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
-            // Its token came from the store (F-2): it leads no more, unless it is elected anew.
-            Order::Fenced(_) if self.part == Part::Leader => self.suspect(fx),
-            Order::Fenced(_) => fx.ignore(Reason("has_no_token")),
-            Order::Retuned => self.take_up_settings(fx),
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.suspect_leader(fx),
+            AdminCommand::ForgetLeader => self.forget_leader(fx),
+            AdminCommand::Transfer(_) | AdminCommand::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
+            // The token came from the store (F-2). The node must win a new election to lead again.
+            AdminCommand::Fenced(_) if self.state == State::Leader => self.suspect_leader(fx),
+            AdminCommand::Fenced(_) => fx.ignore(Reason("has_no_token")),
+            AdminCommand::SettingsChanged => self.apply_settings(fx),
         }
     }
 
-    fn standing(&self) -> Standing {
-        let (role, title) = match self.part {
-            Part::Follower { .. } => (Role::Follower, "follower"),
-            Part::Participant => (Role::Candidate, "participant"),
-            Part::Leader => (Role::Leader, "leader"),
+    fn role_state(&self) -> RoleState {
+        let (role, title) = match self.state {
+            State::Follower { .. } => (Role::Follower, "follower"),
+            State::Participant => (Role::Candidate, "participant"),
+            State::Leader => (Role::Leader, "leader"),
         };
-        // No number tells one reign from the next.
-        Standing { role, title, reign: None, follows: self.leader(), token: None }
+        // The ring election has no terms and therefore no fencing token.
+        RoleState { role, label_id: title, term: None, leader: self.leader(), token: None }
     }
 
-    fn inspect(&self, _disk: &RingDisk, page: &mut Inspection) {
-        self.show(page);
+    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
+        self.fill_inspection(inspection);
     }
 
-    fn inspect_disk(_disk: &RingDisk, _page: &mut Inspection) {}
+    fn inspect_disk(_disk: &RingDisk, _inspection: &mut Inspection) {}
 }

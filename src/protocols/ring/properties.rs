@@ -1,161 +1,178 @@
-//! What a ring promises, and when it does not: one leader, with the highest id, *if* no message is late or lost.
+//! Ring invariants: there is one leader and it has the highest id, provided that no message is late or lost.
 
-use super::process::{Part, Ring};
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
+use super::process::{Ring, State};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
 use crate::sim::time::Micros;
 
 const ONE_LEADER: usize = 0;
 const HIGHEST_WINS: usize = 1;
 
-/// What was last seen of one node.
+/// The last observed state of one node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-struct Seen {
-    life: u32,
+struct NodeSnapshot {
+    incarnation: u32,
     up: bool,
     up_since: Micros,
-    leads: bool,
-    takes_part: bool,
-    takes_part_since: Micros,
+    is_leader: bool,
+    is_participant: bool,
+    participant_since: Micros,
 }
 
-/// The observer of the ring's promises.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct RingPromises {
-    /// By slot.
-    seen: Vec<Seen>,
-    /// When somebody last started, crashed, or was meddled with.
+pub struct Invariants {
+    /// Indexed by slot.
+    snapshots: Vec<NodeSnapshot>,
+    /// Time of the last boot, crash or injected action.
     changed_at: Micros,
-    /// When the model's assumptions last did not hold.
-    upset_at: Option<Micros>,
-    /// Everybody was seen to agree after the last change.
-    settled: bool,
+    /// Last time that the synchrony assumption did not hold.
+    asynchronous_at: Option<Micros>,
+    /// Whether convergence has been checked since the last change.
+    converged: bool,
 }
 
-impl Promises<Ring> for RingPromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "one_leader", promised: true, needs_disks: false },
-        Promise { id: "highest_wins", promised: true, needs_disks: false },
-        Promise { id: "partition_or_pause", promised: false, needs_disks: false },
+impl InvariantChecker<Ring> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "one_leader", guaranteed: true, needs_durable_disks: false },
+        Invariant { id: "highest_wins", guaranteed: true, needs_durable_disks: false },
+        Invariant { id: "partition_or_pause", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Ring>, touched: Place, book: &mut Book) {
-        self.judge_the_model(view, book);
-        if view.kernel.strain.by_act {
-            self.changed(view.now);
+    fn check(&mut self, view: &WorldView<'_, Ring>, process: ProcessId, verdicts: &mut Verdicts) {
+        self.check_synchrony(view, verdicts);
+        if view.kernel.disruption.from_action {
+            self.mark_changed(view.now);
         }
-        let slot = view.census.slot(touched);
-        let has_won = self.note(view, slot);
+        let slot = view.topology.slot(process);
+        let has_won = self.observe(view, slot);
         if has_won {
-            self.judge_the_winner(view, slot, book);
+            self.check_winner(view, slot, verdicts);
         }
-        self.judge_the_ring(view, book);
+        self.check_cluster(view, verdicts);
     }
 
-    fn acted(&mut self, view: &View<'_, Ring>, book: &mut Book) {
-        // Where nothing happens any more, an act is the occasion to notice that a deadline has passed.
-        self.judge_the_ring(view, book);
-        self.changed(view.now);
-        self.judge_the_model(view, book);
+    fn on_action(&mut self, view: &WorldView<'_, Ring>, verdicts: &mut Verdicts) {
+        // An idle ring produces no events, so use the action to check for a missed convergence deadline.
+        self.check_cluster(view, verdicts);
+        self.mark_changed(view.now);
+        self.check_synchrony(view, verdicts);
     }
 }
 
-impl RingPromises {
-    /// Whether the synchronous model holds; if not, nothing is promised until its consequences are over.
-    fn judge_the_model(&mut self, view: &View<'_, Ring>, book: &mut Book) {
-        if let Some(why) = upset(view) {
-            self.upset_at = Some(view.now);
-            self.changed(view.now);
-            book.suspended(ONE_LEADER, why);
-            return book.suspended(HIGHEST_WINS, why);
+impl Invariants {
+    /// Suspends the invariants while the system is not synchronous, and resumes them once the ring has converged.
+    fn check_synchrony(&mut self, view: &WorldView<'_, Ring>, verdicts: &mut Verdicts) {
+        if let Some(reason) = asynchrony_reason(view) {
+            self.asynchronous_at = Some(view.now);
+            self.mark_changed(view.now);
+            verdicts.suspend(ONE_LEADER, reason);
+            return verdicts.suspend(HIGHEST_WINS, reason);
         }
-        if self.upset_at.is_some_and(|at| view.now > at + settles_within(view)) && astray(view).is_none() {
-            self.upset_at = None;
-            book.resumed(ONE_LEADER);
-            book.resumed(HIGHEST_WINS);
+        if self.asynchronous_at.is_some_and(|at| view.now > at + convergence_time(view))
+            && find_disagreement(view).is_none()
+        {
+            self.asynchronous_at = None;
+            verdicts.resume(ONE_LEADER);
+            verdicts.resume(HIGHEST_WINS);
         }
     }
 
-    fn changed(&mut self, now: Micros) {
+    fn mark_changed(&mut self, now: Micros) {
         self.changed_at = now;
-        self.settled = false;
+        self.converged = false;
     }
 
-    /// Takes note of one node; says whether it has just won.
-    fn note(&mut self, view: &View<'_, Ring>, slot: usize) -> bool {
-        self.seen.resize(view.processes.len(), Seen::default());
-        let before = self.seen[slot];
+    /// Updates a node's snapshot and returns whether the node has just become leader.
+    fn observe(&mut self, view: &WorldView<'_, Ring>, slot: usize) -> bool {
+        self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
+        let previous = self.snapshots[slot];
         let process = view.processes[slot].as_ref();
-        let seen = &mut self.seen[slot];
-        seen.up = process.is_some();
-        seen.life = view.lives[slot];
-        seen.leads = process.is_some_and(|process| process.part == Part::Leader);
-        seen.takes_part = process.is_some_and(|process| process.part == Part::Participant);
-        if seen.takes_part && !before.takes_part {
-            seen.takes_part_since = view.now;
+        let snapshot = &mut self.snapshots[slot];
+        snapshot.up = process.is_some();
+        snapshot.incarnation = view.incarnations[slot];
+        snapshot.is_leader = process.is_some_and(|process| process.state == State::Leader);
+        snapshot.is_participant = process.is_some_and(|process| process.state == State::Participant);
+        if snapshot.is_participant && !previous.is_participant {
+            snapshot.participant_since = view.now;
         }
-        if seen.up != before.up || seen.life != before.life {
-            seen.up_since = view.now;
-            self.changed(view.now);
+        if snapshot.up != previous.up || snapshot.incarnation != previous.incarnation {
+            snapshot.up_since = view.now;
+            self.mark_changed(view.now);
         }
-        self.seen[slot].leads && !before.leads
+        self.snapshots[slot].is_leader && !previous.is_leader
     }
 
-    /// Whoever had joined the ring when the winner's id set out has let it pass.
-    fn judge_the_winner(&mut self, view: &View<'_, Ring>, winner: usize, book: &mut Book) {
-        book.checked(HIGHEST_WINS);
-        let joined_by = self.seen[winner].takes_part_since;
-        let had_joined = |seen: &Seen| seen.up && seen.up_since + settles_within(view) < joined_by;
-        if let Some(higher) = (winner + 1..self.seen.len()).find(|&slot| had_joined(&self.seen[slot])) {
-            broken(HIGHEST_WINS, view, book, [winner, higher].map(|slot| Some(view.census.place(slot))));
+    /// Checks that no higher node had already rejoined the ring when the winner entered the election.
+    fn check_winner(&mut self, view: &WorldView<'_, Ring>, winner: usize, verdicts: &mut Verdicts) {
+        verdicts.record_check(HIGHEST_WINS);
+        let started_at = self.snapshots[winner].participant_since;
+        let had_joined =
+            |snapshot: &NodeSnapshot| snapshot.up && snapshot.up_since + convergence_time(view) < started_at;
+        if let Some(higher) = (winner + 1..self.snapshots.len()).find(|&slot| had_joined(&self.snapshots[slot])) {
+            report_violation(
+                HIGHEST_WINS,
+                view,
+                verdicts,
+                [winner, higher].map(|slot| Some(view.topology.process_at(slot))),
+            );
         }
     }
 
-    fn judge_the_ring(&mut self, view: &View<'_, Ring>, book: &mut Book) {
-        let mut leaders = (0..self.seen.len()).filter(|&slot| self.seen[slot].leads);
+    fn check_cluster(&mut self, view: &WorldView<'_, Ring>, verdicts: &mut Verdicts) {
+        let mut leaders = (0..self.snapshots.len()).filter(|&slot| self.snapshots[slot].is_leader);
         if let (Some(first), Some(second)) = (leaders.next(), leaders.next()) {
-            broken(ONE_LEADER, view, book, [first, second].map(|slot| Some(view.census.place(slot))));
+            report_violation(
+                ONE_LEADER,
+                view,
+                verdicts,
+                [first, second].map(|slot| Some(view.topology.process_at(slot))),
+            );
         }
-        if view.now <= self.changed_at + settles_within(view) {
+        if view.now <= self.changed_at + convergence_time(view) {
             return;
         }
-        if !self.settled {
-            book.checked(ONE_LEADER);
+        if !self.converged {
+            verdicts.record_check(ONE_LEADER);
         }
-        if let Some(pair) = astray(view) {
-            broken(ONE_LEADER, view, book, pair.map(Some));
+        if let Some(pair) = find_disagreement(view) {
+            report_violation(ONE_LEADER, view, verdicts, pair.map(Some));
         }
-        self.settled = true;
+        self.converged = true;
     }
 }
 
-/// A live node that does not follow the one leader, and another that it disagrees with; nobody, if all agree.
-fn astray(view: &View<'_, Ring>) -> Option<[Place; 2]> {
+/// A live node that doesn't follow the common leader, paired with the node that it disagrees about.
+fn find_disagreement(view: &WorldView<'_, Ring>) -> Option<[ProcessId; 2]> {
     let mut live = view.processes.iter().flatten();
     let first = live.next()?;
-    let leads = |place: Place| view.process(place).is_some_and(|process| process.part == Part::Leader);
+    let is_leader = |node: ProcessId| view.process(node).is_some_and(|process| process.state == State::Leader);
     match first.leader() {
-        Some(leader) if leads(leader) => {
+        Some(leader) if is_leader(leader) => {
             live.find(|process| process.leader() != Some(leader)).map(|process| [process.me, leader])
         }
         other => Some([first.me, other.unwrap_or(first.me)]),
     }
 }
 
-fn broken(promise: usize, view: &View<'_, Ring>, book: &mut Book, places: [Option<Place>; 2]) {
-    // Timeouts that do not fit together are the model's failure too.
-    if view.settings.iter().any(|settings| !settings.are_sound(view.census.nodes)) {
-        book.suspended(promise, "timeouts_do_not_fit");
+fn report_violation(
+    invariant: usize,
+    view: &WorldView<'_, Ring>,
+    verdicts: &mut Verdicts,
+    nodes: [Option<ProcessId>; 2],
+) {
+    // Inconsistent timeouts also break the algorithm's assumptions.
+    if view.settings.iter().any(|settings| !settings.has_consistent_timeouts(view.topology.nodes)) {
+        verdicts.suspend(invariant, "timeouts_do_not_fit");
     }
-    book.broken(promise, places, [0; 3]);
+    verdicts.record_violation(invariant, nodes, [0; 3]);
 }
 
-/// The longest that any node's settings allow for agreement.
-fn settles_within(view: &View<'_, Ring>) -> Micros {
-    view.settings.iter().map(|settings| settings.settles_within()).max().unwrap_or(0)
+/// The longest convergence time that any node's settings allow.
+fn convergence_time(view: &WorldView<'_, Ring>) -> Micros {
+    view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
 }
 
-/// Why the synchronous model does not hold now.
-fn upset(view: &View<'_, Ring>) -> Option<&'static str> {
-    view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer).min().unwrap_or(0))
+/// Why the system is not synchronous right now, if it isn't.
+fn asynchrony_reason(view: &WorldView<'_, Ring>) -> Option<&'static str> {
+    view.why_not_synchronous(view.settings.iter().map(|settings| settings.ack_timeout).min().unwrap_or(0))
 }

@@ -1,101 +1,101 @@
-//! What can be set for the ring. There are no published values: each follows from the longest delay.
+//! Ring settings and presets. There are no published defaults, so the timeouts derive from the maximum delay.
 
 use super::switches::Switches;
-use crate::sim::settings::{Field, FieldKind, Removable, Settings, Value, WITHOUT};
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
-/// Which way round messages go.
+/// The direction in which messages travel around the ring.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Direction {
-    /// N1, N2, N3: an id soon meets a higher one.
-    Upwards,
-    /// N3, N2, N1: an id passes every lower one first, which is as dear as it gets.
-    Downwards,
+    /// N1, N2, N3: the best case, in which an id soon reaches a higher node.
+    Ascending,
+    /// N3, N2, N1: the worst case, in which an id passes every lower node first.
+    Descending,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RingSettings {
-    /// So long without a sign of the leader, and it is suspected. Drawn anew each time.
-    pub patience: (Micros, Micros),
-    /// So long in an election without a result, and it begins anew.
-    pub election: Micros,
-    /// So long without an answer, and the neighbour is skipped.
-    pub answer: Micros,
-    pub heartbeat: Micros,
+    /// Range of the randomized time without a heartbeat after which a follower suspects the leader.
+    pub leader_timeout: (Micros, Micros),
+    /// A participant restarts the election after this long without a result.
+    pub election_timeout: Micros,
+    /// A node skips its successor after this long without an ack.
+    pub ack_timeout: Micros,
+    pub heartbeat_interval: Micros,
     pub direction: Direction,
-    /// Rules taken out, to see what they are for.
+    /// Disabled rules.
     pub switches: Switches,
 }
 
 impl RingSettings {
-    /// For this longest one-way delay, in milliseconds, and rings of up to ten nodes; heartbeat interval likewise.
-    fn made_for(delay: Micros, heartbeat: Micros) -> RingSettings {
-        let answer = (2 * delay + 10) * MILLISECOND;
-        let heartbeat = heartbeat * MILLISECOND;
-        let patience = heartbeat + 10 * answer;
+    /// Derives the timeouts for up to ten nodes from the maximum one-way delay and the heartbeat interval.
+    fn for_delay(delay_ms: Micros, heartbeat_ms: Micros) -> RingSettings {
+        let ack_timeout = (2 * delay_ms + 10) * MILLISECOND;
+        let heartbeat_interval = heartbeat_ms * MILLISECOND;
+        let min_timeout = heartbeat_interval + 10 * ack_timeout;
         RingSettings {
-            patience: (patience, 2 * patience),
-            election: 20 * answer,
-            answer,
-            heartbeat,
-            direction: Direction::Upwards,
+            leader_timeout: (min_timeout, 2 * min_timeout),
+            election_timeout: 20 * ack_timeout,
+            ack_timeout,
+            heartbeat_interval,
+            direction: Direction::Ascending,
             switches: Switches::default(),
         }
     }
 
-    /// Whether nobody loses patience while a message may still be on its way round.
-    pub(super) fn are_sound(&self, nodes: u8) -> bool {
-        let round = Micros::from(nodes) * self.answer;
-        self.patience.0 >= self.heartbeat + round && self.election >= 2 * round
+    /// Whether the timeouts are long enough for a message to circle the ring.
+    pub(super) fn has_consistent_timeouts(&self, node_count: u8) -> bool {
+        let lap_time = Micros::from(node_count) * self.ack_timeout;
+        self.leader_timeout.0 >= self.heartbeat_interval + lap_time && self.election_timeout >= 2 * lap_time
     }
 
-    /// Within this time after the last crash, start or disturbance everybody follows one leader: somebody loses patience,
-    /// then two elections at most come to nothing.
-    pub(super) fn settles_within(&self) -> Micros {
-        self.patience.1 + 3 * self.election
+    /// Time after the last crash, boot or fault by which all nodes follow one leader. Covers failure detection and up
+    /// to two failed elections.
+    pub(super) fn convergence_time(&self) -> Micros {
+        self.leader_timeout.1 + 3 * self.election_timeout
     }
 }
 
 impl Default for RingSettings {
     fn default() -> RingSettings {
-        RingSettings::made_for(50, 100)
+        RingSettings::for_delay(50, 100)
     }
 }
 
-const TIMEOUT: FieldKind = FieldKind::Span { low: MILLISECOND, high: HOUR };
+const TIMEOUT: FieldKind = FieldKind::Duration { low: MILLISECOND, high: HOUR };
 
 impl Settings for RingSettings {
-    const SWITCHES: &'static [Removable] = Switches::ALL;
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
     const FIELDS: &'static [Field] = &[
         Field { key: 0, id: "patience", kind: FieldKind::Range { low: MILLISECOND, high: HOUR } },
         Field { key: 1, id: "election", kind: TIMEOUT },
         Field { key: 2, id: "answer", kind: TIMEOUT },
-        Field { key: 3, id: "heartbeat", kind: FieldKind::Span { low: MILLISECOND, high: 60 * SECOND } },
+        Field { key: 3, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 60 * SECOND } },
         Field { key: 4, id: "direction", kind: FieldKind::Choice(&["upwards", "downwards"]) },
     ];
     const PRESETS: &'static [(&'static str, fn() -> Self)] =
-        &[("lan", RingSettings::default), ("wan", || RingSettings::made_for(150, 500))];
+        &[("lan", RingSettings::default), ("wan", || RingSettings::for_delay(150, 500))];
 
     fn value(&self, key: u8) -> Value {
         match key {
-            WITHOUT => self.switches.value(),
-            0 => Value::Range(self.patience.0, self.patience.1),
-            1 => Value::Span(self.election),
-            2 => Value::Span(self.answer),
-            3 => Value::Span(self.heartbeat),
+            DISABLED_RULES_KEY => self.switches.value(),
+            0 => Value::Range(self.leader_timeout.0, self.leader_timeout.1),
+            1 => Value::Duration(self.election_timeout),
+            2 => Value::Duration(self.ack_timeout),
+            3 => Value::Duration(self.heartbeat_interval),
             _ => Value::Choice(self.direction as u8),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (WITHOUT, Value::Count(bits)) => self.switches = Switches::read(bits),
-            (0, Value::Range(low, high)) => self.patience = (low, high),
-            (1, Value::Span(span)) => self.election = span,
-            (2, Value::Span(span)) => self.answer = span,
-            (3, Value::Span(span)) => self.heartbeat = span,
-            (4, Value::Choice(0)) => self.direction = Direction::Upwards,
-            (4, Value::Choice(_)) => self.direction = Direction::Downwards,
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Range(low, high)) => self.leader_timeout = (low, high),
+            (1, Value::Duration(duration)) => self.election_timeout = duration,
+            (2, Value::Duration(duration)) => self.ack_timeout = duration,
+            (3, Value::Duration(duration)) => self.heartbeat_interval = duration,
+            (4, Value::Choice(0)) => self.direction = Direction::Ascending,
+            (4, Value::Choice(_)) => self.direction = Direction::Descending,
             _ => {}
         }
     }

@@ -1,70 +1,71 @@
-//! What survives a crash of a server: two epochs and the history.
+//! Durable state of a Zab server: its accepted and current epochs, and its transaction history.
 
 use super::voters::Voters;
 use super::zxid::Zxid;
-use crate::sim::clients::Print;
+use crate::sim::clients::WriteDigest;
 use crate::sim::protocol;
 
-/// One transaction.
+/// A transaction in a server's history.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Txn {
     pub zxid: Zxid,
     pub value: u64,
-    /// The server that a client asked for it, and the number of the request; zeros for none.
-    pub by: u8,
+    /// The server that received the client request. Both this and `request` are 0 for an initial transaction.
+    pub origin: u8,
     pub request: u32,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The newest epoch this server promised to (f.p of the paper).
+    /// The newest epoch that this server has acknowledged (f.p in the Zab paper).
     pub accepted_epoch: u32,
-    /// The newest epoch whose leader's history it adopted (f.a).
+    /// The newest epoch whose leader's history this server has adopted (f.a in the Zab paper).
     pub current_epoch: u32,
     pub history: Vec<Txn>,
-    /// How many of the oldest transactions are only in the snapshot: the log starts after them.
-    pub in_snapshot: u32,
-    /// A document may start a server in an epoch that has begun without a transaction: its last zxid is `(begun, 0)`.
-    pub begun: u32,
-    /// The newest list of voters that it knows to be committed; none if it was never told of a change.
+    /// Number of oldest transactions that exist only in the snapshot. The log starts after them.
+    pub snapshot_len: u32,
+    /// Lets a scenario file start a server in an epoch without transactions, so that its last zxid is `(empty_epoch,
+    /// 0)`.
+    pub empty_epoch: u32,
+    /// The newest voter set known to be committed, or the default if the server has seen no reconfiguration.
     pub voters: Voters,
 }
 
 impl Disk {
-    /// The number of the last logged transaction, committed or not. Elections go by it.
+    /// The zxid of the last logged transaction, committed or not. Elections compare this value.
     pub fn last_zxid(&self) -> Zxid {
-        let begun = Zxid::new(self.begun, 0);
-        self.history.last().map_or(begun, |txn| txn.zxid.max(begun))
+        let epoch_start = Zxid::new(self.empty_epoch, 0);
+        self.history.last().map_or(epoch_start, |txn| txn.zxid.max(epoch_start))
     }
 
-    /// The transactions that are in the log, not only in the snapshot.
+    /// The transactions that follow the snapshot.
     pub fn log(&self) -> &[Txn] {
-        &self.history[self.in_snapshot as usize..]
+        &self.history[self.snapshot_len as usize..]
     }
 
-    /// What tells the transaction with this number from every other one.
-    pub fn print(&self, number: u64) -> Option<Print> {
-        let found = self.history.binary_search_by_key(&number, |txn| txn.zxid.number());
-        found.ok().map(|index| (self.history[index].request.into(), self.history[index].word()))
+    /// Identifies the transaction with this 64-bit zxid by its request id and value.
+    pub fn digest(&self, zxid: u64) -> Option<WriteDigest> {
+        let found = self.history.binary_search_by_key(&zxid, |txn| txn.zxid.to_u64());
+        found.ok().map(|index| (self.history[index].request.into(), self.history[index].client_value()))
     }
 
-    /// How many transactions have a number not above this.
+    /// Number of transactions up to and including `zxid`.
     pub fn count_up_to(&self, zxid: Zxid) -> usize {
         self.history.partition_point(|txn| txn.zxid <= zxid)
     }
 }
 
-/// One durable change.
+/// A durable update to the `Disk`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
     AcceptedEpoch(u32),
     CurrentEpoch(u32),
     Append(Txn),
-    /// Forget everything logged after this.
+    /// Discards the transactions after this zxid.
     Truncate(Zxid),
-    /// Replace the history by a snapshot.
+    /// Replaces the history with a snapshot.
     Snapshot(Vec<Txn>),
-    /// Keep only this many of the newest transactions in the log.
+    /// Compacts the log, keeping this many of the newest transactions.
     Purge(u32),
     Voters(Voters),
 }
@@ -79,16 +80,16 @@ impl protocol::Disk for Disk {
             Record::Append(txn) => self.history.push(*txn),
             Record::Truncate(zxid) => {
                 self.history.truncate(self.count_up_to(*zxid));
-                self.in_snapshot = self.in_snapshot.min(self.history.len() as u32);
-                self.begun = self.begun.min(zxid.epoch);
+                self.snapshot_len = self.snapshot_len.min(self.history.len() as u32);
+                self.empty_epoch = self.empty_epoch.min(zxid.epoch);
             }
             Record::Snapshot(history) => {
                 self.history.clone_from(history);
-                self.in_snapshot = history.len() as u32;
-                self.begun = 0;
+                self.snapshot_len = history.len() as u32;
+                self.empty_epoch = 0;
             }
             Record::Voters(voters) => self.voters = *voters,
-            Record::Purge(kept) => self.in_snapshot = (self.history.len() as u32).saturating_sub(*kept),
+            Record::Purge(retained) => self.snapshot_len = (self.history.len() as u32).saturating_sub(*retained),
         }
     }
 }

@@ -1,46 +1,46 @@
-//! What servers say to each other: votes, and packets on the connection of a follower to its leader.
+//! Messages between Zab servers: election notifications, and packets between a leader and its learners.
 
 use super::disk::Txn;
 use super::vote::{Ballot, State};
 use super::voters::Voters;
 use super::zxid::Zxid;
-use crate::sim::message::{ABSENT, Facts, Kind, Message as Told, Purpose, Shape};
-use crate::sim::reign::Reign;
+use crate::sim::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// A vote of Fast Leader Election.
+    /// A vote in Fast Leader Election.
     Notification(Ballot),
-    /// A packet on the connection that the follower gave this number.
+    /// A packet between a leader and a learner. The learner chooses the `connection` number.
     Zab { connection: u64, packet: Packet },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Packet {
-    /// Follower: here I am, and the newest epoch I promised to.
+    /// FOLLOWERINFO: opens the connection and reports the follower's accepted epoch.
     FollowerInfo {
         accepted_epoch: u32,
     },
-    /// The peer does not lead: nobody listens.
+    /// Connection refused: the peer isn't leading, or hasn't opened its port yet.
     Refused,
-    /// Leader: this is the new epoch.
+    /// LEADERINFO: proposes the new epoch.
     LeaderInfo {
         epoch: u32,
     },
-    /// Follower: promised. `current_epoch` is absent if it had promised before; then it does not count.
+    /// ACKEPOCH. `current_epoch` is `None` if the follower had already accepted the epoch; such an ack doesn't count.
     AckEpoch {
         current_epoch: Option<u32>,
         zxid: Zxid,
     },
-    /// What you lack follows, up to this.
+    /// DIFF: the missing transactions up to `to` will follow.
     Diff {
         to: Zxid,
     },
-    /// Forget what you logged after this.
+    /// TRUNC: the follower must discard its transactions after `to`.
     Trunc {
         to: Zxid,
     },
-    /// Everything anew.
+    /// SNAP: replaces the follower's whole history.
     Snap {
         history: Vec<Txn>,
     },
@@ -48,61 +48,65 @@ pub enum Packet {
     Commit {
         zxid: Zxid,
     },
-    /// The end of synchronisation.
+    /// NEWLEADER: marks the end of synchronization.
     NewLeader {
         epoch: u32,
     },
-    /// Everything up to here is on my disk; the start of the epoch acknowledges NEWLEADER.
+    /// ACK: all transactions up to `zxid` are durable. A zxid with counter 0 acknowledges NEWLEADER.
     Ack {
         zxid: Zxid,
     },
-    /// Start serving.
+    /// UPTODATE: the follower may start serving clients.
     UpToDate,
     Ping,
     Pong,
-    /// A client's write, passed on to the leader.
+    /// A client write that a follower forwards to the leader.
     Request {
         id: u32,
         value: u64,
     },
-    /// This end closed the connection.
+    /// The sender closed the connection.
     Closed,
-    /// To an observer: this is committed.
+    /// INFORM: sends a committed transaction to an observer.
     Inform(Txn),
-    /// Who votes since the last change, in front of a vote.
+    /// The voter set after the last reconfiguration, sent ahead of a notification.
     Voters(Voters),
 }
 
-const VOTE: &[&str] = &["leader", "epoch", "zxid_epoch", "zxid_counter", "round"];
-const ZXID: &[&str] = &["zxid_epoch", "zxid_counter"];
+const VOTE_FIELDS: &[&str] = &["leader", "epoch", "zxid_epoch", "zxid_counter", "round"];
+const ZXID_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter"];
 
 impl Told for Message {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "looking_vote", fields: VOTE, purposes: &[Purpose::Election, Purpose::Vote] },
-        Kind { id: "following_vote", fields: VOTE, purposes: &[Purpose::Election, Purpose::Vote] },
-        Kind { id: "leading_vote", fields: VOTE, purposes: &[Purpose::Election, Purpose::Vote] },
-        Kind { id: "follower_info", fields: &["epoch"], purposes: &[Purpose::Election, Purpose::Demand] },
-        Kind { id: "refused", fields: &[], purposes: &[Purpose::Refusal] },
-        Kind { id: "leader_info", fields: &["epoch"], purposes: &[Purpose::Election] },
-        Kind {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "looking_vote", fields: VOTE_FIELDS, purposes: &[Purpose::Election, Purpose::Vote] },
+        MessageKind { id: "following_vote", fields: VOTE_FIELDS, purposes: &[Purpose::Election, Purpose::Vote] },
+        MessageKind { id: "leading_vote", fields: VOTE_FIELDS, purposes: &[Purpose::Election, Purpose::Vote] },
+        MessageKind { id: "follower_info", fields: &["epoch"], purposes: &[Purpose::Election, Purpose::Request] },
+        MessageKind { id: "refused", fields: &[], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "leader_info", fields: &["epoch"], purposes: &[Purpose::Election] },
+        MessageKind {
             id: "ack_epoch",
             fields: &["zxid_epoch", "zxid_counter", "epoch"],
-            purposes: &[Purpose::Election, Purpose::Pledge],
+            purposes: &[Purpose::Election, Purpose::DurableVote],
         },
-        Kind { id: "diff", fields: ZXID, purposes: &[Purpose::Work] },
-        Kind { id: "trunc", fields: ZXID, purposes: &[] },
-        Kind { id: "snap", fields: &["zxid_epoch", "zxid_counter", "count"], purposes: &[Purpose::Work] },
-        Kind { id: "proposal", fields: &["zxid_epoch", "zxid_counter", "value"], purposes: &[Purpose::Work] },
-        Kind { id: "commit", fields: ZXID, purposes: &[] },
-        Kind { id: "new_leader", fields: &["epoch"], purposes: &[] },
-        Kind { id: "ack", fields: ZXID, purposes: &[] },
-        Kind { id: "up_to_date", fields: &[], purposes: &[] },
-        Kind { id: "ping", fields: &[], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "pong", fields: &[], purposes: &[Purpose::Routine] },
-        Kind { id: "request", fields: &["request", "value"], purposes: &[] },
-        Kind { id: "closed", fields: &[], purposes: &[Purpose::Refusal] },
-        Kind { id: "inform", fields: &["zxid_epoch", "zxid_counter", "value"], purposes: &[] },
-        Kind { id: "voters", fields: &["count"], purposes: &[] },
+        MessageKind { id: "diff", fields: ZXID_FIELDS, purposes: &[Purpose::Replication] },
+        MessageKind { id: "trunc", fields: ZXID_FIELDS, purposes: &[] },
+        MessageKind { id: "snap", fields: &["zxid_epoch", "zxid_counter", "count"], purposes: &[Purpose::Replication] },
+        MessageKind {
+            id: "proposal",
+            fields: &["zxid_epoch", "zxid_counter", "value"],
+            purposes: &[Purpose::Replication],
+        },
+        MessageKind { id: "commit", fields: ZXID_FIELDS, purposes: &[] },
+        MessageKind { id: "new_leader", fields: &["epoch"], purposes: &[] },
+        MessageKind { id: "ack", fields: ZXID_FIELDS, purposes: &[] },
+        MessageKind { id: "up_to_date", fields: &[], purposes: &[] },
+        MessageKind { id: "ping", fields: &[], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "pong", fields: &[], purposes: &[Purpose::Routine] },
+        MessageKind { id: "request", fields: &["request", "value"], purposes: &[] },
+        MessageKind { id: "closed", fields: &[], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "inform", fields: &["zxid_epoch", "zxid_counter", "value"], purposes: &[] },
+        MessageKind { id: "voters", fields: &["count"], purposes: &[] },
     ];
 
     fn kind(&self) -> u8 {
@@ -114,13 +118,13 @@ impl Told for Message {
 
     fn shape(&self) -> Shape {
         match self {
-            Message::Notification(ballot) if ballot.state == State::Looking => Shape::Ask,
+            Message::Notification(ballot) if ballot.state == State::Looking => Shape::Request,
             Message::Notification(_) => Shape::Grant,
             Message::Zab { packet, .. } => packet.shape(),
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         let epoch = match self {
             Message::Notification(ballot) => ballot.vote.epoch,
             Message::Zab { packet, .. } => match packet {
@@ -130,20 +134,20 @@ impl Told for Message {
                 _ => return None,
             },
         };
-        (epoch > 0).then(|| Reign::counted(epoch.into()))
+        (epoch > 0).then(|| Term::new(epoch.into()))
     }
 
-    fn facts(&self) -> Facts {
+    fn field_values(&self) -> FieldValues {
         let zxid = |zxid: &Zxid| [zxid.epoch.into(), zxid.counter.into(), ABSENT, ABSENT, ABSENT];
-        let one = |number: u64| [number, ABSENT, ABSENT, ABSENT, ABSENT];
+        let single_field = |number: u64| [number, ABSENT, ABSENT, ABSENT, ABSENT];
         match self {
             Message::Notification(Ballot { vote, round, .. }) => {
                 let [epoch, counter, ..] = zxid(&vote.zxid);
                 [vote.leader.into(), vote.epoch.into(), epoch, counter, u64::from(*round)]
             }
             Message::Zab { packet, .. } => match packet {
-                Packet::FollowerInfo { accepted_epoch } => one((*accepted_epoch).into()),
-                Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => one((*epoch).into()),
+                Packet::FollowerInfo { accepted_epoch } => single_field((*accepted_epoch).into()),
+                Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => single_field((*epoch).into()),
                 Packet::AckEpoch { current_epoch, zxid: last } => {
                     let [epoch, counter, ..] = zxid(last);
                     [epoch, counter, current_epoch.map_or(ABSENT, u64::from), ABSENT, ABSENT]
@@ -156,9 +160,9 @@ impl Told for Message {
                 }
                 Packet::Proposal(txn) | Packet::Inform(txn) => {
                     let [epoch, counter, ..] = zxid(&txn.zxid);
-                    [epoch, counter, txn.word(), ABSENT, ABSENT]
+                    [epoch, counter, txn.client_value(), ABSENT, ABSENT]
                 }
-                Packet::Voters(list) => one(list.servers.len() as u64),
+                Packet::Voters(voters) => single_field(voters.servers.len() as u64),
                 Packet::Request { id, value } => [u64::from(*id), *value, ABSENT, ABSENT, ABSENT],
                 Packet::Refused | Packet::UpToDate | Packet::Ping | Packet::Pong | Packet::Closed => [ABSENT; 5],
             },
@@ -192,22 +196,22 @@ impl Packet {
 
     fn shape(&self) -> Shape {
         match self {
-            Packet::FollowerInfo { .. } => Shape::Ask,
-            Packet::Refused | Packet::Closed => Shape::Refuse,
+            Packet::FollowerInfo { .. } => Shape::Request,
+            Packet::Refused | Packet::Closed => Shape::Reject,
             Packet::AckEpoch { .. } => Shape::Grant,
             Packet::Diff { .. }
             | Packet::Trunc { .. }
             | Packet::Snap { .. }
             | Packet::Proposal(_)
             | Packet::Inform(_) => Shape::Entries,
-            Packet::Ping => Shape::Beat,
+            Packet::Ping => Shape::Heartbeat,
             Packet::Ack { .. } | Packet::Pong => Shape::Reply,
             Packet::Request { .. } => Shape::Write,
             Packet::LeaderInfo { .. }
             | Packet::Commit { .. }
             | Packet::NewLeader { .. }
             | Packet::UpToDate
-            | Packet::Voters(_) => Shape::Order,
+            | Packet::Voters(_) => Shape::Command,
         }
     }
 }

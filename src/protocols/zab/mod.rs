@@ -1,13 +1,8 @@
-//! Zab and Fast Leader Election, as in ZooKeeper: the server with the newest history leads.
+//! Zab with Fast Leader Election, as in ZooKeeper: the server with the newest history leads, then runs discovery,
+//! synchronization and broadcast.
 //!
-//! [`vote`] says which vote is better, [`fast_leader_election`] how servers agree on one, [`discovery`] how the
-//! elected one finds a new epoch, [`synchronization`] how it brings the others to its own history, [`broadcast`]
-//! how it goes on from there, [`watching`] how each side notices that it has lost the other, and [`voters`] who counts.
-//!
-//! Two simplifications. ZooKeeper votes over connections of their own with a queue one notification deep; here
-//! votes share the connection of a pair, so that a cut delays them instead of replacing older by newer ones. And
-//! the connection that a follower opens to its leader is a number carried by every packet on it, which both ends
-//! forget when they close it.
+//! Two simplifications: votes share each pair's connection, so a partition delays them, whereas ZooKeeper's separate
+//! one-element queue keeps only the newest. And a follower's connection to its leader is just a number in each packet.
 
 pub mod broadcast;
 pub mod discovery;

@@ -1,15 +1,15 @@
-//! What a server keeps while it looks for a leader, follows or leads.
+//! The volatile state of a LOOKING, FOLLOWING or LEADING server.
 
 use super::disk::Txn;
-use super::synchronization::Course;
-use super::vote::{Ballots, Part, Vote};
+use super::synchronization::SyncMode;
+use super::vote::{Ballots, Vote, VoteField};
 use super::zxid::Zxid;
-use crate::sim::protocol::Ticket;
+use crate::sim::protocol::WriteId;
 use std::collections::BTreeMap;
 
-/// Each role holds its own data and nobody else's.
+/// A server's current role, with the state that only that role needs.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Phase {
+pub enum ServerRole {
     Looking(Looking),
     Following(Following),
     Leading(Leading),
@@ -17,22 +17,22 @@ pub enum Phase {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Looking {
-    /// My own vote when this election began.
-    pub initial: Vote,
-    /// Votes of this round.
+    /// The server's vote at the start of this election.
+    pub initial_vote: Vote,
+    /// Votes from the current round.
     pub received: Ballots,
-    /// Votes of those who have settled.
-    pub outside: Ballots,
-    pub interval: u64,
-    /// A quorum agrees; only a better vote can change it now.
-    pub settling: bool,
-    /// What decided the last comparison that my vote changed by.
-    pub decided_by: Option<Part>,
+    /// Votes from LEADING and FOLLOWING servers (ZooKeeper's `outofelection`).
+    pub out_of_election: Ballots,
+    pub resend_interval: u64,
+    /// A quorum agrees, and the server is waiting for a better vote before it finalizes.
+    pub finalizing: bool,
+    /// The field that decided the comparison when the server last changed its vote.
+    pub decided_by: Option<VoteField>,
 }
 
-/// How far the work of a reign has got, as leader or follower.
+/// The phase of Zab that a leader or follower has reached.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Stage {
+pub enum ZabPhase {
     Discovery,
     Synchronization,
     Broadcast,
@@ -42,62 +42,62 @@ pub enum Stage {
 pub struct Following {
     pub leader: u8,
     pub connection: u64,
-    pub tries: u32,
-    pub stage: Stage,
-    /// How the leader brings it up to date; absent until it says so.
-    pub course: Option<Course>,
-    /// NEWLEADER came: what is proposed from here on goes straight to the log.
-    pub adopted: bool,
-    /// Everything the leader has, if it sent that; not yet written.
+    pub connect_attempts: u32,
+    pub phase: ZabPhase,
+    /// `None` until the leader sends DIFF, TRUNC or SNAP.
+    pub sync_mode: Option<SyncMode>,
+    /// Whether NEWLEADER has arrived. Later proposals go straight to the log.
+    pub got_new_leader: bool,
+    /// History received in a SNAP and not written yet.
     pub snapshot: Option<Vec<Txn>>,
-    /// What synchronisation brought beyond that, not yet written.
-    pub received: Vec<Txn>,
-    /// Everything up to here is committed.
+    /// Transactions received during synchronization and not written yet.
+    pub pending_txns: Vec<Txn>,
+    /// The highest zxid known to be committed.
     pub committed: Zxid,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leading {
-    pub stage: Stage,
-    /// Its port is open: followers may connect.
-    pub open: bool,
-    /// 0 until a quorum told its accepted epochs.
+    pub phase: ZabPhase,
+    /// Whether followers can connect.
+    pub port_open: bool,
+    /// 0 until a quorum has reported its accepted epochs.
     pub epoch: u32,
-    pub epoch_written: Option<Ticket>,
+    pub epoch_write: Option<WriteId>,
     pub learners: BTreeMap<u8, Learner>,
-    /// Everything up to here is on my own disk.
-    pub acked: Zxid,
-    /// Whole ticks since it serves.
+    /// The highest zxid that is durable on the leader's own disk.
+    pub logged: Zxid,
+    /// Number of full ticks since the leader started serving.
     pub ticks: u32,
-    /// The next half tick completes a whole one.
-    pub half: bool,
+    /// Whether the next half tick completes a full tick.
+    pub mid_tick: bool,
 }
 
-/// A follower as its leader sees it.
+/// The leader's record of a follower or observer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Learner {
     pub connection: u64,
     pub accepted_epoch: u32,
     pub progress: Progress,
-    /// How it is brought up to date; absent until then.
-    pub course: Option<Course>,
-    /// Its last zxid when it acknowledged the epoch, then everything it acknowledged.
+    /// `None` until synchronization starts.
+    pub sync_mode: Option<SyncMode>,
+    /// The last zxid reported in ACKEPOCH, and later the highest zxid acknowledged.
     pub acked: Zxid,
-    /// Until this tick it may be silent.
+    /// The last tick until which the learner may stay silent.
     pub deadline: u32,
-    /// Since this tick it owes the acknowledgement of this proposal.
-    pub owes: Option<(Zxid, u32)>,
+    /// The oldest unacknowledged proposal, and the tick since which the leader has waited for its ack.
+    pub oldest_unacked: Option<(Zxid, u32)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Progress {
-    /// It told its accepted epoch.
+    /// Sent FOLLOWERINFO.
     Connected,
-    /// It acknowledged the new epoch, but had promised it before: it does not count.
-    AcknowledgedAgain,
-    AcknowledgedEpoch,
-    /// History is on its way.
+    /// Sent ACKEPOCH for an epoch that it had already accepted, which doesn't count toward the quorum.
+    AckedKnownEpoch,
+    AckedNewEpoch,
+    /// The leader has sent its history.
     Synchronizing,
-    /// It acknowledged NEWLEADER.
+    /// Acknowledged NEWLEADER.
     Synced,
 }

@@ -1,54 +1,54 @@
-//! One server: what it knows, and which rule each thing that befalls it goes to.
+//! A Zab server's state and its `Protocol` implementation.
 
 use super::disk::{Disk, Record, Txn};
 use super::inspect;
 use super::message::{Message, Packet};
-use super::phase::{Looking, Phase, Stage};
-use super::properties::ZabPromises;
+use super::phase::{Looking, ServerRole, ZabPhase};
+use super::properties::Invariants;
 use super::settings::ZabSettings;
 use super::timer::Timer;
 use super::vote::{Ballot, State, Vote};
 use super::voters::Voters;
 use super::zxid::Zxid;
-use crate::sim::clients::Print;
-use crate::sim::datum::Datum;
+use crate::sim::clients::WriteDigest;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::members::{Members, Step};
-use crate::sim::misfit::Misfit;
+use crate::sim::members::{Members, MembershipChange};
+use crate::sim::misfit::ValidationError;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{LinkChange, Protocol, Ticket, Transport};
-use crate::sim::reign::{Reign, Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::reign::{Role, RoleState, Term};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use std::collections::{BTreeSet, VecDeque};
 
-pub type Hands<'a> = Effects<'a, Zab>;
+pub type Fx<'a> = Effects<'a, Zab>;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Zab {
     pub(super) me: u8,
-    /// How many servers are configured.
-    pub(super) servers: u8,
-    /// What is on disk or on its way there.
+    /// Number of configured servers, including observers.
+    pub(super) server_count: u8,
+    /// In-memory copy of the disk, including writes that are not durable yet.
     pub(super) disk: Disk,
-    /// The newest list of voters that it knows to be committed, and the newest in its history (Z-26).
+    /// The newest committed voter set. `next_voters` is the newest in the history, committed or not (Z-26).
     pub(super) voters: Voters,
     pub(super) next_voters: Voters,
-    /// Transactions on their way to the disk.
-    pub(super) writing: VecDeque<(Ticket, Zxid)>,
-    /// How many transactions of the history were delivered.
+    /// Logged transactions that are not durable yet.
+    pub(super) pending_writes: VecDeque<(WriteId, Zxid)>,
+    /// Length of the delivered prefix of the history.
     pub(super) delivered: usize,
-    /// The logical clock of elections.
+    /// The election round (ZooKeeper's logical clock).
     pub(super) round: u32,
-    /// Proposed while looking, settled afterwards.
+    /// Tentative while LOOKING, and final afterward.
     pub(super) vote: Vote,
-    /// The number of the newest connection that this server opened.
+    /// Number of the last connection that this server opened.
     pub(super) connection: u64,
-    /// Clients' writes that this server passed on or proposed.
-    pub(super) waiting: BTreeSet<RequestId>,
-    pub(super) phase: Phase,
+    /// Client writes that this server has forwarded or proposed but not answered yet.
+    pub(super) pending_requests: BTreeSet<RequestId>,
+    pub(super) role: ServerRole,
 }
 
 pub(super) const fn rule(number: u8) -> Rule {
@@ -56,21 +56,21 @@ pub(super) const fn rule(number: u8) -> Rule {
 }
 
 impl Zab {
-    /// Leads or follows in the broadcast phase.
-    pub fn is_in_service(&self) -> bool {
-        match &self.phase {
-            Phase::Looking(_) => false,
-            Phase::Following(following) => following.stage == Stage::Broadcast,
-            Phase::Leading(leading) => leading.stage == Stage::Broadcast,
+    /// Whether the server is a leader or follower in the broadcast phase.
+    pub fn is_serving(&self) -> bool {
+        match &self.role {
+            ServerRole::Looking(_) => false,
+            ServerRole::Following(following) => following.phase == ZabPhase::Broadcast,
+            ServerRole::Leading(leading) => leading.phase == ZabPhase::Broadcast,
         }
     }
 
-    /// What it does now, as it tells others.
+    /// The state that the server reports in its notifications.
     pub fn state(&self) -> State {
-        match self.phase {
-            Phase::Looking(_) => State::Looking,
-            Phase::Following(_) => State::Following,
-            Phase::Leading(_) => State::Leading,
+        match self.role {
+            ServerRole::Looking(_) => State::Looking,
+            ServerRole::Following(_) => State::Following,
+            ServerRole::Leading(_) => State::Leading,
         }
     }
 
@@ -78,9 +78,9 @@ impl Zab {
         self.round
     }
 
-    /// A quorum agrees with its vote, and it waits for a better one.
-    pub fn is_settling(&self) -> bool {
-        matches!(&self.phase, Phase::Looking(looking) if looking.settling)
+    /// Whether a quorum agrees with the server's vote and the finalize wait is running.
+    pub fn is_finalizing(&self) -> bool {
+        matches!(&self.role, ServerRole::Looking(looking) if looking.finalizing)
     }
 
     pub fn history(&self) -> &[Txn] {
@@ -91,52 +91,54 @@ impl Zab {
         &self.disk.history[..self.delivered]
     }
 
-    /// The ballot that this server shows to others now.
+    /// The ballot that this server currently sends in notifications.
     pub(super) fn ballot(&self, settings: &ZabSettings) -> Ballot {
         let old_format = settings.old_format;
         Ballot { vote: self.vote, round: self.round, state: self.state(), old_format }
     }
 
-    /// Writes a transaction to the log.
-    pub(super) fn log(&mut self, txn: Txn, fx: &mut Hands<'_>) -> Ticket {
+    /// Appends a transaction to the history and starts writing it to disk.
+    pub(super) fn append(&mut self, txn: Txn, fx: &mut Fx<'_>) -> WriteId {
         self.disk.history.push(txn);
         self.next_voters = txn.voters().unwrap_or(self.next_voters);
-        let ticket = fx.save(Record::Append(txn));
-        self.writing.push_back((ticket, txn.zxid));
-        ticket
+        let write_id = fx.persist(Record::Append(txn));
+        self.pending_writes.push_back((write_id, txn.zxid));
+        write_id
     }
 
-    pub(super) fn send(&self, to: u8, connection: u64, packet: Packet, fx: &mut Hands<'_>) {
-        fx.send(Place::Node(to), Message::Zab { connection, packet });
+    pub(super) fn send(&self, to: u8, connection: u64, packet: Packet, fx: &mut Fx<'_>) {
+        fx.send(ProcessId::Node(to), Message::Zab { connection, packet });
     }
 
-    /// Ends whatever this server was doing: closes its connections, stops its timers.
-    pub(super) fn leave(&mut self, fx: &mut Hands<'_>) {
+    /// Cancels all timers, closes all connections and tells waiting clients that the outcome is unknown.
+    pub(super) fn shut_down_role(&mut self, fx: &mut Fx<'_>) {
         for timer in Timer::all() {
             fx.cancel_timer(timer);
         }
-        match &self.phase {
-            Phase::Looking(_) => {}
-            Phase::Following(following) => self.send(following.leader, following.connection, Packet::Closed, fx),
-            Phase::Leading(leading) => {
+        match &self.role {
+            ServerRole::Looking(_) => {}
+            ServerRole::Following(following) => self.send(following.leader, following.connection, Packet::Closed, fx),
+            ServerRole::Leading(leading) => {
                 for (&server, learner) in &leading.learners {
                     self.send(server, learner.connection, Packet::Closed, fx);
                 }
             }
         }
-        for id in std::mem::take(&mut self.waiting) {
-            fx.answer(id, Answer::Unknown(Reason("outcome_unknown")));
+        for id in std::mem::take(&mut self.pending_requests) {
+            fx.respond(id, Response::Unknown(Reason("outcome_unknown")));
         }
     }
 
-    fn on_packet(&mut self, from: u8, connection: u64, packet: Packet, fx: &mut Hands<'_>) {
-        match (&self.phase, packet) {
-            (_, Packet::Voters(list)) => self.on_voters(list, fx),
+    fn on_packet(&mut self, from: u8, connection: u64, packet: Packet, fx: &mut Fx<'_>) {
+        match (&self.role, packet) {
+            (_, Packet::Voters(voters)) => self.on_voters(voters, fx),
             (_, Packet::FollowerInfo { accepted_epoch }) => self.on_follower_info(from, connection, accepted_epoch, fx),
-            (Phase::Following(following), packet) if following.leader == from && following.connection == connection => {
+            (ServerRole::Following(following), packet)
+                if following.leader == from && following.connection == connection =>
+            {
                 self.on_leader_packet(packet, fx);
             }
-            (Phase::Leading(leading), packet)
+            (ServerRole::Leading(leading), packet)
                 if leading.learners.get(&from).is_some_and(|learner| learner.connection == connection) =>
             {
                 self.on_learner_packet(from, packet, fx);
@@ -145,8 +147,8 @@ impl Zab {
         }
     }
 
-    fn on_leader_packet(&mut self, packet: Packet, fx: &mut Hands<'_>) {
-        self.heard_leader(fx);
+    fn on_leader_packet(&mut self, packet: Packet, fx: &mut Fx<'_>) {
+        self.reset_leader_timeout(fx);
         match packet {
             Packet::Refused => self.on_refused(fx),
             Packet::LeaderInfo { epoch } => self.on_leader_info(epoch, fx),
@@ -159,7 +161,7 @@ impl Zab {
             Packet::NewLeader { epoch } => self.on_new_leader(epoch, fx),
             Packet::UpToDate => self.on_up_to_date(fx),
             Packet::Ping => self.on_ping(fx),
-            Packet::Closed => self.leader_is_gone(fx),
+            Packet::Closed => self.on_leader_lost(fx),
             Packet::FollowerInfo { .. }
             | Packet::AckEpoch { .. }
             | Packet::Ack { .. }
@@ -169,14 +171,14 @@ impl Zab {
         }
     }
 
-    fn on_learner_packet(&mut self, from: u8, packet: Packet, fx: &mut Hands<'_>) {
-        self.heard_learner(from, fx);
+    fn on_learner_packet(&mut self, from: u8, packet: Packet, fx: &mut Fx<'_>) {
+        self.extend_learner_deadline(from, fx);
         match packet {
             Packet::AckEpoch { current_epoch, zxid } => self.on_ack_epoch(from, current_epoch, zxid, fx),
             Packet::Ack { zxid } => self.on_ack(from, zxid, fx),
             Packet::Pong => {}
-            Packet::Request { id, value } => self.on_forwarded(from, id, value, fx),
-            Packet::Closed => self.lost_learner(from, fx),
+            Packet::Request { id, value } => self.on_forwarded_write(from, id, value, fx),
+            Packet::Closed => self.on_learner_lost(from, fx),
             _ => fx.ignore(Reason("not_a_follower_of_yours")),
         }
     }
@@ -187,171 +189,181 @@ impl Protocol for Zab {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Promises = ZabPromises;
+    type Checker = Invariants;
 
-    const MEMBERS_CHANGE: bool = true;
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
-    /// Pairs of servers are joined by TCP.
-    fn transport(_settings: &ZabSettings, _from: Place, _to: Place) -> Transport {
+    /// Servers communicate over TCP.
+    fn transport(_settings: &ZabSettings, _from: ProcessId, _to: ProcessId) -> Transport {
         Transport::Connection
     }
 
-    fn seed_disk(disk: &mut Disk, _census: Census, _me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        _me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         disk.seed(field, value)
     }
 
-    fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Zab {
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Zab {
         let me = fx.me.number();
         let vote = Vote { leader: me, zxid: disk.last_zxid(), epoch: disk.current_epoch };
-        let voters = if disk.voters.since > 0 { disk.voters } else { Voters::first(fx.settings, fx.census) };
+        let voters = if disk.voters.version > 0 { disk.voters } else { Voters::initial(fx.settings, fx.topology) };
         let mut server = Zab {
             me,
-            servers: fx.census.nodes,
+            server_count: fx.topology.nodes,
             disk: disk.clone(),
             voters,
             next_voters: voters,
-            writing: VecDeque::new(),
+            pending_writes: VecDeque::new(),
             delivered: 0,
             round: 0,
             vote,
             connection: 0,
-            waiting: BTreeSet::new(),
-            phase: Phase::Looking(Looking::new(vote, 0)),
+            pending_requests: BTreeSet::new(),
+            role: ServerRole::Looking(Looking::new(vote, 0)),
         };
-        server.look_for_voters();
+        server.refresh_next_voters();
         server.start_looking(fx);
         server
     }
 
-    fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match message {
             Message::Notification(ballot) => self.on_notification(from.number(), ballot, fx),
             Message::Zab { connection, packet } => self.on_packet(from.number(), connection, packet, fx),
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, fx: &mut Hands<'_>) {
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match timer {
-            Timer::Resend => self.tell_again(fx),
-            Timer::Settle => self.settle(fx),
-            Timer::Tick => self.half_tick(fx),
-            Timer::Silence => self.leader_is_gone(fx),
-            Timer::Limit => self.limit_is_over(fx),
-            Timer::Retry => self.knock(fx),
-            Timer::Open => self.open(fx),
+            Timer::Resend => self.resend_vote(fx),
+            Timer::FinalizeWait => self.finalize_vote(fx),
+            Timer::HalfTick => self.on_half_tick(fx),
+            Timer::Silence => self.on_leader_lost(fx),
+            Timer::InitLimit => self.on_init_timeout(fx),
+            Timer::Reconnect => self.connect_to_leader(fx),
+            Timer::OpenPort => self.open_port(fx),
         }
     }
 
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Hands<'_>) {
-        while let Some(&(written, zxid)) = self.writing.front()
-            && written <= ticket
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        while let Some(&(pending_id, zxid)) = self.pending_writes.front()
+            && pending_id <= write_id
         {
-            self.writing.pop_front();
-            if let Phase::Leading(leading) = &mut self.phase {
-                leading.acked = leading.acked.max(zxid);
+            self.pending_writes.pop_front();
+            if let ServerRole::Leading(leading) = &mut self.role {
+                leading.logged = leading.logged.max(zxid);
             }
         }
-        if let Phase::Leading(leading) = &self.phase {
-            if leading.epoch_written == Some(ticket) {
-                self.epoch_is_written(fx);
-            } else if leading.stage == Stage::Broadcast {
+        if let ServerRole::Leading(leading) = &self.role {
+            if leading.epoch_write == Some(write_id) {
+                self.on_epoch_saved(fx);
+            } else if leading.phase == ZabPhase::Broadcast {
                 self.advance_commit(fx);
             }
         }
     }
 
-    fn on_link(&mut self, peer: Place, change: LinkChange, fx: &mut Hands<'_>) {
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, fx: &mut Fx<'_>) {
         let peer = peer.number();
-        match (&self.phase, change) {
-            (Phase::Looking(_), LinkChange::Up) => self.greet(peer, fx),
-            (Phase::Following(following), LinkChange::Down) if following.leader == peer => self.leader_broke(fx),
-            (Phase::Leading(leading), LinkChange::Down) if leading.learners.contains_key(&peer) => {
-                self.lost_learner(peer, fx);
+        match (&self.role, change) {
+            (ServerRole::Looking(_), LinkChange::Up) => self.on_peer_up(peer, fx),
+            (ServerRole::Following(following), LinkChange::Down) if following.leader == peer => {
+                self.on_leader_link_down(fx)
+            }
+            (ServerRole::Leading(leading), LinkChange::Down) if leading.learners.contains_key(&peer) => {
+                self.on_learner_lost(peer, fx);
             }
             _ => {}
         }
     }
 
-    fn on_request(&mut self, id: RequestId, request: Request, fx: &mut Hands<'_>) {
-        if !self.is_in_service() {
-            return fx.answer(id, Answer::Refused(Reason("not_serving")));
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+        if !self.is_serving() {
+            return fx.respond(id, Response::Rejected(Reason("not_serving")));
         }
         match request {
-            Request::Read(_) => fx.answer(id, Answer::Read { as_of: self.delivered as u64 }),
-            Request::Write(word) => self.write(id, word.number(), fx),
+            Request::Read(_) => fx.respond(id, Response::Read { as_of: self.delivered as u64 }),
+            Request::Write(text) => self.write(id, text.to_u64(), fx),
         }
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Hands<'_>) {
-        match (order, &self.phase) {
-            (Order::TimeOutNow, Phase::Following(_)) => self.lost_leader(fx),
-            (Order::TimeOutNow, Phase::Looking(_)) => self.tell_again(fx),
-            (Order::TimeOutNow | Order::Resign, Phase::Leading(_)) => self.give_up(Reason("ordered_to"), fx),
-            (Order::Fenced(token), Phase::Leading(leading)) if token.number > u64::from(leading.epoch) => {
-                self.give_up(Reason("fenced"), fx);
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match (command, &self.role) {
+            (AdminCommand::TimeoutNow, ServerRole::Following(_)) => self.abandon_leader(fx),
+            (AdminCommand::TimeoutNow, ServerRole::Looking(_)) => self.resend_vote(fx),
+            (AdminCommand::TimeoutNow | AdminCommand::Resign, ServerRole::Leading(_)) => {
+                self.step_down(Reason("ordered_to"), fx)
             }
-            (Order::Retuned, _) => {}
-            (Order::Transfer(_), _) => fx.ignore(Reason("zab_hands_nothing_over")),
+            (AdminCommand::Fenced(token), ServerRole::Leading(leading)) if token.number > u64::from(leading.epoch) => {
+                self.step_down(Reason("fenced"), fx);
+            }
+            (AdminCommand::SettingsChanged, _) => {}
+            (AdminCommand::Transfer(_), _) => fx.ignore(Reason("zab_hands_nothing_over")),
             _ => fx.ignore(Reason("not_the_leader")),
         }
     }
 
-    fn on_change(&mut self, step: Step, nodes: NodeSet, fx: &mut Hands<'_>) {
-        self.change_voters(step, nodes, fx);
+    fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        self.reconfigure(step, nodes, fx);
     }
 
     fn members(&self) -> Option<Members> {
-        Some(self.voters_and_observers())
+        Some(self.membership())
     }
 
-    fn written_at(&self, index: u64) -> Option<Print> {
-        self.disk.print(index)
+    fn digest_at(&self, index: u64) -> Option<WriteDigest> {
+        self.disk.digest(index)
     }
 
-    fn decided(&self, nth: u64) -> Option<Print> {
+    fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
         let txn = self.disk.history.get(usize::try_from(nth).ok()?.checked_sub(1)?)?;
-        Some((txn.request.into(), txn.word()))
+        Some((txn.request.into(), txn.client_value()))
     }
 
-    fn written_on(disk: &Disk, index: u64) -> Option<Print> {
-        disk.print(index)
+    fn digest_on_disk(disk: &Disk, index: u64) -> Option<WriteDigest> {
+        disk.digest(index)
     }
 
-    fn standing(&self) -> Standing {
-        let epoch = |epoch: u32| (epoch > 0).then(|| Reign::counted(epoch.into()));
-        match &self.phase {
-            Phase::Looking(_) => Standing {
-                role: if self.may_vote(self.me) { Role::Candidate } else { Role::Follower },
-                title: "looking",
-                reign: epoch(self.disk.current_epoch),
-                follows: None,
+    fn role_state(&self) -> RoleState {
+        let epoch = |epoch: u32| (epoch > 0).then(|| Term::new(epoch.into()));
+        match &self.role {
+            ServerRole::Looking(_) => RoleState {
+                role: if self.is_voter(self.me) { Role::Candidate } else { Role::Follower },
+                label_id: "looking",
+                term: epoch(self.disk.current_epoch),
+                leader: None,
                 token: None,
             },
-            Phase::Following(following) => Standing {
+            ServerRole::Following(following) => RoleState {
                 role: Role::Follower,
-                title: if self.may_vote(self.me) { "following" } else { "observing" },
-                reign: epoch(self.disk.current_epoch),
-                follows: Some(Place::Node(following.leader)),
+                label_id: if self.is_voter(self.me) { "following" } else { "observing" },
+                term: epoch(self.disk.current_epoch),
+                leader: Some(ProcessId::Node(following.leader)),
                 token: None,
             },
-            Phase::Leading(leading) => {
-                let serves = leading.stage == Stage::Broadcast;
-                Standing {
-                    role: if serves { Role::Leader } else { Role::Candidate },
-                    title: "leading",
-                    reign: epoch(leading.epoch.max(self.disk.current_epoch)),
-                    follows: Some(Place::Node(self.me)),
-                    token: if serves { epoch(leading.epoch) } else { None },
+            ServerRole::Leading(leading) => {
+                let is_serving = leading.phase == ZabPhase::Broadcast;
+                RoleState {
+                    role: if is_serving { Role::Leader } else { Role::Candidate },
+                    label_id: "leading",
+                    term: epoch(leading.epoch.max(self.disk.current_epoch)),
+                    leader: Some(ProcessId::Node(self.me)),
+                    token: if is_serving { epoch(leading.epoch) } else { None },
                 }
             }
         }
     }
 
-    fn inspect(&self, disk: &Disk, page: &mut Inspection) {
-        inspect::server(self, disk, page);
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        inspect::server(self, disk, inspection);
     }
 
-    fn inspect_disk(disk: &Disk, page: &mut Inspection) {
-        inspect::disk(disk, page);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspect::disk(disk, inspection);
     }
 }

@@ -1,27 +1,34 @@
-//! The timers of a server.
+//! Timers of a Zab server.
 
 use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Timer {
-    /// Looking: nothing was heard for a while, so tell everybody again.
+    /// LOOKING: resend the vote after a period without notifications.
     Resend,
-    /// Looking: a quorum agrees; wait for a better vote (finalizeWait).
-    Settle,
-    /// Leading: half a tick.
-    Tick,
-    /// Following: how long the leader may be silent.
+    /// LOOKING: wait for a better vote after a quorum agrees (ZooKeeper's `finalizeWait`).
+    FinalizeWait,
+    /// LEADING: ping the learners, and check the quorum every second time.
+    HalfTick,
+    /// FOLLOWING: the leader has been silent for too long.
     Silence,
-    /// Leading: how long discovery and synchronisation may take each.
-    Limit,
-    /// Following: try to connect again.
-    Retry,
-    /// Leading: its port is open from here on.
-    Open,
+    /// LEADING: discovery or synchronization has taken too long.
+    InitLimit,
+    /// FOLLOWING: retry a refused connection.
+    Reconnect,
+    /// LEADING: start accepting connections.
+    OpenPort,
 }
 
-const ALL: [Timer; 7] =
-    [Timer::Resend, Timer::Settle, Timer::Tick, Timer::Silence, Timer::Limit, Timer::Retry, Timer::Open];
+const ALL: [Timer; 7] = [
+    Timer::Resend,
+    Timer::FinalizeWait,
+    Timer::HalfTick,
+    Timer::Silence,
+    Timer::InitLimit,
+    Timer::Reconnect,
+    Timer::OpenPort,
+];
 
 impl Timer {
     pub(super) fn all() -> [Timer; 7] {

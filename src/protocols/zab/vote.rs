@@ -1,13 +1,13 @@
-//! Votes: which one is better (Z-1), and when two are the same (Z-7).
+//! Ordering (Z-1) and equivalence (Z-7) of votes in Fast Leader Election.
 
 use super::settings::ZabSettings;
 use super::switches::{Switch, switched};
 use super::zxid::Zxid;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use std::collections::BTreeMap;
 
-/// Whom a server wants to lead, and how new that one's history is.
+/// A proposed leader, with its last zxid and its epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Vote {
     pub leader: u8,
@@ -15,7 +15,7 @@ pub struct Vote {
     pub epoch: u32,
 }
 
-/// What the server that cast a ballot was doing.
+/// The sender's state in a notification: LOOKING, FOLLOWING or LEADING.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum State {
     Looking,
@@ -23,58 +23,58 @@ pub enum State {
     Leading,
 }
 
-/// A vote as another server sees it.
+/// The contents of a notification: a vote with the sender's round and state.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Ballot {
     pub vote: Vote,
-    /// The election it was cast in: the logical clock.
+    /// The election round (logical clock) in which the vote was cast.
     pub round: u32,
     pub state: State,
-    /// Written by an old release, whose votes know no epoch.
+    /// Sent by an older release, whose votes have no epoch.
     pub old_format: bool,
 }
 
-/// The part that decided a comparison.
+/// A field of a `Vote`, in comparison order.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Part {
+pub enum VoteField {
     Epoch,
     Zxid,
-    Server,
+    ServerId,
 }
 
 impl Vote {
-    /// Epoch first, then zxid, then server id (Z-1). Without weight nobody wins.
+    /// Compares by epoch, then zxid, then server id (Z-1). A candidate without weight never wins.
     pub fn beats(&self, other: &Vote, settings: &ZabSettings) -> bool {
         if !settings.has_weight(self.leader) {
             return false;
         }
-        if switched(settings, Switch::ServerIdOnly) {
+        if switched(settings, Switch::CompareServerIdOnly) {
             return self.leader > other.leader;
         }
-        if switched(settings, Switch::ZxidBeforeEpoch) {
+        if switched(settings, Switch::CompareZxidFirst) {
             return (self.zxid, self.epoch, self.leader) > (other.zxid, other.epoch, other.leader);
         }
         (self.epoch, self.zxid, self.leader) > (other.epoch, other.zxid, other.leader)
     }
 
-    /// What decides between two votes.
-    pub fn deciding_part(&self, other: &Vote) -> Part {
+    /// The first field in which two votes differ.
+    pub fn deciding_field(&self, other: &Vote) -> VoteField {
         if self.epoch != other.epoch {
-            Part::Epoch
+            VoteField::Epoch
         } else if self.zxid != other.zxid {
-            Part::Zxid
+            VoteField::Zxid
         } else {
-            Part::Server
+            VoteField::ServerId
         }
     }
 }
 
 impl Ballot {
-    /// Settled votes agree if leader and epoch do, for zxid and round drift; otherwise all must (Z-7).
-    /// Of settled votes in two formats only the leaders are compared.
+    /// Whether two ballots match (Z-7). If either server is LOOKING, vote and round must be equal. Final votes need
+    /// only the same leader and epoch, since zxid and round drift, or just the same leader if their formats differ.
     pub fn agrees_with(&self, other: &Ballot, settings: &ZabSettings) -> bool {
-        let one_looks = self.state == State::Looking || other.state == State::Looking;
-        if one_looks || switched(settings, Switch::SettledByEveryField) {
+        let either_looking = self.state == State::Looking || other.state == State::Looking;
+        if either_looking || switched(settings, Switch::RequireIdenticalVotes) {
             return self.vote == other.vote && self.round == other.round;
         }
         let same_format = self.old_format == other.old_format;
@@ -82,17 +82,18 @@ impl Ballot {
     }
 }
 
-/// Ballots by server.
+/// The latest ballot from each server, keyed by server id.
 pub type Ballots = BTreeMap<u8, Ballot>;
 
-/// Whether a quorum of each of these lists cast this ballot.
-pub fn quorum_agrees(ballots: &Ballots, ballot: &Ballot, settings: &ZabSettings, lists: [NodeSet; 2]) -> bool {
-    let agree = ballots.iter().filter(|(_, other)| other.agrees_with(ballot, settings));
-    settings.is_quorum(lists, agree.map(|(&server, _)| Place::Node(server)).collect())
+/// Whether a quorum of both voter sets cast a ballot that matches `ballot`.
+pub fn quorum_agrees(ballots: &Ballots, ballot: &Ballot, settings: &ZabSettings, voter_sets: [NodeSet; 2]) -> bool {
+    let agreeing = ballots.iter().filter(|(_, other)| other.agrees_with(ballot, settings));
+    settings.is_quorum(voter_sets, agreeing.map(|(&server, _)| ProcessId::Node(server)).collect())
 }
 
-/// Whether the elected one really leads (Z-6): another must say so itself; I must be in the round it is said of.
-pub fn leader_check(
+/// Whether the elected server really leads (Z-6). Another server must itself report LEADING; this server must be in the
+/// ballot's round.
+pub fn check_leader(
     ballots: &Ballots,
     elected: u8,
     round: u32,
@@ -101,8 +102,8 @@ pub fn leader_check(
     settings: &ZabSettings,
 ) -> bool {
     if elected == me {
-        return own_round == round || switched(settings, Switch::NoRoundCheck);
+        return own_round == round || switched(settings, Switch::SkipRoundCheck);
     }
     ballots.get(&elected).is_some_and(|ballot| ballot.state == State::Leading)
-        || switched(settings, Switch::NoLeaderCheck)
+        || switched(settings, Switch::SkipLeaderCheck)
 }

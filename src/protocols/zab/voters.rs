@@ -1,145 +1,150 @@
-//! Who votes, and who only observes (Z-25); and how that changes (Z-26).
+//! Voters and observers (Z-25), and dynamic reconfiguration (Z-26).
 //!
-//! ZooKeeper's leader that loses its vote names its successor; here the others elect one.
+//! In ZooKeeper, a leader that loses its vote designates a successor. Here the remaining voters hold an election.
 
 use super::disk::{Record, Txn};
 use super::message::Packet;
-use super::phase::{Phase, Progress, Stage};
-use super::process::{Hands, Zab, rule};
+use super::phase::{Progress, ServerRole, ZabPhase};
+use super::process::{Fx, Zab, rule};
 use super::settings::ZabSettings;
 use super::switches::{Switch, switched};
-use crate::sim::members::{Members, Step};
+use crate::sim::members::{Members, MembershipChange};
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::{Census, Place};
+use crate::sim::place::{ProcessId, Topology};
 use crate::sim::rule::Reason;
 
-/// A list of voters, and the number of the transaction that brought it: 0 for what a server was told at its first start.
+/// A voter set. `version` is the zxid of the reconfiguration that created it, or 0 for the initial set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Voters {
-    pub since: u64,
+    pub version: u64,
     pub servers: NodeSet,
 }
 
 impl Voters {
-    pub(super) fn first(settings: &ZabSettings, census: Census) -> Voters {
-        let count = if settings.members == 0 { census.nodes } else { settings.members.min(census.nodes) };
-        Voters { since: 0, servers: NodeSet::up_to(count) }
+    pub(super) fn initial(settings: &ZabSettings, topology: Topology) -> Voters {
+        let count =
+            if settings.initial_voters == 0 { topology.nodes } else { settings.initial_voters.min(topology.nodes) };
+        Voters { version: 0, servers: NodeSet::up_to(count) }
     }
 }
 
-/// In place of the number of a client's request.
-const CHANGE: u32 = u32::MAX;
+/// Request id that marks a transaction as a reconfiguration.
+const RECONFIG_REQUEST: u32 = u32::MAX;
 
 impl Txn {
-    /// The list that it brings, if it changes who votes.
+    /// The new voter set, if this transaction is a reconfiguration.
     pub fn voters(&self) -> Option<Voters> {
-        let changes = self.by == 0 && self.request == CHANGE;
-        changes.then(|| Voters { since: self.zxid.number(), servers: NodeSet::from_bits(self.value as u32) })
+        let is_reconfig = self.origin == 0 && self.request == RECONFIG_REQUEST;
+        is_reconfig.then(|| Voters { version: self.zxid.to_u64(), servers: NodeSet::from_bits(self.value as u32) })
     }
 
-    /// What a client wrote; 0 for nothing.
-    pub fn word(&self) -> u64 {
+    /// The value that the client wrote, or 0 for a reconfiguration.
+    pub fn client_value(&self) -> u64 {
         if self.voters().is_some() { 0 } else { self.value }
     }
 }
 
 impl Zab {
-    /// The newest list that is committed, and the newest of all: a decision needs both.
-    pub(super) fn lists(&self) -> [NodeSet; 2] {
+    /// The committed voter set and the newest one. A quorum needs a majority of both.
+    pub(super) fn voter_sets(&self) -> [NodeSet; 2] {
         [self.voters.servers, self.next_voters.servers]
     }
 
-    pub(super) fn may_vote(&self, server: u8) -> bool {
-        let [now, next] = self.lists();
-        (now | next).contains(Place::Node(server))
+    pub(super) fn is_voter(&self, server: u8) -> bool {
+        let [current, next] = self.voter_sets();
+        (current | next).contains(ProcessId::Node(server))
     }
 
-    /// Whether it is told of transactions before they are committed.
-    pub(super) fn takes_part(&self, server: u8, settings: &ZabSettings) -> bool {
-        self.may_vote(server) || switched(settings, Switch::ObserversCount)
+    /// Whether the server receives transactions before they are committed.
+    pub(super) fn receives_proposals(&self, server: u8, settings: &ZabSettings) -> bool {
+        self.is_voter(server) || switched(settings, Switch::CountObservers)
     }
 
-    pub(super) fn voters_and_observers(&self) -> Members {
-        let [now, next] = self.lists();
-        let before = if now == next { NodeSet::default() } else { now };
-        Members { voters: next, before, learners: NodeSet::up_to(self.servers) - (now | next) }
+    pub(super) fn membership(&self) -> Members {
+        let [current, next] = self.voter_sets();
+        let before = if current == next { NodeSet::default() } else { current };
+        Members {
+            voters: next,
+            outgoing_voters: before,
+            learners: NodeSet::up_to(self.server_count) - (current | next),
+        }
     }
 
-    /// The history was cut or replaced: so may have been the newest list.
-    pub(super) fn look_for_voters(&mut self) {
+    /// Recomputes `next_voters` from the history, which may have been truncated or replaced.
+    pub(super) fn refresh_next_voters(&mut self) {
         let newest = self.disk.history.iter().rev().find_map(Txn::voters);
-        self.next_voters = newest.filter(|list| list.since > self.voters.since).unwrap_or(self.voters);
+        self.next_voters = newest.filter(|voters| voters.version > self.voters.version).unwrap_or(self.voters);
     }
 
-    /// This list is committed.
-    pub(super) fn adopt_voters(&mut self, list: Voters, fx: &mut Hands<'_>) {
-        if list.since <= self.voters.since {
+    /// Persists and adopts a committed voter set if it is newer than the current one.
+    pub(super) fn adopt_voters(&mut self, voters: Voters, fx: &mut Fx<'_>) {
+        if voters.version <= self.voters.version {
             return;
         }
-        self.voters = list;
-        fx.save(Record::Voters(list));
-        self.look_for_voters();
+        self.voters = voters;
+        fx.persist(Record::Voters(voters));
+        self.refresh_next_voters();
     }
 
-    /// Who looks for a leader takes over a newer list, and begins anew with it.
-    pub(super) fn on_voters(&mut self, list: Voters, fx: &mut Hands<'_>) {
+    /// Restarts the election of a LOOKING server that learns of a newer voter set.
+    pub(super) fn on_voters(&mut self, voters: Voters, fx: &mut Fx<'_>) {
         fx.because(rule(26));
-        if list.since <= self.voters.since || !matches!(self.phase, Phase::Looking(_)) {
+        if voters.version <= self.voters.version || !matches!(self.role, ServerRole::Looking(_)) {
             return fx.ignore(Reason("knows_the_voters"));
         }
-        self.adopt_voters(list, fx);
+        self.adopt_voters(voters, fx);
         self.start_looking(fx);
     }
 
-    pub(super) fn change_voters(&mut self, step: Step, servers: NodeSet, fx: &mut Hands<'_>) {
+    pub(super) fn reconfigure(&mut self, step: MembershipChange, servers: NodeSet, fx: &mut Fx<'_>) {
         fx.because(rule(26));
-        let now = self.voters.servers;
+        let current = self.voters.servers;
         let next = match step {
-            Step::Add | Step::Promote => now | servers,
-            Step::Learn | Step::Remove => now - servers,
-            Step::Replace => servers,
-            Step::Force => return fx.ignore(Reason("majority_decides")),
+            MembershipChange::Add | MembershipChange::Promote => current | servers,
+            MembershipChange::AddLearner | MembershipChange::Remove => current - servers,
+            MembershipChange::Replace => servers,
+            MembershipChange::ForceReplace => return fx.ignore(Reason("majority_decides")),
         };
-        let Phase::Leading(leading) = &self.phase else { return fx.ignore(Reason("not_the_leader")) };
-        if leading.stage != Stage::Broadcast {
+        let ServerRole::Leading(leading) = &self.role else { return fx.ignore(Reason("not_the_leader")) };
+        if leading.phase != ZabPhase::Broadcast {
             return fx.ignore(Reason("not_serving"));
         }
         if self.next_voters != self.voters {
             return fx.ignore(Reason("change_not_committed"));
         }
-        if next == now {
+        if next == current {
             return fx.ignore(Reason("same_voters"));
         }
-        // As in ZooKeeper (PrepRequestProcessor, reconfig): those who are to decide must be there.
-        if !fx.settings.is_quorum([next; 2], leading.having(Progress::Synced, self.me)) {
+        // As in ZooKeeper (PrepRequestProcessor, reconfig), a quorum of the new voters must be synced.
+        if !fx.settings.is_quorum([next; 2], leading.servers_with(Progress::Synced, self.me)) {
             return fx.ignore(Reason("new_voters_not_in_sync"));
         }
-        fx.tell("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
-        // Observers have not been told of what is not committed.
-        let is_new = |server: u8| (next - now).contains(Place::Node(server));
-        let open = &self.disk.history[self.delivered..];
+        fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+        // Promoted observers haven't received the uncommitted transactions yet.
+        let is_new = |server: u8| (next - current).contains(ProcessId::Node(server));
+        let uncommitted = &self.disk.history[self.delivered..];
         for (&server, learner) in leading.learners.iter().filter(|(server, _)| is_new(**server)) {
             if learner.progress >= Progress::Synchronizing {
-                open.iter().for_each(|&txn| self.send(server, learner.connection, Packet::Proposal(txn), fx));
+                uncommitted.iter().for_each(|&txn| self.send(server, learner.connection, Packet::Proposal(txn), fx));
             }
         }
-        self.propose(0, CHANGE, next.bits().into(), fx);
+        self.propose(0, RECONFIG_REQUEST, next.bits().into(), fx);
     }
 
-    /// What an observer hears of a transaction: that it is committed (Z-25).
-    pub(super) fn on_inform(&mut self, txn: Txn, fx: &mut Hands<'_>) {
+    /// Logs and commits a transaction that an observer receives in INFORM (Z-25).
+    pub(super) fn on_inform(&mut self, txn: Txn, fx: &mut Fx<'_>) {
         fx.because(rule(25));
         let last = self.disk.last_zxid();
-        let Phase::Following(following) = &mut self.phase else { return };
-        if !following.adopted {
-            following.received.push(txn);
+        let ServerRole::Following(following) = &mut self.role else { return };
+        if !following.got_new_leader {
+            following.pending_txns.push(txn);
         } else if txn.zxid > last {
             if !txn.zxid.follows(last) {
                 fx.ignore(Reason("gap_in_proposals"));
-                return self.lost_leader(fx);
+                return self.abandon_leader(fx);
             }
-            self.log(txn, fx);
+            self.append(txn, fx);
         }
-        self.hear_commit(txn.zxid, fx);
+        self.commit_up_to(txn.zxid, fx);
     }
 }

@@ -1,18 +1,18 @@
-//! Watching each other: pings, silence, broken connections, and what each side does about them (Z-23).
+//! Failure detection between a leader and its learners: pings, timeouts and broken connections (Z-23).
 
 use super::message::{Message, Packet};
-use super::phase::{Phase, Progress, Stage};
-use super::process::{Hands, Zab, rule};
+use super::phase::{Progress, ServerRole, ZabPhase};
+use super::process::{Fx, Zab, rule};
 use super::switches::{Switch, switched};
 use super::timer::Timer;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 
 impl Zab {
-    // ---- the leader's side ------------------------------------------------------------------------------
+    // Leader side.
 
-    pub(super) fn heard_learner(&mut self, from: u8, fx: &Hands<'_>) {
-        let Phase::Leading(leading) = &mut self.phase else { return };
+    pub(super) fn extend_learner_deadline(&mut self, from: u8, fx: &Fx<'_>) {
+        let ServerRole::Leading(leading) = &mut self.role else { return };
         if let Some(learner) = leading.learners.get_mut(&from)
             && learner.progress == Progress::Synced
         {
@@ -20,108 +20,109 @@ impl Zab {
         }
     }
 
-    /// Every half tick pings; every whole one asks whether a quorum is still in sync (Z-23).
-    pub(super) fn half_tick(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Leading(leading) = &mut self.phase else { return };
-        fx.set_timer(Timer::Tick, fx.settings.tick_time / 2);
-        leading.half = !leading.half;
-        if !leading.half {
+    /// Pings the learners. On every full tick, also checks that the leader still has a quorum (Z-23).
+    pub(super) fn on_half_tick(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Leading(leading) = &mut self.role else { return };
+        fx.set_timer(Timer::HalfTick, fx.settings.tick_time / 2);
+        leading.mid_tick = !leading.mid_tick;
+        if !leading.mid_tick {
             fx.because(rule(23));
             leading.ticks += 1;
-            self.close_laggards(fx);
-            let Phase::Leading(leading) = &self.phase else { return };
-            // Who is being brought up to date counts as well, as in ZooKeeper.
-            let enough = fx.settings.is_quorum(self.lists(), leading.having(Progress::Connected, self.me));
-            if !enough && !switched(fx.settings, Switch::ZombieLeader) {
-                return self.give_up(Reason("too_few_followers_in_sync"), fx);
+            self.disconnect_lagging_learners(fx);
+            let ServerRole::Leading(leading) = &self.role else { return };
+            // Learners that are still synchronizing count too, as in ZooKeeper.
+            let has_quorum =
+                fx.settings.is_quorum(self.voter_sets(), leading.servers_with(Progress::Connected, self.me));
+            if !has_quorum && !switched(fx.settings, Switch::SkipQuorumCheck) {
+                return self.step_down(Reason("too_few_followers_in_sync"), fx);
             }
         }
-        let Phase::Leading(leading) = &self.phase else { return };
+        let ServerRole::Leading(leading) = &self.role else { return };
         for (&server, learner) in &leading.learners {
             if learner.progress >= Progress::Synchronizing {
                 let message = Message::Zab { connection: learner.connection, packet: Packet::Ping };
-                fx.send(Place::Node(server), message);
+                fx.send(ProcessId::Node(server), message);
             }
         }
     }
 
-    /// Closes the connection of a follower that was silent, or owes an acknowledgement, for too long.
-    fn close_laggards(&mut self, fx: &mut Hands<'_>) {
+    /// Disconnects learners that have been silent, or have left a proposal unacknowledged, for too long.
+    fn disconnect_lagging_learners(&mut self, fx: &mut Fx<'_>) {
         let limit = fx.settings.sync_limit;
         loop {
-            let Phase::Leading(leading) = &mut self.phase else { return };
+            let ServerRole::Leading(leading) = &mut self.role else { return };
             let ticks = leading.ticks;
-            let late = leading.learners.iter().find(|(_, learner)| {
-                ticks > learner.deadline || learner.owes.is_some_and(|(_, since)| ticks > since + limit)
+            let lagging = leading.learners.iter().find(|(_, learner)| {
+                ticks > learner.deadline || learner.oldest_unacked.is_some_and(|(_, since)| ticks > since + limit)
             });
-            let Some((&server, _)) = late else { return };
-            fx.tell("closed_on", [server.into(), 0, 0]);
-            self.close_on(server, fx);
+            let Some((&server, _)) = lagging else { return };
+            fx.note("closed_on", [server.into(), 0, 0]);
+            self.disconnect_learner(server, fx);
         }
     }
 
-    pub(super) fn close_on(&mut self, server: u8, fx: &mut Hands<'_>) {
-        let Phase::Leading(leading) = &mut self.phase else { return };
+    pub(super) fn disconnect_learner(&mut self, server: u8, fx: &mut Fx<'_>) {
+        let ServerRole::Leading(leading) = &mut self.role else { return };
         let Some(learner) = leading.learners.remove(&server) else { return };
         self.send(server, learner.connection, Packet::Closed, fx);
     }
 
-    /// The connection of a follower broke or was closed: the next whole tick counts without it.
-    pub(super) fn lost_learner(&mut self, server: u8, fx: &mut Hands<'_>) {
-        let Phase::Leading(leading) = &mut self.phase else { return };
+    /// Removes a learner whose connection broke or was closed. The next quorum check excludes it.
+    pub(super) fn on_learner_lost(&mut self, server: u8, fx: &mut Fx<'_>) {
+        let ServerRole::Leading(leading) = &mut self.role else { return };
         fx.because(rule(23));
         leading.learners.remove(&server);
     }
 
-    /// No quorum came, for the epoch (Z-12) or for the history (Z-19).
-    pub(super) fn limit_is_over(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Leading(leading) = &self.phase else { return };
-        fx.because(rule(if leading.stage == Stage::Discovery { 12 } else { 19 }));
-        self.give_up(Reason("no_quorum_in_time"), fx);
+    /// Steps down because no quorum completed discovery (Z-12) or synchronization (Z-19) in time.
+    pub(super) fn on_init_timeout(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Leading(leading) = &self.role else { return };
+        fx.because(rule(if leading.phase == ZabPhase::Discovery { 12 } else { 19 }));
+        self.step_down(Reason("no_quorum_in_time"), fx);
     }
 
-    /// Stops leading, or trying to, and looks again.
-    pub(super) fn give_up(&mut self, why: Reason, fx: &mut Hands<'_>) {
-        let Phase::Leading(leading) = &self.phase else { return };
-        fx.tell("gave_up", [leading.epoch.into(), leading.stage as u64, 0]);
-        fx.ignore(why);
+    /// Leaves LEADING, in any phase, and starts a new election.
+    pub(super) fn step_down(&mut self, reason: Reason, fx: &mut Fx<'_>) {
+        let ServerRole::Leading(leading) = &self.role else { return };
+        fx.note("gave_up", [leading.epoch.into(), leading.phase as u64, 0]);
+        fx.ignore(reason);
         self.start_looking(fx);
     }
 
-    // ---- the follower's side ----------------------------------------------------------------------------
+    // Follower side.
 
-    pub(super) fn heard_leader(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Following(following) = &self.phase else { return };
-        // From NEWLEADER on it is less patient, though it does not serve yet.
-        let patience = if following.adopted { fx.settings.sync_time() } else { fx.settings.init_time() };
-        fx.set_timer(Timer::Silence, patience);
+    pub(super) fn reset_leader_timeout(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Following(following) = &self.role else { return };
+        // The sync timeout applies from NEWLEADER on, even though the follower isn't serving yet.
+        let timeout = if following.got_new_leader { fx.settings.sync_timeout() } else { fx.settings.init_timeout() };
+        fx.set_timer(Timer::Silence, timeout);
     }
 
-    pub(super) fn on_ping(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Following(following) = &self.phase else { return };
+    pub(super) fn on_ping(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Following(following) = &self.role else { return };
         self.send(following.leader, following.connection, Packet::Pong, fx);
     }
 
-    /// It was silent for too long, or closed the connection.
-    pub(super) fn leader_is_gone(&mut self, fx: &mut Hands<'_>) {
+    /// Handles a leader that timed out or closed the connection.
+    pub(super) fn on_leader_lost(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(23));
-        self.lost_leader(fx);
+        self.abandon_leader(fx);
     }
 
-    /// The connection broke. While it still knocks, that is only a refusal.
-    pub(super) fn leader_broke(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Following(following) = &self.phase else { return };
+    /// Handles a broken connection to the leader. During discovery, it counts as a refused connection.
+    pub(super) fn on_leader_link_down(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Following(following) = &self.role else { return };
         fx.because(rule(23));
-        if following.stage == Stage::Discovery {
+        if following.phase == ZabPhase::Discovery {
             return self.on_refused(fx);
         }
-        self.lost_leader(fx);
+        self.abandon_leader(fx);
     }
 
-    /// Without a leader: look again.
-    pub(super) fn lost_leader(&mut self, fx: &mut Hands<'_>) {
-        let Phase::Following(following) = &self.phase else { return };
-        fx.tell("lost_leader", [following.leader.into(), 0, 0]);
+    /// Leaves FOLLOWING and starts a new election.
+    pub(super) fn abandon_leader(&mut self, fx: &mut Fx<'_>) {
+        let ServerRole::Following(following) = &self.role else { return };
+        fx.note("lost_leader", [following.leader.into(), 0, 0]);
         self.start_looking(fx);
     }
 }

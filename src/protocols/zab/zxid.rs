@@ -1,4 +1,4 @@
-//! Transaction numbers: the epoch of the leader that made it, and its count within the epoch.
+//! ZooKeeper transaction ids (zxids): the leader's epoch and a counter within that epoch.
 
 use std::fmt;
 
@@ -15,17 +15,17 @@ impl Zxid {
         Zxid { epoch, counter }
     }
 
-    /// As ZooKeeper writes it: the epoch in the high half.
-    pub fn number(self) -> u64 {
+    /// ZooKeeper's 64-bit encoding, with the epoch in the high 32 bits.
+    pub fn to_u64(self) -> u64 {
         u64::from(self.epoch) << 32 | u64::from(self.counter)
     }
 
-    /// Where an epoch starts, before its first transaction.
+    /// Whether this zxid marks the start of an epoch, before its first transaction.
     pub fn is_epoch_start(self) -> bool {
         self.counter == 0
     }
 
-    /// Whether this may be logged right after `last`.
+    /// Whether this zxid may be logged directly after `last`.
     pub fn follows(self, last: Zxid) -> bool {
         if self.epoch == last.epoch { self.counter == last.counter + 1 } else { self > last && self.counter == 1 }
     }

@@ -1,130 +1,132 @@
-//! The leading server numbers the changes, a majority logs them, then all apply them in order.
+//! Atomic broadcast in the ensemble: the leader assigns zxids, a majority logs each transaction, and all servers apply
+//! them in order.
 
 use super::disk::Record;
-use super::ensemble::{Leading, MAJORITY, Part};
-use super::message::Peer;
-use super::process::Hands;
-use super::server::{Server, Written};
+use super::ensemble::{Leading, MAJORITY, ServerState};
+use super::message::PeerMessage;
+use super::process::Fx;
+use super::server::{PendingWrite, Server};
 use super::tree::{Operation, Origin, Txn};
-use crate::sim::protocol::Ticket;
+use crate::sim::protocol::WriteId;
 use crate::sim::rule::Reason;
 
 impl Server {
-    /// A change is asked for: the leading server numbers it.
-    pub(super) fn submit(&mut self, operation: Operation, origin: Origin, fx: &mut Hands<'_>) {
-        let leading = match &self.part {
-            Part::Leading(leading) if leading.established => leading,
-            Part::Following { leader, .. } if origin.server == self.me => {
-                return self.tell_peer(*leader, Peer::Submit { operation, origin }, fx);
+    /// Proposes an operation as the leader, or forwards it to the leader as a follower.
+    pub(super) fn submit(&mut self, operation: Operation, origin: Origin, fx: &mut Fx<'_>) {
+        let leading = match &self.state {
+            ServerState::Leading(leading) if leading.established => leading,
+            ServerState::Following { leader, .. } if origin.server == self.me => {
+                return self.send_to_peer(*leader, PeerMessage::Submit { operation, origin }, fx);
             }
             _ => return fx.ignore(Reason("not_the_leading_server")),
         };
-        if let Some(session) = operation.asked_by()
-            && leading.owners.get(&session) != Some(&(origin.server, origin.connection))
+        if let Some(session) = operation.requesting_session()
+            && leading.session_owners.get(&session) != Some(&(origin.server, origin.connection))
         {
             return fx.ignore(Reason("session_moved"));
         }
         let epoch = leading.epoch;
-        let txn = Txn { zxid: self.disk.last() + 1, operation, origin };
+        let txn = Txn { zxid: self.disk.last_zxid() + 1, operation, origin };
         let followers: Vec<u8> = leading.followers.keys().copied().collect();
         for follower in followers {
-            self.tell_peer(follower, Peer::Propose { epoch, txn }, fx);
+            self.send_to_peer(follower, PeerMessage::Propose { epoch, txn }, fx);
         }
-        self.log(txn, fx);
+        self.append(txn, fx);
     }
 
-    pub(super) fn log(&mut self, txn: Txn, fx: &mut Hands<'_>) -> Ticket {
-        self.disk.tail.push(txn);
-        let ticket = fx.save(Record::Append(txn));
-        self.writing.push_back((ticket, Written::Log(txn.zxid)));
-        ticket
+    pub(super) fn append(&mut self, txn: Txn, fx: &mut Fx<'_>) -> WriteId {
+        self.disk.uncommitted.push(txn);
+        let write_id = fx.persist(Record::Append(txn));
+        self.pending_writes.push_back((write_id, PendingWrite::Log(txn.zxid)));
+        write_id
     }
 
-    pub(super) fn on_propose(&mut self, from: u8, epoch: u32, txn: Txn, fx: &mut Hands<'_>) {
+    pub(super) fn on_propose(&mut self, from: u8, epoch: u32, txn: Txn, fx: &mut Fx<'_>) {
         if !self.follows(from, epoch) {
             return fx.ignore(Reason("not_the_leading_server"));
         }
-        if txn.zxid != self.disk.last() + 1 {
-            return self.go_out(Reason("gap_in_proposals"), fx);
+        if txn.zxid != self.disk.last_zxid() + 1 {
+            return self.start_looking(Reason("gap_in_proposals"), fx);
         }
-        let ticket = self.log(txn, fx);
-        self.acknowledge(ticket, from, epoch, txn.zxid, fx);
+        let write_id = self.append(txn, fx);
+        self.acknowledge(write_id, from, epoch, txn.zxid, fx);
     }
 
-    pub(super) fn on_logged(&mut self, from: u8, epoch: u32, zxid: u64, fx: &mut Hands<'_>) {
-        let Part::Leading(leading) = &mut self.part else { return fx.ignore(Reason("not_the_leading_server")) };
+    pub(super) fn on_ack(&mut self, from: u8, epoch: u32, zxid: u64, fx: &mut Fx<'_>) {
+        let ServerState::Leading(leading) = &mut self.state else { return fx.ignore(Reason("not_the_leading_server")) };
         if epoch != leading.epoch {
             return fx.ignore(Reason("of_another_claim"));
         }
         if let Some(follower) = leading.followers.get_mut(&from) {
             follower.logged = follower.logged.max(Some(zxid));
         }
-        self.advance(fx);
+        self.advance_commit(fx);
     }
 
-    pub(super) fn on_written(&mut self, ticket: Ticket, fx: &mut Hands<'_>) {
-        let mut promise = None;
-        while let Some(&(written, what)) = self.writing.front()
-            && written <= ticket
+    pub(super) fn on_saved(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        let mut promised_epoch = None;
+        while let Some(&(pending_id, write)) = self.pending_writes.front()
+            && pending_id <= write_id
         {
-            self.writing.pop_front();
-            match (what, &mut self.part) {
-                (Written::Promise(epoch), _) => promise = Some(epoch),
-                (Written::Log(zxid), Part::Leading(leading)) => leading.logged = leading.logged.max(zxid),
+            self.pending_writes.pop_front();
+            match (write, &mut self.state) {
+                (PendingWrite::AcceptedEpoch(epoch), _) => promised_epoch = Some(epoch),
+                (PendingWrite::Log(zxid), ServerState::Leading(leading)) => leading.logged = leading.logged.max(zxid),
                 _ => {}
             }
         }
-        if let Some(epoch) = promise {
+        if let Some(epoch) = promised_epoch {
             self.on_grant(self.me, epoch, fx);
         }
-        self.advance(fx);
+        self.advance_commit(fx);
     }
 
-    /// Commits what a majority has logged. A new leading server first needs a majority with its whole state.
-    pub(super) fn advance(&mut self, fx: &mut Hands<'_>) {
-        let Part::Leading(leading) = &mut self.part else { return };
-        let has = |zxid: u64, leading: &Leading| {
+    /// Commits the transactions that a majority has logged. A new leader first waits until a majority has its whole
+    /// state.
+    pub(super) fn advance_commit(&mut self, fx: &mut Fx<'_>) {
+        let ServerState::Leading(leading) = &mut self.state else { return };
+        let on_majority = |zxid: u64, leading: &Leading| {
             let followers = leading.followers.values().filter(|follower| follower.logged >= Some(zxid)).count();
             leading.logged >= zxid && 1 + followers >= MAJORITY
         };
         if !leading.established {
-            if !has(self.disk.last(), leading) {
+            if !on_majority(self.disk.last_zxid(), leading) {
                 return;
             }
             leading.established = true;
-            fx.tell("service_established", [leading.epoch.into(), 0, 0]);
-            let put_off = std::mem::take(&mut leading.put_off);
-            self.extend_all(fx);
-            for (from, peer) in put_off {
-                self.on_peer(from, peer, fx);
+            fx.note("service_established", [leading.epoch.into(), 0, 0]);
+            let deferred = std::mem::take(&mut leading.deferred);
+            self.extend_all_sessions(fx);
+            for (from, message) in deferred {
+                self.on_peer_message(from, message, fx);
             }
         }
-        let Part::Leading(leading) = &self.part else { return };
-        let committed = self.disk.tail.iter().take_while(|txn| has(txn.zxid, leading)).count();
+        let ServerState::Leading(leading) = &self.state else { return };
+        let committed = self.disk.uncommitted.iter().take_while(|txn| on_majority(txn.zxid, leading)).count();
         if committed > 0 {
-            let zxid = self.disk.tail[committed - 1].zxid;
+            let zxid = self.disk.uncommitted[committed - 1].zxid;
             let (epoch, followers) = (leading.epoch, leading.followers.keys().copied().collect::<Vec<u8>>());
             for follower in followers {
-                self.tell_peer(follower, Peer::Commit { epoch, zxid }, fx);
+                self.send_to_peer(follower, PeerMessage::Commit { epoch, zxid }, fx);
             }
             self.commit(zxid, fx);
         }
     }
 
-    pub(super) fn on_commit(&mut self, from: u8, epoch: u32, zxid: u64, fx: &mut Hands<'_>) {
+    pub(super) fn on_commit(&mut self, from: u8, epoch: u32, zxid: u64, fx: &mut Fx<'_>) {
         if !self.follows(from, epoch) {
             return fx.ignore(Reason("not_the_leading_server"));
         }
         self.commit(zxid, fx);
     }
 
-    pub(super) fn commit(&mut self, zxid: u64, fx: &mut Hands<'_>) {
-        let committed = self.disk.tail.partition_point(|txn| txn.zxid <= zxid);
+    pub(super) fn commit(&mut self, zxid: u64, fx: &mut Fx<'_>) {
+        let committed = self.disk.uncommitted.partition_point(|txn| txn.zxid <= zxid);
         if committed == 0 {
             return;
         }
-        let txns: Vec<Txn> = self.disk.tail.drain(..committed).collect();
-        fx.save(Record::Commit(zxid));
+        let txns: Vec<Txn> = self.disk.uncommitted.drain(..committed).collect();
+        fx.persist(Record::Commit(zxid));
         for txn in txns {
             self.apply(txn, fx);
         }

@@ -1,261 +1,263 @@
-//! The session of a client: Connected, Disconnected and Expired are three things (K-6, K-8).
+//! A ZooKeeper client's session handling: the Connected, Disconnected and Expired states (K-6, K-8).
 
-use super::message::{Ask, Message, Reply, Seen};
-use super::process::Hands;
+use super::message::{ClientRequest, EpochZxid, Message, Reply};
+use super::process::Fx;
 use super::recipe::Step;
 use super::server::rule;
-use super::settings::SERVERS;
+use super::settings::ENSEMBLE_SIZE;
 use super::switches::{Switch, switched};
 use super::timer::Timer;
 use super::tree::{SessionId, Znode};
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Reason;
 use crate::sim::time::{Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {
     pub(super) me: u8,
-    pub(super) link: Link,
-    /// The session it has, as far as it knows.
+    pub(super) connection_state: ConnectionState,
+    /// The current session. It may already have expired on the servers.
     pub(super) session: Option<SessionId>,
-    /// As granted.
+    /// The session timeout negotiated with the server.
     pub(super) timeout: Micros,
-    /// The newest that it has seen.
-    pub(super) seen: Seen,
+    /// The newest epoch and zxid that the client has seen.
+    pub(super) last_seen: EpochZxid,
     pub(super) server: u8,
     pub(super) connection: u64,
-    // The recipe.
+    // State of the election recipe.
     pub(super) step: Step,
-    /// Names the create that was asked for, so that it is found again if the reply is lost.
+    /// Tags the create request, so that the client can find its znode if the reply is lost.
     pub(super) guid: Option<u64>,
-    pub(super) own: Option<Znode>,
-    pub(super) leads: bool,
-    /// Whose znode was lowest when it last looked.
+    pub(super) own_znode: Option<Znode>,
+    pub(super) is_leader: bool,
+    /// Creator of the lowest znode in the last list of children.
     pub(super) leader: Option<u8>,
-    pub(super) watches: Option<Znode>,
+    pub(super) watched_znode: Option<Znode>,
     pub(super) switches: super::switches::Switches,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Link {
-    /// Waits a little before it tries the next server.
-    Broken,
+pub enum ConnectionState {
+    /// Backing off before trying the next server.
+    Disconnected,
     Connecting,
     Connected,
 }
 
 impl Client {
-    pub(super) fn boot(fx: &mut Hands<'_>) -> Client {
+    pub(super) fn boot(fx: &mut Fx<'_>) -> Client {
         let me = fx.me.number();
         let mut client = Client {
             me,
-            link: Link::Broken,
+            connection_state: ConnectionState::Disconnected,
             session: None,
-            timeout: fx.settings.granted(fx.settings.session_timeout),
-            seen: (0, 0),
-            server: (me - 1) % SERVERS + 1,
+            timeout: fx.settings.negotiate_timeout(fx.settings.session_timeout),
+            last_seen: (0, 0),
+            server: (me - 1) % ENSEMBLE_SIZE + 1,
             connection: 0,
             step: Step::Idle,
             guid: None,
-            own: None,
-            leads: false,
+            own_znode: None,
+            is_leader: false,
             leader: None,
-            watches: None,
+            watched_znode: None,
             switches: fx.settings.switches,
         };
         client.connect(fx);
         client
     }
 
-    /// What the store should compare: the zxid that created the own znode.
-    pub(super) fn token_of(&self, own: &Znode) -> u64 {
+    /// The fencing token for writes to the store: normally the czxid of the client's znode.
+    pub(super) fn fencing_token(&self, znode: &Znode) -> u64 {
         match () {
-            () if self.switches.has(Switch::SuffixToken) => u64::from(own.sequence) + 1,
-            () if self.switches.has(Switch::SessionToken) => own.owner,
-            () => own.czxid,
+            () if self.switches.has(Switch::UseSequenceAsToken) => u64::from(znode.sequence) + 1,
+            () if self.switches.has(Switch::UseSessionAsToken) => znode.owner,
+            () => znode.czxid,
         }
     }
 
     pub fn is_connected(&self) -> bool {
-        self.link == Link::Connected
+        self.connection_state == ConnectionState::Connected
     }
 
-    /// Whose znode was lowest when it last looked. Itself only while it leads.
-    pub(super) fn follows(&self) -> Option<Place> {
-        let leader = if self.leads { Some(self.me) } else { self.leader.filter(|&leader| leader != self.me) };
-        leader.map(Place::Node)
+    /// The creator of the lowest znode last seen. The client names itself only while it is the leader.
+    pub(super) fn known_leader(&self) -> Option<ProcessId> {
+        let leader = if self.is_leader { Some(self.me) } else { self.leader.filter(|&leader| leader != self.me) };
+        leader.map(ProcessId::Node)
     }
 
-    /// The server that it is connected to, or tries.
-    pub fn server(&self) -> Place {
-        Place::Server(self.server)
+    /// The server that the client is connected or connecting to.
+    pub fn server(&self) -> ProcessId {
+        ProcessId::Server(self.server)
     }
 
-    /// The znode that it takes for its own.
-    pub fn own(&self) -> Option<Znode> {
-        self.own
+    /// The znode that the client believes it owns.
+    pub fn own_znode(&self) -> Option<Znode> {
+        self.own_znode
     }
 
-    /// The number of the znode whose end it waits for: its watch is set.
-    pub fn waits_for(&self) -> Option<u32> {
+    /// Sequence number of the watched znode, once the server has confirmed the watch.
+    pub fn watched_sequence(&self) -> Option<u32> {
         match self.step {
             Step::Waiting(sequence) => Some(sequence),
             _ => None,
         }
     }
 
-    fn connect(&mut self, fx: &mut Hands<'_>) {
+    fn connect(&mut self, fx: &mut Fx<'_>) {
         self.connection = (self.connection + 1).max(fx.now);
-        self.link = Link::Connecting;
-        fx.set_timer(Timer::Connect, self.timeout / Micros::from(SERVERS));
+        self.connection_state = ConnectionState::Connecting;
+        fx.set_timer(Timer::Connect, self.timeout / Micros::from(ENSEMBLE_SIZE));
         let timeout = fx.settings.session_timeout;
-        self.send(Ask::Connect { session: self.session, seen: self.seen, timeout }, fx);
+        self.send(ClientRequest::Connect { session: self.session, last_seen: self.last_seen, timeout }, fx);
     }
 
-    /// Sends on the present connection; pings are only needed when nothing else is sent.
-    pub(super) fn send(&self, ask: Ask, fx: &mut Hands<'_>) {
-        if self.link == Link::Connected {
+    /// Sends a request on the current connection and postpones the next ping.
+    pub(super) fn send(&self, request: ClientRequest, fx: &mut Fx<'_>) {
+        if self.connection_state == ConnectionState::Connected {
             fx.set_timer(Timer::Ping, (self.timeout / 3).min(10 * SECOND));
         }
-        fx.send(Place::Server(self.server), Message::Ask { connection: self.connection, ask });
+        fx.send(ProcessId::Server(self.server), Message::Request { connection: self.connection, request });
     }
 
-    pub(super) fn on_reply(&mut self, from: u8, connection: u64, seen: Seen, reply: Reply, fx: &mut Hands<'_>) {
-        if from != self.server || connection != self.connection || self.link == Link::Broken {
+    pub(super) fn on_reply(&mut self, from: u8, connection: u64, last_seen: EpochZxid, reply: Reply, fx: &mut Fx<'_>) {
+        if from != self.server
+            || connection != self.connection
+            || self.connection_state == ConnectionState::Disconnected
+        {
             return fx.ignore(Reason("connection_closed_before"));
         }
-        // Who is turned away has seen nothing there.
+        // A refused client hasn't read any of that server's state.
         if reply != Reply::Refused {
-            self.seen = self.seen.max(seen);
+            self.last_seen = self.last_seen.max(last_seen);
         }
-        if self.link == Link::Connected {
-            self.server_heard(fx);
+        if self.connection_state == ConnectionState::Connected {
+            self.reset_read_timers(fx);
         }
         match reply {
             Reply::Connected { session, timeout } => self.on_connected(session, timeout, fx),
             Reply::Expired => self.on_expired(fx),
-            Reply::Refused | Reply::Closed => self.disconnected(fx),
+            Reply::Refused | Reply::Closed => self.disconnect(fx),
             Reply::Created { znode } => self.on_created(znode, fx),
             Reply::Children { znodes } => self.on_children(znodes, fx),
             Reply::Watching { sequence, exists } => self.on_watching(sequence, exists, fx),
             Reply::Deleted { sequence } => self.on_deleted(sequence, fx),
-            Reply::Event { sequence } => self.on_event(sequence, fx),
+            Reply::WatchEvent { sequence } => self.on_watch_event(sequence, fx),
             Reply::Synced => self.on_synced(fx),
             Reply::Pong => {}
         }
     }
 
-    fn on_connected(&mut self, session: SessionId, timeout: Micros, fx: &mut Hands<'_>) {
+    fn on_connected(&mut self, session: SessionId, timeout: Micros, fx: &mut Fx<'_>) {
         fx.cancel_timer(Timer::Connect);
-        self.link = Link::Connected;
-        let same = self.session == Some(session);
+        self.connection_state = ConnectionState::Connected;
+        let same_session = self.session == Some(session);
         self.session = Some(session);
         if timeout > 0 {
             self.timeout = timeout;
         }
-        self.server_heard(fx);
+        self.reset_read_timers(fx);
         fx.set_timer(Timer::Ping, (self.timeout / 3).min(10 * SECOND));
-        fx.tell(if same { "reconnected" } else { "session_opened" }, [session, self.server.into(), 0]);
-        self.enter(same, fx);
+        fx.note(if same_session { "reconnected" } else { "session_opened" }, [session, self.server.into(), 0]);
+        self.resume_recipe(same_session, fx);
     }
 
-    /// Silence counts from now on: two thirds of the timeout end the connection, and four thirds the session, for newer
-    /// clients (`ClientCnxn` from ZooKeeper 3.9.3 on).
-    fn server_heard(&self, fx: &mut Hands<'_>) {
+    /// Restarts the silence timers. The client disconnects after 2/3 of the session timeout, and newer clients also
+    /// expire the session after 4/3 (`ClientCnxn`, ZooKeeper 3.9.3 and later).
+    fn reset_read_timers(&self, fx: &mut Fx<'_>) {
         fx.set_timer(Timer::Read, self.timeout * 2 / 3);
-        if fx.settings.give_up_alone {
-            fx.set_timer(Timer::GiveUp, self.timeout * 4 / 3);
+        if fx.settings.client_side_expiry {
+            fx.set_timer(Timer::LocalExpiry, self.timeout * 4 / 3);
         } else {
-            fx.cancel_timer(Timer::GiveUp);
+            fx.cancel_timer(Timer::LocalExpiry);
         }
     }
 
-    /// Nothing was heard for two thirds of the timeout, or the connection broke. The session may still live: only
-    /// the service knows (K-6).
-    pub(super) fn disconnected(&mut self, fx: &mut Hands<'_>) {
-        if self.link == Link::Connected {
+    /// Handles a read timeout or broken connection. Only the ensemble knows whether the session is still alive (K-6).
+    pub(super) fn disconnect(&mut self, fx: &mut Fx<'_>) {
+        if self.connection_state == ConnectionState::Connected {
             fx.because(rule(6));
-            fx.tell("disconnected", [self.server.into(), 0, 0]);
+            fx.note("disconnected", [self.server.into(), 0, 0]);
             if fx.settings.lead_until_lost {
-                // Curator takes a session for lost after a whole timeout without a connection
-                // (`ConnectionStateManager.checkSessionExpiration`), unless the client did so before.
-                if !fx.settings.give_up_alone {
-                    fx.set_timer(Timer::GiveUp, self.timeout);
+                // Curator treats the session as lost after a full timeout without a connection
+                // (`ConnectionStateManager.checkSessionExpiration`), unless the client expires it first.
+                if !fx.settings.client_side_expiry {
+                    fx.set_timer(Timer::LocalExpiry, self.timeout);
                 }
             } else if !switched(fx.settings, Switch::IgnoreDisconnect) {
                 self.stop_leading(Reason("no_connection"), fx);
             }
         }
-        if self.link != Link::Broken {
-            self.send(Ask::Bye, fx);
+        if self.connection_state != ConnectionState::Disconnected {
+            self.send(ClientRequest::Disconnect, fx);
         }
-        self.link = Link::Broken;
+        self.connection_state = ConnectionState::Disconnected;
         fx.cancel_timer(Timer::Ping);
         fx.cancel_timer(Timer::Read);
-        let longest = SECOND.min(self.timeout / 4);
-        let wait = fx.random_between(1, longest);
-        fx.set_timer(Timer::Connect, wait);
+        let max_backoff = SECOND.min(self.timeout / 4);
+        let backoff = fx.random_between(1, max_backoff);
+        fx.set_timer(Timer::Connect, backoff);
     }
 
-    /// The next server, after a pause or because the last one did not answer.
-    pub(super) fn try_next(&mut self, fx: &mut Hands<'_>) {
-        if self.link == Link::Connecting {
-            self.send(Ask::Bye, fx);
+    /// Connects to the next server after a backoff or a connection timeout.
+    pub(super) fn try_next_server(&mut self, fx: &mut Fx<'_>) {
+        if self.connection_state == ConnectionState::Connecting {
+            self.send(ClientRequest::Disconnect, fx);
         }
-        self.server = self.server % SERVERS + 1;
+        self.server = self.server % ENSEMBLE_SIZE + 1;
         self.connect(fx);
     }
 
-    /// The service says that the session is over; its znode went with it (K-8).
-    pub(super) fn on_expired(&mut self, fx: &mut Hands<'_>) {
+    /// Opens a new session after a server reports that the old one expired, along with its ephemeral znode (K-8).
+    pub(super) fn on_expired(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(8));
-        fx.tell("lost_session", [self.session.unwrap_or(0), 0, 0]);
-        self.session_over(fx);
+        fx.note("lost_session", [self.session.unwrap_or(0), 0, 0]);
+        self.clear_session(fx);
         self.connect(fx);
     }
 
-    /// Without a connection for so long that no service could have kept the session.
-    pub(super) fn give_up_session(&mut self, fx: &mut Hands<'_>) {
+    /// Opens a new session after being disconnected for longer than the old one could have survived.
+    pub(super) fn expire_session_locally(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(6));
-        fx.tell("gave_up_session", [self.session.unwrap_or(0), 0, 0]);
-        // To the service the next one is a new client: any server will do that serves.
-        self.seen = (0, 0);
-        self.session_over(fx);
+        fx.note("gave_up_session", [self.session.unwrap_or(0), 0, 0]);
+        // The new session starts from scratch, so any serving server is recent enough.
+        self.last_seen = (0, 0);
+        self.clear_session(fx);
         self.connect(fx);
     }
 
-    /// What the timer that starts an election here is: the session ends, and the client hears of it as of any expiry.
-    pub(super) fn close_session(&mut self, fx: &mut Hands<'_>) {
+    /// Closes the session, the recipe's equivalent of forcing an election timeout. The client sees a normal expiry.
+    pub(super) fn close_session(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(8));
-        self.send(Ask::CloseSession, fx);
+        self.send(ClientRequest::CloseSession, fx);
     }
 
-    fn session_over(&mut self, fx: &mut Hands<'_>) {
+    fn clear_session(&mut self, fx: &mut Fx<'_>) {
         self.session = None;
-        self.link = Link::Broken;
-        for timer in [Timer::Ping, Timer::Read, Timer::GiveUp] {
+        self.connection_state = ConnectionState::Disconnected;
+        for timer in [Timer::Ping, Timer::Read, Timer::LocalExpiry] {
             fx.cancel_timer(timer);
         }
         self.stop_leading(Reason("session_over"), fx);
-        if !switched(fx.settings, Switch::NoOwnerTest) {
-            self.own = None;
+        if !switched(fx.settings, Switch::SkipOwnerCheck) {
+            self.own_znode = None;
         }
         self.guid = None;
-        self.watches = None;
+        self.watched_znode = None;
         match self.step {
             Step::Resigned => {}
-            Step::Resigning if !fx.settings.requeue => self.resigned(fx),
+            Step::Resigning if !fx.settings.requeue => self.finish_resigning(fx),
             _ => self.step = Step::Idle,
         }
     }
 
-    pub(super) fn ping(&mut self, fx: &mut Hands<'_>) {
-        self.send(Ask::Ping, fx);
+    pub(super) fn ping(&mut self, fx: &mut Fx<'_>) {
+        self.send(ClientRequest::Ping, fx);
     }
 
-    pub(super) fn server_down(&mut self, server: u8, fx: &mut Hands<'_>) {
-        if server == self.server && self.link != Link::Broken {
-            self.disconnected(fx);
+    pub(super) fn on_server_down(&mut self, server: u8, fx: &mut Fx<'_>) {
+        if server == self.server && self.connection_state != ConnectionState::Disconnected {
+            self.disconnect(fx);
         }
     }
 }

@@ -1,43 +1,44 @@
-//! What survives a crash of a server. Clients keep nothing: their session and znode live on at the service.
+//! Durable state of a ZooKeeper server. Clients have none: their sessions and znodes are stored by the ensemble.
 
-use super::tree::{Tree, Txn};
-use crate::sim::datum::Datum;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::Place;
+use super::tree::{DataTree, Txn};
+use crate::sim::datum::DataValue;
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The newest epoch this server promised to.
-    pub promised: u32,
-    /// The epoch whose leading server's state this is.
-    pub current: u32,
-    /// Everything known to be committed.
-    pub tree: Tree,
-    /// Logged after that.
-    pub tail: Vec<Txn>,
+    /// The newest epoch that this server has claimed or granted.
+    pub accepted_epoch: u32,
+    /// The epoch of the leader whose state this server has.
+    pub current_epoch: u32,
+    /// The result of applying all transactions known to be committed.
+    pub tree: DataTree,
+    /// Logged transactions that are not applied to `tree` yet.
+    pub uncommitted: Vec<Txn>,
 }
 
 impl Disk {
-    /// The last logged transaction.
-    pub fn last(&self) -> u64 {
-        self.tail.last().map_or(self.tree.zxid, |txn| txn.zxid)
+    /// The zxid of the last logged transaction, committed or not.
+    pub fn last_zxid(&self) -> u64 {
+        self.uncommitted.last().map_or(self.tree.zxid, |txn| txn.zxid)
     }
 
-    /// What a server had before: `created` children so far, so that sequence numbers do not start at 0; its last
-    /// `zxid`; the `epoch` that this is of.
+    /// Applies one field of a server's `initial` entry in a scenario file: `created` (the next sequence number), `zxid`
+    /// (the last zxid) or `epoch`.
     ///
     /// # Errors
-    /// Clients keep nothing; a server knows no other field.
-    pub(super) fn seed(&mut self, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    /// Fails if the process is a client, the field is unknown or the value is invalid.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         if me.is_node() {
             return Err("client_keeps".into());
         }
-        let small = || u32::try_from(value.number()?).map_err(|_| Misfit::of("below", &[&(1_u64 << 32)]));
+        let parse_u32 =
+            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]));
         match field {
-            "created" => self.tree.created = small()?,
-            "zxid" => self.tree.zxid = value.number()?,
-            "epoch" => (self.promised, self.current) = (small()?, small()?),
+            "created" => self.tree.next_sequence = parse_u32()?,
+            "zxid" => self.tree.zxid = value.as_number()?,
+            "epoch" => (self.accepted_epoch, self.current_epoch) = (parse_u32()?, parse_u32()?),
             _ => return Err("server_keeps".into()),
         }
         Ok(())
@@ -46,12 +47,12 @@ impl Disk {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Record {
-    Promise(u32),
+    AcceptedEpoch(u32),
     Append(Txn),
-    /// Everything logged up to this zxid is committed.
+    /// Commits all logged transactions up to this zxid.
     Commit(u64),
-    Lead(u32),
-    Install(u32, Tree, Vec<Txn>),
+    CurrentEpoch(u32),
+    Snapshot(u32, DataTree, Vec<Txn>),
 }
 
 impl protocol::Disk for Disk {
@@ -59,19 +60,19 @@ impl protocol::Disk for Disk {
 
     fn apply(&mut self, record: &Record) {
         match record {
-            Record::Promise(epoch) => self.promised = *epoch,
-            Record::Append(txn) => self.tail.push(*txn),
+            Record::AcceptedEpoch(epoch) => self.accepted_epoch = *epoch,
+            Record::Append(txn) => self.uncommitted.push(*txn),
             Record::Commit(zxid) => {
-                let committed = self.tail.partition_point(|txn| txn.zxid <= *zxid);
-                for txn in self.tail.drain(..committed) {
+                let committed = self.uncommitted.partition_point(|txn| txn.zxid <= *zxid);
+                for txn in self.uncommitted.drain(..committed) {
                     self.tree.apply(&txn, &mut Vec::new());
                 }
             }
-            Record::Lead(epoch) => self.current = *epoch,
-            Record::Install(epoch, tree, tail) => {
-                (self.promised, self.current) = (*epoch, *epoch);
+            Record::CurrentEpoch(epoch) => self.current_epoch = *epoch,
+            Record::Snapshot(epoch, tree, uncommitted) => {
+                (self.accepted_epoch, self.current_epoch) = (*epoch, *epoch);
                 self.tree.clone_from(tree);
-                self.tail.clone_from(tail);
+                self.uncommitted.clone_from(uncommitted);
             }
         }
     }

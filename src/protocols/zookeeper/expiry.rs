@@ -1,113 +1,123 @@
-//! Sessions: who was heard of when, and who is heard of no more (K-8).
+//! Session tracking on the ensemble leader: renewal, validation and expiry (K-8).
 
-use super::ensemble::Part;
-use super::message::Peer;
-use super::process::Hands;
+use super::ensemble::ServerState;
+use super::message::PeerMessage;
+use super::process::Fx;
 use super::server::{Server, rule};
 use super::timer::Timer;
 use super::tree::{Operation, Origin, Outcome, Session, SessionId, Txn};
 use crate::sim::time::{MILLISECOND, Micros};
 
 impl Server {
-    /// A client of this session was heard of.
-    pub(super) fn touch(&mut self, session: SessionId, fx: &mut Hands<'_>) {
-        match &self.part {
-            Part::Leading(_) => self.extend(session, fx),
-            Part::Following { .. } if !self.heard.contains(&session) => self.heard.push(session),
+    /// Records client activity. A follower reports it to the leader in its next heartbeat reply.
+    pub(super) fn touch_session(&mut self, session: SessionId, fx: &mut Fx<'_>) {
+        match &self.state {
+            ServerState::Leading(_) => self.extend_session(session, fx),
+            ServerState::Following { .. } if !self.touched_sessions.contains(&session) => {
+                self.touched_sessions.push(session)
+            }
             _ => {}
         }
     }
 
-    /// The session lives until the first tick after its timeout has passed.
-    pub(super) fn extend(&mut self, session: SessionId, fx: &mut Hands<'_>) {
-        let Some(known) = self.disk.tree.sessions.get(&session) else { return };
-        let expires = expiry(fx.now, known.timeout, fx.settings.tick_time);
-        if let Part::Leading(leading) = &mut self.part {
-            leading.expiry.insert(session, expires);
+    /// Moves the session's expiry to the first tick after its timeout.
+    pub(super) fn extend_session(&mut self, session: SessionId, fx: &mut Fx<'_>) {
+        let Some(info) = self.disk.tree.sessions.get(&session) else { return };
+        let expires_at = expiry_time(fx.now, info.timeout, fx.settings.tick_time);
+        if let ServerState::Leading(leading) = &mut self.state {
+            leading.session_expiry.insert(session, expires_at);
         }
     }
 
-    /// A new leading server gives every session its full timeout.
-    pub(super) fn extend_all(&mut self, fx: &mut Hands<'_>) {
+    /// Gives every session a full timeout when a new leader is established.
+    pub(super) fn extend_all_sessions(&mut self, fx: &mut Fx<'_>) {
         let tick = fx.settings.tick_time;
-        if let Part::Leading(leading) = &mut self.part {
+        if let ServerState::Leading(leading) = &mut self.state {
             let sessions = self.disk.tree.sessions.iter();
-            leading.expiry = sessions.map(|(&id, known)| (id, expiry(fx.now, known.timeout, tick))).collect();
+            leading.session_expiry =
+                sessions.map(|(&id, info)| (id, expiry_time(fx.now, info.timeout, tick))).collect();
         }
-        fx.set_timer(Timer::Expire, until_tick(fx.now, tick));
+        fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
     }
 
-    /// When the session of the first in the queue expires, as the leading server counts, and its whole timeout before that.
-    pub(super) fn first_lapses(&self, tick: Micros) -> Option<(Micros, Micros)> {
-        let Part::Leading(leading) = &self.part else { return None };
+    /// Start and end of the expiry countdown for the session that owns the lowest znode.
+    pub(super) fn leader_session_window(&self, tick: Micros) -> Option<(Micros, Micros)> {
+        let ServerState::Leading(leading) = &self.state else { return None };
         let owner = self.disk.tree.lowest()?.owner;
-        let (expires, known) = (*leading.expiry.get(&owner)?, self.disk.tree.sessions.get(&owner)?);
-        Some((expires.saturating_sub(known.timeout + tick), expires))
+        let (expires_at, info) = (*leading.session_expiry.get(&owner)?, self.disk.tree.sessions.get(&owner)?);
+        Some((expires_at.saturating_sub(info.timeout + tick), expires_at))
     }
 
-    /// A tick: whoever was not heard of in time is closed, and its znodes with it.
-    pub(super) fn expire(&mut self, fx: &mut Hands<'_>) {
+    /// Closes the sessions that have expired by this tick, which deletes their ephemeral znodes.
+    pub(super) fn expire_sessions(&mut self, fx: &mut Fx<'_>) {
         let tick = fx.settings.tick_time;
-        let Part::Leading(leading) = &mut self.part else { return };
+        let ServerState::Leading(leading) = &mut self.state else { return };
         fx.because(rule(8));
-        fx.set_timer(Timer::Expire, until_tick(fx.now, tick));
+        fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
         let now = fx.now;
-        if leading.expiry.values().all(|&expires| expires > now) {
+        if leading.session_expiry.values().all(|&expires_at| expires_at > now) {
             return;
         }
-        let over: Vec<SessionId> =
-            leading.expiry.iter().filter(|&(_, &expires)| expires <= now).map(|(&session, _)| session).collect();
-        for session in over {
-            if let Part::Leading(leading) = &mut self.part {
-                leading.expiry.remove(&session);
+        let expired: Vec<SessionId> = leading
+            .session_expiry
+            .iter()
+            .filter(|&(_, &expires_at)| expires_at <= now)
+            .map(|(&session, _)| session)
+            .collect();
+        for session in expired {
+            if let ServerState::Leading(leading) = &mut self.state {
+                leading.session_expiry.remove(&session);
             }
-            self.submit(Operation::Close { session, expired: true }, Origin::default(), fx);
+            self.submit(Operation::CloseSession { session, expired: true }, Origin::default(), fx);
         }
     }
 
-    /// Does the session go on?
-    pub(super) fn validate(&mut self, session: SessionId, origin: Origin, fx: &mut Hands<'_>) {
-        match &self.part {
-            Part::Leading(leading) => {
-                // Its number may be another client's by now if disks were lost (in ZooKeeper a password tells).
-                let its_own = |known: &Session| known.client == origin.client;
-                let alive =
-                    leading.expiry.contains_key(&session) && self.disk.tree.sessions.get(&session).is_some_and(its_own);
+    /// Checks with the leader whether a reconnecting client's session is still alive.
+    pub(super) fn validate_session(&mut self, session: SessionId, origin: Origin, fx: &mut Fx<'_>) {
+        match &self.state {
+            ServerState::Leading(leading) => {
+                // After disk loss, the id may belong to another client. ZooKeeper uses a session password to detect
+                // this.
+                let belongs_to_client = |info: &Session| info.client == origin.client;
+                let alive = leading.session_expiry.contains_key(&session)
+                    && self.disk.tree.sessions.get(&session).is_some_and(belongs_to_client);
                 if alive {
-                    self.comes_by(session, origin);
-                    self.extend(session, fx);
+                    self.set_session_owner(session, origin);
+                    self.extend_session(session, fx);
                 }
                 if origin.server == self.me {
                     self.on_validated(session, alive, origin, fx);
                 } else {
-                    self.tell_peer(origin.server, Peer::Validated { session, alive, origin }, fx);
+                    self.send_to_peer(origin.server, PeerMessage::Validated { session, alive, origin }, fx);
                 }
             }
-            Part::Following { leader, .. } => self.tell_peer(*leader, Peer::Validate { session, origin }, fx),
+            ServerState::Following { leader, .. } => {
+                self.send_to_peer(*leader, PeerMessage::Validate { session, origin }, fx)
+            }
             _ => {}
         }
     }
 
-    /// The session came by this server and connection now. A client numbers its connections upwards: word of an older
-    /// one has only been long on its way.
-    fn comes_by(&mut self, session: SessionId, origin: Origin) {
-        if let Part::Leading(leading) = &mut self.part
-            && leading.owners.get(&session).is_none_or(|&(_, connection)| connection <= origin.connection)
+    /// Records the server and connection that a session now uses. Connection numbers increase, so a lower one is a
+    /// delayed message.
+    fn set_session_owner(&mut self, session: SessionId, origin: Origin) {
+        if let ServerState::Leading(leading) = &mut self.state
+            && leading.session_owners.get(&session).is_none_or(|&(_, connection)| connection <= origin.connection)
         {
-            leading.owners.insert(session, (origin.server, origin.connection));
+            leading.session_owners.insert(session, (origin.server, origin.connection));
         }
     }
 
-    pub(super) fn session_changed(&mut self, txn: &Txn, outcome: Outcome, fx: &mut Hands<'_>) {
+    pub(super) fn track_session(&mut self, txn: &Txn, outcome: Outcome, fx: &mut Fx<'_>) {
         match (outcome, txn.operation) {
             (Outcome::Opened(session), _) => {
-                self.extend(session, fx);
-                self.comes_by(session, txn.origin);
+                self.extend_session(session, fx);
+                self.set_session_owner(session, txn.origin);
             }
-            (_, Operation::Close { session, .. }) => {
-                if let Part::Leading(leading) = &mut self.part {
-                    leading.expiry.remove(&session);
-                    leading.owners.remove(&session);
+            (_, Operation::CloseSession { session, .. }) => {
+                if let ServerState::Leading(leading) = &mut self.state {
+                    leading.session_expiry.remove(&session);
+                    leading.session_owners.remove(&session);
                 }
             }
             _ => {}
@@ -115,12 +125,12 @@ impl Server {
     }
 }
 
-/// At least a millisecond: a clock that drifts would otherwise wake ever again just before the tick.
-fn until_tick(now: Micros, tick: Micros) -> Micros {
+/// At least 1 ms, because a drifting clock would otherwise keep firing the timer just before the tick.
+fn time_to_next_tick(now: Micros, tick: Micros) -> Micros {
     (tick - now % tick).max(MILLISECOND)
 }
 
-/// ZooKeeper's rounding: in (timeout, timeout + tick] after the last sign of life.
-fn expiry(heard: Micros, timeout: Micros, tick: Micros) -> Micros {
-    ((heard + timeout) / tick + 1) * tick
+/// Rounds up like ZooKeeper: a session expires within (timeout, timeout + tick] of the last contact.
+fn expiry_time(last_contact: Micros, timeout: Micros, tick: Micros) -> Micros {
+    ((last_contact + timeout) / tick + 1) * tick
 }

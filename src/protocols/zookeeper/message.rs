@@ -1,43 +1,43 @@
-//! What clients and servers say to each other, and servers among themselves.
+//! Messages between ZooKeeper clients and servers, and within the ensemble.
 
-use super::tree::{Operation, Origin, SessionId, Tree, Txn, Znode};
-use crate::sim::message::{ABSENT, Facts, Kind, Message as Told, Purpose, Shape};
-use crate::sim::reign::Reign;
+use super::tree::{DataTree, Operation, Origin, SessionId, Txn, Znode};
+use crate::sim::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::reign::Term;
 use crate::sim::time::Micros;
 
-/// An epoch and the last change seen in it: together what ZooKeeper calls a zxid.
-pub type Seen = (u32, u64);
+/// An epoch and the last transaction number seen in it. ZooKeeper packs both into one zxid.
+pub type EpochZxid = (u32, u64);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// On the connection that the client gave this number.
-    Ask {
+    /// A client request. The client chooses the `connection` number.
+    Request {
         connection: u64,
-        ask: Ask,
+        request: ClientRequest,
     },
-    /// With what the server has seen.
+    /// A server's reply, with the server's latest epoch and zxid.
     Reply {
         connection: u64,
-        seen: Seen,
+        last_seen: EpochZxid,
         reply: Reply,
     },
-    Ensemble(Peer),
+    Ensemble(PeerMessage),
 }
 
-/// Client to server.
+/// A request from a client to a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Ask {
-    /// With the session to go on with, if any, and the newest that it has seen.
+pub enum ClientRequest {
+    /// Resumes `session`, or opens a new session if it is `None`.
     Connect {
         session: Option<SessionId>,
-        seen: Seen,
+        last_seen: EpochZxid,
         timeout: Micros,
     },
     Ping,
     Create {
         guid: u64,
     },
-    Children,
+    GetChildren,
     Watch {
         sequence: u32,
     },
@@ -45,22 +45,22 @@ pub enum Ask {
         sequence: u32,
     },
     CloseSession,
-    /// Let me see everything that was done so far.
+    /// Waits until the server has applied all earlier writes.
     Sync,
-    /// Closes the connection, not the session.
-    Bye,
+    /// Closes the connection but keeps the session.
+    Disconnect,
 }
 
-/// Server to client.
+/// A reply or notification from a server to a client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
     Connected {
         session: SessionId,
         timeout: Micros,
     },
-    /// That session is over.
+    /// The session has expired.
     Expired,
-    /// It does not serve, or has not seen what the client has seen.
+    /// The server isn't serving, or is behind the client's last zxid.
     Refused,
     Created {
         znode: Znode,
@@ -76,8 +76,8 @@ pub enum Reply {
         sequence: u32,
     },
     Synced,
-    /// The watched znode is gone.
-    Event {
+    /// The watched znode was deleted.
+    WatchEvent {
         sequence: u32,
     },
     Pong,
@@ -85,34 +85,34 @@ pub enum Reply {
     Closed,
 }
 
-/// Server to server.
+/// A message between servers of the ensemble.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Peer {
-    /// Who leads? I would follow.
+pub enum PeerMessage {
+    /// Asks to follow the receiver if it is the leader.
     Join {
-        promised: u32,
+        accepted_epoch: u32,
     },
-    /// I do not know either.
-    Idle,
+    /// Reply to `Join` from a server that has no leader either.
+    NoLeader,
     Claim {
         epoch: u32,
-        last: (u32, u64),
+        last_logged: (u32, u64),
     },
     Grant {
         epoch: u32,
     },
-    /// Everything the leading server has.
-    Install {
+    /// The leader's complete state.
+    Snapshot {
         epoch: u32,
-        tree: Tree,
-        tail: Vec<Txn>,
+        tree: DataTree,
+        uncommitted: Vec<Txn>,
     },
     Propose {
         epoch: u32,
         txn: Txn,
     },
-    /// Everything up to here is on my disk.
-    Logged {
+    /// All transactions up to `zxid` are durable on the sender.
+    Ack {
         epoch: u32,
         zxid: u64,
     },
@@ -120,13 +120,13 @@ pub enum Peer {
         epoch: u32,
         zxid: u64,
     },
-    Beat {
+    Heartbeat {
         epoch: u32,
     },
-    /// With the sessions heard of since the last one.
-    BeatReply {
+    /// Lists the sessions that were active since the previous reply.
+    HeartbeatReply {
         epoch: u32,
-        heard: Vec<SessionId>,
+        touched_sessions: Vec<SessionId>,
     },
     Submit {
         operation: Operation,
@@ -143,59 +143,59 @@ pub enum Peer {
     },
 }
 
-const SESSION: &[&str] = &["session"];
-const SEQUENCE: &[&str] = &["sequence"];
-const ZXID: &[&str] = &["zxid"];
+const SESSION_FIELDS: &[&str] = &["session"];
+const SEQUENCE_FIELDS: &[&str] = &["sequence"];
+const ZXID_FIELDS: &[&str] = &["zxid"];
 
 impl Told for Message {
-    const KINDS: &'static [Kind] = &[
-        Kind { id: "connect", fields: &["session", "zxid"], purposes: &[] },
-        Kind { id: "ping", fields: &[], purposes: &[Purpose::SignOfLife] },
-        Kind { id: "create", fields: &[], purposes: &[Purpose::Election] },
-        Kind { id: "get_children", fields: &[], purposes: &[Purpose::Election] },
-        Kind { id: "watch", fields: SEQUENCE, purposes: &[Purpose::Election] },
-        Kind { id: "delete", fields: SEQUENCE, purposes: &[] },
-        Kind { id: "close_session", fields: &[], purposes: &[] },
-        Kind { id: "bye", fields: &[], purposes: &[] },
-        Kind { id: "connected", fields: SESSION, purposes: &[] },
-        Kind { id: "expired", fields: &[], purposes: &[Purpose::Refusal] },
-        Kind { id: "refused", fields: &[], purposes: &[Purpose::Refusal] },
-        Kind { id: "created", fields: &["sequence", "zxid"], purposes: &[Purpose::Election] },
-        Kind { id: "children", fields: &["count", "zxid"], purposes: &[Purpose::Election] },
-        Kind { id: "watching", fields: &["sequence", "exists"], purposes: &[Purpose::Election] },
-        Kind { id: "deleted", fields: SEQUENCE, purposes: &[] },
-        Kind { id: "event", fields: SEQUENCE, purposes: &[Purpose::Election] },
-        Kind { id: "pong", fields: ZXID, purposes: &[Purpose::Routine] },
-        Kind { id: "closed", fields: &[], purposes: &[Purpose::Refusal] },
-        Kind { id: "join", fields: &["epoch"], purposes: &[] },
-        Kind { id: "idle", fields: &[], purposes: &[] },
-        Kind { id: "claim", fields: &["epoch", "zxid"], purposes: &[] },
-        Kind { id: "grant", fields: &["epoch"], purposes: &[] },
-        Kind { id: "install", fields: &["epoch", "zxid"], purposes: &[] },
-        Kind { id: "propose", fields: &["epoch", "zxid"], purposes: &[] },
-        Kind { id: "logged", fields: &["epoch", "zxid"], purposes: &[] },
-        Kind { id: "commit", fields: &["epoch", "zxid"], purposes: &[] },
-        Kind { id: "beat", fields: &["epoch"], purposes: &[Purpose::Routine] },
-        Kind { id: "beat_reply", fields: &["epoch", "sessions"], purposes: &[Purpose::Routine] },
-        Kind { id: "submit", fields: &[], purposes: &[] },
-        Kind { id: "validate", fields: SESSION, purposes: &[] },
-        Kind { id: "validated", fields: &["session", "alive"], purposes: &[] },
-        Kind { id: "sync", fields: &[], purposes: &[] },
-        Kind { id: "synced", fields: &["zxid"], purposes: &[] },
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "connect", fields: &["session", "zxid"], purposes: &[] },
+        MessageKind { id: "ping", fields: &[], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "create", fields: &[], purposes: &[Purpose::Election] },
+        MessageKind { id: "get_children", fields: &[], purposes: &[Purpose::Election] },
+        MessageKind { id: "watch", fields: SEQUENCE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "delete", fields: SEQUENCE_FIELDS, purposes: &[] },
+        MessageKind { id: "close_session", fields: &[], purposes: &[] },
+        MessageKind { id: "bye", fields: &[], purposes: &[] },
+        MessageKind { id: "connected", fields: SESSION_FIELDS, purposes: &[] },
+        MessageKind { id: "expired", fields: &[], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "refused", fields: &[], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "created", fields: &["sequence", "zxid"], purposes: &[Purpose::Election] },
+        MessageKind { id: "children", fields: &["count", "zxid"], purposes: &[Purpose::Election] },
+        MessageKind { id: "watching", fields: &["sequence", "exists"], purposes: &[Purpose::Election] },
+        MessageKind { id: "deleted", fields: SEQUENCE_FIELDS, purposes: &[] },
+        MessageKind { id: "event", fields: SEQUENCE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "pong", fields: ZXID_FIELDS, purposes: &[Purpose::Routine] },
+        MessageKind { id: "closed", fields: &[], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "join", fields: &["epoch"], purposes: &[] },
+        MessageKind { id: "idle", fields: &[], purposes: &[] },
+        MessageKind { id: "claim", fields: &["epoch", "zxid"], purposes: &[] },
+        MessageKind { id: "grant", fields: &["epoch"], purposes: &[] },
+        MessageKind { id: "install", fields: &["epoch", "zxid"], purposes: &[] },
+        MessageKind { id: "propose", fields: &["epoch", "zxid"], purposes: &[] },
+        MessageKind { id: "logged", fields: &["epoch", "zxid"], purposes: &[] },
+        MessageKind { id: "commit", fields: &["epoch", "zxid"], purposes: &[] },
+        MessageKind { id: "beat", fields: &["epoch"], purposes: &[Purpose::Routine] },
+        MessageKind { id: "beat_reply", fields: &["epoch", "sessions"], purposes: &[Purpose::Routine] },
+        MessageKind { id: "submit", fields: &[], purposes: &[] },
+        MessageKind { id: "validate", fields: SESSION_FIELDS, purposes: &[] },
+        MessageKind { id: "validated", fields: &["session", "alive"], purposes: &[] },
+        MessageKind { id: "sync", fields: &[], purposes: &[] },
+        MessageKind { id: "synced", fields: &["zxid"], purposes: &[] },
     ];
 
     fn kind(&self) -> u8 {
         match self {
-            Message::Ask { ask, .. } => match ask {
-                Ask::Connect { .. } => 0,
-                Ask::Ping => 1,
-                Ask::Create { .. } => 2,
-                Ask::Children => 3,
-                Ask::Watch { .. } => 4,
-                Ask::Delete { .. } => 5,
-                Ask::CloseSession => 6,
-                Ask::Bye => 7,
-                Ask::Sync => 31,
+            Message::Request { request, .. } => match request {
+                ClientRequest::Connect { .. } => 0,
+                ClientRequest::Ping => 1,
+                ClientRequest::Create { .. } => 2,
+                ClientRequest::GetChildren => 3,
+                ClientRequest::Watch { .. } => 4,
+                ClientRequest::Delete { .. } => 5,
+                ClientRequest::CloseSession => 6,
+                ClientRequest::Disconnect => 7,
+                ClientRequest::Sync => 31,
             },
             Message::Reply { reply, .. } => match reply {
                 Reply::Connected { .. } => 8,
@@ -205,78 +205,82 @@ impl Told for Message {
                 Reply::Children { .. } => 12,
                 Reply::Watching { .. } => 13,
                 Reply::Deleted { .. } => 14,
-                Reply::Event { .. } => 15,
+                Reply::WatchEvent { .. } => 15,
                 Reply::Pong => 16,
                 Reply::Closed => 17,
                 Reply::Synced => 32,
             },
-            Message::Ensemble(peer) => match peer {
-                Peer::Join { .. } => 18,
-                Peer::Idle => 19,
-                Peer::Claim { .. } => 20,
-                Peer::Grant { .. } => 21,
-                Peer::Install { .. } => 22,
-                Peer::Propose { .. } => 23,
-                Peer::Logged { .. } => 24,
-                Peer::Commit { .. } => 25,
-                Peer::Beat { .. } => 26,
-                Peer::BeatReply { .. } => 27,
-                Peer::Submit { .. } => 28,
-                Peer::Validate { .. } => 29,
-                Peer::Validated { .. } => 30,
+            Message::Ensemble(message) => match message {
+                PeerMessage::Join { .. } => 18,
+                PeerMessage::NoLeader => 19,
+                PeerMessage::Claim { .. } => 20,
+                PeerMessage::Grant { .. } => 21,
+                PeerMessage::Snapshot { .. } => 22,
+                PeerMessage::Propose { .. } => 23,
+                PeerMessage::Ack { .. } => 24,
+                PeerMessage::Commit { .. } => 25,
+                PeerMessage::Heartbeat { .. } => 26,
+                PeerMessage::HeartbeatReply { .. } => 27,
+                PeerMessage::Submit { .. } => 28,
+                PeerMessage::Validate { .. } => 29,
+                PeerMessage::Validated { .. } => 30,
             },
         }
     }
 
     fn shape(&self) -> Shape {
         match self.kind() {
-            0 | 3 | 4 | 18 | 20 | 29 | 31 => Shape::Ask,
-            1 | 26 => Shape::Beat,
+            0 | 3 | 4 | 18 | 20 | 29 | 31 => Shape::Request,
+            1 | 26 => Shape::Heartbeat,
             2 | 5 | 6 | 28 => Shape::Write,
             8 | 21 => Shape::Grant,
-            7 | 9 | 10 | 17 => Shape::Refuse,
+            7 | 9 | 10 | 17 => Shape::Reject,
             12 | 22 | 23 => Shape::Entries,
-            15 | 25 => Shape::Order,
+            15 | 25 => Shape::Command,
             _ => Shape::Reply,
         }
     }
 
-    fn reign(&self) -> Option<Reign> {
+    fn term(&self) -> Option<Term> {
         match self {
-            Message::Reply { reply: Reply::Created { znode }, .. } => Some(Reign::counted(znode.czxid)),
+            Message::Reply { reply: Reply::Created { znode }, .. } => Some(Term::new(znode.czxid)),
             _ => None,
         }
     }
 
-    fn facts(&self) -> Facts {
-        let two = |a: u64, b: u64| [a, b, ABSENT, ABSENT, ABSENT];
-        let one = |a: u64| two(a, ABSENT);
+    fn field_values(&self) -> FieldValues {
+        let two_fields = |a: u64, b: u64| [a, b, ABSENT, ABSENT, ABSENT];
+        let one_field = |a: u64| two_fields(a, ABSENT);
         match self {
-            Message::Ask { ask, .. } => match ask {
-                Ask::Connect { session, seen, .. } => two(session.unwrap_or(ABSENT), seen.1),
-                Ask::Watch { sequence } | Ask::Delete { sequence } => one((*sequence).into()),
+            Message::Request { request, .. } => match request {
+                ClientRequest::Connect { session, last_seen, .. } => two_fields(session.unwrap_or(ABSENT), last_seen.1),
+                ClientRequest::Watch { sequence } | ClientRequest::Delete { sequence } => one_field((*sequence).into()),
                 _ => [ABSENT; 5],
             },
-            Message::Reply { seen: (_, zxid), reply, .. } => match reply {
-                Reply::Connected { session, .. } => one(*session),
-                Reply::Created { znode } => two(znode.sequence.into(), znode.czxid),
-                Reply::Children { znodes } => two(znodes.len() as u64, *zxid),
-                Reply::Watching { sequence, exists } => two((*sequence).into(), (*exists).into()),
-                Reply::Deleted { sequence } | Reply::Event { sequence } => one((*sequence).into()),
-                Reply::Pong | Reply::Synced => one(*zxid),
+            Message::Reply { last_seen: (_, zxid), reply, .. } => match reply {
+                Reply::Connected { session, .. } => one_field(*session),
+                Reply::Created { znode } => two_fields(znode.sequence.into(), znode.czxid),
+                Reply::Children { znodes } => two_fields(znodes.len() as u64, *zxid),
+                Reply::Watching { sequence, exists } => two_fields((*sequence).into(), (*exists).into()),
+                Reply::Deleted { sequence } | Reply::WatchEvent { sequence } => one_field((*sequence).into()),
+                Reply::Pong | Reply::Synced => one_field(*zxid),
                 Reply::Expired | Reply::Refused | Reply::Closed => [ABSENT; 5],
             },
-            Message::Ensemble(peer) => match peer {
-                Peer::Join { promised } => one((*promised).into()),
-                Peer::Claim { epoch, last } => two((*epoch).into(), last.1),
-                Peer::Grant { epoch } | Peer::Beat { epoch } => one((*epoch).into()),
-                Peer::Install { epoch, tree, .. } => two((*epoch).into(), tree.zxid),
-                Peer::Propose { epoch, txn } => two((*epoch).into(), txn.zxid),
-                Peer::Logged { epoch, zxid } | Peer::Commit { epoch, zxid } => two((*epoch).into(), *zxid),
-                Peer::BeatReply { epoch, heard } => two((*epoch).into(), heard.len() as u64),
-                Peer::Validate { session, .. } => one(*session),
-                Peer::Validated { session, alive, .. } => two(*session, (*alive).into()),
-                Peer::Idle | Peer::Submit { .. } => [ABSENT; 5],
+            Message::Ensemble(message) => match message {
+                PeerMessage::Join { accepted_epoch } => one_field((*accepted_epoch).into()),
+                PeerMessage::Claim { epoch, last_logged } => two_fields((*epoch).into(), last_logged.1),
+                PeerMessage::Grant { epoch } | PeerMessage::Heartbeat { epoch } => one_field((*epoch).into()),
+                PeerMessage::Snapshot { epoch, tree, .. } => two_fields((*epoch).into(), tree.zxid),
+                PeerMessage::Propose { epoch, txn } => two_fields((*epoch).into(), txn.zxid),
+                PeerMessage::Ack { epoch, zxid } | PeerMessage::Commit { epoch, zxid } => {
+                    two_fields((*epoch).into(), *zxid)
+                }
+                PeerMessage::HeartbeatReply { epoch, touched_sessions } => {
+                    two_fields((*epoch).into(), touched_sessions.len() as u64)
+                }
+                PeerMessage::Validate { session, .. } => one_field(*session),
+                PeerMessage::Validated { session, alive, .. } => two_fields(*session, (*alive).into()),
+                PeerMessage::NoLeader | PeerMessage::Submit { .. } => [ABSENT; 5],
             },
         }
     }

@@ -1,14 +1,9 @@
-//! Leader election by ephemeral sequential znodes: the ZooKeeper recipe.
+//! ZooKeeper's leader election recipe: each client creates an ephemeral sequential znode, and the lowest one leads. The
+//! nodes are clients of a three-server ensemble.
 //!
-//! The nodes are clients. Each keeps a [`session`](client) with one of three servers, and follows the [`recipe`]:
-//! it creates a znode that dies with its session, and leads while its znode has the lowest number.
-//!
-//! The [`servers`](server) each have their own connections, watches and last zxid. They agree through one of them
-//! that numbers all changes and has a majority log them ([`ensemble`]). Only how that one is replaced is abridged:
-//! after a settable outage a server that a majority follows takes over; sessions survive, their timers restart
-//! ([`expiry`]). Other simplifications: zxids count on across epochs; a list of children carries what `exists`
-//! would tell of each; clients ping after a third of the session timeout sharp; a sync is
-//! numbered like a change.
+//! Simplifications: the ensemble's own election is abridged to a configurable outage, which sessions survive with
+//! restarted timers; zxids continue across epochs; a list of children includes each child's `exists` data; clients ping
+//! at exactly a third of the session timeout; and a sync gets a zxid like a write.
 
 pub mod broadcast;
 pub mod client;

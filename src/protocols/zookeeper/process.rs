@@ -1,27 +1,27 @@
-//! A process is a client or a server, and tells each of its rules what concerns it.
+//! The `Protocol` implementation, which dispatches events to a ZooKeeper client or server.
 
 use super::client::Client;
 use super::disk::Disk;
 use super::inspect;
 use super::message::Message;
-use super::properties::RecipePromises;
+use super::properties::Invariants;
 use super::recipe::Step;
 use super::server::Server;
-use super::settings::{RecipeSettings, SERVERS};
+use super::settings::{ENSEMBLE_SIZE, RecipeSettings};
 use super::timer::Timer;
-use crate::sim::datum::Datum;
+use crate::sim::datum::DataValue;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::misfit::Misfit;
-use crate::sim::place::{Census, Place};
-use crate::sim::protocol::{LinkChange, Protocol, Ticket, Transport};
-use crate::sim::reign::{Reign, Role, Standing};
-use crate::sim::request::{Answer, Order, Request, RequestId};
+use crate::sim::misfit::ValidationError;
+use crate::sim::place::{ProcessId, Topology};
+use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::reign::{Role, RoleState, Term};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-pub type Hands<'a> = Effects<'a, Process>;
+pub type Fx<'a> = Effects<'a, Process>;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(clippy::large_enum_variant)]
@@ -51,137 +51,145 @@ impl Protocol for Process {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Promises = RecipePromises;
+    type Checker = Invariants;
 
-    fn servers(_settings: &RecipeSettings) -> u8 {
-        SERVERS
+    fn server_count(_settings: &RecipeSettings) -> u8 {
+        ENSEMBLE_SIZE
     }
 
-    /// Clients talk to servers and servers to each other, over TCP.
-    fn transport(_settings: &RecipeSettings, from: Place, to: Place) -> Transport {
+    /// Clients and servers use TCP. Clients never talk to each other.
+    fn transport(_settings: &RecipeSettings, from: ProcessId, to: ProcessId) -> Transport {
         if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
     }
 
-    fn seed_disk(disk: &mut Disk, _census: Census, me: Place, field: &str, value: &Datum) -> Result<(), Misfit> {
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         disk.seed(me, field, value)
     }
 
-    fn boot(disk: &Disk, fx: &mut Hands<'_>) -> Process {
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
             return Process::Client(Client::boot(fx));
         }
         let mut server = Server {
             me: fx.me.number(),
             disk: disk.clone(),
-            writing: VecDeque::new(),
-            part: super::ensemble::Part::Out { idle: BTreeSet::new() },
+            pending_writes: VecDeque::new(),
+            state: super::ensemble::ServerState::Looking { leaderless_peers: BTreeSet::new() },
             connections: BTreeMap::new(),
-            heard: Vec::new(),
+            touched_sessions: Vec::new(),
         };
-        server.ask_around(fx);
+        server.look_for_leader(fx);
         Process::Server(server)
     }
 
-    fn on_message(&mut self, from: Place, message: Message, fx: &mut Hands<'_>) {
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
         match (self, message) {
-            (Process::Client(client), Message::Reply { connection, seen, reply }) => {
-                client.on_reply(from.number(), connection, seen, reply, fx);
+            (Process::Client(client), Message::Reply { connection, last_seen, reply }) => {
+                client.on_reply(from.number(), connection, last_seen, reply, fx);
             }
-            (Process::Server(server), Message::Ask { connection, ask }) => {
-                server.on_ask(from.number(), connection, ask, fx);
+            (Process::Server(server), Message::Request { connection, request }) => {
+                server.on_client_request(from.number(), connection, request, fx);
             }
-            (Process::Server(server), Message::Ensemble(peer)) => server.on_peer(from.number(), peer, fx),
+            (Process::Server(server), Message::Ensemble(message)) => server.on_peer_message(from.number(), message, fx),
             _ => fx.ignore(Reason("not_asked_for")),
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, fx: &mut Hands<'_>) {
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
         match (self, timer) {
             (Process::Client(client), Timer::Ping) => client.ping(fx),
-            (Process::Client(client), Timer::Read) => client.disconnected(fx),
-            (Process::Client(client), Timer::Connect) => client.try_next(fx),
-            (Process::Client(client), Timer::GiveUp) => client.give_up_session(fx),
-            (Process::Server(server), Timer::Beat) => server.beat(fx),
-            (Process::Server(server), Timer::Expire) => server.expire(fx),
-            (Process::Server(server), Timer::Silence) => server.go_out(Reason("leading_server_silent"), fx),
-            (Process::Server(server), Timer::Takeover) => server.take_over(fx),
+            (Process::Client(client), Timer::Read) => client.disconnect(fx),
+            (Process::Client(client), Timer::Connect) => client.try_next_server(fx),
+            (Process::Client(client), Timer::LocalExpiry) => client.expire_session_locally(fx),
+            (Process::Server(server), Timer::Heartbeat) => server.send_heartbeats(fx),
+            (Process::Server(server), Timer::Expire) => server.expire_sessions(fx),
+            (Process::Server(server), Timer::Silence) => server.start_looking(Reason("leading_server_silent"), fx),
+            (Process::Server(server), Timer::Takeover) => server.claim_epoch(fx),
             _ => {}
         }
     }
 
-    fn on_saved(&mut self, ticket: Ticket, fx: &mut Hands<'_>) {
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
         if let Process::Server(server) = self {
-            server.on_written(ticket, fx);
+            server.on_saved(write_id, fx);
         }
     }
 
-    fn on_link(&mut self, peer: Place, change: LinkChange, fx: &mut Hands<'_>) {
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, fx: &mut Fx<'_>) {
         match (self, peer, change) {
-            (Process::Client(client), Place::Server(server), LinkChange::Down) => client.server_down(server, fx),
-            (Process::Server(server), Place::Node(client), LinkChange::Down) => {
+            (Process::Client(client), ProcessId::Server(server), LinkChange::Down) => client.on_server_down(server, fx),
+            (Process::Server(server), ProcessId::Node(client), LinkChange::Down) => {
                 server.connections.remove(&client);
             }
-            (Process::Server(server), Place::Server(peer), LinkChange::Down) => server.peer_down(peer, fx),
-            (Process::Server(server), Place::Server(peer), LinkChange::Up) => server.peer_up(peer, fx),
+            (Process::Server(server), ProcessId::Server(peer), LinkChange::Down) => server.on_peer_down(peer, fx),
+            (Process::Server(server), ProcessId::Server(peer), LinkChange::Up) => server.on_peer_up(peer, fx),
             _ => {}
         }
     }
 
-    fn on_request(&mut self, id: RequestId, _request: Request, fx: &mut Hands<'_>) {
-        fx.answer(id, Answer::Refused(Reason("keeps_no_values")));
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
     }
 
-    fn on_order(&mut self, order: Order, fx: &mut Hands<'_>) {
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         let Process::Client(client) = self else {
-            if order != Order::Retuned {
+            if command != AdminCommand::SettingsChanged {
                 fx.ignore(Reason("nothing_to_do"));
             }
             return;
         };
-        match order {
-            Order::Resign => client.resign(fx),
-            Order::Fenced(token) if client.own.is_some_and(|own| own.czxid < token.number) => client.resign(fx),
-            Order::TimeOutNow if client.is_connected() => client.close_session(fx),
-            Order::Retuned => {}
-            Order::Transfer(_) => fx.ignore(Reason("the_queue_decides")),
+        match command {
+            AdminCommand::Resign => client.resign(fx),
+            AdminCommand::Fenced(token) if client.own_znode.is_some_and(|own| own.czxid < token.number) => {
+                client.resign(fx)
+            }
+            AdminCommand::TimeoutNow if client.is_connected() => client.close_session(fx),
+            AdminCommand::SettingsChanged => {}
+            AdminCommand::Transfer(_) => fx.ignore(Reason("the_queue_decides")),
             _ => fx.ignore(Reason("nothing_to_do")),
         }
     }
 
-    fn lapses(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
-        self.server()?.first_lapses(settings.tick_time)
+    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
+        self.server()?.leader_session_window(settings.tick_time)
     }
 
-    fn standing(&self) -> Standing {
+    fn role_state(&self) -> RoleState {
         let Process::Client(client) = self else {
-            return Standing { title: self.server().map_or("", |server| server.title()), ..Standing::default() };
+            return RoleState { label_id: self.server().map_or("", |server| server.title()), ..RoleState::default() };
         };
-        let reign = client.own.filter(|_| client.leads).map(|own| Reign::counted(own.czxid));
+        let term = client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(own.czxid));
         let title = match client.step {
-            _ if client.leads => "leader",
+            _ if client.is_leader => "leader",
             Step::Resigned => "resigned",
             _ if client.session.is_none() => "without_session",
             _ if !client.is_connected() => "disconnected",
-            Step::Waiting(_) | Step::Arming(_) => "waiting",
+            Step::Waiting(_) | Step::SettingWatch(_) => "waiting",
             _ => "entering",
         };
-        Standing {
-            role: if client.leads { Role::Leader } else { Role::Follower },
-            title,
-            reign,
-            follows: client.follows(),
-            token: client.own.filter(|_| client.leads).map(|own| Reign::counted(client.token_of(&own))),
+        RoleState {
+            role: if client.is_leader { Role::Leader } else { Role::Follower },
+            label_id: title,
+            term,
+            leader: client.known_leader(),
+            token: client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(client.fencing_token(&own))),
         }
     }
 
-    fn inspect(&self, disk: &Disk, page: &mut Inspection) {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
         match self {
-            Process::Client(client) => inspect::client(client, page),
-            Process::Server(server) => inspect::server(server, disk, page),
+            Process::Client(client) => inspect::client(client, inspection),
+            Process::Server(server) => inspect::server(server, disk, inspection),
         }
     }
 
-    fn inspect_disk(disk: &Disk, page: &mut Inspection) {
-        inspect::disk(disk, page);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspect::disk(disk, inspection);
     }
 }

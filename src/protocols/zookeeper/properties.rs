@@ -1,153 +1,162 @@
-//! What the recipe promises, and what people wrongly believe that it does.
+//! The recipe's invariants, and one that it is often wrongly assumed to guarantee.
 
 use super::process::Process;
 use super::recipe::Step;
-use super::tree::{SessionId, Tree};
+use super::tree::{DataTree, SessionId};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::property::{Book, Promise, Promises, View};
+use crate::sim::place::ProcessId;
+use crate::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
-const ONE_ORDER: usize = 0;
-const TURNS: usize = 1;
+const SERVERS_AGREE: usize = 0;
+const LEADERS_IN_ORDER: usize = 1;
 const LOWEST_LEADS: usize = 2;
 const OWN_SESSION: usize = 3;
 const NO_ORPHANS: usize = 4;
-const WAITS_FOR_THE_LIVING: usize = 5;
+const WATCHES_FIRE: usize = 5;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-struct Seen {
-    leads: bool,
+struct ProcessSnapshot {
+    is_leader: bool,
     zxid: u64,
-    /// Since when it waits for a znode that is gone.
-    in_vain_since: Option<Micros>,
+    /// When the client was first seen watching a deleted znode.
+    stale_watch_since: Option<Micros>,
 }
 
-/// The observer.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct RecipePromises {
-    /// By slot.
-    seen: Vec<Seen>,
-    /// The newest state that any server has applied.
-    newest: Tree,
-    /// What the state was after each zxid, while servers may still get there: a fingerprint.
-    states: BTreeMap<u64, u64>,
-    /// The lowest znode's czxid so far.
-    turn: u64,
+pub struct Invariants {
+    /// Indexed by slot.
+    snapshots: Vec<ProcessSnapshot>,
+    /// The most recent tree that any server has applied.
+    newest_tree: DataTree,
+    /// Fingerprint of the tree after each recent zxid, for comparison with servers that reach it later.
+    fingerprints: BTreeMap<u64, u64>,
+    /// The highest czxid that has been at the front of the queue.
+    leader_czxid: u64,
 }
 
-impl Promises<Process> for RecipePromises {
-    const LIST: &'static [Promise] = &[
-        Promise { id: "servers_agree", promised: true, needs_disks: true },
-        Promise { id: "turns_in_order", promised: true, needs_disks: true },
-        Promise { id: "lowest_leads", promised: true, needs_disks: true },
-        Promise { id: "leads_by_its_own_session", promised: true, needs_disks: true },
-        Promise { id: "one_znode_per_session", promised: true, needs_disks: true },
-        Promise { id: "watches_fire", promised: true, needs_disks: true },
-        Promise { id: "one_believes_it_leads", promised: false, needs_disks: false },
+impl InvariantChecker<Process> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "servers_agree", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "turns_in_order", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "lowest_leads", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "leads_by_its_own_session", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_znode_per_session", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "watches_fire", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_believes_it_leads", guaranteed: false, needs_durable_disks: false },
     ];
 
-    fn check(&mut self, view: &View<'_, Process>, touched: Place, book: &mut Book) {
-        let slot = view.census.slot(touched);
-        if self.seen.len() < view.processes.len() {
-            self.seen.resize(view.processes.len(), Seen::default());
+    fn check(&mut self, view: &WorldView<'_, Process>, process: ProcessId, verdicts: &mut Verdicts) {
+        let slot = view.topology.slot(process);
+        if self.snapshots.len() < view.processes.len() {
+            self.snapshots.resize(view.processes.len(), ProcessSnapshot::default());
         }
         match &view.processes[slot] {
-            None => self.seen[slot] = Seen::default(),
-            Some(Process::Server(server)) => self.judge_server(&server.disk.tree, slot, touched, book),
-            Some(Process::Client(_)) => self.judge_client(view, slot, touched, book),
+            None => self.snapshots[slot] = ProcessSnapshot::default(),
+            Some(Process::Server(server)) => self.check_server(&server.disk.tree, slot, process, verdicts),
+            Some(Process::Client(_)) => self.check_client(view, slot, process, verdicts),
         }
     }
 }
 
-impl RecipePromises {
-    /// All servers go through the same states; the lowest znode only ever moves up.
-    fn judge_server(&mut self, tree: &Tree, slot: usize, at: Place, book: &mut Book) {
-        if tree.zxid == self.seen[slot].zxid {
+impl Invariants {
+    /// Checks that all servers pass through the same states and that the lowest znode's czxid never decreases.
+    fn check_server(&mut self, tree: &DataTree, slot: usize, process: ProcessId, verdicts: &mut Verdicts) {
+        if tree.zxid == self.snapshots[slot].zxid {
             return;
         }
-        self.seen[slot].zxid = tree.zxid;
-        book.checked(ONE_ORDER);
-        let state = fingerprint(tree);
-        let known = *self.states.entry(tree.zxid).or_insert(state);
-        if known != state {
-            book.broken(ONE_ORDER, [Some(at), None], [tree.zxid, 0, 0]);
+        self.snapshots[slot].zxid = tree.zxid;
+        verdicts.record_check(SERVERS_AGREE);
+        let actual = fingerprint(tree);
+        let expected = *self.fingerprints.entry(tree.zxid).or_insert(actual);
+        if expected != actual {
+            verdicts.record_violation(SERVERS_AGREE, [Some(process), None], [tree.zxid, 0, 0]);
         }
-        while self.states.len() > 4096 {
-            self.states.pop_first();
+        while self.fingerprints.len() > 4096 {
+            self.fingerprints.pop_first();
         }
-        if tree.zxid <= self.newest.zxid {
+        if tree.zxid <= self.newest_tree.zxid {
             return;
         }
-        self.newest.clone_from(tree);
-        book.checked(TURNS);
+        self.newest_tree.clone_from(tree);
+        verdicts.record_check(LEADERS_IN_ORDER);
         if let Some(lowest) = tree.lowest() {
-            if lowest.czxid < self.turn {
-                book.broken(TURNS, [Some(Place::Node(lowest.client)), None], [lowest.czxid, self.turn, 0]);
+            if lowest.czxid < self.leader_czxid {
+                verdicts.record_violation(
+                    LEADERS_IN_ORDER,
+                    [Some(ProcessId::Node(lowest.client)), None],
+                    [lowest.czxid, self.leader_czxid, 0],
+                );
             }
-            self.turn = self.turn.max(lowest.czxid);
+            self.leader_czxid = self.leader_czxid.max(lowest.czxid);
         }
-        self.judge_orphans(tree, book);
+        self.check_orphans(tree, verdicts);
     }
 
-    /// No session has two znodes: one of them nobody would ever answer for.
-    fn judge_orphans(&mut self, tree: &Tree, book: &mut Book) {
-        book.checked(NO_ORPHANS);
+    /// Checks that no session owns two znodes, since one of them would be an orphan that blocks the queue.
+    fn check_orphans(&mut self, tree: &DataTree, verdicts: &mut Verdicts) {
+        verdicts.record_check(NO_ORPHANS);
         let mut owners: Vec<SessionId> = tree.znodes.values().map(|znode| znode.owner).collect();
         owners.sort_unstable();
         if let Some(pair) = owners.windows(2).find(|pair| pair[0] == pair[1]) {
-            let client = tree.sessions.get(&pair[0]).map(|session| Place::Node(session.client));
-            book.broken(NO_ORPHANS, [client, None], [pair[0], 0, 0]);
+            let client = tree.sessions.get(&pair[0]).map(|session| ProcessId::Node(session.client));
+            verdicts.record_violation(NO_ORPHANS, [client, None], [pair[0], 0, 0]);
         }
     }
 
-    fn judge_client(&mut self, view: &View<'_, Process>, slot: usize, at: Place, book: &mut Book) {
+    fn check_client(
+        &mut self,
+        view: &WorldView<'_, Process>,
+        slot: usize,
+        process: ProcessId,
+        verdicts: &mut Verdicts,
+    ) {
         let Some(Process::Client(client)) = &view.processes[slot] else { return };
-        if client.leads && !self.seen[slot].leads {
-            // Whoever begins to lead has the lowest znode, as it has seen, and lower ones never come.
-            book.checked(LOWEST_LEADS);
-            book.checked(OWN_SESSION);
-            let sequence = client.own.map_or(0, |own| own.sequence);
-            if let Some(lower) = self.newest.znodes.values().find(|znode| znode.sequence < sequence) {
+        if client.is_leader && !self.snapshots[slot].is_leader {
+            // A new leader saw that its znode was the lowest, and no lower one can be created later.
+            verdicts.record_check(LOWEST_LEADS);
+            verdicts.record_check(OWN_SESSION);
+            let sequence = client.own_znode.map_or(0, |own| own.sequence);
+            if let Some(lower) = self.newest_tree.znodes.values().find(|znode| znode.sequence < sequence) {
                 let numbers = [sequence.into(), lower.sequence.into(), 0];
-                book.broken(LOWEST_LEADS, [Some(at), Some(Place::Node(lower.client))], numbers);
+                verdicts.record_violation(LOWEST_LEADS, [Some(process), Some(ProcessId::Node(lower.client))], numbers);
             }
-            if client.own.is_none_or(|own| Some(own.owner) != client.session) {
-                book.broken(OWN_SESSION, [Some(at), None], [client.session.unwrap_or(0), 0, 0]);
+            if client.own_znode.is_none_or(|own| Some(own.owner) != client.session) {
+                verdicts.record_violation(OWN_SESSION, [Some(process), None], [client.session.unwrap_or(0), 0, 0]);
             }
         }
-        self.seen[slot].leads = client.leads;
-        self.judge_waiting(view, slot, at, book);
+        self.snapshots[slot].is_leader = client.is_leader;
+        self.check_watch(view, slot, process, verdicts);
     }
 
-    /// A watched znode that is gone is heard of: at the latest when the connection would have been given up.
-    fn judge_waiting(&mut self, view: &View<'_, Process>, slot: usize, at: Place, book: &mut Book) {
+    /// Checks that a connected client eventually learns that its watched znode was deleted.
+    fn check_watch(&mut self, view: &WorldView<'_, Process>, slot: usize, process: ProcessId, verdicts: &mut Verdicts) {
         let Some(Process::Client(client)) = &view.processes[slot] else { return };
         let up = view.kernel.statuses[slot] == Status::Up;
-        let in_vain = match client.step {
-            Step::Waiting(sequence) if up && client.is_connected() => !self.newest.znodes.contains_key(&sequence),
+        let is_stale = match client.step {
+            Step::Waiting(sequence) if up && client.is_connected() => !self.newest_tree.znodes.contains_key(&sequence),
             _ => false,
         };
-        let since = &mut self.seen[slot].in_vain_since;
-        if !in_vain {
+        let since = &mut self.snapshots[slot].stale_watch_since;
+        if !is_stale {
             *since = None;
             return;
         }
         let since = *since.get_or_insert(view.now);
-        book.checked(WAITS_FOR_THE_LIVING);
-        // Until a server that lags gives up, and the client gives up that server.
-        let patience = 4 * client.timeout + 4 * view.settings[slot].sync_time();
-        if view.now > since + patience {
-            book.broken(WAITS_FOR_THE_LIVING, [Some(at), None], [(view.now - since) / 1_000, 0, 0]);
+        verdicts.record_check(WATCHES_FIRE);
+        // Allow time for a lagging server to drop out and for the client to leave that server.
+        let time_limit = 4 * client.timeout + 4 * view.settings[slot].sync_timeout();
+        if view.now > since + time_limit {
+            verdicts.record_violation(WATCHES_FIRE, [Some(process), None], [(view.now - since) / 1_000, 0, 0]);
         }
     }
 }
 
-/// A number that two states share only if they are the same, for all that is likely.
-fn fingerprint(tree: &Tree) -> u64 {
-    let fold = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3).rotate_left(23);
-    let mut hash = fold(0xcbf2_9ce4_8422_2325, u64::from(tree.created));
+/// A hash of the tree, for comparing states across servers.
+fn fingerprint(tree: &DataTree) -> u64 {
+    let fold = |hash: u64, value: u64| (hash ^ value).wrapping_mul(0x0000_0100_0000_01b3).rotate_left(23);
+    let mut hash = fold(0xcbf2_9ce4_8422_2325, u64::from(tree.next_sequence));
     for (&id, session) in &tree.sessions {
         hash = fold(fold(hash, id), u64::from(session.client));
     }

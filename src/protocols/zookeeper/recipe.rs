@@ -1,243 +1,245 @@
-//! The election recipe: a znode that dies with the session, and whoever has the lowest number leads (K-1 to K-7).
+//! The client side of the election recipe: create an ephemeral sequential znode, then lead or watch the predecessor
+//! (K-1 to K-7).
 
 use super::client::Client;
-use super::message::Ask;
-use super::process::Hands;
+use super::message::ClientRequest;
+use super::process::Fx;
 use super::server::rule;
 use super::switches::{Switch, switched};
 use super::tree::Znode;
-use crate::sim::order::put_in_order;
+use crate::sim::order::insertion_sort_by_key;
 use crate::sim::rule::Reason;
 
-/// Where a client is in the recipe.
+/// A client's current step in the recipe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
     Idle,
-    /// It asked for a znode.
+    /// Waiting for the reply to a create.
     Creating,
-    /// It asked to see whatever became of the create that it heard no more of.
+    /// Waiting for a sync, to find out whether an unanswered create succeeded.
     Syncing,
-    /// It asked for the children.
+    /// Waiting for the list of children.
     Listing,
-    /// It asked for a watch on this one.
-    Arming(u32),
-    /// It waits for this one to go.
+    /// Waiting for the server to confirm a watch on the znode with this sequence number.
+    SettingWatch(u32),
+    /// Waiting for the znode with this sequence number to be deleted.
     Waiting(u32),
     Leading,
-    /// It asked for its znode to be deleted.
+    /// Waiting for its own znode to be deleted.
     Resigning,
-    /// It takes part no more.
+    /// Has left the election for good.
     Resigned,
 }
 
 impl Client {
-    /// Connected, anew or again. Whatever was asked for before may have been done or not: look (K-1, K-6).
-    pub(super) fn enter(&mut self, same_session: bool, fx: &mut Hands<'_>) {
+    /// Starts or resumes the recipe after connecting. Requests on the old connection may or may not have succeeded
+    /// (K-1, K-6).
+    pub(super) fn resume_recipe(&mut self, same_session: bool, fx: &mut Fx<'_>) {
         fx.because(rule(1));
-        if switched(fx.settings, Switch::NoRearm) && same_session && matches!(self.step, Step::Waiting(_)) {
+        if switched(fx.settings, Switch::SkipWatchRestore) && same_session && matches!(self.step, Step::Waiting(_)) {
             return;
         }
         match self.step {
             Step::Resigned => fx.ignore(Reason("has_resigned")),
-            Step::Resigning => match self.own {
-                Some(own) => self.delete(own, fx),
-                None => self.send(Ask::Sync, fx),
+            Step::Resigning => match self.own_znode {
+                Some(own) => self.delete_znode(own, fx),
+                None => self.send(ClientRequest::Sync, fx),
             },
-            _ if self.own.is_none() && self.guid.is_none() => self.create(fx),
-            Step::Creating if switched(fx.settings, Switch::NoGuid) => self.create(fx),
-            _ if self.own.is_none() => {
-                // The create may be done by now, or still under way to the service (K-1).
+            _ if self.own_znode.is_none() && self.guid.is_none() => self.create_znode(fx),
+            Step::Creating if switched(fx.settings, Switch::SkipGuidLookup) => self.create_znode(fx),
+            _ if self.own_znode.is_none() => {
+                // The create may have succeeded or may still be in flight (K-1).
                 self.step = Step::Syncing;
-                self.send(Ask::Sync, fx);
+                self.send(ClientRequest::Sync, fx);
             }
-            _ => self.list(fx),
+            _ => self.get_children(fx),
         }
     }
 
-    fn create(&mut self, fx: &mut Hands<'_>) {
+    fn create_znode(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(1));
         let guid = fx.random_between(1, u64::from(u32::MAX));
         self.guid = Some(guid);
         self.step = Step::Creating;
-        self.send(Ask::Create { guid }, fx);
+        self.send(ClientRequest::Create { guid }, fx);
     }
 
-    pub(super) fn on_synced(&mut self, fx: &mut Hands<'_>) {
+    pub(super) fn on_synced(&mut self, fx: &mut Fx<'_>) {
         match self.step {
-            Step::Syncing => self.list(fx),
-            Step::Resigning if self.own.is_none() => self.send(Ask::Children, fx),
+            Step::Syncing => self.get_children(fx),
+            Step::Resigning if self.own_znode.is_none() => self.send(ClientRequest::GetChildren, fx),
             _ => fx.ignore(Reason("not_asked_for")),
         }
     }
 
-    pub(super) fn on_created(&mut self, znode: Znode, fx: &mut Hands<'_>) {
+    pub(super) fn on_created(&mut self, znode: Znode, fx: &mut Fx<'_>) {
         if !matches!(self.step, Step::Creating | Step::Resigning) || self.guid != Some(znode.guid) {
             return fx.ignore(Reason("not_asked_for"));
         }
-        self.own = Some(znode);
-        fx.tell("entered", [znode.sequence.into(), znode.czxid, 0]);
+        self.own_znode = Some(znode);
+        fx.note("entered", [znode.sequence.into(), znode.czxid, 0]);
         match self.step {
-            Step::Resigning => self.delete(znode, fx),
-            _ => self.list(fx),
+            Step::Resigning => self.delete_znode(znode, fx),
+            _ => self.get_children(fx),
         }
     }
 
-    fn list(&mut self, fx: &mut Hands<'_>) {
+    fn get_children(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(2));
         self.step = Step::Listing;
-        self.watches = None;
-        self.send(Ask::Children, fx);
+        self.watched_znode = None;
+        self.send(ClientRequest::GetChildren, fx);
     }
 
-    pub(super) fn on_children(&mut self, znodes: Vec<Znode>, fx: &mut Hands<'_>) {
-        if self.step == Step::Resigning && self.own.is_none() {
-            // It resigned before it knew its znode: perhaps there is none.
-            self.own = self.created_among(&znodes);
-            return match self.own {
-                Some(own) => self.delete(own, fx),
-                None => self.resigned(fx),
+    pub(super) fn on_children(&mut self, znodes: Vec<Znode>, fx: &mut Fx<'_>) {
+        if self.step == Step::Resigning && self.own_znode.is_none() {
+            // The client resigned before the reply to its create, so the znode may not exist.
+            self.own_znode = self.find_own_znode(&znodes);
+            return match self.own_znode {
+                Some(own) => self.delete_znode(own, fx),
+                None => self.finish_resigning(fx),
             };
         }
         if self.step != Step::Listing {
             return fx.ignore(Reason("not_asked_for"));
         }
         self.leader = znodes.iter().min_by_key(|znode| znode.sequence).map(|znode| znode.client);
-        if self.own.is_none() {
-            // The reply to the create was lost: perhaps it was done (K-1).
+        if self.own_znode.is_none() {
+            // The reply to the create was lost, so look for the znode by its GUID (K-1).
             fx.because(rule(1));
-            self.own = self.created_among(&znodes);
-            if self.own.is_none() {
-                return self.create(fx);
+            self.own_znode = self.find_own_znode(&znodes);
+            if self.own_znode.is_none() {
+                return self.create_znode(fx);
             }
-            fx.tell("found_own", [0; 3]);
+            fx.note("found_own", [0; 3]);
         }
-        let Some(own) = self.own else { return };
+        let Some(own) = self.own_znode else { return };
         if !znodes.contains(&own) {
             fx.because(rule(5));
-            return self.start_over(Reason("own_znode_gone"), fx);
+            return self.rejoin_queue(Reason("own_znode_gone"), fx);
         }
-        if Some(own.owner) != self.session && !switched(fx.settings, Switch::NoOwnerTest) {
+        if Some(own.owner) != self.session && !switched(fx.settings, Switch::SkipOwnerCheck) {
             fx.because(rule(6));
-            return self.start_over(Reason("znode_of_another_session"), fx);
+            return self.rejoin_queue(Reason("znode_of_another_session"), fx);
         }
-        self.take_place(own, znodes, fx);
+        self.lead_or_watch(own, znodes, fx);
     }
 
-    /// The znode that it asked for, if it came to be.
-    fn created_among(&self, znodes: &[Znode]) -> Option<Znode> {
+    /// Finds the znode with this client's GUID.
+    fn find_own_znode(&self, znodes: &[Znode]) -> Option<Znode> {
         znodes.iter().find(|znode| Some(znode.guid) == self.guid).copied()
     }
 
-    /// The lowest leads; everybody else watches the one before (K-2, K-3).
-    fn take_place(&mut self, own: Znode, mut znodes: Vec<Znode>, fx: &mut Hands<'_>) {
+    /// Becomes leader if `own` is the lowest znode, and otherwise watches its predecessor (K-2, K-3).
+    fn lead_or_watch(&mut self, own: Znode, mut znodes: Vec<Znode>, fx: &mut Fx<'_>) {
         if switched(fx.settings, Switch::SortByName) {
-            put_in_order(&mut znodes, |znode| (znode.guid, znode.sequence));
+            insertion_sort_by_key(&mut znodes, |znode| (znode.guid, znode.sequence));
         } else {
-            put_in_order(&mut znodes, |znode| znode.sequence);
+            insertion_sort_by_key(&mut znodes, |znode| znode.sequence);
         }
-        let place = znodes.iter().position(|znode| *znode == own).unwrap_or(0);
-        if place == 0 {
-            return self.lead(fx);
+        let position = znodes.iter().position(|znode| *znode == own).unwrap_or(0);
+        if position == 0 {
+            return self.become_leader(fx);
         }
         fx.because(rule(3));
         self.stop_leading(Reason("not_the_lowest"), fx);
-        let watched = znodes[if fx.settings.herd { 0 } else { place - 1 }];
-        self.watches = Some(watched);
-        self.step = Step::Arming(watched.sequence);
-        self.send(Ask::Watch { sequence: watched.sequence }, fx);
+        let watched = znodes[if fx.settings.herd { 0 } else { position - 1 }];
+        self.watched_znode = Some(watched);
+        self.step = Step::SettingWatch(watched.sequence);
+        self.send(ClientRequest::Watch { sequence: watched.sequence }, fx);
     }
 
-    pub(super) fn on_watching(&mut self, sequence: u32, exists: bool, fx: &mut Hands<'_>) {
-        if self.step != Step::Arming(sequence) {
+    pub(super) fn on_watching(&mut self, sequence: u32, exists: bool, fx: &mut Fx<'_>) {
+        if self.step != Step::SettingWatch(sequence) {
             return fx.ignore(Reason("not_asked_for"));
         }
         fx.because(rule(3));
-        if exists || switched(fx.settings, Switch::NoRecheck) {
+        if exists || switched(fx.settings, Switch::SkipExistsCheck) {
             self.step = Step::Waiting(sequence);
         } else {
-            // It vanished between list and watch: look again.
-            self.list(fx);
+            // The znode was deleted between the listing and the watch.
+            self.get_children(fx);
         }
     }
 
-    /// The watched znode is gone. That alone says nothing about who leads: look again (K-4).
-    pub(super) fn on_event(&mut self, sequence: u32, fx: &mut Hands<'_>) {
+    /// Lists the children again, because the deletion of the watched znode doesn't imply leadership (K-4).
+    pub(super) fn on_watch_event(&mut self, sequence: u32, fx: &mut Fx<'_>) {
         if self.step != Step::Waiting(sequence) {
             return fx.ignore(Reason("waits_for_another"));
         }
         fx.because(rule(4));
-        fx.tell("watch_fired", [sequence.into(), 0, 0]);
-        if switched(fx.settings, Switch::LeadOnEvent) {
-            return self.lead(fx);
+        fx.note("watch_fired", [sequence.into(), 0, 0]);
+        if switched(fx.settings, Switch::LeadOnWatchEvent) {
+            return self.become_leader(fx);
         }
-        self.list(fx);
+        self.get_children(fx);
     }
 
-    fn lead(&mut self, fx: &mut Hands<'_>) {
+    fn become_leader(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(2));
         self.step = Step::Leading;
-        self.watches = None;
-        if !self.leads {
-            self.leads = true;
-            fx.tell("leads", [self.own.map_or(0, |own| own.czxid), 0, 0]);
+        self.watched_znode = None;
+        if !self.is_leader {
+            self.is_leader = true;
+            fx.note("leads", [self.own_znode.map_or(0, |own| own.czxid), 0, 0]);
         }
     }
 
-    pub(super) fn stop_leading(&mut self, why: Reason, fx: &mut Hands<'_>) {
-        if self.leads {
-            self.leads = false;
-            fx.tell("leads_no_more", [0; 3]);
-            fx.ignore(why);
+    pub(super) fn stop_leading(&mut self, reason: Reason, fx: &mut Fx<'_>) {
+        if self.is_leader {
+            self.is_leader = false;
+            fx.note("leads_no_more", [0; 3]);
+            fx.ignore(reason);
         }
     }
 
-    /// Its znode is gone or not its own: back to the end of the queue (K-5).
-    fn start_over(&mut self, why: Reason, fx: &mut Hands<'_>) {
-        self.stop_leading(why, fx);
-        fx.ignore(why);
-        self.own = None;
+    /// Creates a new znode because the old one is gone or belongs to another session (K-5).
+    fn rejoin_queue(&mut self, reason: Reason, fx: &mut Fx<'_>) {
+        self.stop_leading(reason, fx);
+        fx.ignore(reason);
+        self.own_znode = None;
         self.guid = None;
-        self.create(fx);
+        self.create_znode(fx);
     }
 
-    /// Gives up its place: the znode is deleted, and deleted again until that is confirmed (K-7). If it only asked for
-    /// one so far, it first has to hear what became of that.
-    pub(super) fn resign(&mut self, fx: &mut Hands<'_>) {
+    /// Deletes the client's znode, retrying until the deletion is confirmed (K-7). An outstanding create must be
+    /// resolved first.
+    pub(super) fn resign(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(7));
         match self.step {
-            Step::Idle if !fx.settings.requeue => return self.resigned(fx),
+            Step::Idle if !fx.settings.requeue => return self.finish_resigning(fx),
             Step::Idle | Step::Resigned => return fx.ignore(Reason("has_no_znode")),
             _ => {}
         }
         self.stop_leading(Reason("ordered_to"), fx);
         self.step = Step::Resigning;
-        self.watches = None;
-        if let Some(own) = self.own
+        self.watched_znode = None;
+        if let Some(own) = self.own_znode
             && self.is_connected()
         {
-            self.delete(own, fx);
+            self.delete_znode(own, fx);
         }
     }
 
-    fn delete(&self, own: Znode, fx: &mut Hands<'_>) {
+    fn delete_znode(&self, own: Znode, fx: &mut Fx<'_>) {
         fx.because(rule(7));
-        self.send(Ask::Delete { sequence: own.sequence }, fx);
+        self.send(ClientRequest::Delete { sequence: own.sequence }, fx);
     }
 
-    pub(super) fn on_deleted(&mut self, sequence: u32, fx: &mut Hands<'_>) {
-        if self.step != Step::Resigning || self.own.is_none_or(|own| own.sequence != sequence) {
+    pub(super) fn on_deleted(&mut self, sequence: u32, fx: &mut Fx<'_>) {
+        if self.step != Step::Resigning || self.own_znode.is_none_or(|own| own.sequence != sequence) {
             return fx.ignore(Reason("not_asked_for"));
         }
-        self.resigned(fx);
+        self.finish_resigning(fx);
     }
 
-    pub(super) fn resigned(&mut self, fx: &mut Hands<'_>) {
+    pub(super) fn finish_resigning(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(7));
-        fx.tell("resigned", [0; 3]);
-        self.own = None;
+        fx.note("resigned", [0; 3]);
+        self.own_znode = None;
         self.guid = None;
         if fx.settings.requeue {
-            self.create(fx);
+            self.create_znode(fx);
         } else {
             self.step = Step::Resigned;
         }

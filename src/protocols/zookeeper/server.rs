@@ -1,14 +1,14 @@
-//! One server of the service: its clients' connections and watches (K-8 to K-10).
+//! A ZooKeeper server's client-facing side: connections, requests and watches (K-8 to K-10).
 
 use super::disk::Disk;
-use super::ensemble::Part;
-use super::message::{Ask, Message, Peer, Reply, Seen};
-use super::process::Hands;
-use super::settings::SERVERS;
+use super::ensemble::ServerState;
+use super::message::{ClientRequest, EpochZxid, Message, PeerMessage, Reply};
+use super::process::Fx;
+use super::settings::ENSEMBLE_SIZE;
 use super::switches::{Switch, switched};
 use super::tree::{Operation, Origin, Outcome, SessionId, Txn};
-use crate::sim::place::Place;
-use crate::sim::protocol::Ticket;
+use crate::sim::place::ProcessId;
+use crate::sim::protocol::WriteId;
 use crate::sim::rule::{Reason, Rule};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -16,29 +16,29 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Server {
     pub(super) me: u8,
-    /// What is on disk or on its way there.
+    /// In-memory copy of the disk, including writes that are not durable yet.
     pub(super) disk: Disk,
-    pub(super) writing: VecDeque<(Ticket, Written)>,
-    pub(super) part: Part,
-    /// By client.
+    pub(super) pending_writes: VecDeque<(WriteId, PendingWrite)>,
+    pub(super) state: ServerState,
+    /// Keyed by client number.
     pub(super) connections: BTreeMap<u8, Connection>,
-    /// Sessions heard of since the last beat of the leading server.
-    pub(super) heard: Vec<SessionId>,
+    /// Sessions that were active since the leader's last heartbeat.
+    pub(super) touched_sessions: Vec<SessionId>,
 }
 
-/// What a write to disk was for.
+/// The purpose of a disk write that is not durable yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Written {
-    Promise(u32),
+pub enum PendingWrite {
+    AcceptedEpoch(u32),
     Log(u64),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Connection {
     pub number: u64,
-    /// Absent until the session is confirmed.
+    /// `None` until the session is opened or validated.
     pub session: Option<SessionId>,
-    /// One-shot, by sequence number.
+    /// Sequence numbers of the watched znodes. Each watch fires once.
     pub watches: BTreeSet<u32>,
 }
 
@@ -47,140 +47,140 @@ pub(super) const fn rule(number: u8) -> Rule {
 }
 
 impl Server {
-    pub(super) fn others(&self) -> impl Iterator<Item = u8> + use<> {
+    pub(super) fn peers(&self) -> impl Iterator<Item = u8> + use<> {
         let me = self.me;
-        (1..=SERVERS).filter(move |&server| server != me)
+        (1..=ENSEMBLE_SIZE).filter(move |&server| server != me)
     }
 
-    pub(super) fn tell_peer(&self, to: u8, peer: Peer, fx: &mut Hands<'_>) {
-        fx.send(Place::Server(to), Message::Ensemble(peer));
+    pub(super) fn send_to_peer(&self, to: u8, message: PeerMessage, fx: &mut Fx<'_>) {
+        fx.send(ProcessId::Server(to), Message::Ensemble(message));
     }
 
-    fn reply(&self, client: u8, connection: u64, reply: Reply, fx: &mut Hands<'_>) {
-        fx.send(Place::Node(client), Message::Reply { connection, seen: self.seen(), reply });
+    fn reply(&self, client: u8, connection: u64, reply: Reply, fx: &mut Fx<'_>) {
+        fx.send(ProcessId::Node(client), Message::Reply { connection, last_seen: self.last_seen(), reply });
     }
 
-    fn seen(&self) -> Seen {
-        (self.disk.current, self.disk.tree.zxid)
+    fn last_seen(&self) -> EpochZxid {
+        (self.disk.current_epoch, self.disk.tree.zxid)
     }
 
-    pub(super) fn on_ask(&mut self, client: u8, connection: u64, ask: Ask, fx: &mut Hands<'_>) {
-        if let Ask::Connect { session, seen, timeout } = ask {
-            let timeout = fx.settings.granted(timeout);
-            return self.on_connect(client, connection, session, seen, timeout, fx);
+    pub(super) fn on_client_request(&mut self, client: u8, connection: u64, request: ClientRequest, fx: &mut Fx<'_>) {
+        if let ClientRequest::Connect { session, last_seen, timeout } = request {
+            let timeout = fx.settings.negotiate_timeout(timeout);
+            return self.on_connect(client, connection, session, last_seen, timeout, fx);
         }
-        let known = self.connections.get(&client).filter(|known| known.number == connection);
-        let Some(session) = known.and_then(|known| known.session) else {
+        let conn = self.connections.get(&client).filter(|conn| conn.number == connection);
+        let Some(session) = conn.and_then(|conn| conn.session) else {
             fx.ignore(Reason("connection_closed_before"));
             return;
         };
-        self.touch(session, fx);
+        self.touch_session(session, fx);
         let origin = Origin { server: self.me, client, connection };
-        match ask {
-            Ask::Ping => self.reply(client, connection, Reply::Pong, fx),
-            Ask::Create { guid } => self.submit(Operation::Create { session, guid }, origin, fx),
-            Ask::Delete { sequence } => self.submit(Operation::Delete { session, sequence }, origin, fx),
-            Ask::Sync => self.submit(Operation::Sync { session }, origin, fx),
-            Ask::CloseSession => self.submit(Operation::Close { session, expired: false }, origin, fx),
-            Ask::Children => {
+        match request {
+            ClientRequest::Ping => self.reply(client, connection, Reply::Pong, fx),
+            ClientRequest::Create { guid } => self.submit(Operation::Create { session, guid }, origin, fx),
+            ClientRequest::Delete { sequence } => self.submit(Operation::Delete { session, sequence }, origin, fx),
+            ClientRequest::Sync => self.submit(Operation::Sync { session }, origin, fx),
+            ClientRequest::CloseSession => self.submit(Operation::CloseSession { session, expired: false }, origin, fx),
+            ClientRequest::GetChildren => {
                 let znodes = self.disk.tree.znodes.values().copied().collect();
                 self.reply(client, connection, Reply::Children { znodes }, fx);
             }
-            Ask::Watch { sequence } => {
+            ClientRequest::Watch { sequence } => {
                 fx.because(rule(9));
                 let exists = self.disk.tree.znodes.contains_key(&sequence);
-                if exists && let Some(known) = self.connections.get_mut(&client) {
-                    known.watches.insert(sequence);
+                if exists && let Some(conn) = self.connections.get_mut(&client) {
+                    conn.watches.insert(sequence);
                 }
                 self.reply(client, connection, Reply::Watching { sequence, exists }, fx);
             }
-            Ask::Bye => {
+            ClientRequest::Disconnect => {
                 self.connections.remove(&client);
             }
-            Ask::Connect { .. } => {}
+            ClientRequest::Connect { .. } => {}
         }
     }
 
-    /// A client may only come to a server that has seen what it has seen (K-10).
+    /// Accepts a connection only if this server is serving and is at least as up to date as the client (K-10).
     fn on_connect(
         &mut self,
         client: u8,
         number: u64,
         session: Option<SessionId>,
-        seen: Seen,
+        last_seen: EpochZxid,
         timeout: u64,
-        fx: &mut Hands<'_>,
+        fx: &mut Fx<'_>,
     ) {
         fx.because(rule(10));
         self.connections.remove(&client);
-        if !self.serves() {
+        if !self.is_serving() {
             fx.ignore(Reason("not_serving"));
             return self.reply(client, number, Reply::Refused, fx);
         }
-        if self.is_behind(seen) {
+        if self.is_behind(last_seen) {
             fx.ignore(Reason("behind_the_client"));
             return self.reply(client, number, Reply::Refused, fx);
         }
         self.connections.insert(client, Connection { number, session: None, watches: BTreeSet::new() });
         let origin = Origin { server: self.me, client, connection: number };
         match session {
-            None => self.submit(Operation::Open { client, timeout }, origin, fx),
-            Some(session) => self.validate(session, origin, fx),
+            None => self.submit(Operation::CreateSession { client, timeout }, origin, fx),
+            Some(session) => self.validate_session(session, origin, fx),
         }
     }
 
-    /// Epochs are compared first. What was seen in an earlier one is logged here, or nowhere any more: then disks were
-    /// lost, and whoever saw it is not to wait for it.
-    fn is_behind(&self, (epoch, zxid): Seen) -> bool {
-        match epoch.cmp(&self.disk.current) {
-            Ordering::Less => zxid.min(self.disk.last()) > self.disk.tree.zxid,
+    /// Whether the client has seen newer state, comparing epochs first. A zxid from an earlier epoch that isn't in this
+    /// log was lost with a disk, so the client must not wait for it.
+    fn is_behind(&self, (epoch, zxid): EpochZxid) -> bool {
+        match epoch.cmp(&self.disk.current_epoch) {
+            Ordering::Less => zxid.min(self.disk.last_zxid()) > self.disk.tree.zxid,
             Ordering::Equal => zxid > self.disk.tree.zxid,
             Ordering::Greater => true,
         }
     }
 
-    /// Whether a session goes on is only known to the leading server (K-8).
-    pub(super) fn on_validated(&mut self, session: SessionId, alive: bool, origin: Origin, fx: &mut Hands<'_>) {
+    /// Completes a reconnection with the leader's verdict on the session (K-8).
+    pub(super) fn on_validated(&mut self, session: SessionId, alive: bool, origin: Origin, fx: &mut Fx<'_>) {
         fx.because(rule(8));
-        let Some(known) = self.known(origin) else { return fx.ignore(Reason("connection_closed_before")) };
+        let Some(conn) = self.find_connection(origin) else { return fx.ignore(Reason("connection_closed_before")) };
         if !alive {
             self.connections.remove(&origin.client);
             return self.reply(origin.client, origin.connection, Reply::Expired, fx);
         }
-        known.session = Some(session);
+        conn.session = Some(session);
         let timeout = self.disk.tree.sessions.get(&session).map_or(0, |session| session.timeout);
         self.reply(origin.client, origin.connection, Reply::Connected { session, timeout }, fx);
     }
 
-    fn known(&mut self, origin: Origin) -> Option<&mut Connection> {
+    fn find_connection(&mut self, origin: Origin) -> Option<&mut Connection> {
         if origin.server != self.me {
             return None;
         }
-        self.connections.get_mut(&origin.client).filter(|known| known.number == origin.connection)
+        self.connections.get_mut(&origin.client).filter(|conn| conn.number == origin.connection)
     }
 
-    /// A change is committed: watchers hear of it before anybody sees the new state (K-9).
-    pub(super) fn apply(&mut self, txn: Txn, fx: &mut Hands<'_>) {
-        let mut gone = Vec::new();
-        let outcome = self.disk.tree.apply(&txn, &mut gone);
-        if switched(fx.settings, Switch::SuffixToken) && self.disk.tree.znodes.is_empty() {
-            self.disk.tree.created = 0;
+    /// Applies a committed transaction. Watches fire before any client can read the new state (K-9).
+    pub(super) fn apply(&mut self, txn: Txn, fx: &mut Fx<'_>) {
+        let mut deleted = Vec::new();
+        let outcome = self.disk.tree.apply(&txn, &mut deleted);
+        if switched(fx.settings, Switch::UseSequenceAsToken) && self.disk.tree.znodes.is_empty() {
+            self.disk.tree.next_sequence = 0;
         }
-        for znode in gone {
+        for znode in deleted {
             self.fire_watches(znode.sequence, fx);
         }
-        if let Operation::Close { session, expired } = txn.operation {
+        if let Operation::CloseSession { session, expired } = txn.operation {
             if expired {
-                fx.tell("session_expired", [session, 0, 0]);
+                fx.note("session_expired", [session, 0, 0]);
             }
-            self.close_connections_of(session, fx);
+            self.close_session_connections(session, fx);
         }
-        self.session_changed(&txn, outcome, fx);
+        self.track_session(&txn, outcome, fx);
         let origin = txn.origin;
-        let Some(known) = self.known(origin) else { return };
+        let Some(conn) = self.find_connection(origin) else { return };
         let reply = match outcome {
             Outcome::Opened(session) => {
-                known.session = Some(session);
+                conn.session = Some(session);
                 let timeout = self.disk.tree.sessions.get(&session).map_or(0, |session| session.timeout);
                 Reply::Connected { session, timeout }
             }
@@ -196,31 +196,31 @@ impl Server {
         self.reply(origin.client, origin.connection, reply, fx);
     }
 
-    fn fire_watches(&mut self, sequence: u32, fx: &mut Hands<'_>) {
+    fn fire_watches(&mut self, sequence: u32, fx: &mut Fx<'_>) {
         fx.because(rule(9));
-        let seen = self.seen();
+        let last_seen = self.last_seen();
         for (&client, connection) in &mut self.connections {
             if connection.watches.remove(&sequence) {
-                let reply = Reply::Event { sequence };
-                fx.send(Place::Node(client), Message::Reply { connection: connection.number, seen, reply });
+                let reply = Reply::WatchEvent { sequence };
+                fx.send(ProcessId::Node(client), Message::Reply { connection: connection.number, last_seen, reply });
             }
         }
     }
 
-    fn close_connections_of(&mut self, session: SessionId, fx: &mut Hands<'_>) {
-        let seen = self.seen();
+    fn close_session_connections(&mut self, session: SessionId, fx: &mut Fx<'_>) {
+        let last_seen = self.last_seen();
         self.connections.retain(|&client, connection| {
-            let over = connection.session == Some(session);
-            if over {
+            let matches_session = connection.session == Some(session);
+            if matches_session {
                 let reply = Reply::Closed;
-                fx.send(Place::Node(client), Message::Reply { connection: connection.number, seen, reply });
+                fx.send(ProcessId::Node(client), Message::Reply { connection: connection.number, last_seen, reply });
             }
-            !over
+            !matches_session
         });
     }
 
-    /// Without a leading server nobody is served.
-    pub(super) fn close_all_connections(&mut self, fx: &mut Hands<'_>) {
+    /// Disconnects all clients, since a server can't serve without a leader.
+    pub(super) fn close_all_connections(&mut self, fx: &mut Fx<'_>) {
         for (client, connection) in std::mem::take(&mut self.connections) {
             self.reply(client, connection.number, Reply::Closed, fx);
         }

@@ -1,39 +1,38 @@
-//! What can be set: of the clients, of the recipe, and of the service.
+//! Settings and presets for the ZooKeeper clients, the recipe and the ensemble.
 
 use super::switches::Switches;
-use crate::sim::settings::{Field, FieldKind, Removable, Settings, Value, WITHOUT};
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 
-/// The three servers of the ensemble.
-pub const SERVERS: u8 = 3;
+pub const ENSEMBLE_SIZE: u8 = 3;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecipeSettings {
-    /// What clients ask for; the service grants what lies between its least and its greatest.
+    /// The timeout that clients request. The server clamps it to its minimum and maximum.
     pub session_timeout: Micros,
     pub tick_time: Micros,
-    /// Ticks of silence that servers bear of each other.
+    /// Ticks of silence after which a server gives up on a peer.
     pub sync_limit: u32,
-    /// How long the service has no leading server after it lost one.
+    /// How long the ensemble stays leaderless after losing its leader.
     pub outage: Micros,
-    /// Everybody watches the lowest znode instead of its predecessor.
+    /// All clients watch the lowest znode instead of their predecessor, which causes the herd effect.
     pub herd: bool,
-    /// Without a connection: stop leading at once, or only when the session is lost.
+    /// A disconnected leader keeps leading until its session is lost, instead of stepping down immediately.
     pub lead_until_lost: bool,
-    /// Who has resigned queues again.
+    /// A client rejoins the queue after resigning.
     pub requeue: bool,
-    /// A client without a connection gives its session up by itself after 4/3 of its timeout.
-    pub give_up_alone: bool,
-    /// The shortest session the service grants; 0: two ticks.
+    /// A disconnected client expires its own session after 4/3 of the session timeout.
+    pub client_side_expiry: bool,
+    /// The shortest timeout that servers grant. 0 means 2 ticks.
     pub min_session_timeout: Micros,
-    /// The longest; 0: twenty ticks.
+    /// The longest timeout that servers grant. 0 means 20 ticks.
     pub max_session_timeout: Micros,
-    /// Rules taken out, to see what they are for.
+    /// Disabled rules.
     pub switches: Switches,
 }
 
 impl RecipeSettings {
-    /// The shortest session that ZooKeeper's sample configuration grants.
+    /// ZooKeeper's sample configuration, with the shortest session timeout that it grants.
     pub fn zookeeper() -> RecipeSettings {
         RecipeSettings {
             session_timeout: 4 * SECOND,
@@ -43,14 +42,14 @@ impl RecipeSettings {
             herd: false,
             lead_until_lost: false,
             requeue: true,
-            give_up_alone: false,
+            client_side_expiry: false,
             min_session_timeout: 0,
             max_session_timeout: 0,
             switches: Switches::default(),
         }
     }
 
-    /// For watching.
+    /// Short timeouts for interactive use.
     pub fn quick() -> RecipeSettings {
         RecipeSettings { session_timeout: SECOND, tick_time: 400 * MILLISECOND, ..RecipeSettings::zookeeper() }
     }
@@ -59,13 +58,13 @@ impl RecipeSettings {
         RecipeSettings { herd: true, ..RecipeSettings::quick() }
     }
 
-    /// Between 2 and 20 ticks, unless the service is told other limits.
-    pub fn granted(&self, asked: Micros) -> Micros {
-        let limit = |given, ticks| if given == 0 { ticks * self.tick_time } else { given };
-        asked.max(limit(self.min_session_timeout, 2)).min(limit(self.max_session_timeout, 20))
+    /// Clamps a requested session timeout to the configured limits, which default to 2 and 20 ticks.
+    pub fn negotiate_timeout(&self, requested: Micros) -> Micros {
+        let limit = |configured, ticks| if configured == 0 { ticks * self.tick_time } else { configured };
+        requested.max(limit(self.min_session_timeout, 2)).min(limit(self.max_session_timeout, 20))
     }
 
-    pub(super) fn sync_time(&self) -> Micros {
+    pub(super) fn sync_timeout(&self) -> Micros {
         Micros::from(self.sync_limit) * self.tick_time
     }
 }
@@ -76,54 +75,54 @@ impl Default for RecipeSettings {
     }
 }
 
-pub(super) const GIVE_UP_ALONE: u8 = 7;
+pub(super) const CLIENT_SIDE_EXPIRY_KEY: u8 = 7;
 
 impl Settings for RecipeSettings {
-    const SWITCHES: &'static [Removable] = Switches::ALL;
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
     const FIELDS: &'static [Field] = &[
-        Field { key: 0, id: "session_timeout", kind: FieldKind::Span { low: 10 * MILLISECOND, high: HOUR } },
-        Field { key: 1, id: "tick_time", kind: FieldKind::Span { low: 10 * MILLISECOND, high: MINUTE } },
+        Field { key: 0, id: "session_timeout", kind: FieldKind::Duration { low: 10 * MILLISECOND, high: HOUR } },
+        Field { key: 1, id: "tick_time", kind: FieldKind::Duration { low: 10 * MILLISECOND, high: MINUTE } },
         Field { key: 2, id: "sync_limit", kind: FieldKind::Count { low: 1, high: 100 } },
-        Field { key: 3, id: "outage", kind: FieldKind::Span { low: MILLISECOND, high: 10 * MINUTE } },
-        Field { key: 4, id: "herd", kind: FieldKind::Switch },
-        Field { key: 5, id: "lead_until_lost", kind: FieldKind::Switch },
-        Field { key: 6, id: "requeue", kind: FieldKind::Switch },
-        Field { key: GIVE_UP_ALONE, id: "give_up_alone", kind: FieldKind::Switch },
-        Field { key: 8, id: "min_session_timeout", kind: FieldKind::Span { low: 0, high: HOUR } },
-        Field { key: 9, id: "max_session_timeout", kind: FieldKind::Span { low: 0, high: HOUR } },
+        Field { key: 3, id: "outage", kind: FieldKind::Duration { low: MILLISECOND, high: 10 * MINUTE } },
+        Field { key: 4, id: "herd", kind: FieldKind::Bool },
+        Field { key: 5, id: "lead_until_lost", kind: FieldKind::Bool },
+        Field { key: 6, id: "requeue", kind: FieldKind::Bool },
+        Field { key: CLIENT_SIDE_EXPIRY_KEY, id: "give_up_alone", kind: FieldKind::Bool },
+        Field { key: 8, id: "min_session_timeout", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 9, id: "max_session_timeout", kind: FieldKind::Duration { low: 0, high: HOUR } },
     ];
     const PRESETS: &'static [(&'static str, fn() -> Self)] =
         &[("quick", RecipeSettings::quick), ("zookeeper", RecipeSettings::zookeeper), ("herd", RecipeSettings::herd)];
 
     fn value(&self, key: u8) -> Value {
         match key {
-            WITHOUT => self.switches.value(),
-            0 => Value::Span(self.session_timeout),
-            1 => Value::Span(self.tick_time),
+            DISABLED_RULES_KEY => self.switches.value(),
+            0 => Value::Duration(self.session_timeout),
+            1 => Value::Duration(self.tick_time),
             2 => Value::Count(self.sync_limit.into()),
-            3 => Value::Span(self.outage),
-            4 => Value::Switch(self.herd),
-            5 => Value::Switch(self.lead_until_lost),
-            6 => Value::Switch(self.requeue),
-            GIVE_UP_ALONE => Value::Switch(self.give_up_alone),
-            8 => Value::Span(self.min_session_timeout),
-            _ => Value::Span(self.max_session_timeout),
+            3 => Value::Duration(self.outage),
+            4 => Value::Bool(self.herd),
+            5 => Value::Bool(self.lead_until_lost),
+            6 => Value::Bool(self.requeue),
+            CLIENT_SIDE_EXPIRY_KEY => Value::Bool(self.client_side_expiry),
+            8 => Value::Duration(self.min_session_timeout),
+            _ => Value::Duration(self.max_session_timeout),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (WITHOUT, Value::Count(bits)) => self.switches = Switches::read(bits),
-            (0, Value::Span(span)) => self.session_timeout = span,
-            (1, Value::Span(span)) => self.tick_time = span,
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Duration(duration)) => self.session_timeout = duration,
+            (1, Value::Duration(duration)) => self.tick_time = duration,
             (2, Value::Count(count)) => self.sync_limit = count as u32,
-            (3, Value::Span(span)) => self.outage = span,
-            (4, Value::Switch(on)) => self.herd = on,
-            (5, Value::Switch(on)) => self.lead_until_lost = on,
-            (6, Value::Switch(on)) => self.requeue = on,
-            (GIVE_UP_ALONE, Value::Switch(on)) => self.give_up_alone = on,
-            (8, Value::Span(span)) => self.min_session_timeout = span,
-            (9, Value::Span(span)) => self.max_session_timeout = span,
+            (3, Value::Duration(duration)) => self.outage = duration,
+            (4, Value::Bool(enabled)) => self.herd = enabled,
+            (5, Value::Bool(enabled)) => self.lead_until_lost = enabled,
+            (6, Value::Bool(enabled)) => self.requeue = enabled,
+            (CLIENT_SIDE_EXPIRY_KEY, Value::Bool(enabled)) => self.client_side_expiry = enabled,
+            (8, Value::Duration(duration)) => self.min_session_timeout = duration,
+            (9, Value::Duration(duration)) => self.max_session_timeout = duration,
             _ => {}
         }
     }

@@ -1,4 +1,4 @@
-//! The timers of clients and servers.
+//! Timers of ZooKeeper clients and servers.
 
 use crate::sim::protocol;
 
@@ -6,31 +6,31 @@ use crate::sim::protocol;
 pub enum Timer {
     /// Client: nothing was sent for a third of the session timeout.
     Ping,
-    /// Client: nothing was heard for two thirds of it.
+    /// Client: nothing was received for two thirds of the session timeout.
     Read,
-    /// Client: the server does not answer; try the next one.
+    /// Client: try the next server.
     Connect,
-    /// Server that leads: half a tick.
-    Beat,
-    /// Server that leads: the next tick, at which sessions may expire.
+    /// Ensemble leader: send heartbeats, every half tick.
+    Heartbeat,
+    /// Ensemble leader: expire sessions, every tick.
     Expire,
-    /// Server: how long the leading server may be silent.
+    /// Ensemble follower: the leader has been silent for too long.
     Silence,
-    /// Server: the outage is over, take over.
+    /// Server: the outage is over, so claim the next epoch.
     Takeover,
-    /// Client: it gives its session up by itself.
-    GiveUp,
+    /// Client: treat the session as expired without hearing from a server.
+    LocalExpiry,
 }
 
 const ALL: [Timer; 8] = [
     Timer::Ping,
     Timer::Read,
     Timer::Connect,
-    Timer::Beat,
+    Timer::Heartbeat,
     Timer::Expire,
     Timer::Silence,
     Timer::Takeover,
-    Timer::GiveUp,
+    Timer::LocalExpiry,
 ];
 
 impl protocol::Timer for Timer {

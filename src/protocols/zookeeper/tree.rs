@@ -1,9 +1,9 @@
-//! What the service keeps: sessions and znodes, changed by one transaction after the other.
+//! The ensemble's replicated state machine: sessions and ephemeral znodes.
 
 use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
-/// A session is named by the zxid that opened it.
+/// The zxid of the transaction that opened the session.
 pub type SessionId = u64;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -16,22 +16,22 @@ pub struct Session {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Znode {
     pub sequence: u32,
-    /// The zxid that created it: the fencing token.
+    /// The zxid that created the znode, used as the fencing token.
     pub czxid: u64,
     pub owner: SessionId,
     pub guid: u64,
-    /// Its content: who created it.
+    /// The znode's data: the number of the client that created it.
     pub client: u8,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Operation {
-    Open {
+    CreateSession {
         client: u8,
         timeout: Micros,
     },
-    /// By the client's wish, or because it expired.
-    Close {
+    /// Requested by the client, or by the leader when the session expires.
+    CloseSession {
         session: SessionId,
         expired: bool,
     },
@@ -43,13 +43,13 @@ pub enum Operation {
         session: SessionId,
         sequence: u32,
     },
-    /// Changes nothing: whoever sees it done has seen all that was asked for before.
+    /// A no-op. A server that has applied it has also applied all earlier writes.
     Sync {
         session: SessionId,
     },
 }
 
-/// Whom to tell when it is done; all zeros if nobody asked.
+/// The connection that gets the reply. All zeros for an operation that no client requested.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Origin {
     pub server: u8,
@@ -64,7 +64,7 @@ pub struct Txn {
     pub origin: Origin,
 }
 
-/// What became of an operation.
+/// The result of applying an `Operation`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
     Opened(SessionId),
@@ -72,26 +72,26 @@ pub enum Outcome {
     Created(Znode),
     Deleted(u32),
     Synced,
-    /// The session is over.
+    /// The session has expired or was closed.
     NoSession,
     NoNode(u32),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Tree {
+pub struct DataTree {
     pub zxid: u64,
-    /// How many children were ever created: the next sequence number.
-    pub created: u32,
+    /// Equals the number of children ever created.
+    pub next_sequence: u32,
     pub sessions: BTreeMap<SessionId, Session>,
     pub znodes: BTreeMap<u32, Znode>,
 }
 
 impl Operation {
-    /// Whose session asks; absent for those that the service itself does, and for a new one.
-    pub fn asked_by(&self) -> Option<SessionId> {
+    /// The session that made the request, or `None` for a session creation or expiry.
+    pub fn requesting_session(&self) -> Option<SessionId> {
         match *self {
-            Operation::Open { .. } | Operation::Close { expired: true, .. } => None,
-            Operation::Close { session, .. }
+            Operation::CreateSession { .. } | Operation::CloseSession { expired: true, .. } => None,
+            Operation::CloseSession { session, .. }
             | Operation::Create { session, .. }
             | Operation::Delete { session, .. }
             | Operation::Sync { session } => Some(session),
@@ -99,27 +99,27 @@ impl Operation {
     }
 }
 
-impl Tree {
-    /// The same on every server. `gone` receives the znodes that it deletes.
-    pub fn apply(&mut self, txn: &Txn, gone: &mut Vec<Znode>) -> Outcome {
+impl DataTree {
+    /// Applies a transaction deterministically and appends the znodes that it removes to `deleted`.
+    pub fn apply(&mut self, txn: &Txn, deleted: &mut Vec<Znode>) -> Outcome {
         self.zxid = txn.zxid;
         match txn.operation {
-            Operation::Open { client, timeout } => {
+            Operation::CreateSession { client, timeout } => {
                 self.sessions.insert(txn.zxid, Session { client, timeout });
                 Outcome::Opened(txn.zxid)
             }
-            Operation::Close { session, .. } => {
+            Operation::CloseSession { session, .. } => {
                 if self.sessions.remove(&session).is_none() {
                     return Outcome::NoSession;
                 }
-                gone.extend(self.znodes.values().filter(|znode| znode.owner == session));
+                deleted.extend(self.znodes.values().filter(|znode| znode.owner == session));
                 self.znodes.retain(|_, znode| znode.owner != session);
                 Outcome::Closed
             }
             Operation::Create { session, guid } => {
                 let Some(&Session { client, .. }) = self.sessions.get(&session) else { return Outcome::NoSession };
-                let znode = Znode { sequence: self.created, czxid: txn.zxid, owner: session, guid, client };
-                self.created += 1;
+                let znode = Znode { sequence: self.next_sequence, czxid: txn.zxid, owner: session, guid, client };
+                self.next_sequence += 1;
                 self.znodes.insert(znode.sequence, znode);
                 Outcome::Created(znode)
             }
@@ -130,7 +130,7 @@ impl Tree {
                 }
                 match self.znodes.remove(&sequence) {
                     Some(znode) => {
-                        gone.push(znode);
+                        deleted.push(znode);
                         Outcome::Deleted(sequence)
                     }
                     None => Outcome::NoNode(sequence),
@@ -139,7 +139,7 @@ impl Tree {
         }
     }
 
-    /// Who leads, as the service sees it.
+    /// The znode with the lowest sequence number, whose owner is the rightful leader.
     pub fn lowest(&self) -> Option<&Znode> {
         self.znodes.values().next()
     }

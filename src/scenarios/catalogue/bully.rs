@@ -1,24 +1,24 @@
-//! The same cut with and without a quorum, as clusters of Elasticsearch had it (B-10).
+//! Bully under the same partition with and without a majority quorum, as in Elasticsearch before 7.0 (B-10).
 
 use super::writing::{ms, partition};
-use crate::scenarios::algorithm::{Algorithm, FAMILIES};
+use crate::scenarios::algorithm::{Algorithm, REGISTRY};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::fault::Fault;
 use crate::sim::settings::Value;
 
-fn cut_off(quorum: u64) -> Scenario {
-    let mut story = Scenario::new(Algorithm::by_id("bully").unwrap_or(Algorithm(&FAMILIES[0])));
-    story.nodes = 3;
-    story.set("quorum", Value::Count(quorum));
-    story.script = vec![Entry::at(ms(2_000), partition(&[1], &[2, 3])), Entry::at(ms(8_000), Fault::Heal)];
-    story
+fn partition_with_quorum(quorum: u64) -> Scenario {
+    let mut scenario = Scenario::new(Algorithm::by_id("bully").unwrap_or(Algorithm(&REGISTRY[0])));
+    scenario.nodes = 3;
+    scenario.set("quorum", Value::Count(quorum));
+    scenario.script = vec![Entry::at(ms(2_000), partition(&[1], &[2, 3])), Entry::at(ms(8_000), Fault::Heal)];
+    scenario
 }
 
-pub fn one_is_enough() -> Scenario {
-    cut_off(1)
+pub fn quorum_of_one() -> Scenario {
+    partition_with_quorum(1)
 }
 
-pub fn two_are_needed() -> Scenario {
-    cut_off(2)
+pub fn quorum_of_two() -> Scenario {
+    partition_with_quorum(2)
 }

@@ -1,148 +1,150 @@
-//! Servers join, are replaced, are lost for good and come back late (docs/protocols/raft.md, members and snapshots).
+//! Raft membership changes and snapshots (docs/protocols/raft.md).
 
 use super::writing::{ms, node, partition, raft, write};
 use crate::protocols::raft::{MEMBERS, SNAPSHOT_EVERY, SNAPSHOT_TIME, Switch};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Scope, Who};
-use crate::sim::members::Step;
-use crate::sim::place::Place;
-use crate::sim::settings::{Value, WITHOUT};
+use crate::sim::fault::{Fault, SettingScope, Target};
+use crate::sim::members::MembershipChange;
+use crate::sim::place::ProcessId;
+use crate::sim::settings::{DISABLED_RULES_KEY, Value};
 
-/// So many nodes, of which the first ones vote at the start, N1 leading them.
-fn led_by_first(nodes: u8, members: u64) -> Scenario {
-    let mut story = raft();
-    story.preset = "wide";
-    story.nodes = nodes;
+/// A cluster in which the first `members` nodes are the initial voters and N1 is elected first.
+fn cluster_led_by_n1(nodes: u8, members: u64) -> Scenario {
+    let mut scenario = raft();
+    scenario.preset = "wide";
+    scenario.nodes = nodes;
     if members != u64::from(nodes) {
-        story.settings.push((MEMBERS, Value::Count(members)));
+        scenario.settings.push((MEMBERS, Value::Count(members)));
     }
-    story.patience_of_first();
-    story
+    scenario.elect_n1_first();
+    scenario
 }
 
-fn now(act: Fault) -> Entry {
-    Entry::after(0, act)
+fn immediately(action: Fault) -> Entry {
+    Entry::after(0, action)
 }
 
-fn member(step: Step, number: u8, by: Who) -> Fault {
-    Fault::Member(step, node(number), by)
+fn change_member(step: MembershipChange, number: u8, via: Target) -> Fault {
+    Fault::ChangeMember(step, node(number), via)
 }
 
-fn voters(step: Step, numbers: &[u8], by: Who) -> Fault {
-    Fault::Voters(step, numbers.iter().map(|&number| Place::Node(number)).collect(), by)
+fn change_voters(step: MembershipChange, numbers: &[u8], via: Target) -> Fault {
+    Fault::SetVoters(step, numbers.iter().map(|&number| ProcessId::Node(number)).collect(), via)
 }
 
-/// Two servers join three, each first without a vote; then two of the old ones may die.
-pub fn three_become_five() -> Scenario {
-    let mut story = led_by_first(5, 3);
-    story.script = vec![
-        Entry::at(ms(1_000), write("first", Who::Leader)),
-        Entry::at(ms(1_500), member(Step::Learn, 4, Who::Leader)),
-        Entry::at(ms(2_000), member(Step::Learn, 5, Who::Leader)),
-        Entry::at(ms(3_000), member(Step::Promote, 4, Who::Leader)),
-        Entry::at(ms(3_500), member(Step::Promote, 5, Who::Leader)),
+/// Two servers join a cluster of three as learners and are promoted. The cluster then survives two crashes.
+pub fn grow_to_five() -> Scenario {
+    let mut scenario = cluster_led_by_n1(5, 3);
+    scenario.script = vec![
+        Entry::at(ms(1_000), write("first", Target::Leader)),
+        Entry::at(ms(1_500), change_member(MembershipChange::AddLearner, 4, Target::Leader)),
+        Entry::at(ms(2_000), change_member(MembershipChange::AddLearner, 5, Target::Leader)),
+        Entry::at(ms(3_000), change_member(MembershipChange::Promote, 4, Target::Leader)),
+        Entry::at(ms(3_500), change_member(MembershipChange::Promote, 5, Target::Leader)),
         Entry::at(ms(5_000), Fault::Crash(node(1))),
-        now(Fault::Crash(node(2))),
-        Entry::when(Cue::Elected, write("second", Who::Leader)),
+        immediately(Fault::Crash(node(2))),
+        Entry::when(Condition::Elected, write("second", Target::Leader)),
     ];
-    story
+    scenario
 }
 
-/// One of three is gone for good; another takes its place by way of both majorities.
-pub fn replaced() -> Scenario {
-    let mut story = led_by_first(4, 3);
-    story.script = vec![
+/// One of three servers fails permanently and is replaced through joint consensus.
+pub fn replace_server() -> Scenario {
+    let mut scenario = cluster_led_by_n1(4, 3);
+    scenario.script = vec![
         Entry::at(ms(1_500), Fault::Crash(node(3))),
-        Entry::at(ms(2_500), voters(Step::Replace, &[1, 2, 4], Who::Leader)),
+        Entry::at(ms(2_500), change_voters(MembershipChange::Replace, &[1, 2, 4], Target::Leader)),
         Entry::at(ms(4_500), Fault::Crash(node(2))),
-        Entry::at(ms(5_000), write("goes on", Who::Leader)),
+        Entry::at(ms(5_000), write("goes on", Target::Leader)),
     ];
-    story
+    scenario
 }
 
-/// Three others are to take over, and the network is cut while that is undecided: each side has one of the two majorities.
-pub fn two_majorities() -> Scenario {
-    let mut story = led_by_first(5, 3);
-    story.script = vec![
-        Entry::at(ms(1_000), member(Step::Learn, 4, Who::Leader)),
-        Entry::at(ms(1_300), member(Step::Learn, 5, Who::Leader)),
-        // What is on its way arrives; the answers do not.
-        Entry::at(ms(2_000), voters(Step::Replace, &[3, 4, 5], Who::Leader)),
-        now(partition(&[1, 2], &[3, 4, 5])),
+/// A partition during joint consensus leaves one side with the old majority and the other with the new one.
+pub fn joint_consensus_partition() -> Scenario {
+    let mut scenario = cluster_led_by_n1(5, 3);
+    scenario.script = vec![
+        Entry::at(ms(1_000), change_member(MembershipChange::AddLearner, 4, Target::Leader)),
+        Entry::at(ms(1_300), change_member(MembershipChange::AddLearner, 5, Target::Leader)),
+        // The messages in flight are delivered, but the replies are lost.
+        Entry::at(ms(2_000), change_voters(MembershipChange::Replace, &[3, 4, 5], Target::Leader)),
+        immediately(partition(&[1, 2], &[3, 4, 5])),
         Entry::at(ms(4_000), Fault::Heal),
     ];
-    story
+    scenario
 }
 
-/// The bug that single-server changes were published with: two leaders each change one server, and their majorities do not meet.
-pub fn bug_of_2015() -> Scenario {
-    let mut story = led_by_first(5, 4);
-    story.take_out(1 << Switch::ChangeInOldTerm as u64);
-    story.patience(2, ms(310), ms(320));
+/// The 2015 bug in single-server changes: two leaders each change one server, and their majorities do not overlap.
+pub fn single_server_change_bug() -> Scenario {
+    let mut scenario = cluster_led_by_n1(5, 4);
+    scenario.set_disabled_rules(1 << Switch::ChangeBeforeTermCommit as u64);
+    scenario.set_election_timeout(2, ms(310), ms(320));
     for number in 3..=5 {
-        story.patience(number, ms(900), ms(1_000));
+        scenario.set_election_timeout(number, ms(900), ms(1_000));
     }
-    story.script = vec![
+    scenario.script = vec![
         Entry::at(ms(1_500), partition(&[1, 5], &[2, 3, 4])),
-        now(member(Step::Add, 5, node(1))),
-        // It has voted for N2 and gets nothing more from it.
-        Entry::when(Cue::Elected, Fault::Crash(node(4))),
-        now(member(Step::Remove, 1, node(2))),
+        immediately(change_member(MembershipChange::Add, 5, node(1))),
+        // N4 has voted for N2 and crashes before it receives any of N2's entries.
+        Entry::when(Condition::Elected, Fault::Crash(node(4))),
+        immediately(change_member(MembershipChange::Remove, 1, node(2))),
         Entry::after(ms(500), Fault::Heal),
-        now(partition(&[1, 4, 5], &[2, 3])),
-        now(Fault::Restart(node(4))),
+        immediately(partition(&[1, 4, 5], &[2, 3])),
+        immediately(Fault::Restart(node(4))),
         Entry::after(ms(2_000), Fault::Heal),
     ];
-    story
+    scenario
 }
 
-/// Three of five are gone; an operator overrules the majority; and then they return after all.
-pub fn lost_three() -> Scenario {
-    let mut story = led_by_first(5, 5);
-    story.script = vec![
+/// Three of five servers fail, an operator forces a new configuration, and then the three come back.
+pub fn quorum_loss() -> Scenario {
+    let mut scenario = cluster_led_by_n1(5, 5);
+    scenario.script = vec![
         Entry::at(ms(1_500), Fault::Crash(node(3))),
-        now(Fault::Crash(node(4))),
-        now(Fault::Crash(node(5))),
+        immediately(Fault::Crash(node(4))),
+        immediately(Fault::Crash(node(5))),
         Entry::at(ms(2_000), write("stuck", node(1))),
-        Entry::at(ms(4_000), voters(Step::Force, &[1, 2], node(1))),
+        Entry::at(ms(4_000), change_voters(MembershipChange::ForceReplace, &[1, 2], node(1))),
         Entry::at(ms(5_000), write("goes on", node(1))),
         Entry::at(ms(8_000), Fault::Restart(node(3))),
-        now(Fault::Restart(node(4))),
-        now(Fault::Restart(node(5))),
+        immediately(Fault::Restart(node(4))),
+        immediately(Fault::Restart(node(5))),
     ];
-    story
+    scenario
 }
 
-/// Away for long, N5 needs a snapshot that takes longer to load than it waits for a leader.
+/// After a long outage, N5 needs a snapshot that takes longer to load than its election timeout.
 pub fn slow_snapshot() -> Scenario {
-    let mut story = led_by_first(5, 5);
-    story.settings.extend([(SNAPSHOT_EVERY, Value::Count(3)), (SNAPSHOT_TIME, Value::Span(ms(1_000)))]);
-    story.take_out(1 << Switch::DeafWhileLoading as u64);
-    story.script = vec![Entry::at(ms(1_000), Fault::Crash(node(5)))];
-    story.script.extend((0..4).map(|turn| Entry::at(ms(1_200 + 200 * turn), write("x", node(1)))));
-    story.script.push(Entry::at(ms(3_000), Fault::Restart(node(5))));
-    story.script.push(Entry::at(ms(10_000), Fault::Tune(Scope::Protocol, WITHOUT, Value::Count(0))));
-    story
+    let mut scenario = cluster_led_by_n1(5, 5);
+    scenario.settings.extend([(SNAPSHOT_EVERY, Value::Count(3)), (SNAPSHOT_TIME, Value::Duration(ms(1_000)))]);
+    scenario.set_disabled_rules(1 << Switch::IgnoreMessagesDuringInstall as u64);
+    scenario.script = vec![Entry::at(ms(1_000), Fault::Crash(node(5)))];
+    scenario.script.extend((0..4).map(|index| Entry::at(ms(1_200 + 200 * index), write("x", node(1)))));
+    scenario.script.push(Entry::at(ms(3_000), Fault::Restart(node(5))));
+    scenario
+        .script
+        .push(Entry::at(ms(10_000), Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(0))));
+    scenario
 }
 
-/// Three of five hosts are new machines under old names: a majority that remembers nothing.
+/// Three of five servers restart with empty disks under their old IDs, forming a majority with no state.
 pub fn empty_disks() -> Scenario {
-    let mut story = led_by_first(5, 5);
-    story.script = vec![
+    let mut scenario = cluster_led_by_n1(5, 5);
+    scenario.script = vec![
         Entry::at(ms(1_000), write("decided", node(1))),
         Entry::at(ms(2_000), Fault::Crash(node(1))),
-        now(Fault::Crash(node(2))),
-        now(Fault::Wipe(node(3))),
-        now(Fault::Wipe(node(4))),
-        now(Fault::Wipe(node(5))),
+        immediately(Fault::Crash(node(2))),
+        immediately(Fault::Wipe(node(3))),
+        immediately(Fault::Wipe(node(4))),
+        immediately(Fault::Wipe(node(5))),
         Entry::at(ms(3_000), Fault::Restart(node(3))),
         Entry::at(ms(4_500), Fault::Restart(node(4))),
         Entry::at(ms(5_500), Fault::Restart(node(5))),
-        Entry::when(Cue::Elected, write("new", Who::Leader)),
+        Entry::when(Condition::Elected, write("new", Target::Leader)),
         Entry::after(ms(2_000), Fault::Restart(node(1))),
-        now(Fault::Restart(node(2))),
+        immediately(Fault::Restart(node(2))),
     ];
-    story
+    scenario
 }

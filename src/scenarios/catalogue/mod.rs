@@ -1,4 +1,4 @@
-//! Stories, one a file. [`shelf`] lists them; `writing` holds the few words they are written with.
+//! The built-in scenarios.
 
 mod fencing;
 mod shelf;
@@ -21,8 +21,8 @@ mod raft_transfer;
 mod reads;
 mod ring;
 
-/// The families that are compared unless others are named: one that promises most, and one that promises least.
-pub const COMPARED: [&str; 2] = ["raft", "bully"];
+/// The algorithms compared by default: those with the strongest and the weakest guarantees.
+pub const DEFAULT_COMPARISON: [&str; 2] = ["raft", "bully"];
 
-pub use fencing::FENCING;
-pub use shelf::{MEMBERS_AND_READS, STORIES, Story};
+pub use fencing::FENCING_SCENARIOS;
+pub use shelf::{BuiltinScenario, ELECTION_SCENARIOS, MEMBERSHIP_AND_READ_SCENARIOS};

@@ -1,17 +1,17 @@
-//! The leader dies, and another takes over.
+//! The leader crashes and another node takes over.
 
 use super::writing::{ms, raft, write};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.seed = 3;
-    story.script = vec![
-        Entry::when(Cue::Followed, write("first", Who::Leader)),
-        Entry::after(ms(1_000), Fault::Crash(Who::Leader)),
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.seed = 3;
+    scenario.script = vec![
+        Entry::when(Condition::QuorumFollows, write("first", Target::Leader)),
+        Entry::after(ms(1_000), Fault::Crash(Target::Leader)),
     ];
-    story
+    scenario
 }

@@ -1,17 +1,17 @@
-//! An entry of an old term on a majority of disks is not decided (Raft paper, Figure 8).
+//! An entry from an earlier term is not committed just because a majority stores it (Raft paper, Figure 8).
 
 use super::writing::{ms, node, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::fault::Fault;
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.nodes = 3;
-    story.raft_disk(1, 3, &[1]);
-    story.raft_disk(2, 3, &[1]);
-    story.raft_disk(3, 3, &[2]);
-    story.initial(1).down = true;
-    story.script = vec![Entry::at(ms(2_000), Fault::Restart(node(1)))];
-    story
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.nodes = 3;
+    scenario.set_raft_disk(1, 3, &[1]);
+    scenario.set_raft_disk(2, 3, &[1]);
+    scenario.set_raft_disk(3, 3, &[2]);
+    scenario.initial_state(1).down = true;
+    scenario.script = vec![Entry::at(ms(2_000), Fault::Restart(node(1)))];
+    scenario
 }

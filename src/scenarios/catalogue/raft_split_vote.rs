@@ -1,14 +1,14 @@
-//! Equal timeouts split the vote over and over; a wider range ends it.
+//! Identical election timeouts cause repeated split votes until the timeouts are randomized.
 
 use super::writing::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::settings::Value;
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.set("election_timeout", Value::Range(ms(150), ms(150)));
-    let wider = story.tune("election_timeout", Value::Range(ms(150), ms(300)));
-    story.script = vec![Entry::at(ms(3_000), wider)];
-    story
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.set("election_timeout", Value::Range(ms(150), ms(150)));
+    let wider = scenario.tune("election_timeout", Value::Range(ms(150), ms(300)));
+    scenario.script = vec![Entry::at(ms(3_000), wider)];
+    scenario
 }

@@ -1,19 +1,19 @@
-//! A leader cut off with a minority accepts a write that can never be decided.
+//! A leader in a minority partition accepts a write that it can never commit.
 
 use super::writing::{ms, node, partition, raft, write};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.preset = "wide";
-    story.patience_of_first();
-    story.script = vec![
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.preset = "wide";
+    scenario.elect_n1_first();
+    scenario.script = vec![
         Entry::at(ms(1_000), partition(&[1, 2], &[3, 4, 5])),
         Entry::at(ms(1_300), write("lost", node(1))),
-        Entry::at(ms(3_000), write("kept", Who::Leader)),
+        Entry::at(ms(3_000), write("kept", Target::Leader)),
         Entry::at(ms(5_000), Fault::Heal),
     ];
-    story
+    scenario
 }

@@ -1,15 +1,15 @@
-//! A candidate whom loyal voters ignore is freed by the leader's own heartbeat.
+//! With CheckQuorum, voters ignore a rejoining candidate. It stays stuck until the leader's heartbeat reaches it.
 
 use super::writing::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::settings::Value;
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.seed = 2;
-    story.set("check_quorum", Value::Switch(true));
-    story.script = vec![Entry::at(ms(1_000), Fault::Isolate(Who::Follower)), Entry::at(ms(3_000), Fault::Heal)];
-    story
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.seed = 2;
+    scenario.set("check_quorum", Value::Bool(true));
+    scenario.script = vec![Entry::at(ms(1_000), Fault::Isolate(Target::Follower)), Entry::at(ms(3_000), Fault::Heal)];
+    scenario
 }

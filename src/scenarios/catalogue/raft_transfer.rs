@@ -1,17 +1,17 @@
-//! Leadership is handed over although every voter is loyal.
+//! Leadership transfer succeeds even though PreVote and CheckQuorum make voters stick to the current leader.
 
 use super::writing::{ms, node, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::settings::Value;
 
-pub fn story() -> Scenario {
-    let mut story = raft();
-    story.preset = "wide";
-    story.patience_of_first();
-    story.set("pre_vote", Value::Switch(true));
-    story.set("check_quorum", Value::Switch(true));
-    story.script = vec![Entry::at(ms(2_000), Fault::Transfer { from: Who::Leader, to: Some(node(3)) })];
-    story
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.preset = "wide";
+    scenario.elect_n1_first();
+    scenario.set("pre_vote", Value::Bool(true));
+    scenario.set("check_quorum", Value::Bool(true));
+    scenario.script = vec![Entry::at(ms(2_000), Fault::Transfer { from: Target::Leader, to: Some(node(3)) })];
+    scenario
 }

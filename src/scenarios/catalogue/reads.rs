@@ -1,62 +1,61 @@
-//! Reads that find what has been overwritten: whoever answers did not ask whether it still leads (docs/protocols/raft.md, R-16).
+//! Stale reads from a leader that does not confirm its leadership before answering (docs/protocols/raft.md, R-16).
 
 use super::writing::{ms, node, partition, raft, write};
 use crate::protocols::raft::READS;
-use crate::scenarios::cue::Cue;
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Scope, Who};
-use crate::sim::request::Word;
+use crate::sim::fault::{Fault, SettingScope, Target};
+use crate::sim::request::ShortText;
 use crate::sim::settings::Value;
 
-/// What [`READS`] can be.
-const ASK_A_MAJORITY: Value = Value::Choice(0);
-const UNDER_A_LEASE: Value = Value::Choice(1);
-const ASK_NOBODY: Value = Value::Choice(2);
+/// Values of the `READS` setting.
+const QUORUM_READS: Value = Value::Choice(0);
+const LEASE_READS: Value = Value::Choice(1);
+const LOCAL_READS: Value = Value::Choice(2);
 
-/// A client asks N1 what x is.
-fn read_of_first() -> Fault {
-    Fault::Read(Word::new("x").unwrap_or_default(), node(1))
+fn read_from_n1() -> Fault {
+    Fault::Read(ShortText::new("x").unwrap_or_default(), node(1))
 }
 
-/// The leader of a minority answers from what it knows; then the same question, and it must ask a majority first.
-pub fn asking_nobody() -> Scenario {
-    let mut story = raft();
-    story.preset = "wide";
-    story.settings = vec![(READS, ASK_NOBODY)];
-    story.patience_of_first();
-    story.script = vec![
-        Entry::at(ms(1_000), write("x=1", Who::Leader)),
+/// A minority leader serves a stale read from local state. The read is then repeated with quorum reads enabled.
+pub fn local_read() -> Scenario {
+    let mut scenario = raft();
+    scenario.preset = "wide";
+    scenario.settings = vec![(READS, LOCAL_READS)];
+    scenario.elect_n1_first();
+    scenario.script = vec![
+        Entry::at(ms(1_000), write("x=1", Target::Leader)),
         Entry::at(ms(1_500), partition(&[1, 2], &[3, 4, 5])),
-        Entry::when(Cue::Elected, write("x=2", Who::Leader)),
-        Entry::after(ms(400), read_of_first()),
-        Entry::after(ms(1_000), Fault::Tune(Scope::Protocol, READS, ASK_A_MAJORITY)),
-        Entry::after(0, read_of_first()),
+        Entry::when(Condition::Elected, write("x=2", Target::Leader)),
+        Entry::after(ms(400), read_from_n1()),
+        Entry::after(ms(1_000), Fault::ChangeSetting(SettingScope::Protocol, READS, QUORUM_READS)),
+        Entry::after(0, read_from_n1()),
         Entry::after(ms(1_500), Fault::Heal),
     ];
-    story
+    scenario
 }
 
-/// By the slow clock of the old leader its lease still runs, while the others have elected another.
-pub fn slow_lease() -> Scenario {
-    let mut story = raft();
-    story.nodes = 3;
-    story.wires.latency = (ms(2), ms(2));
-    story.set("election_timeout", Value::Range(ms(200), ms(400)));
-    story.set("heartbeat", Value::Span(ms(100)));
-    story.set("pre_vote", Value::Switch(true));
-    story.set("check_quorum", Value::Switch(true));
-    story.settings.push((READS, UNDER_A_LEASE));
-    for (number, patience) in [(1, 190), (2, 210), (3, 400)] {
-        story.patience(number, ms(patience), ms(patience));
+/// The old leader's slow clock keeps its lease valid after a new leader has been elected.
+pub fn lease_with_slow_clock() -> Scenario {
+    let mut scenario = raft();
+    scenario.nodes = 3;
+    scenario.network.latency = (ms(2), ms(2));
+    scenario.set("election_timeout", Value::Range(ms(200), ms(400)));
+    scenario.set("heartbeat", Value::Duration(ms(100)));
+    scenario.set("pre_vote", Value::Bool(true));
+    scenario.set("check_quorum", Value::Bool(true));
+    scenario.settings.push((READS, LEASE_READS));
+    for (number, timeout) in [(1, 190), (2, 210), (3, 400)] {
+        scenario.set_election_timeout(number, ms(timeout), ms(timeout));
     }
-    story.script = vec![
+    scenario.script = vec![
         Entry::at(ms(1), Fault::Drift(node(1), -300_000)),
-        Entry::at(ms(1_000), write("x=1", Who::Leader)),
+        Entry::at(ms(1_000), write("x=1", Target::Leader)),
         Entry::at(ms(1_500), partition(&[1], &[2, 3])),
-        Entry::when(Cue::Elected, write("x=2", node(2))),
-        Entry::after(ms(15), read_of_first()),
+        Entry::when(Condition::Elected, write("x=2", node(2))),
+        Entry::after(ms(15), read_from_n1()),
         Entry::after(ms(2_000), Fault::Heal),
     ];
-    story
+    scenario
 }

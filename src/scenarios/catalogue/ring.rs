@@ -1,34 +1,38 @@
-//! Ids on their way round a ring: past a dead neighbour, against the numbers, and in a ring that falls in two.
+//! Ring elections with a crashed neighbor, with IDs in descending order, and under a partition.
 
 use super::writing::{ms, node, partition};
-use crate::scenarios::algorithm::{Algorithm, FAMILIES};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::algorithm::{Algorithm, REGISTRY};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::settings::Value;
 
 fn ring() -> Scenario {
-    Scenario::new(Algorithm::by_id("ring").unwrap_or(Algorithm(&FAMILIES[0])))
+    Scenario::new(Algorithm::by_id("ring").unwrap_or(Algorithm(&REGISTRY[0])))
 }
 
-pub fn dead_neighbour() -> Scenario {
-    let mut story = ring();
-    story.script =
-        vec![Entry::when(Cue::Followed, Fault::Crash(Who::Leader)), Entry::after(ms(4_000), Fault::Restart(node(5)))];
-    story
+pub fn crashed_neighbor() -> Scenario {
+    let mut scenario = ring();
+    scenario.script = vec![
+        Entry::when(Condition::QuorumFollows, Fault::Crash(Target::Leader)),
+        Entry::after(ms(4_000), Fault::Restart(node(5))),
+    ];
+    scenario
 }
 
-pub fn against_the_numbers() -> Scenario {
-    let mut story = ring();
-    story.set("patience", Value::Range(ms(700), ms(700)));
-    story.set("direction", Value::Choice(1));
-    story
+pub fn descending_ids() -> Scenario {
+    let mut scenario = ring();
+    scenario.set("patience", Value::Range(ms(700), ms(700)));
+    scenario.set("direction", Value::Choice(1));
+    scenario
 }
 
-pub fn two_rings() -> Scenario {
-    let mut story = ring();
-    story.script =
-        vec![Entry::when(Cue::Followed, partition(&[1, 2], &[3, 4, 5])), Entry::after(ms(5_000), Fault::Heal)];
-    story
+pub fn partitioned_ring() -> Scenario {
+    let mut scenario = ring();
+    scenario.script = vec![
+        Entry::when(Condition::QuorumFollows, partition(&[1, 2], &[3, 4, 5])),
+        Entry::after(ms(5_000), Fault::Heal),
+    ];
+    scenario
 }

@@ -1,69 +1,66 @@
-//! Every story, by the id that addresses use.
+//! The built-in scenarios and their URL IDs.
 
 use crate::scenarios::algorithm::Algorithm;
 use crate::scenarios::scenario::Scenario;
 
-/// A story that can be opened.
-pub struct Story {
-    /// Stable id, used in addresses: `"raft-split-vote"`.
+pub struct BuiltinScenario {
+    /// Stable ID used in URLs, such as `"raft-split-vote"`.
     pub id: &'static str,
-    write: fn() -> Scenario,
+    build: fn() -> Scenario,
 }
 
-impl Story {
+impl BuiltinScenario {
     pub fn scenario(&self) -> Scenario {
-        (self.write)()
+        (self.build)()
     }
 
-    pub fn by_id(id: &str) -> Option<&'static Story> {
-        Story::all().find(|story| story.id == id)
+    pub fn by_id(id: &str) -> Option<&'static BuiltinScenario> {
+        BuiltinScenario::all().find(|entry| entry.id == id)
     }
 
-    /// Every story there is.
-    pub fn all() -> impl Iterator<Item = &'static Story> {
-        STORIES.iter().chain(MEMBERS_AND_READS).chain(super::FENCING)
+    pub fn all() -> impl Iterator<Item = &'static BuiltinScenario> {
+        ELECTION_SCENARIOS.iter().chain(MEMBERSHIP_AND_READ_SCENARIOS).chain(super::FENCING_SCENARIOS)
     }
 
-    /// The stories of one algorithm, in order.
-    pub fn of(algorithm: Algorithm) -> impl Iterator<Item = &'static Story> {
-        Story::all().filter(move |story| story.scenario().algorithm == algorithm)
+    pub fn for_algorithm(algorithm: Algorithm) -> impl Iterator<Item = &'static BuiltinScenario> {
+        BuiltinScenario::all().filter(move |entry| entry.scenario().algorithm == algorithm)
     }
 }
 
-pub(super) const fn story(id: &'static str, write: fn() -> Scenario) -> Story {
-    Story { id, write }
+pub(super) const fn builtin(id: &'static str, build: fn() -> Scenario) -> BuiltinScenario {
+    BuiltinScenario { id, build }
 }
 
-/// The stories of elections, in the order in which they are best met.
-pub static STORIES: &[Story] = &[
-    story("raft-clean-failover", super::raft_clean_failover::story),
-    story("raft-split-vote", super::raft_split_vote::story),
-    story("raft-disruptive-server", super::raft_disruptive_server::story),
-    story("raft-deaf-follower", super::raft_deaf_follower::story),
-    story("raft-half-deaf-leader", super::raft_half_deaf_leader::story),
-    story("raft-stale-leader", super::raft_stale_leader::story),
-    story("raft-log-check", super::raft_log_check::story),
-    story("raft-old-term-entry", super::raft_old_term_entry::story),
-    story("raft-remembered-vote", super::raft_remembered_vote::story),
-    story("raft-stuck-candidate", super::raft_stuck_candidate::story),
-    story("raft-transfer", super::raft_transfer::story),
-    story("raft-even-cluster", super::raft_even_cluster::story),
-    story("bully-one-is-enough", super::bully::one_is_enough),
-    story("bully-two-are-needed", super::bully::two_are_needed),
-    story("ring-dead-neighbour", super::ring::dead_neighbour),
-    story("ring-against-the-numbers", super::ring::against_the_numbers),
-    story("ring-two-rings", super::ring::two_rings),
+/// Election scenarios, in teaching order.
+pub static ELECTION_SCENARIOS: &[BuiltinScenario] = &[
+    builtin("raft-clean-failover", super::raft_clean_failover::scenario),
+    builtin("raft-split-vote", super::raft_split_vote::scenario),
+    builtin("raft-disruptive-server", super::raft_disruptive_server::scenario),
+    builtin("raft-deaf-follower", super::raft_deaf_follower::scenario),
+    builtin("raft-half-deaf-leader", super::raft_half_deaf_leader::scenario),
+    builtin("raft-stale-leader", super::raft_stale_leader::scenario),
+    builtin("raft-log-check", super::raft_log_check::scenario),
+    builtin("raft-old-term-entry", super::raft_old_term_entry::scenario),
+    builtin("raft-remembered-vote", super::raft_remembered_vote::scenario),
+    builtin("raft-stuck-candidate", super::raft_stuck_candidate::scenario),
+    builtin("raft-transfer", super::raft_transfer::scenario),
+    builtin("raft-even-cluster", super::raft_even_cluster::scenario),
+    builtin("bully-one-is-enough", super::bully::quorum_of_one),
+    builtin("bully-two-are-needed", super::bully::quorum_of_two),
+    builtin("ring-dead-neighbour", super::ring::crashed_neighbor),
+    builtin("ring-against-the-numbers", super::ring::descending_ids),
+    builtin("ring-two-rings", super::ring::partitioned_ring),
 ];
 
-/// Those of who takes part, what each keeps, and what clients are told.
-pub static MEMBERS_AND_READS: &[Story] = &[
-    story("raft-members-join", super::members::three_become_five),
-    story("raft-members-replaced", super::members::replaced),
-    story("raft-two-majorities", super::members::two_majorities),
-    story("raft-members-2015", super::members::bug_of_2015),
-    story("raft-members-lost", super::members::lost_three),
-    story("raft-empty-disks", super::members::empty_disks),
-    story("raft-slow-snapshot", super::members::slow_snapshot),
-    story("raft-stale-read", super::reads::asking_nobody),
-    story("raft-slow-lease", super::reads::slow_lease),
+/// Scenarios about membership, snapshots and client reads.
+pub static MEMBERSHIP_AND_READ_SCENARIOS: &[BuiltinScenario] = &[
+    builtin("raft-members-join", super::members::grow_to_five),
+    builtin("raft-members-replaced", super::members::replace_server),
+    builtin("raft-two-majorities", super::members::joint_consensus_partition),
+    builtin("raft-members-2015", super::members::single_server_change_bug),
+    builtin("raft-members-lost", super::members::quorum_loss),
+    builtin("raft-empty-disks", super::members::empty_disks),
+    builtin("raft-slow-snapshot", super::members::slow_snapshot),
+    builtin("raft-stale-read", super::reads::local_read),
+    builtin("raft-slow-lease", super::reads::lease_with_slow_clock),
 ];

@@ -1,101 +1,101 @@
-//! The words stories are written with.
+//! Helpers for writing built-in scenarios.
 
-use crate::scenarios::algorithm::{Algorithm, FAMILIES};
-use crate::scenarios::scenario::{Initial, Scenario};
-use crate::sim::datum::Datum;
-use crate::sim::duty::Work;
-use crate::sim::fault::{Fault, Scope, Who};
-use crate::sim::place::Place;
-use crate::sim::request::Word;
+use crate::scenarios::algorithm::{Algorithm, REGISTRY};
+use crate::scenarios::scenario::{InitialState, Scenario};
+use crate::sim::datum::DataValue;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::{Fault, SettingScope, Target};
+use crate::sim::place::ProcessId;
+use crate::sim::request::ShortText;
 use crate::sim::settings::Value;
-use crate::sim::store::{Fencing, Job};
+use crate::sim::store::{FencingMode, Job};
 use crate::sim::time::{MILLISECOND, Micros};
 
 pub const fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
 }
 
-pub const fn node(number: u8) -> Who {
-    Who::At(Place::Node(number))
+pub const fn node(number: u8) -> Target {
+    Target::Process(ProcessId::Node(number))
 }
 
-/// Links between machines in one room.
-pub const LOCAL: (Micros, Micros) = (ms(10), ms(20));
+/// Latency range within one data center.
+pub const LAN_LATENCY: (Micros, Micros) = (ms(10), ms(20));
 
-/// A family as the page opens it, its leaders at work on the store, which accepts whatever comes.
-pub fn at_store(family: &str, job: Job) -> Scenario {
-    let family = Algorithm::by_id(family).unwrap_or(Algorithm(&FAMILIES[0]));
-    let mut scenario = Scenario::opening_view(family);
-    scenario.guard.fencing = Fencing::Off;
-    scenario.work = Work { job, pace: ms(200), takes: ms(60), ..Work::default() };
+/// The algorithm's default scenario, with leaders running `job` against a store that has fencing off.
+pub fn with_workload(algorithm: &str, job: Job) -> Scenario {
+    let algorithm = Algorithm::by_id(algorithm).unwrap_or(Algorithm(&REGISTRY[0]));
+    let mut scenario = Scenario::default_view(algorithm);
+    scenario.store.fencing = FencingMode::Off;
+    scenario.workload = WorkloadConfig { job, interval: ms(200), duration: ms(60), ..WorkloadConfig::default() };
     scenario
 }
 
-/// Raft with the paper's timing, five nodes.
+/// Five Raft nodes with the timing from the paper.
 pub fn raft() -> Scenario {
-    Scenario::new(Algorithm(&FAMILIES[0]))
+    Scenario::new(Algorithm(&REGISTRY[0]))
 }
 
 impl Scenario {
-    /// Sets a setting of the family, by its id; one that the family has not is left alone.
+    /// Overrides a protocol setting. Unknown IDs are ignored.
     pub(super) fn set(&mut self, id: &str, value: Value) {
         if let Some(field) = self.algorithm.fields().iter().find(|field| field.id == id) {
             self.settings.push((field.key, value));
         }
     }
 
-    /// How this node starts.
-    pub(super) fn initial(&mut self, number: u8) -> &mut Initial {
-        let place = Place::Node(number);
-        let index = self.initial.iter().position(|known| known.place == place);
+    /// The initial state of a node, inserted if missing.
+    pub(super) fn initial_state(&mut self, number: u8) -> &mut InitialState {
+        let process = ProcessId::Node(number);
+        let index = self.initial.iter().position(|state| state.process == process);
         let index = index.unwrap_or_else(|| {
-            self.initial.push(Initial::new(place));
+            self.initial.push(InitialState::new(process));
             self.initial.len() - 1
         });
         &mut self.initial[index]
     }
 
-    /// This node's own range of election timeouts.
-    pub(super) fn patience(&mut self, number: u8, low: Micros, high: Micros) {
+    /// Overrides the election timeout range of one node.
+    pub(super) fn set_election_timeout(&mut self, number: u8, low: Micros, high: Micros) {
         let key = self.algorithm.fields().iter().find(|field| field.id == "election_timeout").map(|field| field.key);
-        self.initial(number).settings.extend(key.map(|key| (key, Value::Range(low, high))));
+        self.initial_state(number).settings.extend(key.map(|key| (key, Value::Range(low, high))));
     }
 
-    /// N1 is the first to lose patience, so that it leads. It waits longer than from one heartbeat to the next.
-    pub(super) fn patience_of_first(&mut self) {
-        self.patience(1, ms(200), ms(210));
+    /// Gives N1 the shortest election timeout so that it wins. The timeout still exceeds the heartbeat interval.
+    pub(super) fn elect_n1_first(&mut self) {
+        self.set_election_timeout(1, ms(200), ms(210));
     }
 
-    /// What is on this Raft node's disk.
-    pub(super) fn raft_disk(&mut self, number: u8, term: u64, log: &[u64]) {
-        let log = log.iter().copied().map(Datum::Number).collect();
-        self.initial(number).disk = vec![("term".into(), Datum::Number(term)), ("log".into(), Datum::List(log))];
+    /// Sets a Raft node's persisted term and log. `log` holds the term of each entry.
+    pub(super) fn set_raft_disk(&mut self, number: u8, term: u64, log: &[u64]) {
+        let log = log.iter().copied().map(DataValue::Number).collect();
+        self.initial_state(number).disk =
+            vec![("term".into(), DataValue::Number(term)), ("log".into(), DataValue::List(log))];
     }
 
-    /// A change of a setting everywhere, as an act.
+    /// An action that changes a protocol setting on every node.
     pub(super) fn tune(&self, id: &str, value: Value) -> Fault {
         let key = self.algorithm.fields().iter().find(|field| field.id == id).map_or(u8::MAX, |field| field.key);
-        Fault::Tune(Scope::Protocol, key, value)
+        Fault::ChangeSetting(SettingScope::Protocol, key, value)
     }
 }
 
-/// Cuts what one place sends to another, not the way back.
 pub fn cut_one_way(from: u8, to: u8) -> Fault {
-    Fault::Cut { from: node(from), to: node(to), both: false }
+    Fault::CutLink { from: node(from), to: node(to), both: false }
 }
 
-/// Cuts the cluster in two.
-pub fn partition(one: &[u8], other: &[u8]) -> Fault {
+/// Partitions the cluster into two groups.
+pub fn partition(left: &[u8], right: &[u8]) -> Fault {
     let group = |numbers: &[u8]| numbers.iter().map(|&number| node(number)).collect();
-    Fault::Partition(vec![group(one), group(other)])
+    Fault::Partition(vec![group(left), group(right)])
 }
 
-/// Parts one node from all others, and from servers; the store it still reaches.
-pub fn part_from_all(who: Who) -> Fault {
-    Fault::Partition(vec![Vec::new(), vec![who]])
+/// Partitions one node from all other nodes and servers. It can still reach the store.
+pub fn partition_off(target: Target) -> Fault {
+    Fault::Partition(vec![Vec::new(), vec![target]])
 }
 
-/// A client writes this word; at most eight letters.
-pub fn write(word: &str, to: Who) -> Fault {
-    Fault::Request(Word::new(word).unwrap_or_default(), to)
+/// A client write. `value` can have at most eight characters.
+pub fn write(value: &str, to: Target) -> Fault {
+    Fault::Write(ShortText::new(value).unwrap_or_default(), to)
 }

@@ -1,118 +1,121 @@
-//! The address of the lab: which experiment, with which changes, which seeds. The same address gives the same numbers.
+//! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
 
-use super::Problem;
-use super::problem::short;
-use crate::share::own_experiment::Own;
-use crate::share::url::{Url, encoded};
+use super::RouteError;
+use super::problem::truncate_value;
+use crate::share::own_experiment::CustomExperiment;
+use crate::share::url::{Url, percent_encode};
 
-/// The experiment that one makes oneself.
-pub const OWN: &str = "own";
-/// The first one shown.
-pub const FIRST: &str = "figure-16";
-/// More would make a page wait for hours.
-pub const MOST_TRIALS: u64 = 200_000;
+/// The id of the experiment that the user configures in a form.
+pub const CUSTOM_EXPERIMENT_ID: &str = "own";
+pub const DEFAULT_EXPERIMENT_ID: &str = "figure-16";
+/// More trials would keep a browser busy for hours.
+pub const MAX_WEB_TRIALS: u64 = 200_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LabAddress {
+pub struct LabRoute {
     pub experiment: String,
-    /// First and last, if the address names them: then the experiment runs at once.
+    /// The first and last seed. If they are given, the experiment starts immediately.
     pub seeds: Option<(u64, u64)>,
-    /// Changes to the document: the way, and the value as JSON.
-    pub changes: Vec<(String, String)>,
-    pub own: Own,
-    /// Show the numbers in place of the plot.
-    pub table: bool,
+    /// Overrides for the experiment file, as pairs of a field path and a JSON value.
+    pub overrides: Vec<(String, String)>,
+    pub custom: CustomExperiment,
+    /// Show a table instead of the plot.
+    pub show_table: bool,
 }
 
-/// One run of an experiment, to be opened in Play.
+/// One run of an experiment, which the Play page can open.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Trial {
+pub struct TrialId {
     pub case: usize,
     pub seed: u64,
 }
 
-impl LabAddress {
-    pub(super) fn read(url: &Url, problems: &mut Vec<Problem>) -> LabAddress {
-        LabAddress::named(url.path.get(1).map_or("", String::as_str), url, problems)
+impl LabRoute {
+    pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> LabRoute {
+        LabRoute::parse_with_id(url.path.get(1).map_or("", String::as_str), url, errors)
     }
 
-    /// `lab=figure-16&case=0&run=17`: a run of the lab, if the address names one.
-    pub(super) fn read_trial(url: &Url, problems: &mut Vec<Problem>) -> Option<(LabAddress, Trial)> {
-        let experiment = url.parameter("lab")?.plain();
-        let number = |key: &str| url.parameter(key)?.plain().parse::<u64>().ok();
+    /// Parses a reference to one trial, such as `lab=figure-16&case=0&run=17`.
+    pub(super) fn parse_trial(url: &Url, errors: &mut Vec<RouteError>) -> Option<(LabRoute, TrialId)> {
+        let experiment = url.parameter("lab")?.trimmed_value();
+        let number = |key: &str| url.parameter(key)?.trimmed_value().parse::<u64>().ok();
         let Some((case, seed)) = number("case").zip(number("run")) else {
-            problems.push(Problem::NoTrial);
+            errors.push(RouteError::IncompleteTrial);
             return None;
         };
-        Some((LabAddress::named(&experiment, url, problems), Trial { case: case as usize, seed }))
+        Some((LabRoute::parse_with_id(&experiment, url, errors), TrialId { case: case as usize, seed }))
     }
 
-    fn named(experiment: &str, url: &Url, problems: &mut Vec<Problem>) -> LabAddress {
-        let named = if experiment.is_empty() { FIRST } else { experiment };
-        let mut address = LabAddress {
-            experiment: named.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect(),
+    fn parse_with_id(experiment: &str, url: &Url, errors: &mut Vec<RouteError>) -> LabRoute {
+        let id = if experiment.is_empty() { DEFAULT_EXPERIMENT_ID } else { experiment };
+        let mut route = LabRoute {
+            experiment: id.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect(),
             seeds: None,
-            changes: Vec::new(),
-            own: Own::default(),
-            table: false,
+            overrides: Vec::new(),
+            custom: CustomExperiment::default(),
+            show_table: false,
         };
         for parameter in &url.parameters {
             match parameter.key.as_str() {
                 "seeds" => {
-                    let value = parameter.plain();
-                    address.seeds = read_seeds(&value);
-                    if address.seeds.is_none() {
-                        problems.push(Problem::NoRange(short(&value)));
+                    let value = parameter.trimmed_value();
+                    route.seeds = parse_seed_range(&value);
+                    if route.seeds.is_none() {
+                        errors.push(RouteError::InvalidSeedRange(truncate_value(&value)));
                     }
                 }
-                "table" => address.table = parameter.plain() == "1",
+                "table" => route.show_table = parameter.trimmed_value() == "1",
                 key => match key.strip_prefix("set.") {
-                    Some(way) => address.changes.push((way.into(), parameter.exact())),
-                    None => address.own.take(key, &parameter.exact()),
+                    Some(path) => route.overrides.push((path.into(), parameter.value())),
+                    None => route.custom.apply_parameter(key, &parameter.value()),
                 },
             }
         }
-        address
+        route
     }
 
-    pub(super) fn parameters(&self) -> String {
+    pub(super) fn to_query(&self) -> String {
         let mut pairs = Vec::new();
         if let Some((first, last)) = self.seeds {
             pairs.push(format!("seeds={first}..{last}"));
         }
-        if self.table {
+        if self.show_table {
             pairs.push("table=1".into());
         }
-        pairs.extend(self.what());
+        pairs.extend(self.experiment_parameters());
         pairs.join("&")
     }
 
-    /// What makes the experiment what it is.
-    fn what(&self) -> Vec<String> {
-        let mut pairs = if self.experiment == OWN { self.own.pairs() } else { Vec::new() };
-        pairs.extend(self.changes.iter().map(|(way, value)| format!("set.{}={}", encoded(way), encoded(value))));
+    /// The parameters that define the experiment: custom choices and overrides.
+    fn experiment_parameters(&self) -> Vec<String> {
+        let mut pairs = if self.experiment == CUSTOM_EXPERIMENT_ID { self.custom.parameters() } else { Vec::new() };
+        pairs.extend(
+            self.overrides
+                .iter()
+                .map(|(path, value)| format!("set.{}={}", percent_encode(path), percent_encode(value))),
+        );
         pairs
     }
 
-    /// The experiment's own, and which run of it.
-    pub fn trial_parameters(&self, trial: Trial) -> String {
+    /// The query string that identifies one trial of this experiment.
+    pub fn trial_query(&self, trial: TrialId) -> String {
         let mut pairs =
             vec![format!("lab={}", self.experiment), format!("case={}", trial.case), format!("run={}", trial.seed)];
-        pairs.extend(self.what());
+        pairs.extend(self.experiment_parameters());
         pairs.join("&")
     }
 
-    pub fn change(&mut self, way: &str, value: Option<String>) {
-        self.changes.retain(|(known, _)| known != way);
+    pub fn set_override(&mut self, path: &str, value: Option<String>) {
+        self.overrides.retain(|(known, _)| known != path);
         if let Some(value) = value {
-            self.changes.push((way.into(), value));
+            self.overrides.push((path.into(), value));
         }
     }
 }
 
-fn read_seeds(text: &str) -> Option<(u64, u64)> {
+fn parse_seed_range(text: &str) -> Option<(u64, u64)> {
     let (first, last) = text.split_once("..")?;
     let (first, last) = (first.parse::<u64>().ok()?, last.parse::<u64>().ok()?);
-    // Seeds travel to the workers as numbers of JavaScript.
-    (first <= last && last - first < MOST_TRIALS && last < 1 << 53).then_some((first, last))
+    // Seeds are sent to workers as JavaScript numbers, which are exact only below 2^53.
+    (first <= last && last - first < MAX_WEB_TRIALS && last < 1 << 53).then_some((first, last))
 }

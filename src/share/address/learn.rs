@@ -1,120 +1,122 @@
-//! The pages of Learn.
+//! The routes under `#/learn`.
 
 use crate::share::url::{Parameter, Url};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Place {
+pub enum LearnPage {
     Index,
     Lesson(String),
-    Notes(String),
+    TeachingNotes(String),
     Practice,
     Questions,
     Question(String),
-    Mock(String),
-    Sheet,
+    MockInterview(String),
+    CheatSheet,
     Systems,
     System(String),
     Exercises,
-    /// With the seed that somebody was given for it.
+    /// A built-in exercise, with the seed assigned to the student.
     Exercise(String, Option<u64>),
-    /// An exercise that the address holds itself.
-    HandedOut(String),
-    /// One that is to be made from this run.
+    /// An exercise that is encoded in the URL.
+    SharedExercise(String),
+    /// The form that creates an exercise from the run in this share link payload.
     NewExercise(String),
     Trainer,
-    /// Something that happened to somebody's cluster.
+    /// A case study of a real outage.
     Incident(String),
     Worksheet(String),
-    /// The list that is kept on this device, to be changed.
-    MyScenes,
-    /// Scenes on the stage, one after the other: those kept here, or others that the address holds itself.
+    /// The editor for the scene list that is saved on this device.
+    SceneEditor,
+    /// A slide show of the scenes encoded in the URL, or else of the saved ones.
     Scenes(Option<String>),
-    /// The same on paper.
+    /// A printable version of the scenes encoded in the URL, or else of the saved ones.
     Handout(Option<String>),
 }
 
-impl Place {
-    /// And the step of a lesson, counted from 1.
-    pub(super) fn read(url: &Url) -> (Place, usize) {
-        let part = |index: usize| url.path.get(index).map_or("", String::as_str);
-        // Ids name files: letters, digits and hyphens only.
+impl LearnPage {
+    /// Returns the page and the lesson step, starting at 1.
+    pub(super) fn parse(url: &Url) -> (LearnPage, usize) {
+        let segment = |index: usize| url.path.get(index).map_or("", String::as_str);
+        // Ids become file names, so keep only letters, digits and hyphens.
         let id = |index: usize| -> String {
-            part(index).chars().filter(|letter| letter.is_ascii_alphanumeric() || *letter == '-').collect()
+            segment(index).chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').collect()
         };
-        let parameter = |key: &str| url.parameter(key).map(Parameter::plain).unwrap_or_default();
-        let handed_over = || Some(parameter("e")).filter(|scenes| !scenes.is_empty());
-        let place = match (part(1), part(2)) {
-            ("", _) => Place::Index,
-            ("practice", _) => Place::Practice,
-            ("interview", "") => Place::Questions,
-            ("interview", "mock") => Place::Mock(id(3)),
-            ("interview", _) => Place::Question(id(2)),
-            ("sheet", _) => Place::Sheet,
-            ("wild", "") => Place::Systems,
-            ("wild", _) => Place::System(id(2)),
-            ("teach", _) => Place::Notes(id(2)),
-            ("exercises", "") => Place::Exercises,
-            ("exercises", "own") => Place::HandedOut(parameter("e")),
-            ("exercises", "new") => Place::NewExercise(parameter("s")),
-            ("exercises", _) => Place::Exercise(id(2), parameter("seed").parse().ok()),
-            ("trainer", _) => Place::Trainer,
-            ("incident", _) => Place::Incident(id(2)),
-            ("worksheet", _) => Place::Worksheet(id(2)),
-            ("scenes", "") => Place::MyScenes,
-            ("scenes", "handout") => Place::Handout(handed_over()),
-            ("scenes", _) => Place::Scenes(handed_over()),
-            _ => Place::Lesson(id(1)),
+        let parameter = |key: &str| url.parameter(key).map(Parameter::trimmed_value).unwrap_or_default();
+        let shared_scenes = || Some(parameter("e")).filter(|scenes| !scenes.is_empty());
+        let page = match (segment(1), segment(2)) {
+            ("", _) => LearnPage::Index,
+            ("practice", _) => LearnPage::Practice,
+            ("interview", "") => LearnPage::Questions,
+            ("interview", "mock") => LearnPage::MockInterview(id(3)),
+            ("interview", _) => LearnPage::Question(id(2)),
+            ("sheet", _) => LearnPage::CheatSheet,
+            ("wild", "") => LearnPage::Systems,
+            ("wild", _) => LearnPage::System(id(2)),
+            ("teach", _) => LearnPage::TeachingNotes(id(2)),
+            ("exercises", "") => LearnPage::Exercises,
+            ("exercises", "own") => LearnPage::SharedExercise(parameter("e")),
+            ("exercises", "new") => LearnPage::NewExercise(parameter("s")),
+            ("exercises", _) => LearnPage::Exercise(id(2), parameter("seed").parse().ok()),
+            ("trainer", _) => LearnPage::Trainer,
+            ("incident", _) => LearnPage::Incident(id(2)),
+            ("worksheet", _) => LearnPage::Worksheet(id(2)),
+            ("scenes", "") => LearnPage::SceneEditor,
+            ("scenes", "handout") => LearnPage::Handout(shared_scenes()),
+            ("scenes", _) => LearnPage::Scenes(shared_scenes()),
+            _ => LearnPage::Lesson(id(1)),
         };
-        (place, part(2).parse().unwrap_or(1).max(1))
+        (page, segment(2).parse().unwrap_or(1).max(1))
     }
 
     pub(super) fn path(&self, step: usize) -> String {
         match self {
-            Place::Index => "learn".into(),
-            Place::Lesson(id) => format!("learn/{id}/{step}"),
-            Place::Notes(id) => format!("learn/teach/{id}"),
-            Place::Practice => "learn/practice".into(),
-            Place::Questions => "learn/interview".into(),
-            Place::Question(id) => format!("learn/interview/{id}"),
-            Place::Mock(id) => format!("learn/interview/mock/{id}"),
-            Place::Sheet => "learn/sheet".into(),
-            Place::Systems => "learn/wild".into(),
-            Place::System(id) => format!("learn/wild/{id}"),
-            Place::Exercises => "learn/exercises".into(),
-            Place::Exercise(id, _) => format!("learn/exercises/{id}"),
-            Place::HandedOut(_) => "learn/exercises/own".into(),
-            Place::NewExercise(_) => "learn/exercises/new".into(),
-            Place::Trainer => "learn/trainer".into(),
-            Place::Incident(id) => format!("learn/incident/{id}"),
-            Place::Worksheet(id) => format!("learn/worksheet/{id}"),
-            Place::MyScenes => "learn/scenes".into(),
-            Place::Scenes(_) => format!("learn/scenes/{step}"),
-            Place::Handout(_) => "learn/scenes/handout".into(),
+            LearnPage::Index => "learn".into(),
+            LearnPage::Lesson(id) => format!("learn/{id}/{step}"),
+            LearnPage::TeachingNotes(id) => format!("learn/teach/{id}"),
+            LearnPage::Practice => "learn/practice".into(),
+            LearnPage::Questions => "learn/interview".into(),
+            LearnPage::Question(id) => format!("learn/interview/{id}"),
+            LearnPage::MockInterview(id) => format!("learn/interview/mock/{id}"),
+            LearnPage::CheatSheet => "learn/sheet".into(),
+            LearnPage::Systems => "learn/wild".into(),
+            LearnPage::System(id) => format!("learn/wild/{id}"),
+            LearnPage::Exercises => "learn/exercises".into(),
+            LearnPage::Exercise(id, _) => format!("learn/exercises/{id}"),
+            LearnPage::SharedExercise(_) => "learn/exercises/own".into(),
+            LearnPage::NewExercise(_) => "learn/exercises/new".into(),
+            LearnPage::Trainer => "learn/trainer".into(),
+            LearnPage::Incident(id) => format!("learn/incident/{id}"),
+            LearnPage::Worksheet(id) => format!("learn/worksheet/{id}"),
+            LearnPage::SceneEditor => "learn/scenes".into(),
+            LearnPage::Scenes(_) => format!("learn/scenes/{step}"),
+            LearnPage::Handout(_) => "learn/scenes/handout".into(),
         }
     }
 
-    pub(super) fn parameters(&self) -> String {
+    pub(super) fn to_query(&self) -> String {
         match self {
-            Place::Exercise(_, Some(seed)) => format!("seed={seed}"),
-            Place::HandedOut(text) | Place::Scenes(Some(text)) | Place::Handout(Some(text)) => format!("e={text}"),
-            Place::NewExercise(run) => format!("s={run}"),
+            LearnPage::Exercise(_, Some(seed)) => format!("seed={seed}"),
+            LearnPage::SharedExercise(payload)
+            | LearnPage::Scenes(Some(payload))
+            | LearnPage::Handout(Some(payload)) => format!("e={payload}"),
+            LearnPage::NewExercise(payload) => format!("s={payload}"),
             _ => String::new(),
         }
     }
 
-    /// Whether the stage belongs to it.
+    /// Whether the page shows a simulation.
     pub fn has_stage(&self) -> bool {
         matches!(
             self,
-            Place::Lesson(_)
-                | Place::Practice
-                | Place::Question(_)
-                | Place::System(_)
-                | Place::Exercise(..)
-                | Place::HandedOut(_)
-                | Place::NewExercise(_)
-                | Place::Incident(_)
-                | Place::Scenes(_)
+            LearnPage::Lesson(_)
+                | LearnPage::Practice
+                | LearnPage::Question(_)
+                | LearnPage::System(_)
+                | LearnPage::Exercise(..)
+                | LearnPage::SharedExercise(_)
+                | LearnPage::NewExercise(_)
+                | LearnPage::Incident(_)
+                | LearnPage::Scenes(_)
         )
     }
 }

@@ -1,77 +1,81 @@
-//! What is wrong in an address.
+//! Errors in a URL.
 
 use crate::share::link::LinkError;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Problem {
-    /// There is no such value; `instead` is taken.
-    Unknown {
+pub enum RouteError {
+    /// The value is invalid, so `fallback` is used.
+    InvalidParameter {
         key: String,
         value: String,
-        instead: String,
+        fallback: String,
     },
-    /// The run that it carries cannot be read.
+    /// The share link can't be decoded.
     Link(LinkError),
-    NoSuchPage(String),
-    /// A frame shows one run.
-    FirstOfTwo,
-    /// One run cannot be compared.
+    UnknownPage(String),
+    /// The link holds two runs, but the embedded player shows only the first.
+    PairInEmbed,
+    /// The Compare page got a link with a single run.
     NotAPair,
     /// `loop=1` without a `stop`.
     LoopWithoutStop,
-    /// Seeds of an experiment.
-    NoRange(String),
-    /// A run of the lab, without its case or its seed.
-    NoTrial,
+    InvalidSeedRange(String),
+    /// A reference to a lab trial lacks its case or seed.
+    IncompleteTrial,
 }
 
-/// Whoever wrote it sees what is meant; more of it would fill the page.
-const SHOWN: usize = 24;
+/// Enough of an invalid value for the user to recognize it in a message.
+const MAX_ECHOED_CHARS: usize = 24;
 
-pub(super) fn short(value: &str) -> String {
-    value.chars().take(SHOWN).collect()
+pub(super) fn truncate_value(value: &str) -> String {
+    value.chars().take(MAX_ECHOED_CHARS).collect()
 }
 
-impl Problem {
-    pub fn unknown(key: &str, value: &str, instead: &str) -> Problem {
-        Problem::Unknown { key: key.into(), value: short(value), instead: instead.into() }
+impl RouteError {
+    pub fn invalid_parameter(key: &str, value: &str, fallback: &str) -> RouteError {
+        RouteError::InvalidParameter { key: key.into(), value: truncate_value(value), fallback: fallback.into() }
     }
 
-    /// Whether another run is shown for it, and not only otherwise.
-    pub fn is_of_the_run(&self) -> bool {
+    /// Whether the error changes which run opens, not just how it is displayed.
+    pub fn affects_run(&self) -> bool {
         match self {
-            Problem::Unknown { key, .. } => !matches!(key.as_str(), "theme" | "lang" | "speed" | "controls" | "show"),
-            Problem::Link(_) | Problem::NoTrial | Problem::NotAPair | Problem::NoRange(_) => true,
-            Problem::NoSuchPage(_) | Problem::FirstOfTwo | Problem::LoopWithoutStop => false,
+            RouteError::InvalidParameter { key, .. } => {
+                !matches!(key.as_str(), "theme" | "lang" | "speed" | "controls" | "show")
+            }
+            RouteError::Link(_)
+            | RouteError::IncompleteTrial
+            | RouteError::NotAPair
+            | RouteError::InvalidSeedRange(_) => true,
+            RouteError::UnknownPage(_) | RouteError::PairInEmbed | RouteError::LoopWithoutStop => false,
         }
     }
 
-    /// The problem, and what is shown all the same.
-    pub fn with_remedy(&self) -> String {
+    /// The error message, followed by what the web app shows instead.
+    pub fn message_with_fallback(&self) -> String {
         match self {
-            Problem::Unknown { key, value, instead } => {
-                t!("url-invalid-parameter-fallback", key, value, fallback = instead)
+            RouteError::InvalidParameter { key, value, fallback } => {
+                t!("url-invalid-parameter-fallback", key, value, fallback)
             }
-            Problem::Link(error) => format!("{error} {}", t!("url-showing-default")),
+            RouteError::Link(error) => format!("{error} {}", t!("url-showing-default")),
             _ => self.to_string(),
         }
     }
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for RouteError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Problem::Unknown { key, value, .. } => f.write_str(&t!("url-invalid-parameter", key, value)),
-            Problem::Link(error) => error.fmt(f),
-            Problem::NoSuchPage(name) => f.write_str(&t!("url-unknown-page", name)),
-            Problem::FirstOfTwo => f.write_str(t!("url-first-of-two")),
-            Problem::NotAPair => f.write_str(t!("url-not-a-comparison")),
-            Problem::LoopWithoutStop => f.write_str(t!("url-loop-needs-stop")),
-            Problem::NoRange(seeds) => f.write_str(&t!("url-invalid-seed-range", value = seeds)),
-            Problem::NoTrial => f.write_str(t!("url-no-trial")),
+            RouteError::InvalidParameter { key, value, .. } => f.write_str(&t!("url-invalid-parameter", key, value)),
+            RouteError::Link(error) => error.fmt(f),
+            RouteError::UnknownPage(name) => f.write_str(&t!("url-unknown-page", name)),
+            RouteError::PairInEmbed => f.write_str(t!("url-first-of-two")),
+            RouteError::NotAPair => f.write_str(t!("url-not-a-comparison")),
+            RouteError::LoopWithoutStop => f.write_str(t!("url-loop-needs-stop")),
+            RouteError::InvalidSeedRange(seeds) => f.write_str(&t!("url-invalid-seed-range", value = seeds)),
+            RouteError::IncompleteTrial => f.write_str(t!("url-no-trial")),
         }
     }
 }
 
-impl std::error::Error for Problem {}
+impl std::error::Error for RouteError {}

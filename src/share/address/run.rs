@@ -1,112 +1,118 @@
-//! Which run an address names: by short parameters, as a whole, or as one of the lab's.
+//! How a URL specifies a run: with short parameters, as a share link or as a lab trial.
 
-use super::{LabAddress, Problem, Trial, family};
+use super::{LabRoute, RouteError, TrialId, find_algorithm};
 use crate::playback::recording::Recording;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::catalogue::Story;
-use crate::scenarios::scenario::{MOST_NODES, Scenario};
-use crate::share::link::Link;
+use crate::scenarios::catalogue::BuiltinScenario;
+use crate::scenarios::scenario::{MAX_NODES, Scenario};
+use crate::share::link::ShareLink;
 use crate::share::setup::Setup;
 use crate::share::url::Url;
 use crate::sim::settings::{Settings, Value};
-use crate::sim::store::{FENCINGS, Guard, JOBS, Job};
+use crate::sim::store::{FENCING_MODE_IDS, JOB_IDS, Job, StoreConfig};
 
 #[derive(Clone, PartialEq, Debug)]
-#[allow(clippy::large_enum_variant, reason = "there is one at a time")]
-pub enum Run {
-    /// From its start, as it was set up.
+#[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
+pub enum RunSpec {
+    /// A fresh run, without user actions.
     New(Setup),
-    /// With everything that was done in it.
-    Shared(Link),
-    /// One of an experiment. The family is shown until it has been fetched.
-    Trial(Setup, LabAddress, Trial),
+    /// A recorded run, including its user actions.
+    Shared(ShareLink),
+    /// One trial of an experiment. The `Setup` is a placeholder until the experiment has loaded.
+    Trial(Setup, LabRoute, TrialId),
 }
 
-impl Run {
-    /// `link` is what the address carries, if it can be read.
-    pub(super) fn read(url: &Url, link: Option<Link>, problems: &mut Vec<Problem>) -> Run {
+impl RunSpec {
+    /// `link` is the URL's share link, if it has a valid one.
+    pub(super) fn parse(url: &Url, link: Option<ShareLink>, errors: &mut Vec<RouteError>) -> RunSpec {
         if let Some(link) = link {
-            return Run::Shared(link);
+            return RunSpec::Shared(link);
         }
-        let setup = read_setup(url, problems);
-        match LabAddress::read_trial(url, problems) {
-            Some((lab, trial)) => Run::Trial(setup, lab, trial),
-            None => Run::New(setup),
+        let setup = parse_setup(url, errors);
+        match LabRoute::parse_trial(url, errors) {
+            Some((lab, trial)) => RunSpec::Trial(setup, lab, trial),
+            None => RunSpec::New(setup),
         }
     }
 
-    /// What is on the stage at first.
+    /// The setup to show when the page opens.
     pub fn setup(&self) -> Setup {
         match self {
-            Run::New(setup) | Run::Trial(setup, ..) => setup.clone(),
-            Run::Shared(link) => Setup::of_scenario(link.scenarios()[0].clone()),
+            RunSpec::New(setup) | RunSpec::Trial(setup, ..) => setup.clone(),
+            RunSpec::Shared(link) => Setup::from_scenario(link.scenarios()[0].clone()),
         }
     }
 
     pub fn algorithm(&self) -> Algorithm {
         match self {
-            Run::New(setup) | Run::Trial(setup, ..) => setup.algorithm(),
-            Run::Shared(link) => link.scenarios()[0].algorithm,
+            RunSpec::New(setup) | RunSpec::Trial(setup, ..) => setup.algorithm(),
+            RunSpec::Shared(link) => link.scenarios()[0].algorithm,
         }
     }
 
-    pub(super) fn parameters(&self) -> String {
+    pub(super) fn to_query(&self) -> String {
         match self {
-            Run::New(setup) if is_plain(setup) => short_parameters(setup),
-            Run::New(setup) => format!("s={}", Link::of_recording(Recording::new(setup.scenario.clone()), 0).write()),
-            Run::Shared(link) => format!("s={}", link.write()),
-            Run::Trial(_, lab, trial) => lab.trial_parameters(*trial),
+            RunSpec::New(setup) if fits_short_url(setup) => short_query(setup),
+            RunSpec::New(setup) => {
+                format!("s={}", ShareLink::from_recording(Recording::new(setup.scenario.clone()), 0).encode())
+            }
+            RunSpec::Shared(link) => format!("s={}", link.encode()),
+            RunSpec::Trial(_, lab, trial) => lab.trial_query(*trial),
         }
     }
 }
 
-fn read_setup(url: &Url, problems: &mut Vec<Problem>) -> Setup {
+fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
     let first = Algorithm::first();
-    let part = |index: usize| url.path.get(index).map(String::as_str).filter(|part| !part.is_empty());
-    // A story may stand in the path as well: `play/raft/split-vote`, `play/raft-split-vote`.
-    let alone = part(1).filter(|name| family(name).is_none() && Story::by_id(name).is_some());
-    let in_path = if alone.is_some() { None } else { part(1) };
-    let mut known = |key: &str, id: &str, instead: Algorithm| {
-        family(id).unwrap_or_else(|| {
-            problems.push(Problem::unknown(key, id, instead.id()));
-            instead
+    let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
+    // The path may name a built-in scenario: `play/raft/split-vote` or `play/raft-split-vote`.
+    let bare_builtin_id =
+        segment(1).filter(|name| find_algorithm(name).is_none() && BuiltinScenario::by_id(name).is_some());
+    let algorithm_id = if bare_builtin_id.is_some() { None } else { segment(1) };
+    let mut resolve = |key: &str, id: &str, fallback: Algorithm| {
+        find_algorithm(id).unwrap_or_else(|| {
+            errors.push(RouteError::invalid_parameter(key, id, fallback.id()));
+            fallback
         })
     };
-    let family = in_path.map_or(first, |id| known("algorithm", id, first));
-    let family = url.parameter("alg").map_or(family, |parameter| known("alg", &parameter.plain(), family));
-    let named = url.parameters.iter().find(|parameter| matches!(parameter.key.as_str(), "scene" | "scenario"));
-    let named = named.map(|parameter| (parameter.key.as_str(), parameter.plain()));
-    let story = named.or_else(|| Some(("scenario", alone.or(part(2))?.to_owned()))).and_then(|(key, id)| {
-        let found = Story::by_id(&format!("{}-{id}", family.id())).or_else(|| Story::by_id(&id));
-        if found.is_none() {
-            problems.push(Problem::unknown(key, &id, t!("url-fallback-none")));
-        }
-        found
-    });
-    let mut setup = story.map_or_else(|| Setup::opening(family), Setup::of_story);
+    let algorithm = algorithm_id.map_or(first, |id| resolve("algorithm", id, first));
+    let algorithm =
+        url.parameter("alg").map_or(algorithm, |parameter| resolve("alg", &parameter.trimmed_value(), algorithm));
+    let requested = url.parameters.iter().find(|parameter| matches!(parameter.key.as_str(), "scene" | "scenario"));
+    let requested = requested.map(|parameter| (parameter.key.as_str(), parameter.trimmed_value()));
+    let builtin =
+        requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned()))).and_then(|(key, id)| {
+            let found =
+                BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| BuiltinScenario::by_id(&id));
+            if found.is_none() {
+                errors.push(RouteError::invalid_parameter(key, &id, t!("url-fallback-none")));
+            }
+            found
+        });
+    let mut setup = builtin.map_or_else(|| Setup::default_for(algorithm), Setup::from_builtin);
     for key in ["n", "timing", "seed", "job", "fencing"] {
         let Some(parameter) = url.parameter(key) else { continue };
-        let value = parameter.plain();
-        let usual = match key {
+        let value = parameter.trimmed_value();
+        let default = match key {
             "n" => setup.scenario.nodes.to_string(),
             "timing" => setup.scenario.preset.to_owned(),
             "seed" => setup.scenario.seed.to_string(),
             "job" => t!("url-fallback-none").to_owned(),
             _ => "on".to_owned(),
         };
-        setup = changed(setup.clone(), key, &value).unwrap_or_else(|| {
-            problems.push(Problem::unknown(key, &value, &usual));
+        setup = with_parameter(setup.clone(), key, &value).unwrap_or_else(|| {
+            errors.push(RouteError::invalid_parameter(key, &value, &default));
             setup
         });
     }
     setup
 }
 
-/// `None` if there is no such value.
-fn changed(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
+/// Applies one URL parameter to a setup. `None` if the value is invalid.
+fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
     Some(match key {
-        "n" => match value.parse().ok().filter(|nodes| (1..=MOST_NODES).contains(nodes))? {
-            // A story has the nodes it was written for.
+        "n" => match value.parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes))? {
+            // Changing the size drops a built-in scenario's script, so skip it if the size is the same.
             nodes if nodes == setup.scenario.nodes => setup,
             nodes => setup.with_nodes(nodes),
         },
@@ -115,54 +121,54 @@ fn changed(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
             setup.with_preset(preset)
         }
         "seed" => setup.with_seed(value.parse().ok()?),
-        "job" => setup.with_job(Job::ALL[JOBS.iter().position(|job| *job == value)?]),
+        "job" => setup.with_job(Job::ALL[JOB_IDS.iter().position(|job| *job == value)?]),
         _ => {
-            let fencing = FENCINGS.iter().position(|known| *known == value)?;
+            let fencing = FENCING_MODE_IDS.iter().position(|known| *known == value)?;
             match value {
-                "on" => setup.scenario = setup.scenario.with_sound_fencing(),
-                _ => setup.scenario.guard.set(0, Value::Choice(fencing as u8)),
+                "on" => setup.scenario = setup.scenario.with_correct_fencing(),
+                _ => setup.scenario.store.set(0, Value::Choice(fencing as u8)),
             }
             setup
         }
     })
 }
 
-/// Whether [`fragment`] says everything there is to say of this set-up.
-pub fn is_plain(setup: &Setup) -> bool {
+/// Whether `short_url` describes the setup completely.
+pub fn fits_short_url(setup: &Setup) -> bool {
     let seed = setup.scenario.seed;
-    let plain = match setup.story.and_then(Story::by_id) {
-        Some(story) => Setup::of_story(story),
-        None => Setup { scenario: Scenario::new(setup.algorithm()), story: None }
+    let rebuilt = match setup.builtin.and_then(BuiltinScenario::by_id) {
+        Some(builtin) => Setup::from_builtin(builtin),
+        None => Setup { scenario: Scenario::new(setup.algorithm()), builtin: None }
             .with_preset(setup.scenario.preset)
             .with_nodes(setup.scenario.nodes),
     };
-    plain.with_seed(seed) == *setup
+    rebuilt.with_seed(seed) == *setup
 }
 
-/// `#/play/raft?n=5&seed=17&timing=wide`, or a story by its id.
-pub fn fragment(setup: &Setup) -> String {
-    format!("#/play/{}?{}", setup.algorithm().id(), short_parameters(setup))
+/// A readable URL fragment such as `#/play/raft?n=5&seed=17&timing=wide`. Built-in scenarios appear by id.
+pub fn short_url(setup: &Setup) -> String {
+    format!("#/play/{}?{}", setup.algorithm().id(), short_query(setup))
 }
 
-fn short_parameters(setup: &Setup) -> String {
+fn short_query(setup: &Setup) -> String {
     let scenario = &setup.scenario;
-    if let Some(story) = setup.story {
-        let guard = Story::by_id(story).map(|story| story.scenario().guard);
-        let fencing = fencing_part(setup, guard.unwrap_or_default());
-        return format!("scene={story}&seed={}{fencing}", scenario.seed);
+    if let Some(builtin) = setup.builtin {
+        let guard = BuiltinScenario::by_id(builtin).map(|builtin| builtin.scenario().store);
+        let fencing = fencing_parameter(setup, guard.unwrap_or_default());
+        return format!("scene={builtin}&seed={}{fencing}", scenario.seed);
     }
-    let short = format!("n={}&seed={}&timing={}", scenario.nodes, scenario.seed, scenario.preset);
-    match scenario.work.job {
-        Job::None => short,
-        job => format!("{short}&job={}{}", JOBS[job as usize], fencing_part(setup, Guard::default())),
+    let query = format!("n={}&seed={}&timing={}", scenario.nodes, scenario.seed, scenario.preset);
+    match scenario.workload.job {
+        Job::None => query,
+        job => format!("{query}&job={}{}", JOB_IDS[job as usize], fencing_parameter(setup, StoreConfig::default())),
     }
 }
 
-/// Whether the store guards itself otherwise than it would without being told.
-fn fencing_part(setup: &Setup, usual: Guard) -> String {
-    let guard = setup.scenario.guard;
-    match guard == usual {
+/// The `&fencing=` parameter, or an empty string if the store has its default settings.
+fn fencing_parameter(setup: &Setup, default: StoreConfig) -> String {
+    let guard = setup.scenario.store;
+    match guard == default {
         true => String::new(),
-        false => format!("&fencing={}", FENCINGS[guard.fencing as usize]),
+        false => format!("&fencing={}", FENCING_MODE_IDS[guard.fencing as usize]),
     }
 }

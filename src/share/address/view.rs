@@ -1,7 +1,7 @@
-//! How a run is shown: from which moment, how fast, in which colours, and with what around the stage.
+//! URL parameters that control how a run is displayed: start position, speed, theme, controls and panels.
 
-use super::{PageName, Problem};
-use crate::playback::arrival::Arrival;
+use super::{PageKind, RouteError};
+use crate::playback::arrival::SeekTarget;
 use crate::share::parameters;
 use crate::share::theme::Theme;
 use crate::share::url::Url;
@@ -9,12 +9,12 @@ use crate::sim::time::Micros;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Controls {
-    /// Step, play, the line of time, the clock.
+    /// Step and play buttons, the timeline and the clock.
     #[default]
     Full,
-    /// Play and the clock.
+    /// The play button and the clock.
     Minimal,
-    /// Only the picture: somebody else plays it.
+    /// No controls. The host page drives playback.
     None,
 }
 
@@ -31,126 +31,127 @@ impl Controls {
     }
 }
 
-/// The parts of a frame that can be asked for by name.
-pub const PARTS: [&str; 5] = ["store", "key", "log", "timeline", "say"];
+/// The panels of the embedded player that `show=` can select.
+pub const EMBED_PANELS: [&str; 5] = ["store", "key", "log", "timeline", "say"];
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct View {
-    pub at: Option<Arrival>,
-    /// Pause here.
+pub struct ViewOptions {
+    pub start: Option<SeekTarget>,
+    /// The time at which playback pauses.
     pub stop: Option<Micros>,
-    /// From the stop back to the start, again and again.
-    pub repeats: bool,
-    /// Simulated time per real time.
+    /// Restart from the beginning on reaching `stop`.
+    pub looping: bool,
+    /// The ratio of simulated time to real time, as a fraction.
     pub speed: Option<(u64, u64)>,
     pub autoplay: bool,
     pub theme: Option<Theme>,
-    /// Large, for a room.
-    pub present: bool,
-    /// No faults, only playback.
+    /// Presentation mode, with larger text for a projector.
+    pub presentation: bool,
+    /// Allow playback but no fault injection.
     pub locked: bool,
     pub controls: Controls,
-    /// In place of the title.
+    /// Replaces the scenario's title.
     pub caption: Option<String>,
-    /// Exactly these parts, by their places in [`PARTS`]; by size if none is named.
-    pub parts: Option<[bool; 5]>,
-    /// A lesson asks no questions.
-    pub unasked: bool,
+    /// Which of the `EMBED_PANELS` to show. With `None`, the player's size decides.
+    pub panels: Option<[bool; 5]>,
+    /// Skip the questions in a lesson.
+    pub skip_questions: bool,
     /// The requested language, as a BCP 47 tag. Only the site knows which languages it has.
     pub language: Option<String>,
 }
 
-/// A caption is a line, not a text.
-pub const LONGEST_CAPTION: usize = 120;
+pub const MAX_CAPTION_CHARS: usize = 120;
 
-impl View {
-    pub(super) fn read(url: &Url, page: PageName, problems: &mut Vec<Problem>) -> View {
-        let mut view = View::default();
+impl ViewOptions {
+    pub(super) fn parse(url: &Url, page: PageKind, errors: &mut Vec<RouteError>) -> ViewOptions {
+        let mut view = ViewOptions::default();
         for parameter in &url.parameters {
-            let (key, value) = (parameter.key.as_str(), parameter.plain());
-            let mut unknown = |instead: &str| problems.push(Problem::unknown(key, &value, instead));
+            let (key, value) = (parameter.key.as_str(), parameter.trimmed_value());
+            let mut report_invalid = |fallback: &str| errors.push(RouteError::invalid_parameter(key, &value, fallback));
             match key {
                 "t" => {
-                    view.at = parameters::moment(&value).or_else(|| {
-                        unknown(t!("url-fallback-start"));
+                    view.start = parameters::parse_position(&value).or_else(|| {
+                        report_invalid(t!("url-fallback-start"));
                         None
                     })
                 }
                 "stop" => {
-                    view.stop = parameters::time(&value).or_else(|| {
-                        unknown(t!("url-fallback-none"));
+                    view.stop = parameters::parse_time(&value).or_else(|| {
+                        report_invalid(t!("url-fallback-none"));
                         None
                     })
                 }
                 "speed" => {
-                    view.speed = parameters::speed(&value).or_else(|| {
-                        unknown(t!("notice-default-speed"));
+                    view.speed = parameters::parse_speed(&value).or_else(|| {
+                        report_invalid(t!("notice-default-speed"));
                         None
                     })
                 }
                 "theme" => {
                     view.theme = Theme::from_name(&value).or_else(|| {
-                        unknown(Theme::Auto.name());
+                        report_invalid(Theme::Auto.name());
                         None
                     })
                 }
                 "controls" => match Controls::NAMES.iter().find(|(name, _)| *name == value) {
                     Some((_, controls)) => view.controls = *controls,
-                    None => unknown(Controls::Full.name()),
+                    None => report_invalid(Controls::Full.name()),
                 },
                 "lang" if is_language_tag(&value) => view.language = Some(value.clone()),
-                "lang" => unknown("en"),
-                "loop" => view.repeats = value == "1",
+                "lang" => report_invalid("en"),
+                "loop" => view.looping = value == "1",
                 "autoplay" => view.autoplay = value == "1",
-                "present" => view.present = value == "1",
+                "present" => view.presentation = value == "1",
                 "lock" => view.locked = value == "1",
-                "ask" => view.unasked = value == "0",
-                "caption" => view.caption = line(&parameter.text()),
-                "show" => view.parts = Some(read_parts(&parameter.text(), problems)),
+                "ask" => view.skip_questions = value == "0",
+                "caption" => view.caption = sanitize_caption(&parameter.form_value()),
+                "show" => view.panels = Some(parse_panels(&parameter.form_value(), errors)),
                 _ => {}
             }
         }
-        if page == PageName::Embed && view.repeats && view.stop.is_none() {
-            view.repeats = false;
-            problems.push(Problem::LoopWithoutStop);
+        if page == PageKind::Embed && view.looping && view.stop.is_none() {
+            view.looping = false;
+            errors.push(RouteError::LoopWithoutStop);
         }
         view
     }
 
-    pub fn shows(&self, part: &str, by_size: bool) -> bool {
-        let named = PARTS.iter().position(|&known| known == part);
-        match (self.parts, named) {
-            (Some(parts), Some(index)) => parts[index],
-            _ => by_size,
+    pub fn shows(&self, panel: &str, default: bool) -> bool {
+        let position = EMBED_PANELS.iter().position(|&known| known == panel);
+        match (self.panels, position) {
+            (Some(panels), Some(index)) => panels[index],
+            _ => default,
         }
     }
 
-    /// What is not as usual, by name and value.
+    /// The options that differ from their defaults, as names and values.
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
-        let mut all = Vec::new();
-        let mut say = |key: &'static str, value: Option<String>| all.extend(value.map(|value| (key, value)));
+        let mut pairs = Vec::new();
+        let mut add = |key: &'static str, value: Option<String>| pairs.extend(value.map(|value| (key, value)));
         let flag = |is_set: bool| is_set.then(|| "1".to_owned());
-        say("t", self.at.map(parameters::write_moment));
-        say("stop", self.stop.map(parameters::write_time));
-        say("loop", flag(self.repeats));
-        say("speed", self.speed.map(|(over, under)| format!("{over}/{under}")));
-        say("controls", (self.controls != Controls::Full).then(|| self.controls.name().to_owned()));
-        say("theme", self.theme.map(|theme| theme.name().to_owned()));
-        say("present", flag(self.present));
-        say("autoplay", flag(self.autoplay));
-        say("lock", flag(self.locked));
-        say("caption", self.caption.clone());
-        // An empty list asks for nothing but the stage.
-        let named = |parts: [bool; 5]| PARTS.iter().zip(parts).filter(|(_, is_shown)| *is_shown).map(|(name, _)| *name);
-        say(
+        add("t", self.start.map(parameters::format_position));
+        add("stop", self.stop.map(parameters::format_url_time));
+        add("loop", flag(self.looping));
+        add("speed", self.speed.map(|(numerator, denominator)| format!("{numerator}/{denominator}")));
+        add("controls", (self.controls != Controls::Full).then(|| self.controls.name().to_owned()));
+        add("theme", self.theme.map(|theme| theme.name().to_owned()));
+        add("present", flag(self.presentation));
+        add("autoplay", flag(self.autoplay));
+        add("lock", flag(self.locked));
+        add("caption", self.caption.clone());
+        // An empty list hides every panel.
+        let shown_names = |panels: [bool; 5]| {
+            EMBED_PANELS.iter().zip(panels).filter(|(_, is_shown)| *is_shown).map(|(name, _)| *name)
+        };
+        add(
             "show",
-            self.parts
-                .map(|parts| named(parts).collect::<Vec<_>>().join(","))
+            self.panels
+                .map(|panels| shown_names(panels).collect::<Vec<_>>().join(","))
                 .map(|list| if list.is_empty() { ",".into() } else { list }),
         );
-        say("ask", self.unasked.then(|| "0".to_owned()));
-        say("lang", self.language.clone());
-        all
+        add("ask", self.skip_questions.then(|| "0".to_owned()));
+        add("lang", self.language.clone());
+        pairs
     }
 }
 
@@ -160,18 +161,18 @@ fn is_language_tag(text: &str) -> bool {
     (2..=3).contains(&primary.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
 }
 
-fn line(text: &str) -> Option<String> {
-    let line: String = text.chars().filter(|letter| !letter.is_control()).take(LONGEST_CAPTION).collect();
+fn sanitize_caption(text: &str) -> Option<String> {
+    let line: String = text.chars().filter(|c| !c.is_control()).take(MAX_CAPTION_CHARS).collect();
     Some(line.trim().to_owned()).filter(|line| !line.is_empty())
 }
 
-fn read_parts(list: &str, problems: &mut Vec<Problem>) -> [bool; 5] {
-    let mut parts = [false; 5];
-    for name in list.split(|letter: char| !letter.is_alphanumeric()).filter(|name| !name.is_empty()) {
-        match PARTS.iter().position(|known| *known == name) {
-            Some(index) => parts[index] = true,
-            None => problems.push(Problem::unknown("show", name, t!("url-fallback-remaining"))),
+fn parse_panels(list: &str, errors: &mut Vec<RouteError>) -> [bool; 5] {
+    let mut panels = [false; 5];
+    for name in list.split(|c: char| !c.is_alphanumeric()).filter(|name| !name.is_empty()) {
+        match EMBED_PANELS.iter().position(|known| *known == name) {
+            Some(index) => panels[index] = true,
+            None => errors.push(RouteError::invalid_parameter("show", name, t!("url-fallback-remaining"))),
         }
     }
-    parts
+    panels
 }

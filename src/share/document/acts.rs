@@ -1,320 +1,361 @@
-//! Acts: `{ "crash": "leader" }`, `{ "cut": { "from": 1, "to": 3 } }`. One act has one name; some have more fields.
+//! Parses actions such as `{ "crash": "leader" }` and `{ "cut": { "from": 1, "to": 3 } }`.
 
-use super::fields::{expect_fields, flag, items, missing, near, number, text};
-use super::places::{place, who};
-use super::problem::{Part, Problems};
-use super::spans::parse_rate;
-use super::tuning::tune;
-use super::values::span;
+use super::fields::{
+    closest_name, expect_bool, expect_fields, expect_integer, expect_list, expect_str, format_unknown_name,
+};
+use super::places::{expect_process, expect_target};
+use super::problem::{ErrorList, Located};
+use super::spans::parse_drift_rate;
+use super::tuning::parse_tune;
+use super::values::expect_duration;
 use super::{aliases, disks, links, messages, synonyms};
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Member, Value};
-use crate::sim::acts::{self, ACTS, Description, Home, MOST_TIMES, Slot, blank};
-use crate::sim::fault::{Fault, Waking, Who};
-use crate::sim::place::Census;
-use crate::sim::request::Word;
+use crate::sim::acts::{
+    self, ACTIONS, ActionDescription, FieldLocation, FieldRef, MAX_CONCURRENT_WRITES, find_template,
+};
+use crate::sim::fault::{Fault, ResumeOrder, Target};
+use crate::sim::place::Topology;
+use crate::sim::request::ShortText;
 use crate::words::messages::refusals as say;
 
-/// What wakes first in a resumed process.
-pub const WAKINGS: [(&str, Waking); 3] =
-    [("either", Waking::Either), ("inbox first", Waking::InboxFirst), ("timers first", Waking::TimersFirst)];
+/// Whether a resumed process handles its messages or its timers first.
+pub const RESUME_ORDERS: [(&str, ResumeOrder); 3] = [
+    ("either", ResumeOrder::Random),
+    ("inbox first", ResumeOrder::InboxFirst),
+    ("timers first", ResumeOrder::TimersFirst),
+];
 
-/// What acts are read against.
+/// The algorithm and topology that actions are validated against.
 #[derive(Clone, Copy)]
-pub struct Cast {
+pub struct ActionContext {
     pub algorithm: Algorithm,
-    pub census: Census,
+    pub topology: Topology,
 }
 
-/// The act of an entry; several if it tunes several settings. `triggers` are the fields that say when.
-pub fn act(part: &Part<'_>, cast: Cast, triggers: &[&str], problems: &mut Problems) -> Option<Vec<Fault>> {
-    let Value::Map(members) = &part.json.value else {
+/// Parses the action of a script entry, skipping the `triggers` fields. `tune` yields one fault per setting.
+pub fn parse_action(
+    input: &Located<'_>,
+    context: ActionContext,
+    triggers: &[&str],
+    errors: &mut ErrorList,
+) -> Option<Vec<Fault>> {
+    let Value::Map(members) = &input.json.value else {
         let example = r#""at": "2s", "crash": "leader""#;
-        return problems.at(part, t!("error-expected-object-example", example, found = part.json.kind()));
+        return errors.report(input, t!("error-expected-object-example", example, found = input.json.type_name()));
     };
-    let mut named = members.iter().filter_map(|member| named(member, cast).map(|fault| (member, fault)));
-    let Some((member, mut fault)) = named.next() else {
-        return no_act(part, members, cast, triggers, problems);
+    let mut candidates = members.iter().filter_map(|member| blank_action(member, context).map(|fault| (member, fault)));
+    let Some((member, mut fault)) = candidates.next() else {
+        return report_missing_action(input, members, context, triggers, errors);
     };
-    if let Some((second, _)) = named.next() {
+    if let Some((second, _)) = candidates.next() {
         let message = t!("error-entry-multiple-actions", first = member.name, second = second.name);
-        return problems.note(second.line, part.path_to(&second.name), message);
+        return errors.report_at_line(second.line, input.path_to(&second.name), message);
     }
-    let act = fault.describe();
-    let beside: Vec<&str> = names_beside(&act);
-    aliases::note_conflicts(part, members, problems);
-    let mut is_good = true;
+    let action = fault.describe();
+    let siblings: Vec<&str> = sibling_fields(&action);
+    aliases::report_conflicts(input, members, errors);
+    let mut is_valid = true;
     for other in members.iter().filter(|other| other.name != member.name) {
-        if !triggers.contains(&other.name.as_str()) && !aliases::is_among(&other.name, &beside) {
-            let fields = triggers.iter().chain(&beside).copied().map(aliases::standard);
-            let names = fields.chain(ids(cast).map(|id| -> &str { id }));
-            let message = match ended_by(act.id).filter(|_| synonyms::is_length(&other.name)) {
-                Some(end) => t!("error-action-duration", action = end),
-                // `crash: 1, 2` between braces.
-                None if is_value_alone(other) => t!("error-stray-value").into(),
-                None if synonyms::is_repetition(&other.name) => t!("error-no-repetition").into(),
-                None if synonyms::is_remark(&other.name) => t!("error-comment-field").into(),
+        if !triggers.contains(&other.name.as_str()) && !aliases::is_among(&other.name, &siblings) {
+            let fields = triggers.iter().chain(&siblings).copied().map(aliases::standard);
+            let names = fields.chain(action_names(context).map(|id| -> &str { id }));
+            let message = match reverse_action(action.id).filter(|_| synonyms::is_duration_field(&other.name)) {
+                Some(reverse) => t!("error-action-duration", action = reverse),
+                // YAML parses the `2` in `{ crash: 1, 2 }` as a field without a value.
+                None if is_stray_value(other) => t!("error-stray-value").into(),
+                None if synonyms::is_repeat_field(&other.name) => t!("error-no-repetition").into(),
+                None if synonyms::is_comment_field(&other.name) => t!("error-comment-field").into(),
                 None if names.clone().any(|known| known == other.name) => {
                     t!("error-option-not-for-action", action = member.name.as_str())
                 }
-                None => missing(
+                None => format_unknown_name(
                     t!("error-kind-field"),
                     &other.name,
-                    synonyms::field(&other.name, triggers).or_else(|| near(&other.name, names.clone())),
+                    synonyms::suggest_field(&other.name, triggers).or_else(|| closest_name(&other.name, names.clone())),
                     names,
                 ),
             };
-            problems.note::<()>(other.line, part.path_to(&other.name), message);
-            is_good = false;
+            errors.report_at_line::<()>(other.line, input.path_to(&other.name), message);
+            is_valid = false;
         }
     }
-    let own = Part { json: &member.json, path: part.path_to(&member.name) };
-    if act.fields.iter().any(|field| matches!(field.slot, Slot::Setting(..))) {
-        return tune(part, &own, cast, problems).filter(|_| is_good);
+    let argument = Located { json: &member.json, path: input.path_to(&member.name) };
+    if action.fields.iter().any(|field| matches!(field.value, FieldRef::Setting(..))) {
+        return parse_tune(input, &argument, context, errors).filter(|_| is_valid);
     }
-    is_good &= fill(act, part, &own, cast, problems).is_some();
-    is_good.then(|| vec![fault])
+    is_valid &= fill_fields(action, input, &argument, context, errors).is_some();
+    is_valid.then(|| vec![fault])
 }
 
-fn is_value_alone(member: &Member) -> bool {
+fn is_stray_value(member: &Member) -> bool {
     member.json.value == Value::Null && member.name.starts_with(|first: char| first.is_ascii_digit())
 }
 
-/// The act that takes this one back.
-fn ended_by(act: &str) -> Option<&'static str> {
-    const ENDS: [(&str, &str); 5] =
+/// The action that undoes `action`, such as `restart` for `crash`.
+fn reverse_action(action: &str) -> Option<&'static str> {
+    const REVERSE_ACTIONS: [(&str, &str); 5] =
         [("crash", "restart"), ("pause", "resume"), ("isolate", "rejoin"), ("cut", "heal_link"), ("partition", "heal")];
-    ENDS.iter().find(|(begins, _)| *begins == act).map(|&(_, end)| end)
+    REVERSE_ACTIONS.iter().find(|(forward, _)| *forward == action).map(|&(_, reverse)| reverse)
 }
 
-/// Whether the family knows this act: the members of most stay.
-fn is_known(fault: &Fault, cast: Cast) -> bool {
-    !fault.changes_members() || cast.algorithm.members_change()
+/// Whether the algorithm supports the action. Most algorithms have no membership changes.
+fn is_supported(fault: &Fault, context: ActionContext) -> bool {
+    !fault.changes_members() || context.algorithm.supports_membership_changes()
 }
 
-fn ids(cast: Cast) -> impl Iterator<Item = &'static str> + Clone {
-    let known = ACTS.iter().filter(|act| is_known(&act.fault, cast));
-    let mut ids: Vec<&'static str> = known.map(|act| aliases::standard(act.fault.id())).collect();
+fn action_names(context: ActionContext) -> impl Iterator<Item = &'static str> + Clone {
+    let supported = ACTIONS.iter().filter(|action| is_supported(&action.fault, context));
+    let mut ids: Vec<&'static str> = supported.map(|action| aliases::standard(action.fault.id())).collect();
     ids.dedup();
     ids.into_iter()
 }
 
-/// The act of this name, to be filled in.
-fn named(member: &Member, cast: Cast) -> Option<Fault> {
+/// The action that `member` names, with placeholder fields.
+fn blank_action(member: &Member, context: ActionContext) -> Option<Fault> {
     let id = match (member.name.as_str(), &member.json.value) {
         ("rewire", _) => "link",
         // `heal: true` heals the whole network, `heal: { from: 1, to: 2 }` one link.
         ("heal", Value::Map(_)) => "mend",
         (name, _) => aliases::original(name),
     };
-    blank(|act| act.id == id).filter(|fault| is_known(fault, cast))
+    find_template(|action| action.id == id).filter(|fault| is_supported(fault, context))
 }
 
-/// The fields that an entry may have beside the act's own.
-fn names_beside(act: &Description<'_>) -> Vec<&'static str> {
-    let names = |field: &acts::Field<'_>| match (field.home, &field.slot) {
-        (Home::Beside(names), _) => names.to_vec(),
-        (Home::Spread, _) => disks::BESIDE.to_vec(),
-        (Home::Optional(name), _) => vec![name],
-        (_, Slot::Setting(..)) => vec!["of"],
+/// The fields that a script entry may have next to the action's name.
+fn sibling_fields(action: &ActionDescription<'_>) -> Vec<&'static str> {
+    let names = |field: &acts::ActionField<'_>| match (field.location, &field.value) {
+        (FieldLocation::Sibling(names), _) => names.to_vec(),
+        (FieldLocation::Flattened, _) => disks::SLOW_DISK_FIELDS.to_vec(),
+        (FieldLocation::Optional(name), _) => vec![name],
+        (_, FieldRef::Setting(..)) => vec!["of"],
         _ => Vec::new(),
     };
-    act.fields.iter().flat_map(names).collect()
+    action.fields.iter().flat_map(names).collect()
 }
 
-fn no_act(
-    part: &Part<'_>,
+fn report_missing_action(
+    input: &Located<'_>,
     members: &[Member],
-    cast: Cast,
+    context: ActionContext,
     triggers: &[&str],
-    problems: &mut Problems,
+    errors: &mut ErrorList,
 ) -> Option<Vec<Fault>> {
     match members.iter().find(|member| !triggers.contains(&member.name.as_str())) {
         Some(member) => {
-            let named = match &member.json.value {
-                Value::Text(act) if synonyms::ACT.contains(&member.name.as_str()) => {
-                    let itself = ids(cast).find(|id| aliases::means_loosely(act, aliases::original(id)));
-                    itself.or_else(|| synonyms::act(act, &Value::Null, ids(cast)))
+            let action_as_value = match &member.json.value {
+                Value::String(action) if synonyms::ACTION_KEYS.contains(&member.name.as_str()) => {
+                    let exact = action_names(context).find(|id| aliases::means_loosely(action, aliases::original(id)));
+                    exact.or_else(|| synonyms::suggest_action(action, &Value::Null, action_names(context)))
                 }
                 _ => None,
             };
             let value = &member.json.value;
-            let meant = synonyms::act(&member.name, value, ids(cast)).or_else(|| near(&member.name, ids(cast)));
-            let message = match named {
-                Some(act) => t!("error-action-as-value", action = act),
-                None if synonyms::is_repetition(&member.name) => t!("error-no-repetition").into(),
-                None if meant.is_none() && blank(|act| act.id == member.name).is_some() => {
-                    t!("error-membership-unsupported", algorithm = cast.algorithm.id(), supported = changing())
+            let suggestion = synonyms::suggest_action(&member.name, value, action_names(context))
+                .or_else(|| closest_name(&member.name, action_names(context)));
+            let message = match action_as_value {
+                Some(action) => t!("error-action-as-value", action),
+                None if synonyms::is_repeat_field(&member.name) => t!("error-no-repetition").into(),
+                None if suggestion.is_none() && find_template(|action| action.id == member.name).is_some() => {
+                    t!(
+                        "error-membership-unsupported",
+                        algorithm = context.algorithm.id(),
+                        supported = reconfigurable_algorithms()
+                    )
                 }
-                None => missing(t!("error-kind-action"), &member.name, meant, ids(cast)),
+                None => format_unknown_name(t!("error-kind-action"), &member.name, suggestion, action_names(context)),
             };
-            problems.note(member.line, part.path_to(&member.name), message)
+            errors.report_at_line(member.line, input.path_to(&member.name), message)
         }
-        None => problems.at(part, t!("error-entry-missing-action")),
+        None => errors.report(input, t!("error-entry-missing-action")),
     }
 }
 
-/// The families whose members come and go.
-fn changing() -> String {
-    Algorithm::all().filter(|family| family.members_change()).map(Algorithm::id).collect::<Vec<_>>().join(", ")
+/// A comma-separated list of the algorithms that support membership changes.
+fn reconfigurable_algorithms() -> String {
+    Algorithm::all()
+        .filter(|algorithm| algorithm.supports_membership_changes())
+        .map(Algorithm::id)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
-/// Fills in the fields of an act, each from where it is written; `None` if one is wrong.
-fn fill(act: Description<'_>, entry: &Part<'_>, own: &Part<'_>, cast: Cast, problems: &mut Problems) -> Option<()> {
-    if act.fields.is_empty() {
-        return match own.json.value {
-            Value::Flag(true) => Some(()),
-            Value::Text(_) if flag(own, &mut Problems::default()) == Some(true) => Some(()),
-            _ => problems.at(own, t!("error-action-takes-true", action = act.id)),
+/// Parses each field of an action from its location in the entry. `None` if any field is invalid.
+fn fill_fields(
+    action: ActionDescription<'_>,
+    entry: &Located<'_>,
+    argument: &Located<'_>,
+    context: ActionContext,
+    errors: &mut ErrorList,
+) -> Option<()> {
+    if action.fields.is_empty() {
+        return match argument.json.value {
+            Value::Bool(true) => Some(()),
+            Value::String(_) if expect_bool(argument, &mut ErrorList::default()) == Some(true) => Some(()),
+            _ => errors.report(argument, t!("error-action-takes-true", action = action.id)),
         };
     }
-    let inside: Vec<&str> = act.fields.iter().flat_map(|field| names_inside(&field.slot)).copied().collect();
-    if act.fields.iter().any(|field| field.home == Home::Inside) {
-        let Value::Map(_) = own.json.value else {
-            let example: Vec<String> = act.fields.iter().filter_map(|field| example(&field.slot, cast)).collect();
-            return problems
-                .at(own, t!("error-expected-object-example", example = example.join(", "), found = own.json.kind()));
+    let nested: Vec<&str> = action.fields.iter().flat_map(|field| nested_fields(&field.value)).copied().collect();
+    if action.fields.iter().any(|field| field.location == FieldLocation::Nested) {
+        let Value::Map(_) = argument.json.value else {
+            let example: Vec<String> =
+                action.fields.iter().filter_map(|field| example_fields(&field.value, context)).collect();
+            return errors.report(
+                argument,
+                t!("error-expected-object-example", example = example.join(", "), found = argument.json.type_name()),
+            );
         };
-        expect_fields(own, &inside, problems);
+        expect_fields(argument, &nested, errors);
     }
-    let mut is_good = true;
-    for field in act.fields {
-        let part = match field.home {
-            Home::Own | Home::Inside => Some(own.clone()),
-            Home::Beside(names) => one_of(names, entry, problems)?,
-            Home::Spread => Some(entry.clone()),
-            Home::Optional(name) => entry.child(name),
+    let mut is_valid = true;
+    for field in action.fields {
+        let input = match field.location {
+            FieldLocation::Primary | FieldLocation::Nested => Some(argument.clone()),
+            FieldLocation::Sibling(names) => find_one_of(names, entry, errors)?,
+            FieldLocation::Flattened => Some(entry.clone()),
+            FieldLocation::Optional(name) => entry.child(name),
         };
-        is_good &= match (part, field.slot) {
-            (Some(part), slot) => read_slot(slot, &part, cast, problems).is_some(),
-            (None, Slot::Rate(_)) => {
+        is_valid &= match (input, field.value) {
+            (Some(input), slot) => parse_slot(slot, &input, context, errors).is_some(),
+            (None, FieldRef::DriftRate(_)) => {
                 let message = t!("error-drift-rate-missing");
-                problems.at::<()>(entry, message).is_some()
+                errors.report::<()>(entry, message).is_some()
             }
             (None, _) => true,
         };
     }
-    is_good.then_some(())
+    is_valid.then_some(())
 }
 
-/// The field that goes by one of these names, if it is there; `None` if it is there twice.
-fn one_of<'a>(names: &[&str], entry: &Part<'a>, problems: &mut Problems) -> Option<Option<Part<'a>>> {
-    let mut given = names.iter().filter_map(|name| entry.child(name));
-    match (given.next(), given.next()) {
-        (_, Some(second)) => problems.at(&second, say::conflicting_fields(names)),
+/// Finds a field that has several accepted names. `Some(None)` if it is absent, `None` if it appears twice.
+fn find_one_of<'a>(names: &[&str], entry: &Located<'a>, errors: &mut ErrorList) -> Option<Option<Located<'a>>> {
+    let mut present = names.iter().filter_map(|name| entry.child(name));
+    match (present.next(), present.next()) {
+        (_, Some(second)) => errors.report(&second, say::conflicting_fields(names)),
         (first, None) => Some(first),
     }
 }
 
-/// The fields of an object that a slot is read from.
-fn names_inside(slot: &Slot<'_>) -> &'static [&'static str] {
+/// The fields of the nested object that holds a slot's value.
+fn nested_fields(slot: &FieldRef<'_>) -> &'static [&'static str] {
     match slot {
-        Slot::Ends(..) => links::ENDS,
-        Slot::Wires(_) => links::WIRES,
-        Slot::Messages(_, may_stand) => messages::fields(*may_stand),
-        Slot::Late(_) => &["by"],
+        FieldRef::Endpoints(..) => links::ENDPOINT_FIELDS,
+        FieldRef::LinkConfig(_) => links::LINK_CONFIG_FIELDS,
+        FieldRef::Messages(_, can_persist) => messages::selector_fields(*can_persist),
+        FieldRef::Delay(_) => &["by"],
         _ => &[],
     }
 }
 
-/// How a slot inside of an object is written.
-fn example(slot: &Slot<'_>, cast: Cast) -> Option<String> {
+/// Example fields for a nested slot, for use in error messages.
+fn example_fields(slot: &FieldRef<'_>, context: ActionContext) -> Option<String> {
     Some(match slot {
-        Slot::Ends(..) => r#""from": 1, "to": 2"#.into(),
-        Slot::Wires(_) => r#""latency": "50ms""#.into(),
-        Slot::Messages(..) => format!(r#""kind": "{}""#, cast.algorithm.kinds().first()?.id),
-        Slot::Late(_) => r#""by": "100ms""#.into(),
+        FieldRef::Endpoints(..) => r#""from": 1, "to": 2"#.into(),
+        FieldRef::LinkConfig(_) => r#""latency": "50ms""#.into(),
+        FieldRef::Messages(..) => format!(r#""kind": "{}""#, context.algorithm.message_kinds().first()?.id),
+        FieldRef::Delay(_) => r#""by": "100ms""#.into(),
         _ => return None,
     })
 }
 
-fn read_slot(slot: Slot<'_>, part: &Part<'_>, cast: Cast, problems: &mut Problems) -> Option<()> {
-    let census = cast.census;
+fn parse_slot(slot: FieldRef<'_>, input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<()> {
+    let topology = context.topology;
     match slot {
-        Slot::Who(target) => *target = who(part, census, problems)?,
-        Slot::Successor(to) => {
-            *to = match &part.json.value {
-                Value::Text(name) if plain(name) == "best" => None,
-                _ => Some(who(part, census, problems)?),
+        FieldRef::Target(target) => *target = expect_target(input, topology, errors)?,
+        FieldRef::Successor(to) => {
+            *to = match &input.json.value {
+                Value::String(name) if normalize_name(name) == "best" => None,
+                _ => Some(expect_target(input, topology, errors)?),
             }
         }
-        Slot::Ends(from, to, both) => (*from, *to, *both) = links::ends(part, census, problems)?,
-        Slot::Wires(wires) => *wires = links::wires(part, problems)?,
-        Slot::Groups(lists) => *lists = groups(part, census, problems)?,
-        Slot::Messages(which, _) => *which = messages::which(part, cast.algorithm.kinds(), census, problems)?,
-        Slot::Late(late) => {
-            *late = match part.child("by") {
-                Some(by) => span(&by, problems)?,
-                None => problems.at(part, t!("error-delay-missing"))?,
+        FieldRef::Endpoints(from, to, both) => (*from, *to, *both) = links::parse_endpoints(input, topology, errors)?,
+        FieldRef::LinkConfig(network) => *network = links::parse_link_config(input, errors)?,
+        FieldRef::Groups(lists) => *lists = parse_groups(input, topology, errors)?,
+        FieldRef::Messages(selector, _) => {
+            *selector = messages::parse_selector(input, context.algorithm.message_kinds(), topology, errors)?
+        }
+        FieldRef::Delay(delay) => {
+            *delay = match input.child("by") {
+                Some(by) => expect_duration(&by, errors)?,
+                None => errors.report(input, t!("error-delay-missing"))?,
             }
         }
-        Slot::Rate(rate) => {
-            let written: &str = match &part.json.value {
+        FieldRef::DriftRate(rate) => {
+            let written: &str = match &input.json.value {
                 Value::Number(number) => number,
-                _ => text(part, problems)?,
+                _ => expect_str(input, errors)?,
             };
-            match parse_rate(written) {
-                Ok(parts) => *rate = parts,
-                Err(message) => problems.at(part, message)?,
+            match parse_drift_rate(written) {
+                Ok(ppm) => *rate = ppm,
+                Err(message) => errors.report(input, message)?,
             }
         }
-        Slot::Disk(disk) => *disk = disks::own_disk(part, disks::BESIDE, problems)?,
-        Slot::Word(word) => match Word::new(text(part, problems)?) {
-            Some(read) => *word = read,
-            None => problems.at(part, t!("error-value-too-long"))?,
+        FieldRef::Disk(disk) => *disk = disks::parse_disk_timing(input, disks::SLOW_DISK_FIELDS, errors)?,
+        FieldRef::Text(word) => match ShortText::new(expect_str(input, errors)?) {
+            Some(parsed) => *word = parsed,
+            None => errors.report(input, t!("error-value-too-long"))?,
         },
-        Slot::Times(times) => *times = number(part, 1, u64::from(MOST_TIMES), problems)? as u16,
-        Slot::Waking(waking) => {
-            let order = plain(text(part, problems)?);
-            match WAKINGS.iter().find(|&&(name, _)| name == order) {
-                Some(&(_, known)) => *waking = known,
-                None => problems.at(part, t!("error-expected-resume-order"))?,
+        FieldRef::Count(times) => *times = expect_integer(input, 1, u64::from(MAX_CONCURRENT_WRITES), errors)? as u16,
+        FieldRef::ResumeOrder(resume_order) => {
+            let order = normalize_name(expect_str(input, errors)?);
+            match RESUME_ORDERS.iter().find(|&&(name, _)| name == order) {
+                Some(&(_, known)) => *resume_order = known,
+                None => errors.report(input, t!("error-expected-resume-order"))?,
             }
         }
-        Slot::Nodes(nodes) => {
-            let named = items(part, problems)?;
-            let read: Vec<_> = named.iter().map(|node| place(node, census, problems)).collect();
-            *nodes =
-                read.into_iter().collect::<Option<Vec<_>>>()?.into_iter().filter(|place| place.is_node()).collect();
-            if nodes.len() < named.len() || nodes.is_empty() {
-                return problems.at(part, t!("error-expected-distinct-nodes"));
+        FieldRef::Nodes(nodes) => {
+            let entries = expect_list(input, errors)?;
+            let parsed: Vec<_> = entries.iter().map(|node| expect_process(node, topology, errors)).collect();
+            *nodes = parsed
+                .into_iter()
+                .collect::<Option<Vec<_>>>()?
+                .into_iter()
+                .filter(|process| process.is_node())
+                .collect();
+            if nodes.len() < entries.len() || nodes.is_empty() {
+                return errors.report(input, t!("error-expected-distinct-nodes"));
             }
         }
-        Slot::Instead(step, other) => {
-            if flag(part, problems)? {
+        FieldRef::Alternative(step, other) => {
+            if expect_bool(input, errors)? {
                 *step = other;
             }
         }
-        // One entry may set several: they are read by `tune`.
-        Slot::Setting(..) => {}
+        // Handled by `parse_tune`, because one entry may change several settings.
+        FieldRef::Setting(..) => {}
     }
     Some(())
 }
 
-fn groups(own: &Part<'_>, census: Census, problems: &mut Problems) -> Option<Vec<Vec<Who>>> {
-    let lists = match &own.json.value {
-        Value::List(lists) if lists.iter().all(|list| matches!(list.value, Value::List(_))) => items(own, problems)?,
+fn parse_groups(argument: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Vec<Vec<Target>>> {
+    let lists = match &argument.json.value {
+        Value::List(lists) if lists.iter().all(|list| matches!(list.value, Value::List(_))) => {
+            expect_list(argument, errors)?
+        }
         _ => Vec::new(),
     };
     if lists.len() < 2 {
-        return problems.at(own, t!("error-partition-groups"));
+        return errors.report(argument, t!("error-partition-groups"));
     }
-    let mut groups: Vec<Vec<Who>> = Vec::new();
-    let mut is_good = true;
+    let mut groups: Vec<Vec<Target>> = Vec::new();
+    let mut is_valid = true;
     for list in &lists {
         let mut group = Vec::new();
-        for part in items(list, problems)? {
-            match who(&part, census, problems) {
-                Some(who) if matches!(who, Who::At(_)) && groups.iter().flatten().chain(&group).any(|&w| w == who) => {
-                    problems.at::<()>(&part, t!("error-partition-duplicate"));
-                    is_good = false;
+        for input in expect_list(list, errors)? {
+            match expect_target(&input, topology, errors) {
+                Some(target)
+                    if matches!(target, Target::Process(_))
+                        && groups.iter().flatten().chain(&group).any(|&w| w == target) =>
+                {
+                    errors.report::<()>(&input, t!("error-partition-duplicate"));
+                    is_valid = false;
                 }
-                Some(who) => group.push(who),
-                None => is_good = false,
+                Some(target) => group.push(target),
+                None => is_valid = false,
             }
         }
         groups.push(group);
     }
-    is_good.then_some(groups)
+    is_valid.then_some(groups)
 }

@@ -1,10 +1,10 @@
 //! Standard terms that input accepts in place of a format's original names: `network` for `wires`.
 //!
 //! Both spellings stay valid, and output always uses the original. Names that only produce a "did you mean" hint are in
-//! [`super::synonyms`].
+//! the `synonyms` module.
 
-use super::problem::{Part, Problems};
-use crate::scenarios::who::plain;
+use super::problem::{ErrorList, Located};
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Json, Member, Value};
 use crate::words::messages::refusals as say;
 
@@ -45,10 +45,10 @@ pub fn is_among(written: &str, originals: &[&str]) -> bool {
     originals.iter().any(|original| means(written, original))
 }
 
-/// Like [`means`] for a dotted path, ignoring case and the difference between spaces, `_` and `-`.
+/// Like `means`, but for a dotted path and ignoring case and the difference between spaces, `_` and `-`.
 pub fn means_loosely(written: &str, original: &str) -> bool {
-    let written = plain(written).replace(' ', "_");
-    let original = plain(original).replace(' ', "_");
+    let written = normalize_name(written).replace(' ', "_");
+    let original = normalize_name(original).replace(' ', "_");
     all_segments(&written, &original, means)
 }
 
@@ -65,7 +65,7 @@ pub fn standard(original: &str) -> &str {
     FIELDS.iter().chain(SETTINGS).find(|(_, known)| *known == original).map_or(original, |&(standard, _)| standard)
 }
 
-/// [`standard`] for each segment of a dotted path.
+/// Applies `standard` to each segment of a dotted path.
 pub fn standard_path(path: &str) -> String {
     path.split('.').map(standard).collect::<Vec<_>>().join(".")
 }
@@ -75,7 +75,7 @@ pub fn original(written: &str) -> &str {
     FIELDS.iter().find(|(standard, _)| *standard == written).map_or(written, |&(_, original)| original)
 }
 
-/// [`original`] for each segment of a dotted path.
+/// Applies `original` to each segment of a dotted path.
 pub fn original_path(path: &str) -> String {
     path.split('.').map(original).collect::<Vec<_>>().join(".")
 }
@@ -93,7 +93,7 @@ pub fn member<'a>(json: &'a Json, name: &str) -> Option<&'a Member> {
 }
 
 /// Reports every member that repeats an earlier one in the other spelling.
-pub fn note_conflicts(part: &Part<'_>, members: &[Member], problems: &mut Problems) {
+pub fn report_conflicts(input: &Located<'_>, members: &[Member], errors: &mut ErrorList) {
     let is_aliased = |segment: &str| {
         FIELDS.iter().chain(SETTINGS).any(|&(standard, original)| [standard, original].contains(&segment))
     };
@@ -101,9 +101,9 @@ pub fn note_conflicts(part: &Part<'_>, members: &[Member], problems: &mut Proble
     // No valid object has more. The limit keeps the comparison cheap on malformed input.
     for member in members.iter().filter(|member| member.name.split('.').any(is_aliased)).take(64) {
         if let Some(&first) = earlier.iter().find(|first| all_segments(first, &member.name, are_same)) {
-            problems.note::<()>(
+            errors.report_at_line::<()>(
                 member.line,
-                part.path_to(&member.name),
+                input.path_to(&member.name),
                 say::conflicting_fields(&[first, &member.name]),
             );
         }

@@ -1,14 +1,14 @@
-//! A document looked through, whatever it is for.
+//! Validates a document of any kind, and warns about valid scenarios that are probably mistakes.
 
-use super::exercise::read_exercise_json;
-use super::experiment::read_experiment_json;
-use super::kind::Kind;
-use super::opening::{line_of, read_document_json};
-use super::problem::Problem;
-use super::scenes::read_scenes_json;
-use super::spans::span_text;
-use super::tree::read_with;
-use crate::playback::director::Director;
+use super::exercise::exercise_from_json;
+use super::experiment::experiment_from_json;
+use super::kind::DocumentKind;
+use super::opening::{line_at_path, scenario_from_json};
+use super::problem::DocumentError;
+use super::scenes::scenes_from_json;
+use super::spans::duration_to_string;
+use super::tree::parse_document_with;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner::run;
 use crate::share::json::reader::{Json, Value};
@@ -17,84 +17,89 @@ use crate::sim::time::{MINUTE, Micros, SECOND};
 use crate::words::lookup::Words;
 
 pub enum Document {
-    Run(Box<Recording>),
+    Scenario(Box<Recording>),
     Experiment,
     Exercise,
     Scenes(Box<Scenes>),
 }
 
-/// Reads a scenario, an experiment, an exercise or scenes, and says what is doubtful: it runs, but will hardly do what it is for.
+/// Parses a scenario, experiment, exercise or scene list, and returns it with any warnings.
 ///
 /// # Errors
-/// Everything that is wrong with it; never empty.
-pub fn check(text: &str) -> Result<(Document, Vec<Problem>), Vec<Problem>> {
-    read_with(text, |json| {
-        match Kind::of(json) {
-            Some(Kind::Exercise) => return read_exercise_json(json).map(|_| (Document::Exercise, Vec::new())),
-            Some(Kind::Experiment) => return read_experiment_json(json).map(|_| (Document::Experiment, Vec::new())),
-            Some(Kind::Scenes) => {
-                return read_scenes_json(json).map(|scenes| (Document::Scenes(Box::new(scenes)), Vec::new()));
+/// Returns every error in the document, and at least one.
+pub fn validate(text: &str) -> Result<(Document, Vec<DocumentError>), Vec<DocumentError>> {
+    parse_document_with(text, |json| {
+        match DocumentKind::detect(json) {
+            Some(DocumentKind::Exercise) => return exercise_from_json(json).map(|_| (Document::Exercise, Vec::new())),
+            Some(DocumentKind::Experiment) => {
+                return experiment_from_json(json).map(|_| (Document::Experiment, Vec::new()));
             }
-            Some(Kind::Scenario) | None => {}
+            Some(DocumentKind::Scenes) => {
+                return scenes_from_json(json).map(|scenes| (Document::Scenes(Box::new(scenes)), Vec::new()));
+            }
+            Some(DocumentKind::Scenario) | None => {}
         }
-        let recording = read_document_json(json)?;
-        let doubts = doubts(&recording, json);
-        Ok((Document::Run(Box::new(recording)), doubts))
+        let recording = scenario_from_json(json)?;
+        let warnings = collect_warnings(&recording, json);
+        Ok((Document::Scenario(Box::new(recording)), warnings))
     })
 }
 
-/// The same where only a scenario will do.
+/// Parses a scenario file, and returns it with any warnings.
 ///
 /// # Errors
-/// As [`check`], or it is something else that is to be run otherwise.
-pub fn check_run(text: &str) -> Result<(Recording, Vec<Problem>), Vec<Problem>> {
-    let not_here = |message: &str| Err(vec![Problem { line: 1, path: String::new(), message: message.into() }]);
-    match check(text)? {
-        (Document::Run(recording), doubts) => Ok((*recording, doubts)),
-        (Document::Experiment, _) => not_here(Kind::Experiment.told()),
-        (Document::Exercise, _) => not_here(Kind::Exercise.told()),
-        (Document::Scenes(_), _) => not_here(Kind::Scenes.told()),
+/// Fails if the document is invalid or isn't a scenario.
+pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), Vec<DocumentError>> {
+    let wrong_kind = |message: &str| Err(vec![DocumentError { line: 1, path: String::new(), message: message.into() }]);
+    match validate(text)? {
+        (Document::Scenario(recording), warnings) => Ok((*recording, warnings)),
+        (Document::Experiment, _) => wrong_kind(DocumentKind::Experiment.explanation()),
+        (Document::Exercise, _) => wrong_kind(DocumentKind::Exercise.explanation()),
+        (Document::Scenes(_), _) => wrong_kind(DocumentKind::Scenes.explanation()),
     }
 }
 
-fn doubts(recording: &Recording, json: &Json) -> Vec<Problem> {
+fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
     let scenario = &recording.scenario;
-    let about_settings = |message: String| {
-        let line = json.member("settings").map_or_else(|| line_of(json, "initial"), |settings| settings.line);
-        Problem { line, path: String::new(), message }
+    let settings_warning = |message: String| {
+        let line = json.member("settings").map_or_else(|| line_at_path(json, "initial"), |settings| settings.line);
+        DocumentError { line, path: String::new(), message }
     };
-    let known = scenario.doubt().map(|doubt| Words::of(scenario.algorithm.id()).doubt(doubt));
-    let doubt =
-        known.or_else(|| nobody_leads(recording).map(|span| t!("error-no-leader-elected", time = span_text(span))));
-    doubt.map(about_settings).into_iter().chain(idle_partitions(json)).collect()
-}
-
-/// For how long nobody leads from the start on, if that is longer than anybody would wait.
-fn nobody_leads(recording: &Recording) -> Option<Micros> {
-    const LONGEST: Micros = 10 * MINUTE;
-    const MOST_STEPS: u64 = 100_000;
-    let mut sim = recording.scenario.open().ok()?;
-    sim.judge_promises(false);
-    run(sim.as_mut(), &mut Director::new(recording), &recording.interventions, LONGEST, |sim| {
-        sim.kernel().measures.tenures.is_empty() && sim.kernel().steps < MOST_STEPS
+    let known = scenario.config_warning().map(|warning| Words::for_algorithm(scenario.algorithm.id()).warning(warning));
+    let warning = known.or_else(|| {
+        leaderless_duration(recording)
+            .map(|duration| t!("error-no-leader-elected", time = duration_to_string(duration)))
     });
-    // Where nothing is due any more, nobody wants to lead: one decree is decided without a leader.
-    let in_vain = sim.kernel().measures.tenures.is_empty() && sim.next_event_at().is_some();
-    let waited = sim.now() / SECOND * SECOND;
-    (in_vain && waited > 0).then_some(waited)
+    warning.map(settings_warning).into_iter().chain(ineffective_partitions(json)).collect()
 }
 
-/// Partitions that part nobody: whoever is in no group stays with the first.
-fn idle_partitions(json: &Json) -> Vec<Problem> {
+/// How long the run went without electing a first leader, if it hit the time or step limit.
+fn leaderless_duration(recording: &Recording) -> Option<Micros> {
+    const TIME_LIMIT: Micros = 10 * MINUTE;
+    const MAX_STEPS: u64 = 100_000;
+    let mut sim = recording.scenario.open().ok()?;
+    sim.set_invariant_checks(false);
+    run(sim.as_mut(), &mut Scheduler::new(recording), &recording.actions, TIME_LIMIT, |sim| {
+        sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS
+    });
+    // An idle simulation isn't stuck: single-decree Paxos can finish without a leader.
+    let is_stuck = sim.kernel().metrics.tenures.is_empty() && sim.next_event_at().is_some();
+    let waited = sim.now() / SECOND * SECOND;
+    (is_stuck && waited > 0).then_some(waited)
+}
+
+/// Warns about partitions that separate no nodes. Unlisted nodes stay in the first group.
+fn ineffective_partitions(json: &Json) -> Vec<DocumentError> {
     let Some(Value::List(entries)) = json.member("script").map(|script| &script.json.value) else { return Vec::new() };
-    let is_empty = |group: &Json| matches!(&group.value, Value::List(places) if places.is_empty());
-    let parts_nobody = |entry: &Json| match entry.member("partition").map(|member| (&member.json.value, member.line)) {
-        Some((Value::List(groups), line)) if groups.iter().skip(1).all(is_empty) => Some(line),
-        _ => None,
-    };
-    let found = entries.iter().enumerate().filter_map(|(index, entry)| Some((index, parts_nobody(entry)?)));
+    let is_empty = |group: &Json| matches!(&group.value, Value::List(members) if members.is_empty());
+    let ineffective_line =
+        |entry: &Json| match entry.member("partition").map(|member| (&member.json.value, member.line)) {
+            Some((Value::List(groups), line)) if groups.iter().skip(1).all(is_empty) => Some(line),
+            _ => None,
+        };
+    let found = entries.iter().enumerate().filter_map(|(index, entry)| Some((index, ineffective_line(entry)?)));
     found
-        .map(|(index, line)| Problem {
+        .map(|(index, line)| DocumentError {
             line,
             path: format!("script[{index}].partition"),
             message: t!("error-partition-no-effect").into(),

@@ -1,150 +1,151 @@
-//! What documents hold, each field in the order in which it is written: `serde` reads and writes them.
+//! The serde types of each kind of document. Fields are declared in the order in which they are written.
 
-use super::experiment::{Changes, OnAxis};
-use super::fields::Whole;
-use super::scenes::Words;
-use super::spans::Span;
-use crate::lab::experiment::MOST_TRIALS;
-use crate::scenarios::scenario::MOST_NODES;
+use super::experiment::{AxisValue, Overrides};
+use super::fields::BoundedInt;
+use super::scenes::BoundedText;
+use super::spans::DurationValue;
+use crate::lab::experiment::MAX_TRIALS;
+use crate::scenarios::scenario::MAX_NODES;
 use crate::share::json::reader::Json;
-use crate::share::scenes::{LONGEST_TEXT, LONGEST_TITLE};
+use crate::share::scenes::{MAX_TEXT_CHARS, MAX_TITLE_CHARS};
 use serde::{Deserialize, Serialize};
 
-/// A run. What hangs on its family, or on the nodes that there are, stays as it is given.
+/// A scenario file. Fields that depend on the algorithm or the topology stay untyped and are parsed later.
 #[derive(Default, Deserialize, Serialize)]
-pub struct RunDocument {
-    #[serde(default, skip_serializing_if = "is_usual")]
+pub struct ScenarioDocument {
+    #[serde(default, skip_serializing_if = "is_default")]
     pub title: String,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub about: String,
     #[serde(default)]
     pub algorithm: Json,
-    pub nodes: Option<Whole<1, { MOST_NODES as u64 }>>,
+    pub nodes: Option<BoundedInt<1, { MAX_NODES as u64 }>>,
     pub seed: Option<u64>,
     #[serde(default)]
     pub settings: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub without: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub wires: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(rename = "wires")]
+    pub network: Json,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub pauses: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub work: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub store: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub links: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub initial: Json,
-    /// Only a search has a use for them.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    /// Used only by the counterexample search.
+    #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub script: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub interventions: Json,
 }
 
-/// An experiment. What may be varied stays as it is given.
+/// An experiment file. Fields that a series or point can override stay untyped and are parsed later.
 #[derive(Default, Deserialize, Serialize)]
 pub struct ExperimentDocument {
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub title: String,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub about: String,
     #[serde(default)]
     pub base: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub series: Option<Vec<VariantDocument>>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub points: Option<Vec<VariantDocument>>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub vary: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub since: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub until: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub settle: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub limit: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub messages: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub metrics: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub trials: Option<Whole<1, MOST_TRIALS>>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub first_seed: Option<Whole<0, { u64::MAX / 2 }>>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub trials: Option<BoundedInt<1, MAX_TRIALS>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub first_seed: Option<BoundedInt<0, { u64::MAX / 2 }>>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub show: Json,
 }
 
-/// One of its series, or one of its points.
+/// One series or point of an experiment.
 #[derive(PartialEq, Default, Deserialize, Serialize)]
 pub struct VariantDocument {
     pub name: String,
     /// An earlier name, so that CSV rows saved before a rename can still be read.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub formerly: Option<String>,
-    /// Its place on the axis.
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub x: Option<OnAxis>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub set: Changes,
+    /// The position on the x-axis.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub x: Option<AxisValue>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub set: Overrides,
 }
 
-/// An exercise.
+/// An exercise file.
 #[derive(Default, Deserialize, Serialize)]
 pub struct ExerciseDocument {
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub title: String,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub about: String,
-    pub level: Option<Whole<1, 3>>,
+    pub level: Option<BoundedInt<1, 3>>,
     #[serde(default)]
     pub base: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub allow: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub par: Option<Whole<0, 1_000>>,
-    pub until: Option<Span>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub par: Option<BoundedInt<0, 1_000>>,
+    pub until: Option<DurationValue>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub hints: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub solution: Json,
     #[serde(default)]
     pub goal: Json,
 }
 
-/// Scenes, read one by one: `S` is the list of them.
+/// A scene list file. `S` is the type of the list, so that the parser can handle scenes one at a time.
 #[derive(Default, Deserialize, Serialize)]
 pub struct ScenesDocument<S> {
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub version: Option<u64>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub title: Option<Words<LONGEST_TITLE>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub title: Option<BoundedText<MAX_TITLE_CHARS>>,
     #[serde(default)]
     pub scenes: S,
 }
 
 #[derive(Default, Deserialize, Serialize)]
 pub struct SceneDocument {
-    /// A scenario, or a link to a run.
+    /// An inline scenario or a share link.
     #[serde(default)]
     pub run: Json,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub at: Option<Span>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub caption: Words<LONGEST_TEXT>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    pub question: Words<LONGEST_TEXT>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub at: Option<DurationValue>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub caption: BoundedText<MAX_TEXT_CHARS>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub question: BoundedText<MAX_TEXT_CHARS>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub free: bool,
 }
 
-/// What is as it would be if nothing were said is not written.
-pub fn is_usual<T: Default + PartialEq>(value: &T) -> bool {
+/// Whether a field has its default value and can be omitted from the output.
+pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }

@@ -1,121 +1,134 @@
-//! The tree of a document as `serde` sees it. Whatever a type asks for that is not there is answered with what it must be.
+//! A serde `Deserializer` for the `Json` tree that records errors with their line and field path.
 
-use super::fields::{note_unknown, unknown};
-use super::problem::Part;
-use super::typed::{Notes, Wrong};
+use super::fields::{report_unknown_fields, unknown_name_message};
+use super::problem::Located;
+use super::typed::{DeserializeError, DeserializeState};
 use crate::share::json::reader::{Json, Member, Value};
 use serde::de::value::BorrowedStrDeserializer;
 use serde::de::{DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;
 
-/// A field of this name is read from its object itself: a type that stands among the fields of another.
-const ITSELF: &str = "*";
+/// A field with this name is deserialized from the enclosing object, like `#[serde(flatten)]`.
+const FLATTEN_FIELD: &str = "*";
 
-/// One value, and where to note what is wrong with it.
-struct Reader<'de, 'n, 'p> {
-    part: &'n Part<'de>,
-    /// The line of its name.
-    named: u32,
-    notes: &'n mut Notes<'de, 'p>,
+struct JsonDeserializer<'de, 'n, 'p> {
+    input: &'n Located<'de>,
+    /// The line of the value's field name.
+    key_line: u32,
+    state: &'n mut DeserializeState<'de, 'p>,
 }
 
-/// Reads a value; notes what is wrong with it, and leaves it out from then on.
-pub fn take<'de, S: DeserializeSeed<'de>>(
+/// Deserializes one value. On failure, records the error and skips the value in later attempts.
+pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
     seed: S,
-    part: &Part<'de>,
-    named: u32,
-    notes: &mut Notes<'de, '_>,
-) -> Result<S::Value, Wrong> {
-    seed.deserialize(Reader { part, named, notes: &mut *notes }).map_err(|wrong| notes.leave_out(part, wrong))
+    input: &Located<'de>,
+    key_line: u32,
+    state: &mut DeserializeState<'de, '_>,
+) -> Result<S::Value, DeserializeError> {
+    seed.deserialize(JsonDeserializer { input, key_line, state: &mut *state })
+        .map_err(|error| state.report_and_skip(input, error))
 }
 
-/// What is the same for all types stands here, so that the program has it once.
-impl<'de, 'n, 'p> Reader<'de, 'n, 'p> {
-    fn items(self) -> Result<Items<'de, 'n, 'p>, Wrong> {
-        match &self.part.json.value {
-            Value::List(items) => Ok(Items { items: items.iter().enumerate(), of: self }),
-            _ => Err(t!("error-expected-list-found", found = self.part.json.kind()).into()),
+/// These helpers aren't generic over the visitor, so the binary contains only one copy of them.
+impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
+    fn list_access(self) -> Result<ListAccess<'de, 'n, 'p>, DeserializeError> {
+        match &self.input.json.value {
+            Value::List(items) => Ok(ListAccess { items: items.iter().enumerate(), parent: self }),
+            _ => Err(t!("error-expected-list-found", found = self.input.json.type_name()).into()),
         }
     }
 
-    /// `known` are the fields of a type.
-    fn fields(self, known: Option<&'static [&'static str]>) -> Result<Fields<'de, 'n, 'p>, Wrong> {
-        let Value::Map(members) = &self.part.json.value else {
-            return Err(t!("error-expected-object-found", found = self.part.json.kind()).into());
+    /// `known` lists the fields of the target struct, or is `None` for a map.
+    fn object_access(
+        self,
+        known: Option<&'static [&'static str]>,
+    ) -> Result<ObjectAccess<'de, 'n, 'p>, DeserializeError> {
+        let Value::Map(members) = &self.input.json.value else {
+            return Err(t!("error-expected-object-found", found = self.input.json.type_name()).into());
         };
-        if let (Some(known), Some(elsewhere)) = (known, self.notes.elsewhere) {
-            let is_whole = std::ptr::eq(self.part.json, self.notes.whole);
-            let elsewhere = |name: &str| elsewhere(name).filter(|_| is_whole);
-            note_unknown(self.part, members, known, &elsewhere, self.notes.problems);
+        if let (Some(known), Some(hint)) = (known, self.state.hint) {
+            let is_root = std::ptr::eq(self.input.json, self.state.root);
+            let hint = |name: &str| hint(name).filter(|_| is_root);
+            report_unknown_fields(self.input, members, known, &hint, self.state.errors);
         }
-        let itself = known.is_some_and(|known| known.contains(&ITSELF));
-        Ok(Fields { members: members.iter(), next: None, itself, is_typed: known.is_some(), of: self })
+        let flatten_pending = known.is_some_and(|known| known.contains(&FLATTEN_FIELD));
+        Ok(ObjectAccess {
+            members: members.iter(),
+            current: None,
+            flatten_pending,
+            is_struct: known.is_some(),
+            parent: self,
+        })
     }
 }
 
-impl<'de> Deserializer<'de> for Reader<'de, '_, '_> {
-    type Error = Wrong;
+impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
+    type Error = DeserializeError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        match &self.part.json.value {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        match &self.input.json.value {
             Value::Null => visitor.visit_unit(),
-            Value::Flag(flag) => visitor.visit_bool(*flag),
-            // The digits as they are: see `json::tree`.
+            Value::Bool(flag) => visitor.visit_bool(*flag),
+            // Numbers are passed as bytes to preserve their exact digits.
             Value::Number(digits) => visitor.visit_borrowed_bytes(digits.as_bytes()),
-            Value::Text(text) => visitor.visit_borrowed_str(text),
+            Value::String(text) => visitor.visit_borrowed_str(text),
             Value::List(_) => self.deserialize_seq(visitor),
             Value::Map(_) => self.deserialize_map(visitor),
         }
     }
 
-    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        visitor.visit_bool(self.part.json.as_flag()?)
+    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        visitor.visit_bool(self.input.json.as_bool()?)
     }
 
-    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        visitor.visit_u64(self.part.json.as_number(0, u64::MAX)?)
+    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        visitor.visit_u64(self.input.json.as_integer(0, u64::MAX)?)
     }
 
-    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        visitor.visit_borrowed_str(self.part.json.as_text()?)
+    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        visitor.visit_borrowed_str(self.input.json.as_str()?)
     }
 
-    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
         self.deserialize_str(visitor)
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
         visitor.visit_some(self)
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(self, _: &'static str, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_newtype_struct<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        visitor: V,
+    ) -> Result<V::Value, DeserializeError> {
         visitor.visit_newtype_struct(self)
     }
 
-    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        visitor.visit_seq(self.items()?)
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        visitor.visit_seq(self.list_access()?)
     }
 
-    fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, Wrong> {
-        match &self.part.json.value {
+    fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, DeserializeError> {
+        match &self.input.json.value {
             Value::List(items) if items.len() != length => Err(t!("error-expected-pair").to_owned().into()),
             _ => self.deserialize_seq(visitor),
         }
     }
 
-    /// Only [`Json`] asks for one: it is given its lines, too.
+    /// Only `Json` requests a tuple struct. It receives its line numbers along with its value.
     fn deserialize_tuple_struct<V: Visitor<'de>>(
         self,
         _: &'static str,
         _: usize,
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
-        let lines = [self.named, self.part.json.line].into_iter();
-        visitor.visit_seq(Placed { lines, value: Some(self) })
+    ) -> Result<V::Value, DeserializeError> {
+        let lines = [self.key_line, self.input.json.line].into_iter();
+        visitor.visit_seq(LinesAndValue { lines, value: Some(self) })
     }
 
-    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
-        visitor.visit_map(self.fields(None)?)
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+        visitor.visit_map(self.object_access(None)?)
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -123,8 +136,8 @@ impl<'de> Deserializer<'de> for Reader<'de, '_, '_> {
         _: &'static str,
         fields: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
-        visitor.visit_map(self.fields(Some(fields))?)
+    ) -> Result<V::Value, DeserializeError> {
+        visitor.visit_map(self.object_access(Some(fields))?)
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -132,15 +145,15 @@ impl<'de> Deserializer<'de> for Reader<'de, '_, '_> {
         name: &'static str,
         variants: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
-        let text = self.part.json.as_text()?;
+    ) -> Result<V::Value, DeserializeError> {
+        let text = self.input.json.as_str()?;
         if !variants.contains(&text) {
-            return Err(unknown(&name.to_lowercase(), text, variants.iter().copied()).into());
+            return Err(unknown_name_message(&name.to_lowercase(), text, variants.iter().copied()).into());
         }
         visitor.visit_enum(BorrowedStrDeserializer::new(text))
     }
 
-    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
         visitor.visit_unit()
     }
 
@@ -149,90 +162,92 @@ impl<'de> Deserializer<'de> for Reader<'de, '_, '_> {
     }
 }
 
-struct Items<'de, 'n, 'p> {
+struct ListAccess<'de, 'n, 'p> {
     items: std::iter::Enumerate<std::slice::Iter<'de, Json>>,
-    of: Reader<'de, 'n, 'p>,
+    parent: JsonDeserializer<'de, 'n, 'p>,
 }
 
-impl<'de> Items<'de, '_, '_> {
-    /// Once for all types, as [`Fields::next_name`] and [`Fields::part`].
+impl<'de> ListAccess<'de, '_, '_> {
+    /// Not inlined, so that all element types share one copy of this code.
     #[inline(never)]
-    fn next(&mut self) -> Option<(Part<'de>, u32)> {
-        let notes = &*self.of.notes;
-        let (index, json) = self.items.find(|(_, json)| !notes.is_out(json))?;
-        Some((self.of.part.item(index, json), json.line))
+    fn next_item(&mut self) -> Option<(Located<'de>, u32)> {
+        let state = &*self.parent.state;
+        let (index, json) = self.items.find(|(_, json)| !state.is_skipped(json))?;
+        Some((self.parent.input.item(index, json), json.line))
     }
 }
 
-impl<'de> SeqAccess<'de> for Items<'de, '_, '_> {
-    type Error = Wrong;
+impl<'de> SeqAccess<'de> for ListAccess<'de, '_, '_> {
+    type Error = DeserializeError;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Wrong> {
-        match self.next() {
-            Some((part, line)) => take(seed, &part, line, self.of.notes).map(Some),
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
+        match self.next_item() {
+            Some((input, line)) => deserialize_value(seed, &input, line, self.parent.state).map(Some),
             None => Ok(None),
         }
     }
 }
 
-struct Fields<'de, 'n, 'p> {
+struct ObjectAccess<'de, 'n, 'p> {
     members: std::slice::Iter<'de, Member>,
-    next: Option<&'de Member>,
-    /// Whether [`ITSELF`] is still to come.
-    itself: bool,
-    /// Of a type's fields, `settings:` with nothing behind it says nothing.
-    is_typed: bool,
-    of: Reader<'de, 'n, 'p>,
+    current: Option<&'de Member>,
+    /// Whether `FLATTEN_FIELD` has yet to be yielded.
+    flatten_pending: bool,
+    /// In a struct, a null field such as a bare `settings:` counts as absent.
+    is_struct: bool,
+    parent: JsonDeserializer<'de, 'n, 'p>,
 }
 
-impl<'de> Fields<'de, '_, '_> {
+impl<'de> ObjectAccess<'de, '_, '_> {
     #[inline(never)]
-    fn next_name(&mut self) -> Option<&'de str> {
-        let (notes, is_typed) = (&*self.of.notes, self.is_typed);
-        let is_told = |json: &Json| !(notes.is_out(json) || is_typed && json.value == Value::Null);
-        self.next = self.members.find(|member| is_told(&member.json));
-        match self.next {
+    fn next_key(&mut self) -> Option<&'de str> {
+        let (state, is_struct) = (&*self.parent.state, self.is_struct);
+        let is_present = |json: &Json| !(state.is_skipped(json) || is_struct && json.value == Value::Null);
+        self.current = self.members.find(|member| is_present(&member.json));
+        match self.current {
             Some(member) => Some(&member.name),
-            None => std::mem::take(&mut self.itself).then_some(ITSELF),
+            None => std::mem::take(&mut self.flatten_pending).then_some(FLATTEN_FIELD),
         }
     }
 
-    /// The value of that name, and the line of the name.
+    /// The value of the current field and the line of its name.
     #[inline(never)]
-    fn part(&self) -> (Part<'de>, u32) {
-        match self.next {
-            Some(member) => (Part { json: &member.json, path: self.of.part.path_to(&member.name) }, member.line),
-            None => (self.of.part.clone(), self.of.named),
+    fn current_value(&self) -> (Located<'de>, u32) {
+        match self.current {
+            Some(member) => {
+                (Located { json: &member.json, path: self.parent.input.path_to(&member.name) }, member.line)
+            }
+            None => (self.parent.input.clone(), self.parent.key_line),
         }
     }
 }
 
-impl<'de> MapAccess<'de> for Fields<'de, '_, '_> {
-    type Error = Wrong;
+impl<'de> MapAccess<'de> for ObjectAccess<'de, '_, '_> {
+    type Error = DeserializeError;
 
-    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Wrong> {
-        match self.next_name() {
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
+        match self.next_key() {
             Some(name) => seed.deserialize(BorrowedStrDeserializer::new(name)).map(Some),
             None => Ok(None),
         }
     }
 
-    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Wrong> {
-        let (part, line) = self.part();
-        take(seed, &part, line, self.of.notes)
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DeserializeError> {
+        let (input, line) = self.current_value();
+        deserialize_value(seed, &input, line, self.parent.state)
     }
 }
 
-/// The line of a name, the line of its value, and the value.
-struct Placed<'de, 'n, 'p> {
+/// Yields the line of a field name, the line of its value, and then the value.
+struct LinesAndValue<'de, 'n, 'p> {
     lines: std::array::IntoIter<u32, 2>,
-    value: Option<Reader<'de, 'n, 'p>>,
+    value: Option<JsonDeserializer<'de, 'n, 'p>>,
 }
 
-impl<'de> SeqAccess<'de> for Placed<'de, '_, '_> {
-    type Error = Wrong;
+impl<'de> SeqAccess<'de> for LinesAndValue<'de, '_, '_> {
+    type Error = DeserializeError;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Wrong> {
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
         match (self.lines.next(), self.value.take()) {
             (Some(line), value) => {
                 self.value = value;
@@ -244,14 +259,14 @@ impl<'de> SeqAccess<'de> for Placed<'de, '_, '_> {
     }
 }
 
-/// Only takes down the names of a type's fields.
-pub struct Names<'n>(pub &'n mut &'static [&'static str]);
+/// A deserializer that captures the field names of a struct and then fails.
+pub struct FieldNameProbe<'n>(pub &'n mut &'static [&'static str]);
 
-impl<'de> Deserializer<'de> for Names<'_> {
-    type Error = Wrong;
+impl<'de> Deserializer<'de> for FieldNameProbe<'_> {
+    type Error = DeserializeError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Wrong> {
-        Err(Wrong::default())
+    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, DeserializeError> {
+        Err(DeserializeError::default())
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -259,9 +274,9 @@ impl<'de> Deserializer<'de> for Names<'_> {
         _: &'static str,
         fields: &'static [&'static str],
         _: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, DeserializeError> {
         *self.0 = fields;
-        Err(Wrong::default())
+        Err(DeserializeError::default())
     }
 
     forward_to_deserialize_any! {

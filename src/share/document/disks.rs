@@ -1,46 +1,47 @@
-//! A disk with a speed of its own: `"time"`, `"stall_chance"` and `"stall_time"`, or the same behind a prefix.
+//! Parses and writes the disk timing of one process: write time, stall probability and stall time.
 
 use super::aliases;
-use super::problem::{Part, Problems};
-use super::spans::chance_text;
-use super::values::{chance, value, written_range};
+use super::problem::{ErrorList, Located};
+use super::spans::probability_to_string;
+use super::values::{expect_probability, expect_setting_value, range_to_json};
 use crate::share::json::reader::Member;
-use crate::sim::disk::{OwnDisk, WRITE_TIME};
+use crate::sim::disk::{DISK_LATENCY_RANGE, DiskConfig};
 use crate::sim::settings::Value;
 use crate::sim::time::Micros;
 
-/// Beside `"slow_disk": 1`.
-pub const BESIDE: &[&str] = &["time", "stall_chance", "stall_time"];
-/// How a place starts: the same with a prefix.
-pub const INITIAL: &[&str] = &["disk_time", "disk_stall_chance", "disk_stall_time"];
+/// The field names next to a `slow_disk` action.
+pub const SLOW_DISK_FIELDS: &[&str] = &["time", "stall_chance", "stall_time"];
+/// The field names in a process's `initial` state.
+pub const INITIAL_DISK_FIELDS: &[&str] = &["disk_time", "disk_stall_chance", "disk_stall_time"];
 
-/// `names` are [`BESIDE`] or [`INITIAL`].
-pub fn own_disk(part: &Part<'_>, names: &[&str], problems: &mut Problems) -> Option<OwnDisk> {
-    let mut time = |name| match part.child(name) {
-        Some(time) => write_time(&time, problems).map(Some),
+/// `names` is `SLOW_DISK_FIELDS` or `INITIAL_DISK_FIELDS`.
+pub fn parse_disk_timing(input: &Located<'_>, names: &[&str], errors: &mut ErrorList) -> Option<DiskConfig> {
+    let mut optional_time = |name| match input.child(name) {
+        Some(time) => expect_write_time(&time, errors).map(Some),
         None => Some(None),
     };
-    let (usual, stall_time) = (time(names[0]), time(names[2]));
-    let stall_chance = part.child(names[1]).map_or(Some(0), |part| chance(&part, problems));
-    let disk = OwnDisk { time: usual?, stall_chance: stall_chance?, stall_time: stall_time? };
-    match part.child(names[2]) {
-        Some(time) if disk.stall_chance == 0 => {
-            problems.at(&time, t!("error-stall-probability-missing", field = aliases::standard(names[1])))
+    let (normal_time, stall_time) = (optional_time(names[0]), optional_time(names[2]));
+    let stall_probability = input.child(names[1]).map_or(Some(0), |input| expect_probability(&input, errors));
+    let disk = DiskConfig { latency: normal_time?, stall_probability: stall_probability?, stall_latency: stall_time? };
+    match input.child(names[2]) {
+        Some(time) if disk.stall_probability == 0 => {
+            errors.report(&time, t!("error-stall-probability-missing", field = aliases::standard(names[1])))
         }
         _ => Some(disk),
     }
 }
 
-fn write_time(part: &Part<'_>, problems: &mut Problems) -> Option<(Micros, Micros)> {
-    match value(WRITE_TIME, part, problems)? {
+fn expect_write_time(input: &Located<'_>, errors: &mut ErrorList) -> Option<(Micros, Micros)> {
+    match expect_setting_value(DISK_LATENCY_RANGE, input, errors)? {
         Value::Range(low, high) => Some((low, high)),
         _ => None,
     }
 }
 
-pub fn written_disk(disk: OwnDisk, names: &[&str]) -> Vec<Member> {
-    let usual = disk.time.map(|time| Member::new(names[0], written_range(time)));
-    let stalls = (disk.stall_chance > 0).then(|| Member::new(names[1], chance_text(disk.stall_chance)));
-    let stall = disk.stall_time.map(|time| Member::new(names[2], written_range(time)));
-    usual.into_iter().chain(stalls).chain(stall).collect()
+pub fn disk_timing_to_json(disk: DiskConfig, names: &[&str]) -> Vec<Member> {
+    let normal_time = disk.latency.map(|time| Member::new(names[0], range_to_json(time)));
+    let stalls =
+        (disk.stall_probability > 0).then(|| Member::new(names[1], probability_to_string(disk.stall_probability)));
+    let stall = disk.stall_latency.map(|time| Member::new(names[2], range_to_json(time)));
+    normal_time.into_iter().chain(stalls).chain(stall).collect()
 }

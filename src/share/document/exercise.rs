@@ -1,146 +1,150 @@
-//! Exercises as documents: a run to begin with, the faults that are allowed, and a goal (docs/teaching.md).
+//! Parses exercise files (see `docs/teaching.md`).
 
-use super::acts::Cast;
+use super::acts::ActionContext;
 use super::aliases;
 use super::contents::ExerciseDocument;
-use super::fields::{Whole, items, number, text, unknown};
-use super::kind::Kind;
-use super::problem::{Part, Problem, Problems};
-use super::run_inside::source;
-use super::script::interventions;
-use super::spans::Span;
-use super::tree::read_with;
-use crate::playback::recording::{Intervention, Recording};
+use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, unknown_name_message};
+use super::kind::DocumentKind;
+use super::problem::{DocumentError, ErrorList, Located};
+use super::run_inside::parse_embedded_run;
+use super::script::parse_user_actions;
+use super::spans::DurationValue;
+use super::tree::parse_document_with;
+use crate::playback::recording::{Recording, UserAction};
 use crate::scenarios::algorithm::Algorithm;
 use crate::share::exercise::Exercise;
-use crate::share::exercise::allowance::{Allowed, is_fault, name_meant, names};
-use crate::share::exercise::condition::{Condition, Goal};
+use crate::share::exercise::allowance::{Allowance, allowance_names, is_fault, resolve_allowance_name};
+use crate::share::exercise::condition::{Criterion, Goal};
 use crate::share::json::reader::{Json, Value};
 use crate::sim::time::SECOND;
 
-/// Runs are judged for so long, if nobody says so.
-const USUAL_LENGTH: u64 = 10 * SECOND;
+/// Default for an exercise's `until` field.
+const DEFAULT_DURATION: u64 = 10 * SECOND;
 
-/// Reads an exercise. Its run can be opened.
+/// Parses an exercise file and validates its base scenario.
 ///
 /// # Errors
-/// What is wrong with it, in its order; never empty.
-pub fn read_exercise(source: &str) -> Result<Exercise, Vec<Problem>> {
-    read_with(source, read_exercise_json)
+/// Returns at least one error, in file order.
+pub fn parse_exercise(source: &str) -> Result<Exercise, Vec<DocumentError>> {
+    parse_document_with(source, exercise_from_json)
 }
 
-/// The same from a document that was read.
+/// Builds an exercise from JSON that has already been parsed.
 ///
 /// # Errors
-/// As [`read_exercise`].
-pub fn read_exercise_json(json: &Json) -> Result<Exercise, Vec<Problem>> {
-    let mut problems = Problems::default();
-    match exercise(&Part { json, path: String::new() }, &mut problems) {
+/// See `parse_exercise`.
+pub fn exercise_from_json(json: &Json) -> Result<Exercise, Vec<DocumentError>> {
+    let mut problems = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut problems) {
         Some(exercise) if problems.is_empty() => Ok(exercise),
-        _ => Err(problems.finish()),
+        _ => Err(problems.into_sorted()),
     }
 }
 
-fn exercise(document: &Part<'_>, problems: &mut Problems) -> Option<Exercise> {
-    if let Some(instead) = Kind::Exercise.instead_of(document.json) {
-        return problems.at(document, instead);
+fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Exercise> {
+    if let Some(message) = DocumentKind::Exercise.mismatch_message(document.json) {
+        return problems.report(document, message);
     }
-    let given: ExerciseDocument = document.read(problems)?;
-    let hints = document.inside("hints", &given.hints).and_then(|part| texts(&part, problems)).unwrap_or_default();
-    let Some(base) = document.inside("base", &given.base) else {
-        return problems.at(&document.lacking("base"), t!("error-missing-base"));
+    let fields: ExerciseDocument = document.deserialize(problems)?;
+    let hints =
+        document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, problems)).unwrap_or_default();
+    let Some(base) = document.with_child("base", &fields.base) else {
+        return problems.report(&document.child_or_self("base"), t!("error-missing-base"));
     };
-    let Recording { scenario: base, interventions: done } = run(&base, problems)?;
-    let wanted = document.inside("goal", &given.goal);
-    let goal = match &wanted {
-        Some(part) => goal(part, problems),
-        None => problems.at(&document.lacking("goal"), t!("grade-file-missing-goal")),
+    let Recording { scenario: base, actions: user_actions } = parse_run(&base, problems)?;
+    let goal_node = document.with_child("goal", &fields.goal);
+    let goal = match &goal_node {
+        Some(node) => parse_goal(node, problems),
+        None => problems.report(&document.child_or_self("goal"), t!("grade-file-missing-goal")),
     };
-    let allow = document.inside("allow", &given.allow).map(|part| allow(&part, base.algorithm, problems));
-    // A run in which something was done already is its own solution.
-    let solution = match document.inside("solution", &given.solution) {
-        Some(part) => solution(&part, Cast { algorithm: base.algorithm, census: base.census() }, problems),
-        None => (!done.is_empty()).then_some(done),
+    let allow = document.with_child("allow", &fields.allow).map(|node| parse_allow(&node, base.algorithm, problems));
+    // Without an explicit solution, the user actions in the base run are the solution.
+    let solution = match document.with_child("solution", &fields.solution) {
+        Some(node) => {
+            parse_solution(&node, ActionContext { algorithm: base.algorithm, topology: base.topology() }, problems)
+        }
+        None => (!user_actions.is_empty()).then_some(user_actions),
     };
     let goal = goal?;
-    if let (Some(part), Ok(simulation)) = (&wanted, base.open()) {
-        for condition in goal.0.iter().flatten() {
-            if let Condition::Figure(figure) = condition
-                && !figure.exists(simulation.as_ref(), base.algorithm)
+    if let (Some(node), Ok(simulation)) = (&goal_node, base.open()) {
+        for criterion in goal.0.iter().flatten() {
+            if let Criterion::Metric(metric) = criterion
+                && !metric.exists(simulation.as_ref(), base.algorithm)
             {
-                problems.at::<()>(part, t!("grade-file-unknown-field", field = figure.to_string()));
+                problems.report::<()>(node, t!("grade-file-unknown-field", field = metric.to_string()));
             }
         }
     }
-    let faults = |acts: &Vec<Intervention>| acts.iter().filter(|act| is_fault(&act.fault)).count() as u32;
-    let par = given.par.map(|Whole(par)| par as u32).or_else(|| solution.as_ref().map(faults));
+    let count_faults =
+        |actions: &Vec<UserAction>| actions.iter().filter(|action| is_fault(&action.fault)).count() as u32;
+    let par = fields.par.map(|BoundedInt(par)| par as u32).or_else(|| solution.as_ref().map(count_faults));
     Some(Exercise {
-        title: given.title,
-        about: given.about,
-        level: given.level.map_or(1, |Whole(level)| level),
+        title: fields.title,
+        about: fields.about,
+        level: fields.level.map_or(1, |BoundedInt(level)| level),
         base,
         allow,
         goal,
         par,
-        until: given.until.map_or(USUAL_LENGTH, |Span(until)| until),
+        until: fields.until.map_or(DEFAULT_DURATION, |DurationValue(until)| until),
         hints,
         solution,
     })
 }
 
-/// A text, or a list of them.
-fn texts(part: &Part<'_>, problems: &mut Problems) -> Option<Vec<String>> {
-    match &part.json.value {
-        Value::Text(text) => Some(vec![text.clone()]),
-        _ => items(part, problems)?.iter().map(|part| text(part, problems).map(str::to_owned)).collect(),
+/// Accepts a string or a list of strings.
+fn parse_strings(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<String>> {
+    match &node.json.value {
+        Value::String(text) => Some(vec![text.clone()]),
+        _ => expect_list(node, problems)?.iter().map(|node| expect_str(node, problems).map(str::to_owned)).collect(),
     }
 }
 
-/// A scenario, or a link to a run.
-fn run(part: &Part<'_>, problems: &mut Problems) -> Option<Recording> {
-    source(part, t!("grade-two-runs"), problems)?.recordings.pop()
+/// Accepts an inline scenario or a link to a run.
+fn parse_run(node: &Located<'_>, problems: &mut ErrorList) -> Option<Recording> {
+    parse_embedded_run(node, t!("grade-two-runs"), problems)?.recordings.pop()
 }
 
-/// A text, a list of texts, or an object such as `{ "lost_writes": ">= 1" }`: all of it is to be reached.
-fn goal(part: &Part<'_>, problems: &mut Problems) -> Option<Goal> {
-    let mut all = Vec::new();
-    let mut add = |part: &Part<'_>, text: &str, problems: &mut Problems| match Goal::read(text) {
-        Ok(more) => all.extend(more),
-        Err(message) => drop(problems.at::<()>(part, message)),
+/// Accepts a string, a list, or an object such as `{ "lost_writes": ">= 1" }`. All items must be met.
+fn parse_goal(node: &Located<'_>, problems: &mut ErrorList) -> Option<Goal> {
+    let mut clauses = Vec::new();
+    let mut add = |node: &Located<'_>, text: &str, problems: &mut ErrorList| match Goal::parse(text) {
+        Ok(parsed) => clauses.extend(parsed),
+        Err(message) => drop(problems.report::<()>(node, message)),
     };
-    match &part.json.value {
-        Value::Text(text) => add(part, text, problems),
+    match &node.json.value {
+        Value::String(text) => add(node, text, problems),
         Value::Map(members) => {
             for member in members {
-                let own = Part { json: &member.json, path: part.path_to(&member.name) };
-                add(&own, &condition(&member.name, &member.json.value), problems);
+                let child = Located { json: &member.json, path: node.path_to(&member.name) };
+                add(&child, &criterion_text(&member.name, &member.json.value), problems);
             }
         }
         _ => {
-            for part in items(part, problems)? {
-                match &part.json.value {
+            for node in expect_list(node, problems)? {
+                match &node.json.value {
                     Value::Map(members) if members.len() == 1 => {
-                        add(&part, &condition(&members[0].name, &members[0].json.value), problems);
+                        add(&node, &criterion_text(&members[0].name, &members[0].json.value), problems);
                     }
-                    _ => add(&part, text(&part, problems)?, problems),
+                    _ => add(&node, expect_str(&node, problems)?, problems),
                 }
             }
         }
     }
-    if all.is_empty() && problems.is_empty() {
-        return problems.at(part, t!("error-empty"));
+    if clauses.is_empty() && problems.is_empty() {
+        return problems.report(node, t!("error-empty"));
     }
-    Some(Goal(all))
+    Some(Goal(clauses))
 }
 
-/// `"two leaders": true`, `"lost_writes": ">= 1"`, `"fail-over under": "5s"`, `"store.corrupted": 1`.
-fn condition(name: &str, value: &Value) -> String {
+/// Converts an object member, such as `"two leaders": true` or `"store.corrupted": 1`, to goal syntax.
+fn criterion_text(name: &str, value: &Value) -> String {
     match value {
-        Value::Flag(true) => name.to_owned(),
-        Value::Flag(false) => format!("never {name}"),
-        Value::Text(text) | Value::Number(text) => {
+        Value::Bool(true) => name.to_owned(),
+        Value::Bool(false) => format!("never {name}"),
+        Value::String(text) | Value::Number(text) => {
             let phrase = format!("{name} {text}");
-            if text.starts_with(['<', '>', '=', '!']) || Goal::read(&phrase).is_ok() {
+            if text.starts_with(['<', '>', '=', '!']) || Goal::parse(&phrase).is_ok() {
                 phrase
             } else {
                 format!("{name} = {text}")
@@ -150,49 +154,56 @@ fn condition(name: &str, value: &Value) -> String {
     }
 }
 
-/// `crash`, `[crash, partition]`, `{ "crash": 2 }`: at most so often.
-fn allow(part: &Part<'_>, algorithm: Algorithm, problems: &mut Problems) -> Vec<Allowed> {
-    let mut found = Vec::new();
+/// Accepts `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of uses.
+fn parse_allow(node: &Located<'_>, algorithm: Algorithm, problems: &mut ErrorList) -> Vec<Allowance> {
+    let mut allowances = Vec::new();
     let mut add =
-        |part: &Part<'_>, name: &str, most: Option<u32>, problems: &mut Problems| match name_meant(name, algorithm) {
-            Some(name) => found.push(Allowed { name, most }),
+        |node: &Located<'_>, name: &str, max: Option<u32>, problems: &mut ErrorList| match resolve_allowance_name(
+            name, algorithm,
+        ) {
+            Some(name) => allowances.push(Allowance { name, max }),
             None => {
-                let known: Vec<String> = names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
-                problems
-                    .at::<()>(part, unknown(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str)));
+                let known: Vec<String> =
+                    allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
+                problems.report::<()>(
+                    node,
+                    unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str)),
+                );
             }
         };
-    let parts = match &part.json.value {
-        Value::List(_) => items(part, problems).unwrap_or_default(),
-        _ => vec![part.clone()],
+    let nodes = match &node.json.value {
+        Value::List(_) => expect_list(node, problems).unwrap_or_default(),
+        _ => vec![node.clone()],
     };
-    for part in &parts {
-        match &part.json.value {
+    for node in &nodes {
+        match &node.json.value {
             Value::Map(members) => {
-                aliases::note_conflicts(part, members, problems);
+                aliases::report_conflicts(node, members, problems);
                 for member in members {
-                    let own = Part { json: &member.json, path: part.path_to(&member.name) };
-                    let most = match &member.json.value {
-                        Value::Flag(true) | Value::Null => None,
-                        _ => number(&own, 0, 10_000, problems).map(|most| most as u32),
+                    let child = Located { json: &member.json, path: node.path_to(&member.name) };
+                    let max = match &member.json.value {
+                        Value::Bool(true) | Value::Null => None,
+                        _ => expect_integer(&child, 0, 10_000, problems).map(|max| max as u32),
                     };
-                    add(&own, &member.name, most, problems);
+                    add(&child, &member.name, max, problems);
                 }
             }
             _ => {
-                for name in text(part, problems).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty()) {
-                    add(part, name, None, problems);
+                for name in
+                    expect_str(node, problems).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty())
+                {
+                    add(node, name, None, problems);
                 }
             }
         }
     }
-    found
+    allowances
 }
 
-/// What is done, as in `interventions`, or a link to a run in which it was.
-fn solution(part: &Part<'_>, cast: Cast, problems: &mut Problems) -> Option<Vec<Intervention>> {
-    match &part.json.value {
-        Value::Text(_) => run(part, problems).map(|run| run.interventions),
-        _ => Some(interventions(part, cast, problems)),
+/// Accepts a list of actions in the `interventions` format, or a link to a run that contains them.
+fn parse_solution(node: &Located<'_>, cast: ActionContext, problems: &mut ErrorList) -> Option<Vec<UserAction>> {
+    match &node.json.value {
+        Value::String(_) => parse_run(node, problems).map(|run| run.actions),
+        _ => Some(parse_user_actions(node, cast, problems)),
     }
 }

@@ -1,323 +1,334 @@
-//! Experiments as documents: a scenario, what varies, and what is read off every run (docs/lab.md).
+//! Experiment files: a base scenario, the parameters to vary and the metrics to measure. See `docs/lab.md`.
 
-use super::contents::{ExperimentDocument, RunDocument, VariantDocument};
-use super::fields::{Whole, items, number, text, unknown, whole};
-use super::kind::Kind;
-use super::opening::{line_of, recording};
-use super::problem::{Part, Problem, Problems};
-use super::show::show;
-use super::tree::read_with;
-use super::typed::names_of;
-use super::values::span;
+use super::contents::{ExperimentDocument, ScenarioDocument, VariantDocument};
+use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_zero_fraction, unknown_name_message};
+use super::kind::DocumentKind;
+use super::opening::{line_at_path, parse_recording};
+use super::problem::{DocumentError, ErrorList, Located};
+use super::show::parse_plot_options;
+use super::tree::parse_document_with;
+use super::typed::field_names;
+use super::values::expect_duration;
 use super::{aliases, patch, synonyms};
-use crate::lab::experiment::{Case, Experiment, MOST_CASES, Plan, Point, Series, Since, Until};
+use crate::lab::experiment::{Case, Experiment, MAX_CASES, MeasureFrom, MeasureUntil, MeasurementPlan, Point, Series};
 use crate::lab::metric::Metric;
 use crate::scenarios::scenario::Scenario;
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Json, Member, Value};
 use crate::sim::time::Micros;
-use crate::words::messages::misfits::scenario_error;
+use crate::words::messages::misfits::describe_validation_error;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, PartialEq, Deserialize, Serialize)]
 #[serde(try_from = "Json")]
-pub struct OnAxis(u64);
+pub struct AxisValue(u64);
 
-impl TryFrom<Json> for OnAxis {
+impl TryFrom<Json> for AxisValue {
     type Error = &'static str;
 
-    fn try_from(json: Json) -> Result<OnAxis, &'static str> {
-        place_on_axis(&json).map(OnAxis).ok_or(t!("error-expected-axis-value"))
+    fn try_from(json: Json) -> Result<AxisValue, &'static str> {
+        axis_value(&json).map(AxisValue).ok_or(t!("error-expected-axis-value"))
     }
 }
 
-/// Ways into the document, and what stands at their ends.
+/// Pairs of a field path and the value to set there.
 #[derive(Clone, PartialEq, Default, Deserialize, Serialize)]
 #[serde(try_from = "Json", into = "Json")]
-pub struct Changes(pub Vec<Member>);
+pub struct Overrides(pub Vec<Member>);
 
-impl TryFrom<Json> for Changes {
+impl TryFrom<Json> for Overrides {
     type Error = &'static str;
 
-    fn try_from(json: Json) -> Result<Changes, &'static str> {
+    fn try_from(json: Json) -> Result<Overrides, &'static str> {
         match json.value {
-            Value::Map(members) => Ok(Changes(members)),
+            Value::Map(members) => Ok(Overrides(members)),
             _ => Err(t!("error-expected-overrides")),
         }
     }
 }
 
-impl From<Changes> for Json {
-    fn from(Changes(members): Changes) -> Json {
+impl From<Overrides> for Json {
+    fn from(Overrides(members): Overrides) -> Json {
         members.into()
     }
 }
 
-/// What a way in `set` and `vary` may lead to besides the scenario.
-const OWN: &[&str] = &["since", "until", "settle", "limit", "messages"];
+/// The paths in `set` and `vary` that refer to the experiment itself. All other paths refer to the base scenario.
+const PLAN_FIELDS: &[&str] = &["since", "until", "settle", "limit", "messages"];
 
-const UNTILS: [(&str, Until); 4] =
-    [("elected", Until::Elected), ("followed", Until::Followed), ("written", Until::Written), ("end", Until::End)];
+const STOP_CONDITIONS: [(&str, MeasureUntil); 4] = [
+    ("elected", MeasureUntil::Elected),
+    ("followed", MeasureUntil::QuorumFollows),
+    ("written", MeasureUntil::Written),
+    ("end", MeasureUntil::End),
+];
 
-/// Reads an experiment. Every case of what it answers can be opened.
+/// Parses an experiment file and checks that every case is a valid scenario.
 ///
 /// # Errors
-/// What is wrong with it, in its order; never empty.
-pub fn read_experiment(source: &str) -> Result<Experiment, Vec<Problem>> {
-    read_with(source, read_experiment_json)
+/// Returns at least one error, in line order.
+pub fn parse_experiment(source: &str) -> Result<Experiment, Vec<DocumentError>> {
+    parse_document_with(source, experiment_from_json)
 }
 
-/// The same from a document that was read, and perhaps changed.
+/// Builds an experiment from a parsed document, which the caller may have patched.
 ///
 /// # Errors
-/// As [`read_experiment`].
-pub fn read_experiment_json(json: &Json) -> Result<Experiment, Vec<Problem>> {
-    let mut problems = Problems::default();
-    match experiment(json, &mut problems) {
-        Some(experiment) if problems.is_empty() => Ok(experiment),
-        _ => Err(problems.finish()),
+/// Returns at least one error, in line order.
+pub fn experiment_from_json(json: &Json) -> Result<Experiment, Vec<DocumentError>> {
+    let mut errors = ErrorList::default();
+    match build_experiment(json, &mut errors) {
+        Some(experiment) if errors.is_empty() => Ok(experiment),
+        _ => Err(errors.into_sorted()),
     }
 }
 
-fn experiment(json: &Json, problems: &mut Problems) -> Option<Experiment> {
-    let document = Part { json, path: String::new() };
-    if let Some(instead) = Kind::Experiment.instead_of(json) {
-        return problems.at(&document, instead);
+fn build_experiment(json: &Json, errors: &mut ErrorList) -> Option<Experiment> {
+    let document = Located { json, path: String::new() };
+    if let Some(message) = DocumentKind::Experiment.mismatch_message(json) {
+        return errors.report(&document, message);
     }
-    let elsewhere = |name: &str| match name {
+    let hint = |name: &str| match name {
         "seeds" | "runs" | "samples" | "repetitions" => Some(t!("error-field-renamed", name, field = "trials")),
-        _ => aliases::is_among(name, names_of::<RunDocument>())
+        _ => aliases::is_among(name, field_names::<ScenarioDocument>())
             .then(|| t!("error-field-renamed", name, field = format!("base.{name}"))),
     };
-    let given: ExperimentDocument = document.read_or(&elsewhere, problems)?;
-    let metrics = match document.inside("metrics", &given.metrics) {
-        Some(part) => metrics(&part, problems),
+    let raw: ExperimentDocument = document.deserialize_with_hint(&hint, errors)?;
+    let metrics = match document.with_child("metrics", &raw.metrics) {
+        Some(input) => parse_metrics(&input, errors),
         None => vec![Metric::NewLeader],
     };
-    let show = document.inside("show", &given.show).map(|part| show(&part, problems)).unwrap_or_default();
-    if document.inside("base", &given.base).is_none() {
-        return problems.at(&document.lacking("base"), t!("error-missing-base"));
+    let show =
+        document.with_child("show", &raw.show).map(|input| parse_plot_options(&input, errors)).unwrap_or_default();
+    if document.with_child("base", &raw.base).is_none() {
+        return errors.report(&document.child_or_self("base"), t!("error-missing-base"));
     }
-    let series = variants(given.series, "series", &document, problems);
-    let points = match document.inside("vary", &given.vary) {
-        Some(vary) => varied(&vary, &document, problems),
-        None => variants(given.points, "points", &document, problems),
+    let series = resolve_variants(raw.series, "series", &document, errors);
+    let points = match document.with_child("vary", &raw.vary) {
+        Some(vary) => expand_vary(&vary, &document, errors),
+        None => resolve_variants(raw.points, "points", &document, errors),
     };
-    if series.len() * points.len() > MOST_CASES {
-        return problems.at(&document, t!("error-too-many-cases", limit = MOST_CASES));
+    if series.len() * points.len() > MAX_CASES {
+        return errors.report(&document, t!("error-too-many-cases", limit = MAX_CASES));
     }
     let mut cases = Vec::new();
-    for (series_index, one) in series.iter().enumerate() {
+    for (series_index, variant) in series.iter().enumerate() {
         for (point_index, point) in points.iter().enumerate() {
-            // What is wrong with one case is mostly wrong with all: the first says enough.
-            if !problems.is_empty() {
+            // An error in one case usually repeats in all of them, so stop at the first.
+            if !errors.is_empty() {
                 return None;
             }
-            // The series have the last word.
-            let changed = changed(json, point.set.0.iter().chain(&one.set.0), problems)?;
-            let (scenario, plan) = case(&changed, problems)?;
+            // A series overrides a point.
+            let patched = apply_overrides(json, point.set.0.iter().chain(&variant.set.0), errors)?;
+            let (scenario, plan) = parse_case(&patched, errors)?;
             cases.push(Case { series: series_index, point: point_index, scenario, plan });
         }
     }
     Some(Experiment {
-        title: given.title,
-        about: given.about,
+        title: raw.title,
+        description: raw.about,
         metrics,
-        trials: given.trials.map_or(1_000, |Whole(trials)| trials),
-        first_seed: given.first_seed.map_or(1, |Whole(seed)| seed),
-        series: series.into_iter().map(|one| Series { name: one.name, formerly: one.formerly }).collect(),
+        trials: raw.trials.map_or(1_000, |BoundedInt(trials)| trials),
+        first_seed: raw.first_seed.map_or(1, |BoundedInt(seed)| seed),
+        series: series.into_iter().map(|variant| Series { name: variant.name, alias: variant.formerly }).collect(),
         points: points
             .into_iter()
-            .map(|point| Point { name: point.name, formerly: point.formerly, x: point.x.map(|OnAxis(x)| x) })
+            .map(|point| Point { name: point.name, alias: point.formerly, x: point.x.map(|AxisValue(x)| x) })
             .collect(),
         cases,
-        show,
+        display: show,
     })
 }
 
-fn metrics(part: &Part<'_>, problems: &mut Problems) -> Vec<Metric> {
-    let mut found = Vec::new();
-    let named = items(part, problems).unwrap_or_default();
-    for part in &named {
-        let Some(name) = text(part, problems) else { continue };
-        match Metric::by_id(&plain(name).replace(' ', "_")) {
-            Some(metric) if found.contains(&metric) => {
-                problems.at::<()>(part, t!("error-listed-twice"));
+fn parse_metrics(input: &Located<'_>, errors: &mut ErrorList) -> Vec<Metric> {
+    let mut metrics = Vec::new();
+    let entries = expect_list(input, errors).unwrap_or_default();
+    for input in &entries {
+        let Some(name) = expect_str(input, errors) else { continue };
+        match Metric::by_id(&normalize_name(name).replace(' ', "_")) {
+            Some(metric) if metrics.contains(&metric) => {
+                errors.report::<()>(input, t!("error-listed-twice"));
             }
-            Some(metric) => found.push(metric),
+            Some(metric) => metrics.push(metric),
             None => {
                 let known = Metric::ALL.iter().map(|metric| metric.id());
-                problems.at::<()>(part, unknown(t!("error-kind-metric"), name, known));
+                errors.report::<()>(input, unknown_name_message(t!("error-kind-metric"), name, known));
             }
         }
     }
-    if named.is_empty() {
-        problems.at::<()>(part, t!("error-no-metrics"));
+    if entries.is_empty() {
+        errors.report::<()>(input, t!("error-no-metrics"));
     }
-    found
+    metrics
 }
 
-// ---- what varies ---------------------------------------------------------------------------------------------
-
-/// One that changes nothing, if none are given.
-fn variants(
-    given: Option<Vec<VariantDocument>>,
+/// Checks a list of series or points. An absent list becomes a single variant without overrides.
+fn resolve_variants(
+    raw: Option<Vec<VariantDocument>>,
     name: &str,
-    document: &Part<'_>,
-    problems: &mut Problems,
+    document: &Located<'_>,
+    errors: &mut ErrorList,
 ) -> Vec<VariantDocument> {
-    let Some(given) = given else { return vec![VariantDocument::default()] };
-    if let Some(part) = document.child(name).filter(|part| part.json.value == Value::List(Vec::new())) {
-        problems.at::<()>(&part, t!("error-empty"));
+    let Some(raw) = raw else { return vec![VariantDocument::default()] };
+    if let Some(input) = document.child(name).filter(|input| input.json.value == Value::List(Vec::new())) {
+        errors.report::<()>(&input, t!("error-empty"));
     }
-    for (index, variant) in given.iter().enumerate() {
-        let set = Part { json: document.json, path: format!("{name}[{index}].set") };
-        aliases::note_conflicts(&set, &variant.set.0, problems);
+    for (index, variant) in raw.iter().enumerate() {
+        let set = Located { json: document.json, path: format!("{name}[{index}].set") };
+        aliases::report_conflicts(&set, &variant.set.0, errors);
     }
-    given
+    raw
 }
 
-/// `"vary": { "nodes": [3, 5, 7] }`
-fn varied(vary: &Part<'_>, document: &Part<'_>, problems: &mut Problems) -> Vec<VariantDocument> {
+/// Turns `"vary": { "nodes": [3, 5, 7] }` into one point per value.
+fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorList) -> Vec<VariantDocument> {
     if let Some(points) = document.child("points") {
-        problems.at::<()>(&points, t!("error-points-and-vary"));
+        errors.report::<()>(&points, t!("error-points-and-vary"));
         return Vec::new();
     }
     let Value::Map(members) = &vary.json.value else {
-        problems.at::<()>(vary, t!("error-expected-vary"));
+        errors.report::<()>(vary, t!("error-expected-vary"));
         return Vec::new();
     };
     let [member] = members.as_slice() else {
-        problems.at::<()>(vary, t!("error-vary-single-parameter"));
+        errors.report::<()>(vary, t!("error-vary-single-parameter"));
         return Vec::new();
     };
-    let values = Part { json: &member.json, path: vary.path_to(&member.name) };
-    let listed = items(&values, problems).unwrap_or_default();
-    if listed.is_empty() {
-        problems.at::<()>(&values, t!("error-empty"));
+    let values = Located { json: &member.json, path: vary.path_to(&member.name) };
+    let entries = expect_list(&values, errors).unwrap_or_default();
+    if entries.is_empty() {
+        errors.report::<()>(&values, t!("error-empty"));
     }
-    let point = |part: &Part<'_>| {
-        let set = Changes(vec![Member { json: part.json.clone(), ..member.clone() }]);
-        VariantDocument { name: value_name(part.json), formerly: None, x: place_on_axis(part.json).map(OnAxis), set }
+    let point = |input: &Located<'_>| {
+        let set = Overrides(vec![Member { json: input.json.clone(), ..member.clone() }]);
+        VariantDocument { name: value_label(input.json), formerly: None, x: axis_value(input.json).map(AxisValue), set }
     };
-    listed.iter().map(point).collect()
+    entries.iter().map(point).collect()
 }
 
-/// Where a value stands on the axis: microseconds, parts per million, or itself. A range stands at its lower end.
-fn place_on_axis(json: &Json) -> Option<u64> {
+/// The x-axis position of a value: microseconds, parts per million or a plain number. A range uses its lower bound.
+fn axis_value(json: &Json) -> Option<u64> {
     match &json.value {
-        Value::Number(digits) => whole(digits).parse().ok(),
-        Value::Text(text) => match (super::parse_span(text), super::parse_chance(text)) {
-            (Ok(span), _) => Some(span),
-            (_, Ok(chance)) => Some(u64::from(chance)),
-            // As programs for tables save it.
-            _ => whole(text.trim()).parse().ok(),
+        Value::Number(digits) => strip_zero_fraction(digits).parse().ok(),
+        Value::String(text) => match (super::parse_duration(text), super::parse_probability(text)) {
+            (Ok(duration), _) => Some(duration),
+            (_, Ok(probability)) => Some(u64::from(probability)),
+            // Spreadsheets may export a number as a string.
+            _ => strip_zero_fraction(text.trim()).parse().ok(),
         },
-        Value::List(items) => items.first().and_then(place_on_axis),
-        Value::Flag(flag) => Some(u64::from(*flag)),
+        Value::List(items) => items.first().and_then(axis_value),
+        Value::Bool(flag) => Some(u64::from(*flag)),
         _ => None,
     }
 }
 
-/// As in a legend: `150ms to 300ms`.
-fn value_name(json: &Json) -> String {
+/// The label of a value in a legend, such as `150ms to 300ms`.
+fn value_label(json: &Json) -> String {
     match &json.value {
-        Value::Number(text) | Value::Text(text) => text.clone(),
-        Value::Flag(flag) => (if *flag { "on" } else { "off" }).into(),
-        Value::List(items) => items.iter().map(value_name).collect::<Vec<_>>().join(" to "),
+        Value::Number(text) | Value::String(text) => text.clone(),
+        Value::Bool(flag) => (if *flag { "on" } else { "off" }).into(),
+        Value::List(items) => items.iter().map(value_label).collect::<Vec<_>>().join(" to "),
         Value::Null => "none".into(),
         Value::Map(_) => String::new(),
     }
 }
 
-/// The document with these changes.
-fn changed<'a>(json: &Json, set: impl Iterator<Item = &'a Member>, problems: &mut Problems) -> Option<Json> {
-    let mut changed = json.clone();
-    for Member { name: path, json: value, .. } in set {
+/// A copy of the experiment document with the overrides applied.
+fn apply_overrides<'a>(
+    json: &Json,
+    overrides: impl Iterator<Item = &'a Member>,
+    errors: &mut ErrorList,
+) -> Option<Json> {
+    let mut patched = json.clone();
+    for Member { name: path, json: value, .. } in overrides {
         let first = path.split(['.', '[']).next().unwrap_or("");
-        let full = if OWN.contains(&first) { path.clone() } else { format!("base.{path}") };
-        if let Err(message) = patch::set(&mut changed, &full, value) {
-            return problems.note(value.line, path.clone(), message);
+        let full = if PLAN_FIELDS.contains(&first) { path.clone() } else { format!("base.{path}") };
+        if let Err(message) = patch::set(&mut patched, &full, value) {
+            return errors.report_at_line(value.line, path.clone(), message);
         }
     }
-    Some(changed)
+    Some(patched)
 }
 
-// ---- one case ------------------------------------------------------------------------------------------------
-
-fn case(json: &Json, problems: &mut Problems) -> Option<(Scenario, Plan)> {
-    let document = Part { json, path: String::new() };
+fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, MeasurementPlan)> {
+    let document = Located { json, path: String::new() };
     let base = document.child("base")?;
-    let recording = recording(&base, problems)?;
-    if !recording.interventions.is_empty() {
-        return problems.at(&base, t!("error-base-has-interventions"));
+    let recording = parse_recording(&base, errors)?;
+    if !recording.actions.is_empty() {
+        return errors.report(&base, t!("error-base-has-interventions"));
     }
     let scenario = recording.scenario;
-    if problems.is_empty()
+    if errors.is_empty()
         && let Err(error) = scenario.open()
     {
-        return problems.note(
-            line_of(base.json, &error.path),
+        return errors.report_at_line(
+            line_at_path(base.json, &error.path),
             base.path_to(&error.path),
-            scenario_error(&error.misfit),
+            describe_validation_error(&error.cause),
         );
     }
-    let plan = plan(&document, &scenario, problems)?;
+    let plan = parse_plan(&document, &scenario, errors)?;
     Some((scenario, plan))
 }
 
-fn plan(document: &Part<'_>, scenario: &Scenario, problems: &mut Problems) -> Option<Plan> {
-    let mut plan = Plan { since: default_since(scenario), ..Plan::default() };
-    if let Some(part) = document.child("since") {
-        plan.since = match &part.json.value {
-            Value::Text(text) if plain(text) == "start" => Since::Start,
+fn parse_plan(document: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<MeasurementPlan> {
+    let mut plan = MeasurementPlan { since: default_since(scenario), ..MeasurementPlan::default() };
+    if let Some(input) = document.child("since") {
+        plan.since = match &input.json.value {
+            Value::String(text) if normalize_name(text) == "start" => MeasureFrom::Start,
             _ if scenario.script.is_empty() => {
-                return problems.at(&part, t!("error-since-without-script"));
+                return errors.report(&input, t!("error-since-without-script"));
             }
-            _ => Since::Entry(number(&part, 0, scenario.script.len() as u64 - 1, problems)? as usize),
+            _ => MeasureFrom::Entry(expect_integer(&input, 0, scenario.script.len() as u64 - 1, errors)? as usize),
         };
     }
-    if let Some(part) = document.child("until") {
-        let name = plain(text(&part, problems)?);
-        plan.until = match UNTILS.iter().find(|&&(known, _)| known == name) {
+    if let Some(input) = document.child("until") {
+        let name = normalize_name(expect_str(&input, errors)?);
+        plan.until = match STOP_CONDITIONS.iter().find(|&&(known, _)| known == name) {
             Some(&(_, until)) => until,
             None => {
-                return problems.at(
-                    &part,
-                    unknown(t!("error-kind-stop-condition"), &name, UNTILS.iter().map(|&(known, _)| known)),
+                return errors.report(
+                    &input,
+                    unknown_name_message(
+                        t!("error-kind-stop-condition"),
+                        &name,
+                        STOP_CONDITIONS.iter().map(|&(known, _)| known),
+                    ),
                 );
             }
         };
     }
-    let time = |name: &str, absent: Micros, problems: &mut Problems| match document.child(name) {
-        Some(part) => span(&part, problems),
-        None => Some(absent),
+    let duration_or = |name: &str, default: Micros, errors: &mut ErrorList| match document.child(name) {
+        Some(input) => expect_duration(&input, errors),
+        None => Some(default),
     };
-    plan.settle = time("settle", plan.settle, problems)?;
-    plan.limit = time("limit", plan.limit, problems)?;
-    if let Some(part) = document.child("messages") {
-        plan.kinds = kinds(&part, scenario, problems)?;
+    plan.settle = duration_or("settle", plan.settle, errors)?;
+    plan.limit = duration_or("limit", plan.limit, errors)?;
+    if let Some(input) = document.child("messages") {
+        plan.kind_mask = parse_message_mask(&input, scenario, errors)?;
     }
     Some(plan)
 }
 
-/// The last entry of the script; the start, if there is none.
-fn default_since(scenario: &Scenario) -> Since {
-    scenario.script.len().checked_sub(1).map_or(Since::Start, Since::Entry)
+/// By default, measurement starts at the last script entry, or at time zero if there is no script.
+fn default_since(scenario: &Scenario) -> MeasureFrom {
+    scenario.script.len().checked_sub(1).map_or(MeasureFrom::Start, MeasureFrom::Entry)
 }
 
-/// Which kinds of messages count, as bits.
-fn kinds(part: &Part<'_>, scenario: &Scenario, problems: &mut Problems) -> Option<u64> {
-    let known = scenario.algorithm.kinds();
+/// Parses the message types to count into a bit mask.
+fn parse_message_mask(input: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<u64> {
+    let known = scenario.algorithm.message_kinds();
     let mut mask = 0;
-    for part in items(part, problems)? {
-        let name = text(&part, problems)?;
+    for input in expect_list(input, errors)? {
+        let name = expect_str(&input, errors)?;
         let exact = known.iter().position(|kind| kind.id == name);
         match exact.or_else(|| known.iter().position(|kind| synonyms::names_message_type(name, kind.id))) {
             Some(kind) => mask |= 1 << kind.min(63),
             None => {
-                return problems
-                    .at(&part, unknown(t!("error-kind-message-type"), name, known.iter().map(|kind| kind.id)));
+                return errors.report(
+                    &input,
+                    unknown_name_message(t!("error-kind-message-type"), name, known.iter().map(|kind| kind.id)),
+                );
             }
         }
     }

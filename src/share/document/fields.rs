@@ -1,182 +1,187 @@
-//! Objects with known fields: anything else in them is a mistake, and often a slip of the pen.
+//! Typed access to fields, and errors for unknown fields that suggest the closest known name.
 
-use super::problem::{Part, Problems};
-use super::typed::Elsewhere;
+use super::problem::{ErrorList, Located};
+use super::typed::FieldHint;
 use super::{aliases, synonyms};
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Json, Member, Value};
 use serde::{Deserialize, Serialize};
 
-/// Checks that this is an object with no fields but these; false if it is no object.
-pub fn expect_fields(part: &Part<'_>, known: &[&str], problems: &mut Problems) -> bool {
-    expect_fields_or(part, known, |_| None, problems)
+/// Reports any field that isn't in `known`. Returns false only if the value isn't an object.
+pub fn expect_fields(input: &Located<'_>, known: &[&str], errors: &mut ErrorList) -> bool {
+    expect_fields_with_hint(input, known, |_| None, errors)
 }
 
-/// The same; `elsewhere` may know what becomes of a name that is not known here.
-pub fn expect_fields_or(
-    part: &Part<'_>,
+/// Like `expect_fields`, but `hint` can supply a better message for an unknown field.
+pub fn expect_fields_with_hint(
+    input: &Located<'_>,
     known: &[&str],
-    elsewhere: impl Fn(&str) -> Option<String>,
-    problems: &mut Problems,
+    hint: impl Fn(&str) -> Option<String>,
+    errors: &mut ErrorList,
 ) -> bool {
-    let Value::Map(members) = &part.json.value else {
-        problems.at::<()>(part, t!("error-expected-object-found", found = part.json.kind()));
+    let Value::Map(members) = &input.json.value else {
+        errors.report::<()>(input, t!("error-expected-object-found", found = input.json.type_name()));
         return false;
     };
-    note_unknown(part, members, known, &elsewhere, problems);
+    report_unknown_fields(input, members, known, &hint, errors);
     true
 }
 
-pub fn note_unknown(
-    part: &Part<'_>,
+pub fn report_unknown_fields(
+    input: &Located<'_>,
     members: &[Member],
     known: &[&str],
-    elsewhere: Elsewhere<'_>,
-    problems: &mut Problems,
+    hint: FieldHint<'_>,
+    errors: &mut ErrorList,
 ) {
-    aliases::note_conflicts(part, members, problems);
+    aliases::report_conflicts(input, members, errors);
     for member in members {
-        if problems.is_full() {
+        if errors.is_full() {
             break;
         }
         if !aliases::is_among(&member.name, known) {
             let known_names = known.iter().copied().map(aliases::standard);
             let spellings = known_names.clone().chain(known.iter().copied());
-            let meant = near(&member.name, spellings).or_else(|| synonyms::field(&member.name, known));
-            let unknown = || missing(t!("error-kind-field"), &member.name, meant, known_names);
-            let message = elsewhere(&member.name).unwrap_or_else(unknown);
-            problems.note::<()>(member.line, part.path_to(&member.name), message);
+            let suggestion =
+                closest_name(&member.name, spellings).or_else(|| synonyms::suggest_field(&member.name, known));
+            let default_message = || format_unknown_name(t!("error-kind-field"), &member.name, suggestion, known_names);
+            let message = hint(&member.name).unwrap_or_else(default_message);
+            errors.report_at_line::<()>(member.line, input.path_to(&member.name), message);
         }
     }
 }
 
-/// `there is no field "seeds"; did you mean "seed"?`
-pub fn unknown<'a>(what: &str, name: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
-    missing(what, name, near(name, known.clone()), known)
+/// The error message for an unknown name, with a "did you mean" suggestion if it looks like a typo.
+pub fn unknown_name_message<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
+    format_unknown_name(kind, name, closest_name(name, known.clone()), known)
 }
 
-/// The known name that is only a slip away, which leaves the first letter: else "time" would be "wipe".
-pub fn near<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+/// The known name that `name` is probably a typo of. The first letter must match, or "time" would suggest "wipe".
+pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let name: String = name.chars().take(40).collect::<String>().to_ascii_lowercase();
-    let first = |name: &str| name.chars().next().map(|letter| letter.to_ascii_lowercase());
-    let nearest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| distance(&name, known));
-    nearest.filter(|nearest| distance(&name, nearest) <= 1 + name.len() / 5)
+    let first = |name: &str| name.chars().next().map(|c| c.to_ascii_lowercase());
+    let closest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| edit_distance(&name, known));
+    closest.filter(|closest| edit_distance(&name, closest) <= 1 + name.len() / 5)
 }
 
-/// `meant` is what the writer probably had in mind.
-pub fn missing<'a>(what: &str, name: &str, meant: Option<&str>, known: impl Iterator<Item = &'a str>) -> String {
+/// The error message for an unknown name. It offers `suggestion` if there is one, and lists the known names otherwise.
+pub fn format_unknown_name<'a>(
+    kind: &str,
+    name: &str,
+    suggestion: Option<&str>,
+    known: impl Iterator<Item = &'a str>,
+) -> String {
     let name: String = name.chars().take(40).collect();
-    match meant {
-        Some(nearest) => t!("error-unknown-name-suggestion", kind = what, name, suggestion = nearest),
+    match suggestion {
+        Some(closest) => t!("error-unknown-name-suggestion", kind, name, suggestion = closest),
         None => {
             let all: Vec<&str> = known.filter(|known| !known.is_empty()).collect();
-            t!("error-unknown-name", kind = what, name, known = all.join(", "))
+            t!("error-unknown-name", kind, name, known = all.join(", "))
         }
     }
 }
 
-/// How many letters to add, drop or change (Levenshtein).
-fn distance(a: &str, b: &str) -> usize {
+/// The Levenshtein distance between two strings.
+fn edit_distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, letter) in a.chars().enumerate() {
+    for (i, c) in a.chars().enumerate() {
         let mut diagonal = row[0];
         row[0] = i + 1;
         for (j, &other) in b.iter().enumerate() {
-            let change = diagonal + usize::from(letter != other);
+            let substitution = diagonal + usize::from(c != other);
             diagonal = row[j + 1];
-            row[j + 1] = change.min(row[j] + 1).min(diagonal + 1);
+            row[j + 1] = substitution.min(row[j] + 1).min(diagonal + 1);
         }
     }
     row[b.len()]
 }
 
-/// The items of a list.
-pub fn items<'a>(part: &Part<'a>, problems: &mut Problems) -> Option<Vec<Part<'a>>> {
-    match &part.json.value {
-        Value::List(items) => Some(items.iter().enumerate().map(|(index, json)| part.item(index, json)).collect()),
-        _ => problems.at(part, t!("error-expected-list-found", found = part.json.kind())),
+pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Vec<Located<'a>>> {
+    match &input.json.value {
+        Value::List(items) => Some(items.iter().enumerate().map(|(index, json)| input.item(index, json)).collect()),
+        _ => errors.report(input, t!("error-expected-list-found", found = input.json.type_name())),
     }
 }
 
 impl Json {
     /// # Errors
-    /// A sentence that says what it must be; so for the others.
-    pub fn as_text(&self) -> Result<&str, String> {
+    /// Returns a message for the user if the value isn't a string.
+    pub fn as_str(&self) -> Result<&str, String> {
         match &self.value {
-            Value::Text(text) => Ok(text),
+            Value::String(text) => Ok(text),
             Value::Number(number) => Err(t!("error-quote-number", number)),
-            _ => Err(t!("error-expected-string-found", found = self.kind())),
+            _ => Err(t!("error-expected-string-found", found = self.type_name())),
         }
     }
 
-    pub fn as_flag(&self) -> Result<bool, String> {
+    pub fn as_bool(&self) -> Result<bool, String> {
         match &self.value {
-            Value::Flag(flag) => Ok(*flag),
-            Value::Text(text) => match plain(text).as_str() {
+            Value::Bool(flag) => Ok(*flag),
+            Value::String(text) => match normalize_name(text).as_str() {
                 "true" => Ok(true),
                 "false" => Ok(false),
                 "on" | "yes" | "y" | "enabled" => Err(t!("error-boolean-spelling", written = text, expected = "true")),
                 "off" | "no" | "n" | "disabled" => {
                     Err(t!("error-boolean-spelling", written = text, expected = "false"))
                 }
-                _ => Err(t!("error-expected-boolean-found", found = self.kind())),
+                _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
             },
-            _ => Err(t!("error-expected-boolean-found", found = self.kind())),
+            _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
         }
     }
 
-    /// A whole number from `low` to `high`, also as a text, as programs for tables save it.
-    pub fn as_number(&self, low: u64, high: u64) -> Result<u64, String> {
+    /// An integer in `min..=max`. Numeric strings are accepted too, because spreadsheets export them.
+    pub fn as_integer(&self, min: u64, max: u64) -> Result<u64, String> {
         let parsed = match &self.value {
-            Value::Number(text) | Value::Text(text) => whole(text.trim()).parse::<u64>().ok(),
+            Value::Number(text) | Value::String(text) => strip_zero_fraction(text.trim()).parse::<u64>().ok(),
             _ => None,
         };
-        parsed.filter(|number| (low..=high).contains(number)).ok_or_else(|| {
-            let bounds = if high == u64::MAX {
-                t!("error-range-minimum", min = low)
+        parsed.filter(|number| (min..=max).contains(number)).ok_or_else(|| {
+            let bounds = if max == u64::MAX {
+                t!("error-range-minimum", min)
             } else {
-                t!("error-range-between", min = low, max = high)
+                t!("error-range-between", min, max = max)
             };
             t!("error-expected-integer", range = bounds)
         })
     }
 }
 
-pub fn text<'a>(part: &Part<'a>, problems: &mut Problems) -> Option<&'a str> {
-    problems.take(part, part.json.as_text())
+pub fn expect_str<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<&'a str> {
+    errors.capture(input, input.json.as_str())
 }
 
-pub fn flag(part: &Part<'_>, problems: &mut Problems) -> Option<bool> {
-    problems.take(part, part.json.as_flag())
+pub fn expect_bool(input: &Located<'_>, errors: &mut ErrorList) -> Option<bool> {
+    errors.capture(input, input.json.as_bool())
 }
 
-/// Without the zeros of `5.0`.
-pub fn whole(number: &str) -> &str {
+/// Turns `5.0` into `5`.
+pub fn strip_zero_fraction(number: &str) -> &str {
     match number.split_once('.') {
-        Some((whole, zeros)) if !zeros.is_empty() && zeros.bytes().all(|byte| byte == b'0') => whole,
+        Some((integer, zeros)) if !zeros.is_empty() && zeros.bytes().all(|byte| byte == b'0') => integer,
         _ => number,
     }
 }
 
-/// A flag that is false when absent.
-pub fn flag_or_false(part: &Part<'_>, name: &str, problems: &mut Problems) -> Option<bool> {
-    part.child(name).map_or(Some(false), |part| flag(&part, problems))
+/// Reads the boolean field `name`, which defaults to false.
+pub fn expect_optional_bool(input: &Located<'_>, name: &str, errors: &mut ErrorList) -> Option<bool> {
+    input.child(name).map_or(Some(false), |input| expect_bool(&input, errors))
 }
 
-pub fn number(part: &Part<'_>, low: u64, high: u64, problems: &mut Problems) -> Option<u64> {
-    problems.take(part, part.json.as_number(low, high))
+pub fn expect_integer(input: &Located<'_>, min: u64, max: u64, errors: &mut ErrorList) -> Option<u64> {
+    errors.capture(input, input.json.as_integer(min, max))
 }
 
-/// A whole number within these bounds.
+/// An integer field that must be in `MIN..=MAX`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize, Serialize)]
 #[serde(try_from = "Json")]
-pub struct Whole<const LOW: u64, const HIGH: u64>(pub u64);
+pub struct BoundedInt<const MIN: u64, const MAX: u64>(pub u64);
 
-impl<const LOW: u64, const HIGH: u64> TryFrom<Json> for Whole<LOW, HIGH> {
+impl<const MIN: u64, const MAX: u64> TryFrom<Json> for BoundedInt<MIN, MAX> {
     type Error = String;
 
     fn try_from(json: Json) -> Result<Self, String> {
-        json.as_number(LOW, HIGH).map(Whole)
+        json.as_integer(MIN, MAX).map(BoundedInt)
     }
 }

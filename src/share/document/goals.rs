@@ -1,24 +1,24 @@
-//! What a run is searched for: `"broken promise"`, `"leaderless for 5s"`, or whatever a script can wait for. And with which
-//! faults: `"faults": ["crash", "restart"]`.
+//! Parses the inputs of a counterexample search: its goal, such as `leaderless for 5s` or any script condition, and the
+//! faults that it may inject.
 
 use super::aliases;
-use super::fields::{items, text, unknown};
-use super::problem::{Part, Problem, Problems};
-use super::script::{cue_names, parse_cue};
-use super::spans::parse_span;
-use super::tree::read_with;
+use super::fields::{expect_list, expect_str, unknown_name_message};
+use super::problem::{DocumentError, ErrorList, Located};
+use super::script::{condition_names, parse_condition};
+use super::spans::parse_duration;
+use super::tree::parse_document_with;
 use crate::lab::search::goal::Goal;
-use crate::scenarios::cue::Cue;
-use crate::scenarios::who::plain;
-use crate::sim::acts::ACTS;
+use crate::scenarios::cue::Condition;
+use crate::scenarios::who::normalize_name;
+use crate::sim::acts::ACTIONS;
 use crate::words::lookup::Words;
-use crate::words::messages::search::cannot_happen;
+use crate::words::messages::search::impossible_goal;
 
-/// The name of the field that says which faults a search may use.
-pub const FAULTS: &str = "faults";
+/// The scenario file field that lists the faults a search may inject.
+pub const FAULTS_KEY: &str = "faults";
 
-/// What is no cue.
-const OTHERS: [&str; 7] = [
+/// Goals that error messages suggest in addition to the script conditions.
+const EXAMPLE_GOALS: [&str; 7] = [
     "two writers",
     "lost write",
     "stale read",
@@ -29,9 +29,9 @@ const OTHERS: [&str; 7] = [
 ];
 
 /// # Errors
-/// A sentence: it is none.
-pub fn read_goal(written: &str) -> Result<Goal, String> {
-    let name = plain(written);
+/// The text is not a valid goal.
+pub fn parse_search_goal(input: &str) -> Result<Goal, String> {
+    let name = normalize_name(input);
     match name.as_str() {
         "two writers" => return Ok(Goal::TwoWriters),
         "lost write" | "lost writes" => return Ok(Goal::LostWrite),
@@ -39,7 +39,7 @@ pub fn read_goal(written: &str) -> Result<Goal, String> {
         _ => {}
     }
     if let Some(time) = name.strip_prefix("leaderless for ") {
-        return parse_span(time).map(Goal::LeaderlessFor);
+        return parse_duration(time).map(Goal::LeaderlessFor);
     }
     if let Some(times) = name.strip_prefix("split vote ") {
         let times = if times == "twice" { Some(2) } else { times.trim_end_matches(" times").parse().ok() };
@@ -48,47 +48,50 @@ pub fn read_goal(written: &str) -> Result<Goal, String> {
             .map(Goal::SplitVotes)
             .ok_or_else(|| t!("error-split-vote-count").into());
     }
-    match parse_cue(written) {
-        Ok(Cue::Broken) => Ok(Goal::BrokenPromise),
-        Ok(cue) => Ok(Goal::Cue(cue)),
+    match parse_condition(input) {
+        Ok(Condition::Violation) => Ok(Goal::Violation),
+        Ok(condition) => Ok(Goal::Condition(condition)),
         Err(message) if name.starts_with("quiet") || name.starts_with("at work") => Err(message),
-        Err(_) => Err(unknown(t!("error-kind-goal"), written, cue_names().chain(OTHERS))),
+        Err(_) => Err(unknown_name_message(t!("error-kind-goal"), input, condition_names().chain(EXAMPLE_GOALS))),
     }
 }
 
-/// Why it happens in no run of this family: clients of one that only elects are told of no write and of no read.
-pub fn why_never(goal: Goal, words: &Words) -> Option<String> {
-    let is_clients = matches!(goal, Goal::LostWrite | Goal::StaleRead);
-    words.only_elects().filter(|_| is_clients).map(cannot_happen)
+/// Explains why a goal is impossible, if it is. An election-only protocol has no client writes or reads.
+pub fn why_unreachable(goal: Goal, words: &Words) -> Option<String> {
+    let needs_clients = matches!(goal, Goal::LostWrite | Goal::StaleRead);
+    words.election_only_reason().filter(|_| needs_clients).map(impossible_goal)
 }
 
-/// The acts that a document lets a search use; none if it does not say.
+/// The action ids in a scenario file's `faults` field, or an empty list if the field is absent.
 ///
 /// # Errors
-/// What is wrong with the list, or with the text as a whole.
-pub fn read_faults(text: &str) -> Result<Vec<&'static str>, Vec<Problem>> {
-    read_with(text, |json| {
-        let mut problems = Problems::default();
-        let document = Part { json, path: String::new() };
-        let found = document.child(FAULTS).and_then(|part| faults(&part, &mut problems));
-        if problems.is_empty() { Ok(found.unwrap_or_default()) } else { Err(problems.finish()) }
+/// The file or the list is invalid.
+pub fn parse_search_faults(text: &str) -> Result<Vec<&'static str>, Vec<DocumentError>> {
+    parse_document_with(text, |json| {
+        let mut problems = ErrorList::default();
+        let document = Located { json, path: String::new() };
+        let ids = document.child(FAULTS_KEY).and_then(|node| parse_fault_list(&node, &mut problems));
+        if problems.is_empty() { Ok(ids.unwrap_or_default()) } else { Err(problems.into_sorted()) }
     })
 }
 
-pub fn faults(part: &Part<'_>, problems: &mut Problems) -> Option<Vec<&'static str>> {
-    let named = items(part, problems)?;
-    if named.is_empty() {
-        return problems.at(part, t!("error-empty"));
+pub fn parse_fault_list(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<&'static str>> {
+    let nodes = expect_list(node, problems)?;
+    if nodes.is_empty() {
+        return problems.report(node, t!("error-empty"));
     }
-    named.iter().map(|name| fault(name, problems)).collect()
+    nodes.iter().map(|name| parse_fault_id(name, problems)).collect()
 }
 
-fn fault(part: &Part<'_>, problems: &mut Problems) -> Option<&'static str> {
-    let name = text(part, problems)?;
-    let mut known: Vec<&'static str> = ACTS.iter().map(|act| act.fault.id()).collect();
+fn parse_fault_id(node: &Located<'_>, problems: &mut ErrorList) -> Option<&'static str> {
+    let name = expect_str(node, problems)?;
+    let mut known: Vec<&'static str> = ACTIONS.iter().map(|action| action.fault.id()).collect();
     known.dedup();
     let found = known.iter().copied().find(|known| aliases::means_loosely(name, known));
     found.or_else(|| {
-        problems.at(part, unknown(t!("error-kind-action"), name, known.iter().copied().map(aliases::standard)))
+        problems.report(
+            node,
+            unknown_name_message(t!("error-kind-action"), name, known.iter().copied().map(aliases::standard)),
+        )
     })
 }

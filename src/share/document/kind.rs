@@ -1,9 +1,9 @@
-//! What a document is for, told by the fields that only this kind has: whoever hands it over in the wrong place is told how to go on.
+//! Detects the kind of a document from its fields, so that a file opened in the wrong place gets a helpful error.
 
 use crate::share::json::reader::{Json, Value};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum DocumentKind {
     Scenario,
     Experiment,
     Exercise,
@@ -11,11 +11,11 @@ pub enum Kind {
 }
 
 /// Fields that only exercises have.
-const OF_EXERCISES: [&str; 6] = ["goal", "allow", "par", "level", "hints", "solution"];
+const EXERCISE_FIELDS: [&str; 6] = ["goal", "allow", "par", "level", "hints", "solution"];
 /// Fields that only experiments have.
-const OF_EXPERIMENTS: [&str; 6] = ["metrics", "vary", "points", "series", "trials", "show"];
-/// Texts of the page, each by its fields, and the files that hold several.
-const OF_THE_PAGE: [&[&str]; 9] = [
+const EXPERIMENT_FIELDS: [&str; 6] = ["metrics", "vary", "points", "series", "trials", "show"];
+/// The field sets that identify the web app's own content files, such as lessons and their indexes.
+const CONTENT_FILE_FIELDS: [&[&str]; 9] = [
     &["steps", "run"],
     &["stories", "defaults"],
     &["lessons"],
@@ -27,54 +27,60 @@ const OF_THE_PAGE: [&[&str]; 9] = [
     &["rows"],
 ];
 
-impl Kind {
-    /// `None` if it may be any.
-    pub fn of(json: &Json) -> Option<Kind> {
+impl DocumentKind {
+    /// `None` if the fields don't identify a kind.
+    pub fn detect(json: &Json) -> Option<DocumentKind> {
         let has = |name: &str| json.member(name).is_some();
         if has("scenes") {
-            return Some(Kind::Scenes);
+            return Some(DocumentKind::Scenes);
         }
         if has("algorithm") && !has("base") {
-            return Some(Kind::Scenario);
+            return Some(DocumentKind::Scenario);
         }
         if has("base") {
-            return Some(if OF_EXERCISES.iter().any(|name| has(name)) { Kind::Exercise } else { Kind::Experiment });
+            return Some(if EXERCISE_FIELDS.iter().any(|name| has(name)) {
+                DocumentKind::Exercise
+            } else {
+                DocumentKind::Experiment
+            });
         }
         None
     }
 
-    /// What to say of a document of another kind than the one that is wanted here.
-    pub fn instead_of(self, json: &Json) -> Option<String> {
-        let found = Kind::of(json).filter(|&found| found != self)?;
+    /// An error message if `json` is clearly another kind of document than `self`.
+    pub fn mismatch_message(self, json: &Json) -> Option<String> {
+        let found = DocumentKind::detect(json).filter(|&found| found != self)?;
         Some(match (found, self) {
-            (Kind::Scenario, Kind::Experiment) => t!("files-scenario-not-experiment").into(),
-            (Kind::Scenario, Kind::Exercise) => t!("files-scenario-not-exercise").into(),
-            // A base alone may be the beginning of either.
-            (Kind::Experiment, Kind::Exercise) if !OF_EXPERIMENTS.iter().any(|name| json.member(name).is_some()) => {
+            (DocumentKind::Scenario, DocumentKind::Experiment) => t!("files-scenario-not-experiment").into(),
+            (DocumentKind::Scenario, DocumentKind::Exercise) => t!("files-scenario-not-exercise").into(),
+            // With only `base`, the file could be an unfinished exercise.
+            (DocumentKind::Experiment, DocumentKind::Exercise)
+                if !EXPERIMENT_FIELDS.iter().any(|name| json.member(name).is_some()) =>
+            {
                 return None;
             }
-            (found, _) => found.told().into(),
+            (found, _) => found.explanation().into(),
         })
     }
 
-    /// What it is, and what reads it.
-    pub fn told(self) -> &'static str {
+    /// A message that names this kind of document and says where to open it.
+    pub fn explanation(self) -> &'static str {
         match self {
-            Kind::Scenario => t!("files-is-scenario"),
-            Kind::Experiment => t!("files-is-experiment"),
-            Kind::Exercise => t!("files-is-exercise"),
-            Kind::Scenes => t!("files-is-scene-list"),
+            DocumentKind::Scenario => t!("files-is-scenario"),
+            DocumentKind::Experiment => t!("files-is-experiment"),
+            DocumentKind::Exercise => t!("files-is-exercise"),
+            DocumentKind::Scenes => t!("files-is-scene-list"),
         }
     }
 }
 
-/// What to say of a file of ours that is no document at all.
-pub fn other_file(json: &Json) -> Option<&'static str> {
+/// An error message for a Conclave file that isn't a document, such as a lesson or saved trainer progress.
+pub fn describe_other_file(json: &Json) -> Option<&'static str> {
     let has = |name: &&str| json.member(name).is_some();
     match json.member("kind").map(|member| &member.json.value) {
-        Some(Value::Text(kind)) if kind == "conclave-trainer" => return Some(t!("files-is-trainer-progress")),
+        Some(Value::String(kind)) if kind == "conclave-trainer" => return Some(t!("files-is-trainer-progress")),
         _ => {}
     }
-    let is_told = OF_THE_PAGE.iter().any(|fields| fields.iter().all(has));
-    (is_told && Kind::of(json).is_none()).then_some(t!("files-is-lesson"))
+    let is_content_file = CONTENT_FILE_FIELDS.iter().any(|fields| fields.iter().all(has));
+    (is_content_file && DocumentKind::detect(json).is_none()).then_some(t!("files-is-lesson"))
 }

@@ -1,63 +1,64 @@
-//! One link: its two ends, and wires of its own.
+//! Parses and writes a network link: its endpoints, latency and packet loss.
 
-use super::fields::flag_or_false;
-use super::places::who;
-use super::problem::{Part, Problems};
-use super::spans::chance_text;
-use super::values::{self, written_range};
+use super::fields::expect_optional_bool;
+use super::places::expect_target;
+use super::problem::{ErrorList, Located};
+use super::spans::probability_to_string;
+use super::values::{self, range_to_json};
 use crate::share::json::reader::Member;
-use crate::sim::fault::{LinkWires, Who};
-use crate::sim::network::Wires;
-use crate::sim::place::Census;
+use crate::sim::fault::{LinkConfig, Target};
+use crate::sim::network::NetworkConfig;
+use crate::sim::place::Topology;
 use crate::sim::settings::{FieldKind, Settings, Value};
 
-/// From, to, and whether both ways are meant.
-pub type Ends = (Who, Who, bool);
+/// The source, the destination and whether the link is bidirectional.
+pub type Endpoints = (Target, Target, bool);
 
-/// The fields that [`ends`] and [`wires`] read.
-pub const ENDS: &[&str] = &["from", "to", "one_way"];
-pub const WIRES: &[&str] = &["latency", "loss"];
+pub const ENDPOINT_FIELDS: &[&str] = &["from", "to", "one_way"];
+pub const LINK_CONFIG_FIELDS: &[&str] = &["latency", "loss"];
 
-/// `{ "from": 1, "to": 3, "one_way": true }`
-pub fn ends(part: &Part<'_>, census: Census, problems: &mut Problems) -> Option<Ends> {
-    let mut end = |name: &str| match part.child(name) {
-        Some(end) => who(&end, census, problems),
-        None => problems.at(part, t!("error-link-missing-field", field = name)),
+/// Parses `{ "from": 1, "to": 3, "one_way": true }`.
+pub fn parse_endpoints(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Endpoints> {
+    let mut endpoint = |name: &str| match input.child(name) {
+        Some(endpoint) => expect_target(&endpoint, topology, errors),
+        None => errors.report(input, t!("error-link-missing-field", field = name)),
     };
-    let (from, to) = (end("from"), end("to"));
-    let one_way = flag_or_false(part, "one_way", problems);
+    let (from, to) = (endpoint("from"), endpoint("to"));
+    let one_way = expect_optional_bool(input, "one_way", errors);
     let (from, to) = (from?, to?);
-    if from == to && matches!(from, Who::At(_)) {
-        return problems.at(part, t!("error-link-same-ends"));
+    if from == to && matches!(from, Target::Process(_)) {
+        return errors.report(input, t!("error-link-same-ends"));
     }
     Some((from, to, !one_way?))
 }
 
-/// `"latency"` and `"loss"`, where given.
-pub fn wires(part: &Part<'_>, problems: &mut Problems) -> Option<LinkWires> {
-    let mut wires = LinkWires::default();
-    let mut is_good = true;
-    for field in Wires::FIELDS {
-        let Some(given) = part.child(field.id) else { continue };
-        match values::value(field.kind, &given, problems) {
-            Some(Value::Range(low, high)) if field.id == "latency" => wires.latency = Some((low, high)),
-            Some(Value::Chance(chance)) if field.kind == FieldKind::Chance => wires.loss = Some(chance),
-            _ => is_good = false,
+/// Parses the optional `latency` and `loss` fields.
+pub fn parse_link_config(input: &Located<'_>, errors: &mut ErrorList) -> Option<LinkConfig> {
+    let mut config = LinkConfig::default();
+    let mut is_valid = true;
+    for field in NetworkConfig::FIELDS {
+        let Some(value) = input.child(field.id) else { continue };
+        match values::expect_setting_value(field.kind, &value, errors) {
+            Some(Value::Range(low, high)) if field.id == "latency" => config.latency = Some((low, high)),
+            Some(Value::Probability(probability)) if field.kind == FieldKind::Probability => {
+                config.loss = Some(probability)
+            }
+            _ => is_valid = false,
         }
     }
-    is_good.then_some(wires)
+    is_valid.then_some(config)
 }
 
-pub fn written_ends((from, to, both): Ends) -> Vec<Member> {
+pub fn endpoints_to_json((from, to, bidirectional): Endpoints) -> Vec<Member> {
     let mut members = vec![Member::new("from", from), Member::new("to", to)];
-    if !both {
+    if !bidirectional {
         members.push(Member::new("one_way", true));
     }
     members
 }
 
-pub fn written_wires(wires: LinkWires) -> Vec<Member> {
-    let latency = wires.latency.map(|latency| Member::new("latency", written_range(latency)));
-    let loss = wires.loss.map(|loss| Member::new("loss", chance_text(loss)));
+pub fn link_config_to_json(config: LinkConfig) -> Vec<Member> {
+    let latency = config.latency.map(|latency| Member::new("latency", range_to_json(latency)));
+    let loss = config.loss.map(|loss| Member::new("loss", probability_to_string(loss)));
     latency.into_iter().chain(loss).collect()
 }

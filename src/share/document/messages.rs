@@ -1,91 +1,102 @@
-//! Which messages an act is aimed at: `{ "kind": "vote", "from": 2, "to": 1, "every": true, "nth": 3 }`.
+//! Parses and writes the selector for the messages that an action affects: `{ "kind": "vote", "from": 2, "every": true
+//! }`.
 
-use super::fields::{flag_or_false, missing, near, number, text};
-use super::places::{place, who};
-use super::problem::{Part, Problems};
+use super::fields::{closest_name, expect_integer, expect_optional_bool, expect_str, format_unknown_name};
+use super::places::{expect_process, expect_target};
+use super::problem::{ErrorList, Located};
 use super::synonyms;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::Member;
-use crate::sim::fault::{MessageName, Which};
-use crate::sim::leader_work::{STORE_KIND, STORE_KINDS};
-use crate::sim::message::Kind;
-use crate::sim::place::Census;
+use crate::sim::fault::{MessageId, MessageSelector};
+use crate::sim::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::message::MessageKind;
+use crate::sim::place::Topology;
 
-/// What says which messages are meant; `every` only where the act can stand.
-pub fn fields(may_stand: bool) -> &'static [&'static str] {
-    if may_stand { &["kind", "from", "to", "nth", "every"] } else { &["kind", "from", "to", "nth"] }
+/// The fields of a selector. `every` is allowed only for actions that can stay in effect until the next heal.
+pub fn selector_fields(can_persist: bool) -> &'static [&'static str] {
+    if can_persist { &["kind", "from", "to", "nth", "every"] } else { &["kind", "from", "to", "nth"] }
 }
 
-pub fn which(part: &Part<'_>, kinds: &'static [Kind], census: Census, problems: &mut Problems) -> Option<Which> {
-    if let Some(nth) = part.child("nth") {
-        return one(part, &nth, census, problems);
+pub fn parse_selector(
+    input: &Located<'_>,
+    kinds: &'static [MessageKind],
+    topology: Topology,
+    errors: &mut ErrorList,
+) -> Option<MessageSelector> {
+    if let Some(nth) = input.child("nth") {
+        return parse_nth_message(input, &nth, topology, errors);
     }
-    let kind = match part.child("kind") {
-        Some(kind) => Some(kind_number(&kind, kinds, problems)?),
+    let kind = match input.child("kind") {
+        Some(kind) => Some(parse_message_kind(&kind, kinds, errors)?),
         None => None,
     };
-    let mut end = |name| match part.child(name) {
-        Some(end) => who(&end, census, problems).map(Some),
+    let mut endpoint = |name| match input.child(name) {
+        Some(endpoint) => expect_target(&endpoint, topology, errors).map(Some),
         None => Some(None),
     };
-    let (from, to) = (end("from"), end("to"));
+    let (from, to) = (endpoint("from"), endpoint("to"));
     let (from, to) = (from?, to?);
-    Some(match flag_or_false(part, "every", problems)? {
-        true => Which::Every { kind, from, to },
-        false => Which::Like { kind, from, to },
+    Some(match expect_optional_bool(input, "every", errors)? {
+        true => MessageSelector::All { kind, from, to },
+        false => MessageSelector::Matching { kind, from, to },
     })
 }
 
-/// The n-th message of a link: that names it, whatever its kind.
-fn one(part: &Part<'_>, nth: &Part<'_>, census: Census, problems: &mut Problems) -> Option<Which> {
-    let nth = number(nth, 1, u64::from(u32::MAX), problems);
-    let mut end = |name| match part.child(name) {
-        Some(end) => place(&end, census, problems),
-        None => problems.at(part, t!("error-nth-missing-field", field = name)),
+/// Selects the nth message on a link, regardless of its type.
+fn parse_nth_message(
+    input: &Located<'_>,
+    nth: &Located<'_>,
+    topology: Topology,
+    errors: &mut ErrorList,
+) -> Option<MessageSelector> {
+    let nth = expect_integer(nth, 1, u64::from(u32::MAX), errors);
+    let mut endpoint = |name| match input.child(name) {
+        Some(endpoint) => expect_process(&endpoint, topology, errors),
+        None => errors.report(input, t!("error-nth-missing-field", field = name)),
     };
-    let (from, to) = (end("from"), end("to"));
+    let (from, to) = (endpoint("from"), endpoint("to"));
     for other in ["kind", "every"] {
-        if let Some(other) = part.child(other) {
-            return problems.at(&other, t!("error-nth-extra-field"));
+        if let Some(other) = input.child(other) {
+            return errors.report(&other, t!("error-nth-extra-field"));
         }
     }
-    Some(Which::One(MessageName { from: from?, to: to?, nth: nth? as u32 }))
+    Some(MessageSelector::One(MessageId { from: from?, to: to?, nth: nth? as u32 }))
 }
 
 /// Accepts the id of a message type, a unique prefix of it, or the protocol's own name.
-fn kind_number(part: &Part<'_>, kinds: &'static [Kind], problems: &mut Problems) -> Option<u8> {
-    let name = plain(text(part, problems)?);
-    let of_family = kinds.iter().enumerate().map(|(index, kind)| (kind.id, index as u8));
-    let of_store = STORE_KINDS.iter().enumerate().map(|(index, kind)| (kind.id, STORE_KIND + index as u8));
-    let all: Vec<(&str, u8)> = of_family.chain(of_store).collect();
-    if let Some(&(_, number)) = all.iter().find(|&&(id, _)| plain(id) == name) {
+fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors: &mut ErrorList) -> Option<u8> {
+    let name = normalize_name(expect_str(input, errors)?);
+    let protocol_kinds = kinds.iter().enumerate().map(|(index, kind)| (kind.id, index as u8));
+    let store_kinds = STORE_KINDS.iter().enumerate().map(|(index, kind)| (kind.id, FIRST_STORE_KIND + index as u8));
+    let all: Vec<(&str, u8)> = protocol_kinds.chain(store_kinds).collect();
+    if let Some(&(_, number)) = all.iter().find(|&&(id, _)| normalize_name(id) == name) {
         return Some(number);
     }
-    let mut begun = all.iter().filter(|&&(id, _)| !name.is_empty() && plain(id).starts_with(&name));
-    match (begun.next(), begun.next()) {
+    let mut prefix_matches = all.iter().filter(|&&(id, _)| !name.is_empty() && normalize_name(id).starts_with(&name));
+    match (prefix_matches.next(), prefix_matches.next()) {
         (Some(&(_, number)), None) => Some(number),
         _ => {
             if let Some(&(_, number)) = all.iter().find(|&&(id, _)| synonyms::names_message_type(&name, id)) {
                 return Some(number);
             }
             let known = all.iter().map(|&(id, _)| id);
-            let meant = near(&name, known.clone());
-            problems.at(part, missing(t!("error-kind-message-type"), &name, meant, known))
+            let suggestion = closest_name(&name, known.clone());
+            errors.report(input, format_unknown_name(t!("error-kind-message-type"), &name, suggestion, known))
         }
     }
 }
 
-pub fn written_which(which: Which, algorithm: Algorithm) -> Vec<Member> {
-    let (kind, from, to, every) = match which {
-        Which::One(name) => {
-            let ends = [Member::new("from", name.from), Member::new("to", name.to)];
-            return ends.into_iter().chain([Member::new("nth", u64::from(name.nth))]).collect();
+pub fn selector_to_json(selector: MessageSelector, algorithm: Algorithm) -> Vec<Member> {
+    let (kind, from, to, every) = match selector {
+        MessageSelector::One(name) => {
+            let endpoints = [Member::new("from", name.from), Member::new("to", name.to)];
+            return endpoints.into_iter().chain([Member::new("nth", u64::from(name.nth))]).collect();
         }
-        Which::Like { kind, from, to } => (kind, from, to, false),
-        Which::Every { kind, from, to } => (kind, from, to, true),
+        MessageSelector::Matching { kind, from, to } => (kind, from, to, false),
+        MessageSelector::All { kind, from, to } => (kind, from, to, true),
     };
-    let kind = kind.and_then(|number| algorithm.kind(number)).map(|kind| Member::new("kind", kind.id));
+    let kind = kind.and_then(|number| algorithm.message_kind(number)).map(|kind| Member::new("kind", kind.id));
     let from = from.map(|from| Member::new("from", from));
     let to = to.map(|to| Member::new("to", to));
     let every = every.then(|| Member::new("every", true));

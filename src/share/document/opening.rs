@@ -1,138 +1,151 @@
-//! The document as a whole: what a run starts from.
+//! Scenario files: the algorithm, settings, network, initial state and script of a run. This module holds the top-level
+//! parser.
 
-use super::acts::Cast;
-use super::contents::RunDocument;
-use super::fields::{Whole, expect_fields, expect_fields_or, flag, items, number, text, unknown};
-use super::goals::{FAULTS, faults};
-use super::kind::Kind;
-use super::problem::{MOST, Part, Problem, Problems};
-use super::tree::read_with;
-use super::values::{self, value};
-use super::without::{WITHOUT, without};
+use super::acts::ActionContext;
+use super::contents::ScenarioDocument;
+use super::fields::{
+    BoundedInt, expect_bool, expect_fields, expect_fields_with_hint, expect_integer, expect_list, expect_str,
+    unknown_name_message,
+};
+use super::goals::{FAULTS_KEY, parse_fault_list};
+use super::kind::DocumentKind;
+use super::problem::{DocumentError, ErrorList, Located, MAX_ERRORS};
+use super::tree::parse_document_with;
+use super::values::{self, expect_setting_value};
+use super::without::{DISABLED_RULES_FIELD, parse_disabled_rules};
 use super::{aliases, disks, elsewhere, links, places, script};
 use crate::playback::recording::Recording;
 use crate::protocols::real_names::ALGORITHM_ALIASES;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::scenario::{Initial, MOST_NODES, OpenError, Scenario};
-use crate::scenarios::who::{place_name, plain};
+use crate::scenarios::scenario::{InitialState, MAX_NODES, Scenario, ScenarioError};
+use crate::scenarios::who::{normalize_name, process_key};
 use crate::share::json::reader::{Json, Value};
-use crate::sim::datum::Datum;
-use crate::sim::fault::Who;
-use crate::sim::network::Wires;
+use crate::sim::datum::DataValue;
+use crate::sim::fault::Target;
+use crate::sim::network::NetworkConfig;
 use crate::sim::settings::Settings;
-use crate::words::messages::misfits::scenario_error;
+use crate::words::messages::misfits::describe_validation_error;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
-/// Longer ones are refused.
-const MOST_SCRIPT: usize = 10_000;
+const MAX_SCRIPT_ENTRIES: usize = 10_000;
 
-/// Reads a document. What it answers can be opened.
+/// Parses a scenario file and checks that a simulation can start from it.
 ///
 /// # Errors
-/// Everything that is wrong with it, in its order; never empty.
-pub fn read_document(text: &str) -> Result<Recording, Vec<Problem>> {
-    read_with(text, read_document_json)
+/// Returns at least one error, in line order.
+pub fn parse_scenario(text: &str) -> Result<Recording, Vec<DocumentError>> {
+    parse_document_with(text, scenario_from_json)
 }
 
-/// Reads a document that is part of another text.
+/// Builds a scenario from a parsed document, such as one embedded in a lesson.
 ///
 /// # Errors
-/// As [`read_document`].
-pub fn read_document_json(json: &Json) -> Result<Recording, Vec<Problem>> {
-    let mut problems = Problems::default();
-    let document = Part { json, path: String::new() };
-    let recording = recording(&document, &mut problems);
+/// Returns at least one error, in line order.
+pub fn scenario_from_json(json: &Json) -> Result<Recording, Vec<DocumentError>> {
+    let mut errors = ErrorList::default();
+    let document = Located { json, path: String::new() };
+    let recording = parse_recording(&document, &mut errors);
     if let Some(recording) = &recording
         && let Err(error) = recording.scenario.open()
     {
-        note_all_that_does_not_open(recording.scenario.clone(), error, json, &mut problems);
+        report_scenario_errors(recording.scenario.clone(), error, json, &mut errors);
     }
-    recording.filter(|_| problems.is_empty()).ok_or_else(|| problems.finish())
+    recording.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
-/// What the family does not take: what one field hides, the next attempt without it shows.
-fn note_all_that_does_not_open(mut scenario: Scenario, first: OpenError, json: &Json, problems: &mut Problems) {
+/// Reports why the scenario can't start. Each attempt finds one error, so this removes the bad field and retries.
+fn report_scenario_errors(mut scenario: Scenario, first: ScenarioError, json: &Json, errors: &mut ErrorList) {
     let mut next = Some(first);
-    for _ in 0..MOST {
+    for _ in 0..MAX_ERRORS {
         let Some(error) = next else { break };
-        next = if without_field(&mut scenario, &error.path) { scenario.open().err() } else { None };
-        problems.note::<()>(line_of(json, &error.path), error.path, scenario_error(&error.misfit));
+        next = if remove_disk_field(&mut scenario, &error.path) { scenario.open().err() } else { None };
+        errors.report_at_line::<()>(
+            line_at_path(json, &error.path),
+            error.path,
+            describe_validation_error(&error.cause),
+        );
     }
 }
 
-/// Takes the field of a disk at the end of this path out of the scenario; false if there is none.
-fn without_field(scenario: &mut Scenario, path: &str) -> bool {
+/// Removes the disk field at a path such as `initial.1.vote`. Returns false if there is no such field.
+fn remove_disk_field(scenario: &mut Scenario, path: &str) -> bool {
     let Some((node, field)) = path.strip_prefix("initial.").and_then(|path| path.split_once('.')) else { return false };
-    let of_node = |initial: &&mut Initial| place_name(initial.place) == node;
-    let Some(initial) = scenario.initial.iter_mut().find(of_node) else { return false };
+    let is_node = |initial: &&mut InitialState| process_key(initial.process) == node;
+    let Some(initial) = scenario.initial.iter_mut().find(is_node) else { return false };
     let before = initial.disk.len();
     initial.disk.retain(|(name, _)| name != field);
     initial.disk.len() < before
 }
 
-pub(super) fn recording(document: &Part<'_>, problems: &mut Problems) -> Option<Recording> {
-    if let Some(instead) = Kind::Scenario.instead_of(document.json) {
-        return problems.at(document, instead);
+pub(super) fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option<Recording> {
+    if let Some(message) = DocumentKind::Scenario.mismatch_message(document.json) {
+        return errors.report(document, message);
     }
-    let named = document.json.member("algorithm").and_then(|named| named.json.as_text().ok());
-    let family = named.and_then(algorithm_by_name);
-    let given: RunDocument = document.read_or(&|name| elsewhere::of_document(name, family), problems)?;
-    let Some(algorithm) = algorithm(document, &given.algorithm, problems) else {
-        // What is the same for all families is looked through as well.
-        read_world(document, &given, &mut Scenario::new(Algorithm::first()), problems);
+    let named = document.json.member("algorithm").and_then(|named| named.json.as_str().ok());
+    let hint_algorithm = named.and_then(algorithm_by_name);
+    let raw: ScenarioDocument =
+        document.deserialize_with_hint(&|name| elsewhere::top_level_field_hint(name, hint_algorithm), errors)?;
+    let Some(algorithm) = parse_algorithm(document, &raw.algorithm, errors) else {
+        // Still check the fields that don't depend on the algorithm.
+        parse_environment(document, &raw, &mut Scenario::new(Algorithm::first()), errors);
         return None;
     };
     let mut scenario = Scenario::new(algorithm);
-    (scenario.title, scenario.about) = (given.title.clone(), given.about.clone());
-    if document.field("nodes").is_some() {
-        // Where the number is wrong, the rest is looked through as well: with the most nodes, none that it names is missing.
-        scenario.nodes = given.nodes.map_or(MOST_NODES, |Whole(nodes)| nodes as u8);
+    (scenario.title, scenario.description) = (raw.title.clone(), raw.about.clone());
+    if document.non_null_child("nodes").is_some() {
+        // If the count is invalid, assume the maximum so that references to nodes don't cause more errors.
+        scenario.nodes = raw.nodes.map_or(MAX_NODES, |BoundedInt(nodes)| nodes as u8);
     }
-    scenario.seed = given.seed.unwrap_or(scenario.seed);
-    if let Some(settings) = document.inside("settings", &given.settings) {
-        read_settings(&settings, &mut scenario, problems);
+    scenario.seed = raw.seed.unwrap_or(scenario.seed);
+    if let Some(settings) = document.with_child("settings", &raw.settings) {
+        parse_settings(&settings, &mut scenario, errors);
     }
-    let gone = document.inside(WITHOUT, &given.without);
-    if let Some(bits) = gone.and_then(|gone| without(&gone, algorithm, problems)) {
-        scenario.take_out(bits);
+    let disabled = document.with_child(DISABLED_RULES_FIELD, &raw.without);
+    if let Some(bits) = disabled.and_then(|disabled| parse_disabled_rules(&disabled, algorithm, errors)) {
+        scenario.set_disabled_rules(bits);
     }
-    read_world(document, &given, &mut scenario, problems);
-    let cast = Cast { algorithm, census: scenario.census() };
-    if let Some(links) = document.inside("links", &given.links) {
-        read_links(&links, cast, &mut scenario, problems);
+    parse_environment(document, &raw, &mut scenario, errors);
+    let context = ActionContext { algorithm, topology: scenario.topology() };
+    if let Some(links) = document.with_child("links", &raw.links) {
+        parse_links(&links, context, &mut scenario, errors);
     }
-    if let Some(initial) = document.inside("initial", &given.initial) {
-        read_initial(&initial, cast, &mut scenario, problems);
+    if let Some(initial) = document.with_child("initial", &raw.initial) {
+        parse_initial_state(&initial, context, &mut scenario, errors);
     }
-    if let Some(script) = document.inside("script", &given.script) {
-        let is_long = matches!(&script.json.value, Value::List(entries) if entries.len() > MOST_SCRIPT);
-        if !is_long {
-            scenario.script = script::script(&script, cast, problems);
+    if let Some(script) = document.with_child("script", &raw.script) {
+        let is_too_long = matches!(&script.json.value, Value::List(entries) if entries.len() > MAX_SCRIPT_ENTRIES);
+        if !is_too_long {
+            scenario.script = script::parse_script(&script, context, errors);
         }
-        // One entry may set several things.
-        if is_long || scenario.script.len() > MOST_SCRIPT {
-            problems.at::<()>(&script, t!("error-script-too-long", limit = MOST_SCRIPT));
+        // One `tune` entry can expand to several entries.
+        if is_too_long || scenario.script.len() > MAX_SCRIPT_ENTRIES {
+            errors.report::<()>(&script, t!("error-script-too-long", limit = MAX_SCRIPT_ENTRIES));
         }
     }
-    if let Some(given) = document.inside(FAULTS, &given.faults) {
-        // A run has no use for it; what is wrong is said all the same.
-        faults(&given, problems);
+    if let Some(allowed) = document.with_child(FAULTS_KEY, &raw.faults) {
+        // A run ignores this field, but its errors are still reported.
+        parse_fault_list(&allowed, errors);
     }
-    let interventions = document.inside("interventions", &given.interventions);
-    let interventions = interventions.map(|given| script::interventions(&given, cast, problems)).unwrap_or_default();
-    Some(Recording { scenario, interventions })
+    let interventions = document.with_child("interventions", &raw.interventions);
+    let interventions =
+        interventions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
+    Some(Recording { scenario, actions: interventions })
 }
 
-fn algorithm(document: &Part<'_>, given: &Json, problems: &mut Problems) -> Option<Algorithm> {
-    let Some(named) = document.inside("algorithm", given) else {
+fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -> Option<Algorithm> {
+    let Some(named) = document.with_child("algorithm", raw) else {
         let known: Vec<&str> = Algorithm::all().map(standard_name).collect();
-        return problems
-            .at(&document.lacking("algorithm"), t!("error-missing-algorithm", algorithms = known.join(", ")));
+        return errors.report(
+            &document.child_or_self("algorithm"),
+            t!("error-missing-algorithm", algorithms = known.join(", ")),
+        );
     };
-    let name = text(&named, problems)?;
-    let unknown = || unknown(t!("error-kind-algorithm"), name, Algorithm::all().map(standard_name));
-    algorithm_by_name(name).or_else(|| problems.at(&named, elsewhere::system(name).unwrap_or_else(unknown)))
+    let name = expect_str(&named, errors)?;
+    let default_message =
+        || unknown_name_message(t!("error-kind-algorithm"), name, Algorithm::all().map(standard_name));
+    algorithm_by_name(name)
+        .or_else(|| errors.report(&named, elsewhere::system_hint(name).unwrap_or_else(default_message)))
 }
 
 fn standard_name(algorithm: Algorithm) -> &'static str {
@@ -146,168 +159,169 @@ fn algorithm_by_name(name: &str) -> Option<Algorithm> {
     Algorithm::by_id(original.unwrap_or(&name))
 }
 
-fn read_settings(part: &Part<'_>, scenario: &mut Scenario, problems: &mut Problems) {
-    if let Value::Text(name) = &part.json.value {
-        problems.at::<()>(part, t!("error-preset-needs-object", preset = name));
+fn parse_settings(input: &Located<'_>, scenario: &mut Scenario, errors: &mut ErrorList) {
+    if let Value::String(name) = &input.json.value {
+        errors.report::<()>(input, t!("error-preset-needs-object", preset = name));
         return;
     }
     let fields = scenario.algorithm.fields();
     let known: Vec<&str> = ["preset"].into_iter().chain(fields.iter().map(|field| field.id)).collect();
-    let elsewhere = |name: &str| elsewhere::of_settings(name, scenario.algorithm);
-    if !expect_fields_or(part, &known, elsewhere, problems) {
+    let hint = |name: &str| elsewhere::setting_hint(name, scenario.algorithm);
+    if !expect_fields_with_hint(input, &known, hint, errors) {
         return;
     }
-    if let Some(preset) = part.child("preset")
-        && let Some(name) = text(&preset, problems)
+    if let Some(preset) = input.child("preset")
+        && let Some(name) = expect_str(&preset, errors)
     {
         let presets = scenario.algorithm.presets();
-        match presets.iter().find(|&&known| plain(known) == plain(name)) {
+        match presets.iter().find(|&&known| normalize_name(known) == normalize_name(name)) {
             Some(&known) => scenario.preset = known,
             None => {
-                let known = || unknown(t!("error-kind-preset"), name, presets.iter().copied());
-                problems.at::<()>(&preset, elsewhere::system(name).unwrap_or_else(known));
+                let default_message = || unknown_name_message(t!("error-kind-preset"), name, presets.iter().copied());
+                errors.report::<()>(&preset, elsewhere::system_hint(name).unwrap_or_else(default_message));
             }
         }
     }
     for field in fields {
-        if let Some(value) = part.child(field.id).and_then(|part| value(field.kind, &part, problems)) {
+        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field.kind, &input, errors)) {
             scenario.settings.push((field.key, value));
         }
     }
 }
 
-/// What does not depend on the family.
-fn read_world(document: &Part<'_>, given: &RunDocument, scenario: &mut Scenario, problems: &mut Problems) {
-    if let Some(wires) = document.field("wires") {
-        values::settings(&mut scenario.wires, &wires, &["tail"], problems);
-        if let Some(tail) = wires.child("tail") {
-            read_tail(&tail, &mut scenario.wires, problems);
+/// Parses the fields that don't depend on the algorithm: network, pauses, workload and store.
+fn parse_environment(document: &Located<'_>, raw: &ScenarioDocument, scenario: &mut Scenario, errors: &mut ErrorList) {
+    if let Some(network) = document.non_null_child("wires") {
+        values::parse_setting_group(&mut scenario.network, &network, &["tail"], errors);
+        if let Some(tail) = network.child("tail") {
+            parse_tail_latency(&tail, &mut scenario.network, errors);
         }
     }
-    if let Some(pauses) = document.inside("pauses", &given.pauses) {
-        values::settings(&mut scenario.pauses, &pauses, &[], problems);
+    if let Some(pauses) = document.with_child("pauses", &raw.pauses) {
+        values::parse_setting_group(&mut scenario.pauses, &pauses, &[], errors);
     }
-    if let Some(work) = document.inside("work", &given.work) {
-        values::settings(&mut scenario.work, &work, &[], problems);
+    if let Some(work) = document.with_child("work", &raw.work) {
+        values::parse_setting_group(&mut scenario.workload, &work, &[], errors);
     }
-    if let Some(store) = document.inside("store", &given.store) {
-        values::settings(&mut scenario.guard, &store, &[], problems);
+    if let Some(store) = document.with_child("store", &raw.store) {
+        values::parse_setting_group(&mut scenario.store, &store, &[], errors);
     }
 }
 
-/// `"tail": { "chance": "0.1%", "latency": ["200ms", "400ms"] }`, the rare slow messages.
-fn read_tail(part: &Part<'_>, wires: &mut Wires, problems: &mut Problems) {
-    if !expect_fields(part, &["chance", "latency"], problems) {
+/// Parses `"tail": { "chance": "0.1%", "latency": ["200ms", "400ms"] }`.
+fn parse_tail_latency(input: &Located<'_>, network: &mut NetworkConfig, errors: &mut ErrorList) {
+    if !expect_fields(input, &["chance", "latency"], errors) {
         return;
     }
     for (name, id) in [("chance", "tail_chance"), ("latency", "tail_latency")] {
-        let field = Wires::FIELDS.iter().find(|field| field.id == id);
-        if let (Some(field), Some(part)) = (field, part.child(name))
-            && let Some(value) = value(field.kind, &part, problems)
+        let field = NetworkConfig::FIELDS.iter().find(|field| field.id == id);
+        if let (Some(field), Some(input)) = (field, input.child(name))
+            && let Some(value) = expect_setting_value(field.kind, &input, errors)
         {
-            wires.set(field.key, value);
+            network.set(field.key, value);
         }
     }
 }
 
-/// Links with wires of their own from the start.
-fn read_links(part: &Part<'_>, cast: Cast, scenario: &mut Scenario, problems: &mut Problems) {
-    for part in items(part, problems).unwrap_or_default() {
-        if !expect_fields(&part, &[links::ENDS, links::WIRES].concat(), problems) {
+/// Parses the links that start with their own latency or packet loss.
+fn parse_links(input: &Located<'_>, context: ActionContext, scenario: &mut Scenario, errors: &mut ErrorList) {
+    for input in expect_list(input, errors).unwrap_or_default() {
+        if !expect_fields(&input, &[links::ENDPOINT_FIELDS, links::LINK_CONFIG_FIELDS].concat(), errors) {
             continue;
         }
-        let ends = links::ends(&part, cast.census, problems);
-        let wires = links::wires(&part, problems);
-        let (Some((from, to, both)), Some(wires)) = (ends, wires) else { continue };
-        let (Who::At(from), Who::At(to)) = (from, to) else {
-            problems.at::<()>(&part, t!("error-role-before-start"));
+        let endpoints = links::parse_endpoints(&input, context.topology, errors);
+        let network = links::parse_link_config(&input, errors);
+        let (Some((from, to, bidirectional)), Some(network)) = (endpoints, network) else { continue };
+        let (Target::Process(from), Target::Process(to)) = (from, to) else {
+            errors.report::<()>(&input, t!("error-role-before-start"));
             continue;
         };
-        scenario.links.push((from, to, wires));
-        if both {
-            scenario.links.push((to, from, wires));
+        scenario.links.push((from, to, network));
+        if bidirectional {
+            scenario.links.push((to, from, network));
         }
     }
 }
 
-fn read_initial(part: &Part<'_>, cast: Cast, scenario: &mut Scenario, problems: &mut Problems) {
-    let Value::Map(members) = &part.json.value else {
-        problems.at::<()>(part, t!("error-expected-initial-state"));
+fn parse_initial_state(input: &Located<'_>, context: ActionContext, scenario: &mut Scenario, errors: &mut ErrorList) {
+    let Value::Map(members) = &input.json.value else {
+        errors.report::<()>(input, t!("error-expected-initial-state"));
         return;
     };
     for member in members {
-        let own = Part { json: &member.json, path: part.path_to(&member.name) };
-        let place = match places::named_place(&member.name, cast.census) {
-            Ok(place) => place,
+        let state = Located { json: &member.json, path: input.path_to(&member.name) };
+        let process = match places::parse_process_key(&member.name, context.topology) {
+            Ok(process) => process,
             Err(message) => {
-                problems.note::<()>(member.line, own.path, message);
+                errors.report_at_line::<()>(member.line, state.path, message);
                 continue;
             }
         };
-        if scenario.initial.iter().any(|known| known.place == place) {
-            problems.note::<()>(member.line, own.path, t!("error-specified-twice"));
+        if scenario.initial.iter().any(|known| known.process == process) {
+            errors.report_at_line::<()>(member.line, state.path, t!("error-specified-twice"));
             continue;
         }
-        let Value::Map(fields) = &own.json.value else {
-            problems.at::<()>(&own, t!("error-expected-object"));
+        let Value::Map(fields) = &state.json.value else {
+            errors.report::<()>(&state, t!("error-expected-object"));
             continue;
         };
-        aliases::note_conflicts(&own, fields, problems);
-        let mut initial = Initial::new(place);
-        initial.own_disk = disks::own_disk(&own, disks::INITIAL, problems).unwrap_or_default();
-        for field in fields.iter().filter(|field| !aliases::is_among(&field.name, disks::INITIAL)) {
-            let part = Part { json: &field.json, path: own.path_to(&field.name) };
-            let setting = cast.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
+        aliases::report_conflicts(&state, fields, errors);
+        let mut initial = InitialState::new(process);
+        initial.disk_override =
+            disks::parse_disk_timing(&state, disks::INITIAL_DISK_FIELDS, errors).unwrap_or_default();
+        for field in fields.iter().filter(|field| !aliases::is_among(&field.name, disks::INITIAL_DISK_FIELDS)) {
+            let input = Located { json: &field.json, path: state.path_to(&field.name) };
+            let setting = context.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
             match setting {
-                _ if field.name == "down" => initial.down = flag(&part, problems).unwrap_or(false),
-                Some(setting) => {
-                    initial.settings.extend(value(setting.kind, &part, problems).map(|value| (setting.key, value)))
-                }
-                None => initial.disk.extend(datum(&part, problems).map(|datum| (field.name.clone(), datum))),
+                _ if field.name == "down" => initial.down = expect_bool(&input, errors).unwrap_or(false),
+                Some(setting) => initial
+                    .settings
+                    .extend(expect_setting_value(setting.kind, &input, errors).map(|value| (setting.key, value))),
+                None => initial.disk.extend(parse_data_value(&input, errors).map(|data| (field.name.clone(), data))),
             }
         }
         scenario.initial.push(initial);
     }
 }
 
-/// Plain data for the family to read.
-fn datum(part: &Part<'_>, problems: &mut Problems) -> Option<Datum> {
-    Some(match &part.json.value {
-        Value::Null => Datum::Null,
-        Value::Flag(flag) => Datum::Flag(*flag),
-        Value::Number(_) => Datum::Number(number(part, 0, u64::MAX, problems)?),
-        Value::Text(text) => Datum::Text(text.clone()),
-        Value::List(_) => {
-            Datum::List(items(part, problems)?.iter().map(|item| datum(item, problems)).collect::<Option<_>>()?)
-        }
+/// Converts JSON to an untyped value that the protocol interprets.
+fn parse_data_value(input: &Located<'_>, errors: &mut ErrorList) -> Option<DataValue> {
+    Some(match &input.json.value {
+        Value::Null => DataValue::Null,
+        Value::Bool(flag) => DataValue::Bool(*flag),
+        Value::Number(_) => DataValue::Number(expect_integer(input, 0, u64::MAX, errors)?),
+        Value::String(text) => DataValue::Text(text.clone()),
+        Value::List(_) => DataValue::List(
+            expect_list(input, errors)?.iter().map(|item| parse_data_value(item, errors)).collect::<Option<_>>()?,
+        ),
         Value::Map(members) => {
             let mut pairs = Vec::new();
             for member in members {
-                let part = Part { json: &member.json, path: part.path_to(&member.name) };
-                pairs.push((member.name.clone(), datum(&part, problems)?));
+                let input = Located { json: &member.json, path: input.path_to(&member.name) };
+                pairs.push((member.name.clone(), parse_data_value(&input, errors)?));
             }
-            Datum::Map(pairs)
+            DataValue::Map(pairs)
         }
     })
 }
 
-/// A run inside of a file of ours.
+/// Deserializes a scenario embedded in a content file, and reports only its first error.
 impl<'de> Deserialize<'de> for Recording {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Recording, D::Error> {
         let json = Json::deserialize(deserializer)?;
-        let first = |problems: Vec<Problem>| problems.first().map(ToString::to_string).unwrap_or_default();
-        read_document_json(&json).map_err(|problems| D::Error::custom(first(problems)))
+        let first = |errors: Vec<DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();
+        scenario_from_json(&json).map_err(|errors| D::Error::custom(first(errors)))
     }
 }
 
-/// The line of the value at the end of a path such as `initial.1.vote`, or of the nearest one on the way.
-pub(super) fn line_of(json: &Json, path: &str) -> u32 {
-    let mut here = json;
+/// The line of the value at a path such as `initial.1.vote`, or of its nearest existing ancestor.
+pub(super) fn line_at_path(json: &Json, path: &str) -> u32 {
+    let mut current = json;
     for name in path.split('.') {
-        match aliases::member(here, name) {
-            Some(member) => here = &member.json,
+        match aliases::member(current, name) {
+            Some(member) => current = &member.json,
             None => break,
         }
     }
-    here.line
+    current.line
 }

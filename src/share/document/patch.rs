@@ -1,23 +1,23 @@
-//! Changes to a document: a value put at the end of a way such as `script[3].at`.
+//! Gets and sets values in a document by field path, such as `script[3].at`.
 
 use super::aliases;
 use crate::share::json::reader::{Json, Member, Value};
 
-/// Puts a value where the way leads; missing fields of objects on the way are added.
+/// Sets the value at `path`, creating missing object fields along the way.
 ///
 /// # Errors
-/// A sentence: the way does not lead anywhere.
+/// Returns a message for the user if the path is malformed or doesn't fit the document.
 pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
-    let mut here = json;
-    for step in steps(path)? {
+    let mut current = json;
+    for segment in parse_path(path)? {
         let line = value.line;
-        here = match step {
-            Step::Name(name) => {
-                if let Value::Null = here.value {
-                    here.value = Value::Map(Vec::new());
+        current = match segment {
+            Segment::Name(name) => {
+                if let Value::Null = current.value {
+                    current.value = Value::Map(Vec::new());
                 }
-                let kind = here.kind();
-                let Value::Map(members) = &mut here.value else {
+                let kind = current.type_name();
+                let Value::Map(members) = &mut current.value else {
                     return Err(t!("error-path-not-object", name, path, found = kind));
                 };
                 let index = match aliases::position(members, name) {
@@ -29,7 +29,7 @@ pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
                 };
                 &mut members[index].json
             }
-            Step::Index(index) => match &mut here.value {
+            Segment::Index(index) => match &mut current.value {
                 Value::List(items) => {
                     let count = items.len();
                     items.get_mut(index).ok_or_else(|| t!("error-path-index-range", path, count))?
@@ -38,70 +38,70 @@ pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
             },
         };
     }
-    *here = value.clone();
+    *current = value.clone();
     Ok(())
 }
 
-/// The value at the end of a way, if it leads anywhere.
+/// The value at `path`, if there is one.
 pub fn find<'a>(json: &'a Json, path: &str) -> Option<&'a Json> {
-    let mut here = json;
-    for step in steps(path).ok()? {
-        here = match (step, &here.value) {
-            (Step::Name(name), _) => &aliases::member(here, name)?.json,
-            (Step::Index(index), Value::List(items)) => items.get(index)?,
+    let mut current = json;
+    for segment in parse_path(path).ok()? {
+        current = match (segment, &current.value) {
+            (Segment::Name(name), _) => &aliases::member(current, name)?.json,
+            (Segment::Index(index), Value::List(items)) => items.get(index)?,
             _ => return None,
         };
     }
-    Some(here)
+    Some(current)
 }
 
-enum Step<'a> {
+enum Segment<'a> {
     Name(&'a str),
     Index(usize),
 }
 
-fn steps(path: &str) -> Result<Vec<Step<'_>>, String> {
-    let mut steps = Vec::new();
-    for part in path.split('.') {
-        let (name, mut rest) = part.split_at(part.find('[').unwrap_or(part.len()));
+fn parse_path(path: &str) -> Result<Vec<Segment<'_>>, String> {
+    let mut segments = Vec::new();
+    for component in path.split('.') {
+        let (name, mut rest) = component.split_at(component.find('[').unwrap_or(component.len()));
         if !name.is_empty() {
-            steps.push(Step::Name(name));
+            segments.push(Segment::Name(name));
         } else if rest.is_empty() {
             return Err(t!("error-path-invalid", path));
         }
         while let Some(inside) = rest.strip_prefix('[') {
             let (digits, after) = inside.split_once(']').ok_or_else(|| t!("error-path-unclosed", path))?;
             let index = digits.parse().map_err(|_| t!("error-path-index-invalid", index = digits, path))?;
-            steps.push(Step::Index(index));
+            segments.push(Segment::Index(index));
             rest = after;
         }
         if !rest.is_empty() {
             return Err(t!("error-path-trailing", path));
         }
     }
-    Ok(steps)
+    Ok(segments)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::share::json::reader::read;
+    use crate::share::json::reader::parse;
 
     #[test]
-    fn values_are_put_where_the_way_leads() {
-        let mut json = read(r#"{"script":[{"at":"1s"},{"at":"2s"}]}"#).expect("json");
-        let value = read("\"3s\"").expect("json");
+    fn set_replaces_values_and_creates_missing_fields() {
+        let mut json = parse(r#"{"script":[{"at":"1s"},{"at":"2s"}]}"#).expect("json");
+        let value = parse("\"3s\"").expect("json");
         for path in ["script[1].at", "settings.heartbeat", "nodes"] {
             set(&mut json, path, &value).expect(path);
             assert_eq!(find(&json, path).map(|found| &found.value), Some(&value.value), "{path}");
         }
-        assert_eq!(find(&json, "script[0].at").map(|found| &found.value), Some(&Value::Text("1s".into())));
+        assert_eq!(find(&json, "script[0].at").map(|found| &found.value), Some(&Value::String("1s".into())));
     }
 
     #[test]
-    fn ways_that_lead_nowhere_are_told() {
-        let value = read("1").expect("json");
-        for (path, why) in [
+    fn invalid_paths_are_rejected_with_a_reason() {
+        let value = parse("1").expect("json");
+        for (path, expected) in [
             ("script[7].at", "out of range for a list of length 1"),
             ("nodes.x", "the parent field is a number"),
             ("nodes[0]", "is not a list"),
@@ -109,9 +109,9 @@ mod tests {
             ("script[x]", "is not a number"),
             ("script[0", "is missing a closing ]"),
         ] {
-            let mut json = read(r#"{"nodes":5,"script":[{}]}"#).expect("json");
+            let mut json = parse(r#"{"nodes":5,"script":[{}]}"#).expect("json");
             let message = set(&mut json, path, &value).expect_err(path);
-            assert!(message.contains(why), "{path}: {message}");
+            assert!(message.contains(expected), "{path}: {message}");
         }
     }
 }

@@ -1,80 +1,90 @@
-//! Places and roles in documents: a number is a node, `"S1"` a server, `"leader"` whoever leads at that moment.
+//! Parses and writes the target of an action: a node number, a server such as `"S1"` or a role such as `"leader"`.
 
-use super::fields::{missing as missing_name, near, whole};
-use super::problem::{Part, Problems};
-use super::synonyms::{names_several, role};
-use crate::scenarios::who::{ROLES, parse_place, parse_who, place_name};
+use super::fields::{closest_name, format_unknown_name as missing_name, strip_zero_fraction};
+use super::problem::{ErrorList, Located};
+use super::synonyms::{names_multiple_targets, suggest_role};
+use crate::scenarios::who::{ROLES, parse_process, parse_target, process_key};
 use crate::share::json::reader::{Json, Value};
-use crate::sim::fault::Who;
-use crate::sim::place::{Census, Place};
+use crate::sim::fault::Target;
+use crate::sim::place::{ProcessId, Topology};
 use crate::words::messages::refusals as say;
 
-/// A place or a role.
-pub fn who(part: &Part<'_>, census: Census, problems: &mut Problems) -> Option<Who> {
-    let parsed = match &part.json.value {
-        Value::Number(number) => node(number),
-        Value::Text(text) => match parse_who(text) {
-            Some(who) => Some(who),
-            None if names_several(text) => return problems.at(part, t!("error-single-target")),
+/// Parses a process or a role.
+pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Target> {
+    let parsed = match &input.json.value {
+        Value::Number(number) => node_target(number),
+        Value::String(text) => match parse_target(text) {
+            Some(target) => Some(target),
+            None if names_multiple_targets(text) => return errors.report(input, t!("error-single-target")),
             None => {
                 let known = ROLES.iter().map(|&(role, _)| role).chain(["store"]);
-                let meant = role(text).or_else(|| near(text, known.clone()));
-                return problems.at(part, missing_name(t!("error-kind-node-or-role"), text, meant, known));
+                let suggestion = suggest_role(text).or_else(|| closest_name(text, known.clone()));
+                return errors.report(input, missing_name(t!("error-kind-node-or-role"), text, suggestion, known));
             }
         },
-        Value::List(_) => return problems.at(part, t!("error-single-target")),
+        Value::List(_) => return errors.report(input, t!("error-single-target")),
         _ => None,
     };
     match parsed {
-        Some(Who::At(place)) if !census.contains(place) => problems.at(part, missing(place)),
-        Some(who) => Some(who),
-        None => problems.at(part, missing_number(part)),
+        Some(Target::Process(process)) if !topology.contains(process) => {
+            errors.report(input, unavailable_message(process))
+        }
+        Some(target) => Some(target),
+        None => errors.report(input, invalid_target_message(input)),
     }
 }
 
-/// A place, not a role.
-pub fn place(part: &Part<'_>, census: Census, problems: &mut Problems) -> Option<Place> {
-    match who(part, census, problems)? {
-        Who::At(place) => Some(place),
-        _ => problems.at(part, t!("error-role-not-allowed")),
+/// Parses a specific process, and rejects roles.
+pub fn expect_process(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<ProcessId> {
+    match expect_target(input, topology, errors)? {
+        Target::Process(process) => Some(process),
+        _ => errors.report(input, t!("error-role-not-allowed")),
     }
 }
 
-/// A place as the name of a field.
-pub fn named_place(name: &str, census: Census) -> Result<Place, String> {
-    let place = parse_place(name).ok_or_else(|| t!("error-expected-node-number", name))?;
-    if census.contains(place) && place != Place::Store { Ok(place) } else { Err(missing(place)) }
+/// Parses a field name that identifies a node or server.
+pub fn parse_process_key(name: &str, topology: Topology) -> Result<ProcessId, String> {
+    let process = parse_process(name).ok_or_else(|| t!("error-expected-node-number", name))?;
+    if topology.contains(process) && process != ProcessId::Store {
+        Ok(process)
+    } else {
+        Err(unavailable_message(process))
+    }
 }
 
-fn missing(place: Place) -> String {
-    t!("error-target-unavailable", target = say::target_name(place))
+fn unavailable_message(process: ProcessId) -> String {
+    t!("error-target-unavailable", target = say::target_name(process))
 }
 
-fn node(number: &str) -> Option<Who> {
-    whole(number).parse::<u8>().ok().filter(|&number| number > 0).map(|number| Who::At(Place::Node(number)))
+fn node_target(number: &str) -> Option<Target> {
+    strip_zero_fraction(number)
+        .parse::<u8>()
+        .ok()
+        .filter(|&number| number > 0)
+        .map(|number| Target::Process(ProcessId::Node(number)))
 }
 
-fn missing_number(part: &Part<'_>) -> String {
-    match &part.json.value {
+fn invalid_target_message(input: &Located<'_>) -> String {
+    match &input.json.value {
         Value::Number(number) => t!("error-no-such-node", number = number.chars().take(20).collect::<String>()),
-        _ => t!("error-expected-node-or-role", found = part.json.kind()),
+        _ => t!("error-expected-node-or-role", found = input.json.type_name()),
     }
 }
 
-impl From<Who> for Json {
-    fn from(who: Who) -> Json {
-        match who {
-            Who::At(place) => place.into(),
+impl From<Target> for Json {
+    fn from(target: Target) -> Json {
+        match target {
+            Target::Process(process) => process.into(),
             role => ROLES.iter().find(|&&(_, known)| known == role).map_or("", |&(name, _)| name).into(),
         }
     }
 }
 
-impl From<Place> for Json {
-    fn from(place: Place) -> Json {
-        match place {
-            Place::Node(n) => u64::from(n).into(),
-            other => place_name(other).into(),
+impl From<ProcessId> for Json {
+    fn from(process: ProcessId) -> Json {
+        match process {
+            ProcessId::Node(n) => u64::from(n).into(),
+            other => process_key(other).into(),
         }
     }
 }

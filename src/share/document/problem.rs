@@ -1,22 +1,22 @@
-//! What is wrong with a document, and where.
+//! Errors in a document, each with its line and field path.
 
 use super::aliases;
 use crate::share::json::reader::{Json, Value};
 use std::fmt;
 
-/// More are not listed: the first few say enough.
-pub(super) const MOST: usize = 50;
+/// Errors beyond this limit are dropped.
+pub(super) const MAX_ERRORS: usize = 50;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Problem {
-    /// From 1.
+pub struct DocumentError {
+    /// Starts at 1.
     pub line: u32,
-    /// `script[3].cut.from`; empty for the whole document.
+    /// A field path such as `script[3].cut.from`, or empty for the whole document.
     pub path: String,
     pub message: String,
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for DocumentError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.path.is_empty() {
             write!(f, "{}: ", self.path)?;
@@ -25,80 +25,81 @@ impl fmt::Display for Problem {
     }
 }
 
-impl std::error::Error for Problem {}
+impl std::error::Error for DocumentError {}
 
-/// A value of the document and the way to it.
+/// A value in a document, with the field path that leads to it.
 #[derive(Clone, Debug)]
-pub struct Part<'a> {
+pub struct Located<'a> {
     pub json: &'a Json,
     pub path: String,
 }
 
-impl<'a> Part<'a> {
+impl<'a> Located<'a> {
     /// The field with this name or its alias. The path uses the spelling found in the file.
-    pub fn child(&self, name: &str) -> Option<Part<'a>> {
+    pub fn child(&self, name: &str) -> Option<Located<'a>> {
         let member = aliases::member(self.json, name)?;
-        Some(Part { json: &member.json, path: self.path_to(&member.name) })
+        Some(Located { json: &member.json, path: self.path_to(&member.name) })
     }
 
-    /// The same, but `settings:` with nothing behind it says nothing.
-    pub fn field(&self, name: &str) -> Option<Part<'a>> {
-        self.child(name).filter(|part| !matches!(part.json.value, Value::Null))
+    /// Like `child`, but treats a null field such as a bare `settings:` as absent.
+    pub fn non_null_child(&self, name: &str) -> Option<Located<'a>> {
+        self.child(name).filter(|input| !matches!(input.json.value, Value::Null))
     }
 
-    /// A value of it that was read on its own, unless it says nothing.
-    pub fn inside<'b>(&self, name: &str, json: &'b Json) -> Option<Part<'b>> {
-        (json.value != Value::Null).then(|| Part { json, path: self.path_to(name) })
+    /// Attaches the path of the field `name` to a value that was deserialized separately. `None` if the value is null.
+    pub fn with_child<'b>(&self, name: &str, json: &'b Json) -> Option<Located<'b>> {
+        (json.value != Value::Null).then(|| Located { json, path: self.path_to(name) })
     }
 
-    /// Where this field is missed: at its name, if it stands there with nothing behind it.
-    pub fn lacking(&self, name: &str) -> Part<'a> {
+    /// Where to report that `name` is missing: at the field if it is present but null, or else at this object.
+    pub fn child_or_self(&self, name: &str) -> Located<'a> {
         self.child(name).unwrap_or_else(|| self.clone())
     }
 
-    /// Whether it is this one, or stands in it.
-    pub fn is_in(&self, whole: &Part<'_>) -> bool {
-        let rest = self.path.strip_prefix(&whole.path);
-        rest.is_some_and(|rest| whole.path.is_empty() || rest.is_empty() || rest.starts_with(['.', '[']))
+    /// Whether this value is `ancestor` or is nested inside it.
+    pub fn is_within(&self, ancestor: &Located<'_>) -> bool {
+        let rest = self.path.strip_prefix(&ancestor.path);
+        rest.is_some_and(|rest| ancestor.path.is_empty() || rest.is_empty() || rest.starts_with(['.', '[']))
     }
 
     pub fn path_to(&self, name: &str) -> String {
         if self.path.is_empty() { name.into() } else { format!("{}.{name}", self.path) }
     }
 
-    pub fn item(&self, index: usize, json: &'a Json) -> Part<'a> {
-        Part { json, path: format!("{}[{index}]", self.path) }
+    pub fn item(&self, index: usize, json: &'a Json) -> Located<'a> {
+        Located { json, path: format!("{}[{index}]", self.path) }
     }
 }
 
-/// Collects what is wrong, so that a document can be put right in one go.
+/// Collects the errors in a document, so that the user can fix them all at once.
 #[derive(Default)]
-pub struct Problems {
-    list: Vec<Problem>,
+pub struct ErrorList {
+    list: Vec<DocumentError>,
 }
 
-impl Problems {
-    /// Notes a problem; answers `None` in place of what could not be read.
-    pub fn at<T>(&mut self, part: &Part<'_>, message: impl Into<String>) -> Option<T> {
-        self.note(part.json.line, part.path.clone(), message)
+impl ErrorList {
+    /// Records an error at `input`. Always returns `None`, so that a parser can return the result directly.
+    pub fn report<T>(&mut self, input: &Located<'_>, message: impl Into<String>) -> Option<T> {
+        self.report_at_line(input.json.line, input.path.clone(), message)
     }
 
-    /// A value; or what is wrong with it, which is noted.
-    pub fn take<T>(&mut self, part: &Part<'_>, read: Result<T, String>) -> Option<T> {
-        read.map_or_else(|message| self.at(part, message), Some)
+    /// Returns the `Ok` value, or records the error at `input`.
+    pub fn capture<T>(&mut self, input: &Located<'_>, result: Result<T, String>) -> Option<T> {
+        result.map_or_else(|message| self.report(input, message), Some)
     }
 
-    pub fn note<T>(&mut self, line: u32, path: String, message: impl Into<String>) -> Option<T> {
-        let problem = Problem { line, path: on_one_line(&path), message: on_one_line(&message.into()) };
-        if self.list.len() < MOST && !self.list.contains(&problem) {
-            self.list.push(problem);
+    pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl Into<String>) -> Option<T> {
+        let error =
+            DocumentError { line, path: replace_control_chars(&path), message: replace_control_chars(&message.into()) };
+        if self.list.len() < MAX_ERRORS && !self.list.contains(&error) {
+            self.list.push(error);
         }
         None
     }
 
-    /// More would not be listed: whoever reads on need not look for them.
+    /// Whether the list has reached `MAX_ERRORS`, so that parsing can stop.
     pub fn is_full(&self) -> bool {
-        self.list.len() >= MOST
+        self.list.len() >= MAX_ERRORS
     }
 
     pub fn is_empty(&self) -> bool {
@@ -109,14 +110,14 @@ impl Problems {
         self.list.len()
     }
 
-    /// In the order of the document.
-    pub fn finish(mut self) -> Vec<Problem> {
-        self.list.sort_by_key(|problem| problem.line);
+    /// Returns the errors in line order.
+    pub fn into_sorted(mut self) -> Vec<DocumentError> {
+        self.list.sort_by_key(|error| error.line);
         self.list
     }
 }
 
-/// Names come from the document, which may hold anything.
-fn on_one_line(text: &str) -> String {
+/// Keeps a message on one line, since it may quote arbitrary text from the document.
+fn replace_control_chars(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }

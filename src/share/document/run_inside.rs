@@ -1,29 +1,31 @@
-//! A run inside another document: a scenario, or a link to one.
+//! Parses a run inside another document, given as an inline scenario or a link.
 
-use super::opening::{line_of, recording};
-use super::problem::{Part, Problems};
+use super::opening::{line_at_path, parse_recording};
+use super::problem::{ErrorList, Located};
 use crate::share::json::reader::Value;
-use crate::share::source::Source;
-use crate::words::messages::misfits::scenario_error;
+use crate::share::source::RunSource;
+use crate::words::messages::misfits::describe_validation_error;
 
-/// One run, which can be opened. `two_runs` says why a link to two will not do.
-pub fn source(part: &Part<'_>, two_runs: &str, problems: &mut Problems) -> Option<Source> {
-    if let Value::Text(link) = &part.json.value {
-        return match Source::read(link) {
+/// Parses and validates a single run. `pair_message` is the error to report for a link that holds two runs.
+pub fn parse_embedded_run(input: &Located<'_>, pair_message: &str, errors: &mut ErrorList) -> Option<RunSource> {
+    if let Value::String(link) = &input.json.value {
+        return match RunSource::parse(link) {
             Ok(source) if source.recordings.len() == 1 => Some(source),
-            Ok(_) => problems.at(part, two_runs),
-            Err(mistakes) => problems.at(part, mistakes.join(" ")),
+            Ok(_) => errors.report(input, pair_message),
+            Err(messages) => errors.report(input, messages.join(" ")),
         };
     }
-    let before = problems.len();
-    let recording = recording(part, problems)?;
-    if problems.len() > before {
+    let errors_before = errors.len();
+    let recording = parse_recording(input, errors)?;
+    if errors.len() > errors_before {
         return None;
     }
     match recording.scenario.open() {
-        Ok(_) => Some(Source::of_document(recording)),
-        Err(error) => {
-            problems.note(line_of(part.json, &error.path), part.path_to(&error.path), scenario_error(&error.misfit))
-        }
+        Ok(_) => Some(RunSource::from_recording(recording)),
+        Err(error) => errors.report_at_line(
+            line_at_path(input.json, &error.path),
+            input.path_to(&error.path),
+            describe_validation_error(&error.cause),
+        ),
     }
 }

@@ -1,99 +1,99 @@
-//! Scenes as documents: moments of runs in a row, each with a caption and a question (docs/teaching.md).
+//! Parses scenes files (see `docs/teaching.md`).
 
 use super::contents::{SceneDocument, ScenesDocument};
-use super::fields::{items, number};
-use super::problem::{Part, Problem, Problems};
-use super::run_inside::source;
-use super::spans::Span;
-use super::tree::read_with;
+use super::fields::{expect_integer, expect_list};
+use super::problem::{DocumentError, ErrorList, Located};
+use super::run_inside::parse_embedded_run;
+use super::spans::DurationValue;
+use super::tree::parse_document_with;
 use crate::share::json::reader::{Json, Value};
-use crate::share::link::Link;
-use crate::share::scenes::{MOST, Scene, Scenes, VERSION};
+use crate::share::link::ShareLink;
+use crate::share::scenes::{FORMAT_VERSION, MAX_SCENES, Scene, Scenes};
 use crate::sim::time::Micros;
 use serde::{Deserialize, Serialize};
 
-/// A text of at most so many letters, without the spaces around it.
+/// A trimmed string that is limited to `MAX_CHARS` characters when deserialized.
 #[derive(PartialEq, Default, Deserialize, Serialize)]
 #[serde(try_from = "String")]
-pub struct Words<const LONGEST: usize>(String);
+pub struct BoundedText<const MAX_CHARS: usize>(String);
 
-impl<const LONGEST: usize> TryFrom<String> for Words<LONGEST> {
+impl<const MAX_CHARS: usize> TryFrom<String> for BoundedText<MAX_CHARS> {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        if text.chars().count() > LONGEST {
-            Err(t!("scenes-file-text-too-long", limit = LONGEST))
+        if text.chars().count() > MAX_CHARS {
+            Err(t!("scenes-file-text-too-long", limit = MAX_CHARS))
         } else {
-            Ok(Words::of(&text))
+            Ok(BoundedText::new(&text))
         }
     }
 }
 
-impl<const LONGEST: usize> Words<LONGEST> {
-    pub fn of(text: &str) -> Self {
-        Words(text.trim().to_owned())
+impl<const MAX_CHARS: usize> BoundedText<MAX_CHARS> {
+    pub fn new(text: &str) -> Self {
+        BoundedText(text.trim().to_owned())
     }
 }
 
-/// Reads a list of scenes. Their runs can be opened.
+/// Parses a scenes file and validates each scene's run.
 ///
 /// # Errors
-/// What is wrong with it, in its order; never empty.
-pub fn read_scenes(source: &str) -> Result<Scenes, Vec<Problem>> {
-    read_with(source, read_scenes_json)
+/// Returns at least one error, in file order.
+pub fn parse_scenes(source: &str) -> Result<Scenes, Vec<DocumentError>> {
+    parse_document_with(source, scenes_from_json)
 }
 
-/// The same from a document that was read.
+/// Builds scenes from JSON that has already been parsed.
 ///
 /// # Errors
-/// As [`read_scenes`].
-pub fn read_scenes_json(json: &Json) -> Result<Scenes, Vec<Problem>> {
-    let mut problems = Problems::default();
-    match scenes(&Part { json, path: String::new() }, &mut problems) {
+/// See `parse_scenes`.
+pub fn scenes_from_json(json: &Json) -> Result<Scenes, Vec<DocumentError>> {
+    let mut problems = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut problems) {
         Some(scenes) if problems.is_empty() => Ok(scenes),
-        _ => Err(problems.finish()),
+        _ => Err(problems.into_sorted()),
     }
 }
 
-fn scenes(document: &Part<'_>, problems: &mut Problems) -> Option<Scenes> {
-    if let Some(part) = document.field("version")
-        && number(&part, 1, u64::MAX, problems)? > VERSION
+fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Scenes> {
+    if let Some(node) = document.non_null_child("version")
+        && expect_integer(&node, 1, u64::MAX, problems)? > FORMAT_VERSION
     {
-        return problems.at(&part, t!("scenes-file-newer"));
+        return problems.report(&node, t!("scenes-file-newer"));
     }
-    let given: ScenesDocument<Json> = document.read(problems)?;
-    let Some(listed) = document.inside("scenes", &given.scenes) else {
-        return problems.at(&document.lacking("scenes"), t!("scenes-file-missing-scenes"));
+    let fields: ScenesDocument<Json> = document.deserialize(problems)?;
+    let Some(list) = document.with_child("scenes", &fields.scenes) else {
+        return problems.report(&document.child_or_self("scenes"), t!("scenes-file-missing-scenes"));
     };
-    let parts = items(&listed, problems)?;
-    if parts.len() > MOST {
-        return problems.at(&listed, t!("scenes-file-too-many", limit = MOST));
+    let nodes = expect_list(&list, problems)?;
+    if nodes.len() > MAX_SCENES {
+        return problems.report(&list, t!("scenes-file-too-many", limit = MAX_SCENES));
     }
-    let title = given.title.unwrap_or_default().0;
-    Some(Scenes { title, scenes: parts.iter().filter_map(|part| scene(part, problems)).collect() })
+    let title = fields.title.unwrap_or_default().0;
+    Some(Scenes { title, scenes: nodes.iter().filter_map(|node| parse_scene(node, problems)).collect() })
 }
 
-/// A link alone will do.
-fn scene(part: &Part<'_>, problems: &mut Problems) -> Option<Scene> {
-    if matches!(part.json.value, Value::Text(_)) {
-        return Some(Scene::new(held(part, None, problems)?, String::new()));
+/// Accepts a scene object or a bare link.
+fn parse_scene(node: &Located<'_>, problems: &mut ErrorList) -> Option<Scene> {
+    if matches!(node.json.value, Value::String(_)) {
+        return Some(Scene::new(parse_link(node, None, problems)?, String::new()));
     }
-    let given: SceneDocument = part.read(problems)?;
-    let Some(run) = part.inside("run", &given.run) else {
-        return problems.at(&part.lacking("run"), t!("scenes-file-missing-run"));
+    let fields: SceneDocument = node.deserialize(problems)?;
+    let Some(run) = node.with_child("run", &fields.run) else {
+        return problems.report(&node.child_or_self("run"), t!("scenes-file-missing-run"));
     };
-    let link = held(&run, given.at.map(|Span(at)| at), problems)?;
-    Some(Scene { question: given.question.0, is_free: given.free, ..Scene::new(link, given.caption.0) })
+    let link = parse_link(&run, fields.at.map(|DurationValue(at)| at), problems)?;
+    Some(Scene { question: fields.question.0, is_interactive: fields.free, ..Scene::new(link, fields.caption.0) })
 }
 
-/// The run at this time; else where its link has it, or where there is something to see.
-fn held(part: &Part<'_>, at: Option<Micros>, problems: &mut Problems) -> Option<Link> {
-    let source = source(part, t!("scenes-two-runs"), problems)?;
-    if let (Some(link), None, None) = (&source.link, at, source.view.at) {
+/// A link to the run paused at `at`. Without `at`, uses the link's own position or the default preview time.
+fn parse_link(node: &Located<'_>, at: Option<Micros>, problems: &mut ErrorList) -> Option<ShareLink> {
+    let source = parse_embedded_run(node, t!("scenes-two-runs"), problems)?;
+    if let (Some(link), None, None) = (&source.link, at, source.view.start) {
         return Some(link.clone());
     }
-    match source.shown(&source.recordings[0], at) {
-        Ok(player) => Some(Link::of(&player, source.link.and_then(|link| link.chosen))),
-        Err(why) => problems.at(part, why),
+    match source.player_at(&source.recordings[0], at) {
+        Ok(player) => Some(ShareLink::from_player(&player, source.link.and_then(|link| link.selection))),
+        Err(reason) => problems.report(node, reason),
     }
 }

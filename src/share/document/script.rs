@@ -1,135 +1,138 @@
-//! When things happen: the entries of a script, and what a visitor did.
+//! Parses the timed parts of a scenario file: script entries with their triggers, and recorded user actions.
 
-use super::acts::{Cast, act};
-use super::fields::{items, missing, near, number, text};
-use super::problem::{Part, Problems};
-use super::spans::{parse_span, span_text};
+use super::acts::{ActionContext, parse_action};
+use super::fields::{closest_name, expect_integer, expect_list, expect_str, format_unknown_name};
+use super::problem::{ErrorList, Located};
+use super::spans::{duration_to_string, parse_duration};
 use super::synonyms;
-use super::values::{range, span};
-use crate::playback::recording::Intervention;
-use crate::scenarios::cue::{Cue, NAMED};
+use super::values::{expect_duration, expect_range};
+use crate::playback::recording::UserAction;
+use crate::scenarios::cue::{Condition, NAMED_CONDITIONS};
 use crate::scenarios::script::{Entry, Trigger};
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::Value;
 use crate::sim::fault::Fault;
 
-/// The standard name of [`Cue::Broken`].
+/// The standard name of the condition that an invariant has been violated.
 const VIOLATION: &str = "violation";
 
 const TRIGGERS: [&str; 3] = ["at", "after", "when"];
 
-pub fn script(part: &Part<'_>, cast: Cast, problems: &mut Problems) -> Vec<Entry> {
+pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<Entry> {
     let mut script = Vec::new();
-    if !matches!(part.json.value, Value::List(_)) {
-        problems.at::<()>(part, t!("error-expected-script", found = part.json.kind()));
+    if !matches!(input.json.value, Value::List(_)) {
+        errors.report::<()>(input, t!("error-expected-script", found = input.json.type_name()));
         return script;
     }
-    for part in items(part, problems).unwrap_or_default() {
-        if problems.is_full() {
+    for input in expect_list(input, errors).unwrap_or_default() {
+        if errors.is_full() {
             break;
         }
-        let act = act(&part, cast, &TRIGGERS, problems);
-        // A part that is no object has been complained of.
-        let trigger = act.is_some().then(|| trigger(&part, problems)).flatten();
-        if let (Some(acts), Some(trigger)) = (act, trigger) {
-            script.extend(entries(trigger, acts));
+        let parsed = parse_action(&input, context, &TRIGGERS, errors);
+        // An entry that isn't an object has already been reported.
+        let trigger = parsed.is_some().then(|| parse_trigger(&input, errors)).flatten();
+        if let (Some(actions), Some(trigger)) = (parsed, trigger) {
+            script.extend(to_entries(trigger, actions));
         }
     }
     script
 }
 
-/// Several acts at once: the later ones come right after the first.
-fn entries(trigger: Trigger, acts: Vec<Fault>) -> impl Iterator<Item = Entry> {
+/// Creates one entry per action. Each action after the first follows with no delay.
+fn to_entries(trigger: Trigger, actions: Vec<Fault>) -> impl Iterator<Item = Entry> {
     let triggers = std::iter::once(trigger).chain(std::iter::repeat(Trigger::After(0, 0)));
-    triggers.zip(acts).map(|(trigger, act)| Entry { trigger, act })
+    triggers.zip(actions).map(|(trigger, action)| Entry { trigger, action })
 }
 
-fn trigger(part: &Part<'_>, problems: &mut Problems) -> Option<Trigger> {
-    let mut given = TRIGGERS.iter().filter_map(|&name| part.child(name).map(|value| (name, value)));
-    let Some((name, value)) = given.next() else {
-        return problems.at(part, t!("error-entry-missing-time"));
+fn parse_trigger(input: &Located<'_>, errors: &mut ErrorList) -> Option<Trigger> {
+    let mut present = TRIGGERS.iter().filter_map(|&name| input.child(name).map(|value| (name, value)));
+    let Some((name, value)) = present.next() else {
+        return errors.report(input, t!("error-entry-missing-time"));
     };
-    if let Some((_, second)) = given.next() {
-        return problems.at(&second, t!("error-entry-multiple-times"));
+    if let Some((_, second)) = present.next() {
+        return errors.report(&second, t!("error-entry-multiple-times"));
     }
-    if let ("at", Value::Text(word)) = (name, &value.json.value)
-        && (parse_cue(word).is_ok() || synonyms::cue(word).is_some())
+    if let ("at", Value::String(word)) = (name, &value.json.value)
+        && (parse_condition(word).is_ok() || synonyms::suggest_condition(word).is_some())
     {
-        return problems.at(&value, t!("error-trigger-as-time", trigger = synonyms::cue(word).unwrap_or(word)));
+        return errors
+            .report(&value, t!("error-trigger-as-time", trigger = synonyms::suggest_condition(word).unwrap_or(word)));
     }
     match name {
-        "at" => range(&value, problems).map(|(low, high)| Trigger::At(low, high)),
-        "after" => range(&value, problems).map(|(low, high)| Trigger::After(low, high)),
-        _ => cue(&value, problems).map(Trigger::When),
+        "at" => expect_range(&value, errors).map(|(low, high)| Trigger::At(low, high)),
+        "after" => expect_range(&value, errors).map(|(low, high)| Trigger::After(low, high)),
+        _ => expect_condition(&value, errors).map(Trigger::When),
     }
 }
 
-fn cue(part: &Part<'_>, problems: &mut Problems) -> Option<Cue> {
-    parse_cue(text(part, problems)?).map_or_else(|message| problems.at(part, message), Some)
+fn expect_condition(input: &Located<'_>, errors: &mut ErrorList) -> Option<Condition> {
+    parse_condition(expect_str(input, errors)?).map_or_else(|message| errors.report(input, message), Some)
 }
 
-/// The cues without arguments, by their standard names.
-pub fn cue_names() -> impl Iterator<Item = &'static str> + Clone {
-    NAMED.iter().map(|&(name, cue)| if cue == Cue::Broken { VIOLATION } else { name })
+/// The standard names of the conditions that take no argument.
+pub fn condition_names() -> impl Iterator<Item = &'static str> + Clone {
+    NAMED_CONDITIONS.iter().map(|&(name, condition)| if condition == Condition::Violation { VIOLATION } else { name })
 }
 
-/// Reads a cue.
+/// Parses the condition in a `when` trigger, such as `elected` or `quiet for 500ms`.
 ///
 /// # Errors
-/// A sentence that says what is expected.
-pub fn parse_cue(written: &str) -> Result<Cue, String> {
-    let name = plain(written);
+/// Returns a message for the user that says what was expected.
+pub fn parse_condition(text: &str) -> Result<Condition, String> {
+    let name = normalize_name(text);
     if name == VIOLATION {
-        return Ok(Cue::Broken);
+        return Ok(Condition::Violation);
     }
-    if let Some(&(_, cue)) = NAMED.iter().find(|&&(known, _)| known == name) {
-        return Ok(cue);
+    if let Some(&(_, condition)) = NAMED_CONDITIONS.iter().find(|&&(known, _)| known == name) {
+        return Ok(condition);
     }
     if let Some(rest) = name.strip_prefix("at work") {
         let writes = rest.trim().strip_prefix("after").map(|rest| rest.trim().trim_end_matches("writes").trim());
         let writes = if rest.is_empty() { Some(0) } else { writes.and_then(|writes| writes.parse().ok()) };
-        return writes.map(Cue::AtWork).ok_or_else(|| t!("error-at-work-syntax").into());
+        return writes.map(Condition::Working).ok_or_else(|| t!("error-at-work-syntax").into());
     }
     match name.strip_prefix("quiet").map(|rest| rest.trim_start().trim_start_matches("for").trim()) {
         Some("") => Err(t!("error-quiet-duration-missing").into()),
-        Some(time) => {
-            parse_span(time).map(Cue::Quiet).map_err(|message| t!("error-quiet-duration-invalid", reason = message))
-        }
+        Some(time) => parse_duration(time)
+            .map(Condition::Quiet)
+            .map_err(|message| t!("error-quiet-duration-invalid", reason = message)),
         None => {
-            let known = cue_names().chain(["quiet for 500ms", "at work after 3 writes"]);
-            let meant = synonyms::cue(written).or_else(|| near(written, known.clone()));
-            Err(missing(t!("error-kind-trigger"), written, meant, known))
+            let known = condition_names().chain(["quiet for 500ms", "at work after 3 writes"]);
+            let suggestion = synonyms::suggest_condition(text).or_else(|| closest_name(text, known.clone()));
+            Err(format_unknown_name(t!("error-kind-trigger"), text, suggestion, known))
         }
     }
 }
 
-/// As [`parse_cue`] reads it.
-pub fn cue_text(cue: Cue) -> String {
-    match cue {
-        Cue::AtWork(writes) => format!("at work after {writes} writes"),
-        Cue::Quiet(span) => format!("quiet for {}", span_text(span)),
-        cue => NAMED.iter().find(|&&(_, known)| known == cue).map_or("", |&(name, _)| name).into(),
+/// Formats a condition in the syntax that `parse_condition` accepts.
+pub fn condition_to_string(condition: Condition) -> String {
+    match condition {
+        Condition::Working(writes) => format!("at work after {writes} writes"),
+        Condition::Quiet(duration) => format!("quiet for {}", duration_to_string(duration)),
+        condition => {
+            NAMED_CONDITIONS.iter().find(|&&(_, known)| known == condition).map_or("", |&(name, _)| name).into()
+        }
     }
 }
 
-/// What a visitor did: `{ "at": "1.5s", "after_steps": 2, "crash": 3 }`.
-pub fn interventions(part: &Part<'_>, cast: Cast, problems: &mut Problems) -> Vec<Intervention> {
-    let mut found: Vec<Intervention> = Vec::new();
-    for part in items(part, problems).unwrap_or_default() {
-        let acts = act(&part, cast, &["at", "after_steps"], problems);
-        let Some(acts) = acts else { continue };
-        let at = match part.child("at") {
-            Some(at) => span(&at, problems),
-            None => problems.at(&part, t!("error-entry-missing-at")),
+/// Parses a list of user actions such as `{ "at": "1.5s", "after_steps": 2, "crash": 3 }`.
+pub fn parse_user_actions(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<UserAction> {
+    let mut user_actions: Vec<UserAction> = Vec::new();
+    for input in expect_list(input, errors).unwrap_or_default() {
+        let actions = parse_action(&input, context, &["at", "after_steps"], errors);
+        let Some(actions) = actions else { continue };
+        let at = match input.child("at") {
+            Some(at) => expect_duration(&at, errors),
+            None => errors.report(&input, t!("error-entry-missing-at")),
         };
-        let after = part.child("after_steps").map_or(Some(0), |n| number(&n, 0, u64::from(u32::MAX), problems));
+        let after = input.child("after_steps").map_or(Some(0), |n| expect_integer(&n, 0, u64::from(u32::MAX), errors));
         if let (Some(at), Some(after)) = (at, after) {
             let after = after as u32;
-            if found.last().is_some_and(|earlier| (earlier.at, earlier.after) > (at, after)) {
-                problems.at::<()>(&part, t!("error-entry-out-of-order"));
+            if user_actions.last().is_some_and(|earlier| (earlier.at, earlier.after_steps) > (at, after)) {
+                errors.report::<()>(&input, t!("error-entry-out-of-order"));
             }
-            found.extend(acts.into_iter().map(|fault| Intervention { at, after, fault }));
+            user_actions.extend(actions.into_iter().map(|fault| UserAction { at, after_steps: after, fault }));
         }
     }
-    found
+    user_actions
 }

@@ -1,10 +1,10 @@
-//! How an experiment wants to be shown: the part of its document that no run depends on.
+//! Parses the `show` section of an experiment file, which affects the plot but not the results.
 
-use super::fields::unknown;
-use super::problem::{Part, Problems};
-use super::spans::{parse_chance, parse_span};
+use super::fields::unknown_name_message;
+use super::problem::{ErrorList, Located};
+use super::spans::{parse_duration, parse_probability};
 use crate::lab::formula;
-use crate::lab::show::{Knob, Plot, Reference, ReferencePoints, Show};
+use crate::lab::show::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
 use crate::share::json::reader::{Json, Value};
 use serde::Deserialize;
 
@@ -17,7 +17,7 @@ struct ShowDocument {
     log_x: bool,
     log_y: bool,
     ours: String,
-    references: Vec<Drawn>,
+    references: Vec<ParsedReference>,
     knobs: Vec<KnobDocument>,
     notes: Vec<String>,
 }
@@ -27,7 +27,8 @@ struct ShowDocument {
 struct KnobDocument {
     path: String,
     name: String,
-    most: Option<Amount>,
+    #[serde(rename = "most")]
+    max: Option<Amount>,
 }
 
 #[derive(Default, Deserialize)]
@@ -36,7 +37,7 @@ struct ReferenceDocument {
     name: String,
     source: String,
     beside: String,
-    /// `["287ms", "50%"]`: a place on the axis, and a value or a share of the runs.
+    /// Pairs such as `["287ms", "50%"]`: an x value, and a y value or a fraction of the runs.
     points: Option<Vec<(Amount, Amount)>>,
     formula: Option<FormulaId>,
     measured: Option<MeasuredDocument>,
@@ -51,33 +52,37 @@ struct MeasuredDocument {
     column: String,
 }
 
-pub fn show(part: &Part<'_>, problems: &mut Problems) -> Show {
-    let given: ShowDocument = part.read(problems).unwrap_or_default();
-    let knob = |knob: KnobDocument| Knob { path: knob.path, name: knob.name, most: knob.most.map(|Amount(most)| most) };
-    Show {
-        plot: given.plot,
-        x_name: given.x,
-        y_name: given.y,
-        log_x: given.log_x,
-        log_y: given.log_y,
-        ours: given.ours,
-        references: given.references.into_iter().map(|Drawn(reference)| reference).collect(),
-        knobs: given.knobs.into_iter().map(knob).collect(),
-        notes: given.notes,
+pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> DisplayConfig {
+    let raw: ShowDocument = input.deserialize(errors).unwrap_or_default();
+    let knob = |knob: KnobDocument| AdjustableSetting {
+        path: knob.path,
+        name: knob.name,
+        max: knob.max.map(|Amount(max)| max),
+    };
+    DisplayConfig {
+        plot: raw.plot,
+        x_label: raw.x,
+        y_label: raw.y,
+        log_x: raw.log_x,
+        log_y: raw.log_y,
+        highlighted: raw.ours,
+        references: raw.references.into_iter().map(|ParsedReference(reference)| reference).collect(),
+        adjustable: raw.knobs.into_iter().map(knob).collect(),
+        notes: raw.notes,
     }
 }
 
 #[derive(Deserialize)]
 #[serde(try_from = "ReferenceDocument")]
-struct Drawn(Reference);
+struct ParsedReference(Reference);
 
-impl TryFrom<ReferenceDocument> for Drawn {
+impl TryFrom<ReferenceDocument> for ParsedReference {
     type Error = &'static str;
 
-    fn try_from(given: ReferenceDocument) -> Result<Drawn, &'static str> {
-        let points = match given {
+    fn try_from(raw: ReferenceDocument) -> Result<ParsedReference, &'static str> {
+        let points = match raw {
             ReferenceDocument { points: Some(points), .. } => {
-                ReferencePoints::Given(points.into_iter().map(|(Amount(x), Amount(y))| (x, y)).collect())
+                ReferencePoints::Inline(points.into_iter().map(|(Amount(x), Amount(y))| (x, y)).collect())
             }
             ReferenceDocument { formula: Some(FormulaId(id)), .. } => ReferencePoints::Formula(id),
             ReferenceDocument { measured: Some(MeasuredDocument { file: FileName(file), run, column }), .. } => {
@@ -85,11 +90,11 @@ impl TryFrom<ReferenceDocument> for Drawn {
             }
             _ => return Err(t!("error-reference-missing")),
         };
-        Ok(Drawn(Reference { name: given.name, source: given.source, beside: given.beside, points }))
+        Ok(ParsedReference(Reference { name: raw.name, source: raw.source, compared_to: raw.beside, points }))
     }
 }
 
-/// A whole number, a time in microseconds, or a share in parts per million.
+/// An integer, a duration in microseconds or a percentage in parts per million.
 #[derive(Deserialize)]
 #[serde(try_from = "Json")]
 struct Amount(u64);
@@ -98,16 +103,16 @@ impl TryFrom<Json> for Amount {
     type Error = String;
 
     fn try_from(json: Json) -> Result<Amount, String> {
-        let Value::Text(text) = &json.value else { return json.as_number(0, u64::MAX).map(Amount) };
-        match (parse_span(text), parse_chance(text)) {
-            (Ok(span), _) => Ok(Amount(span)),
-            (_, Ok(chance)) => Ok(Amount(chance.into())),
+        let Value::String(text) = &json.value else { return json.as_integer(0, u64::MAX).map(Amount) };
+        match (parse_duration(text), parse_probability(text)) {
+            (Ok(duration), _) => Ok(Amount(duration)),
+            (_, Ok(probability)) => Ok(Amount(probability.into())),
             (Err(message), _) => Err(message),
         }
     }
 }
 
-/// Of [`formula`].
+/// The id of a known analytical formula.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
 struct FormulaId(String);
@@ -116,10 +121,10 @@ impl TryFrom<String> for FormulaId {
     type Error = String;
 
     fn try_from(id: String) -> Result<FormulaId, String> {
-        let known = formula::COUNTS.iter().map(|&(known, _)| known).chain(["split"]);
+        let known = formula::MESSAGE_COUNTS.iter().map(|&(known, _)| known).chain(["split"]);
         match known.clone().any(|known| known == id) {
             true => Ok(FormulaId(id)),
-            false => Err(unknown(t!("error-kind-formula"), &id, known)),
+            false => Err(unknown_name_message(t!("error-kind-formula"), &id, known)),
         }
     }
 }

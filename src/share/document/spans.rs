@@ -1,72 +1,73 @@
-//! Times and chances as people write them: `"150ms"`, `"1.075s"`, `"0.1%"`. Exact: no fraction is rounded.
+//! Parses and formats durations, probabilities and clock drift rates: `"1.075s"`, `"0.1%"`, `"-300ppm"`. Nothing is
+//! rounded.
 
 use crate::share::json::reader::{Json, Value};
 use crate::sim::time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 use serde::{Deserialize, Serialize};
 
-/// Longest first, for writing; reading also knows `µs`.
+/// Largest first, for formatting. The parser also accepts `µs`.
 const UNITS: &[(&str, Micros)] = &[("h", HOUR), ("min", MINUTE), ("s", SECOND), ("ms", MILLISECOND), ("us", 1)];
 
-/// A time in a document: `"150ms"`.
+/// A duration field in a document, such as `"150ms"`.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Deserialize, Serialize)]
 #[serde(try_from = "Json", into = "String")]
-pub struct Span(pub Micros);
+pub struct DurationValue(pub Micros);
 
-impl TryFrom<Json> for Span {
+impl TryFrom<Json> for DurationValue {
     type Error = String;
 
-    fn try_from(json: Json) -> Result<Span, String> {
-        json.as_span().map(Span)
+    fn try_from(json: Json) -> Result<DurationValue, String> {
+        json.as_duration().map(DurationValue)
     }
 }
 
-impl From<Span> for String {
-    fn from(Span(span): Span) -> String {
-        span_text(span)
+impl From<DurationValue> for String {
+    fn from(DurationValue(duration): DurationValue) -> String {
+        duration_to_string(duration)
     }
 }
 
 impl Json {
     /// # Errors
-    /// A sentence that says what it must be.
-    pub fn as_span(&self) -> Result<Micros, String> {
+    /// Returns a message for the user if the value isn't a duration with a unit.
+    pub fn as_duration(&self) -> Result<Micros, String> {
         match &self.value {
-            Value::Text(text) => parse_span(text),
+            Value::String(text) => parse_duration(text),
             Value::Number(number) => Err(t!("error-duration-unit-choice", number)),
-            _ => Err(t!("error-expected-duration-found", found = self.kind())),
+            _ => Err(t!("error-expected-duration-found", found = self.type_name())),
         }
     }
 }
 
-/// Reads a time.
+/// Parses a duration such as `150ms` or `1.5s`.
 ///
 /// # Errors
-/// A sentence that says what is expected.
-pub fn parse_span(text: &str) -> Result<Micros, String> {
+/// Returns a message for the user that says what was expected.
+pub fn parse_duration(text: &str) -> Result<Micros, String> {
     let text = text.trim();
     let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = (&text[..split], text[split..].trim());
-    // The sign for micro is in Unicode twice.
+    // Unicode has both a micro sign and a Greek mu.
     let unit = if matches!(unit, "µs" | "μs") { "us" } else { unit };
-    let otherwise = |message: &str| match written_otherwise(text) {
-        Some(span) => t!("error-value-spelling", written = text, expected = span_text(span)),
+    let suggest_or = |message: &str| match parse_duration_leniently(text) {
+        Some(duration) => t!("error-value-spelling", written = text, expected = duration_to_string(duration)),
         None => message.into(),
     };
-    let Some(&(_, size)) = UNITS.iter().find(|&&(name, _)| name == unit) else {
+    let Some(&(_, scale)) = UNITS.iter().find(|&&(name, _)| name == unit) else {
         return Err(match unit {
             "" => t!("error-duration-unit", number = if number.is_empty() { "150" } else { number }),
-            _ => otherwise(t!("error-expected-duration")),
+            _ => suggest_or(t!("error-expected-duration")),
         });
     };
-    let span = scaled(number, size).ok_or_else(|| otherwise(t!("error-duration-precision")))?;
-    if span > END_OF_TIME {
-        return Err(t!("error-duration-too-long", limit = span_text(END_OF_TIME)));
+    let duration = parse_scaled(number, scale).ok_or_else(|| suggest_or(t!("error-duration-precision")))?;
+    if duration > END_OF_TIME {
+        return Err(t!("error-duration-too-long", limit = duration_to_string(END_OF_TIME)));
     }
-    Ok(span)
+    Ok(duration)
 }
 
-/// Units by other names, in small letters.
-const OTHER_UNITS: [(&str, Micros); 6] = [
+/// Lowercase unit names that are recognized only to suggest the correct spelling.
+const UNIT_SPELLINGS: [(&str, Micros); 6] = [
     ("us µs μs usec micros microsecond microseconds", 1),
     ("ms msec msecs millis millisecond milliseconds", MILLISECOND),
     ("s sec secs second seconds", SECOND),
@@ -75,97 +76,96 @@ const OTHER_UNITS: [(&str, Micros); 6] = [
     ("d day days", 24 * HOUR),
 ];
 
-/// A time as others write it: `2 minutes`, `1m30s`, `1,5s`, `.5s`, `1_000ms`.
-fn written_otherwise(text: &str) -> Option<Micros> {
-    let letters = text.trim_start_matches('+').chars().filter(|c| !c.is_whitespace() && *c != '_');
-    let plain = letters.collect::<String>().to_lowercase().replace(',', ".");
-    let (mut rest, mut sum) = (plain.as_str(), 0_u64);
+/// Parses unsupported spellings so that an error can suggest a fix: `2 minutes`, `1m30s`, `1,5s`, `.5s`, `1_000ms`.
+fn parse_duration_leniently(text: &str) -> Option<Micros> {
+    let chars = text.trim_start_matches('+').chars().filter(|c| !c.is_whitespace() && *c != '_');
+    let normalized = chars.collect::<String>().to_lowercase().replace(',', ".");
+    let (mut rest, mut sum) = (normalized.as_str(), 0_u64);
     while !rest.is_empty() {
-        let (number, behind) = rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && c != '.')?);
-        let (unit, next) =
-            behind.split_at(behind.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(behind.len()));
-        let &(_, size) = OTHER_UNITS.iter().find(|(names, _)| names.split(' ').any(|name| name == unit))?;
+        let (number, tail) = rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && c != '.')?);
+        let (unit, next) = tail.split_at(tail.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(tail.len()));
+        let &(_, scale) = UNIT_SPELLINGS.iter().find(|(names, _)| names.split(' ').any(|name| name == unit))?;
         let number = if number.starts_with('.') { format!("0{number}") } else { number.to_owned() };
-        sum = sum.checked_add(scaled(&number, size)?)?;
+        sum = sum.checked_add(parse_scaled(&number, scale)?)?;
         rest = next;
     }
     Some(sum).filter(|&sum| sum > 0 && sum <= END_OF_TIME)
 }
 
-/// In the longest unit that needs no fraction: `"150ms"`, `"2min"`.
-pub fn span_text(span: Micros) -> String {
-    let fitting = UNITS.iter().find(|&&(_, size)| span >= size && span.is_multiple_of(size));
-    let &(unit, size) = fitting.unwrap_or(&("ms", MILLISECOND));
-    format!("{}{unit}", span / size)
+/// Formats a duration in the largest unit that needs no fraction: `"150ms"`, `"2min"`.
+pub fn duration_to_string(duration: Micros) -> String {
+    let exact_unit = UNITS.iter().find(|&&(_, scale)| duration >= scale && duration.is_multiple_of(scale));
+    let &(unit, scale) = exact_unit.unwrap_or(&("ms", MILLISECOND));
+    format!("{}{unit}", duration / scale)
 }
 
-/// Reads a chance into parts per million.
+/// Parses a percentage into parts per million.
 ///
 /// # Errors
-/// A sentence that says what is expected.
-pub fn parse_chance(text: &str) -> Result<u32, String> {
-    let chance = |number: &str, size| {
-        let parts = u32::try_from(scaled(number, size)?).ok()?;
-        (parts <= 1_000_000).then_some(parts)
+/// Returns a message for the user that says what was expected.
+pub fn parse_probability(text: &str) -> Result<u32, String> {
+    let to_ppm = |number: &str, scale| {
+        let ppm = u32::try_from(parse_scaled(number, scale)?).ok()?;
+        (ppm <= 1_000_000).then_some(ppm)
     };
     let text = text.trim();
     if let Some(number) = text.strip_suffix('%') {
-        return chance(number.trim(), 10_000).ok_or_else(|| t!("error-expected-probability").into());
+        return to_ppm(number.trim(), 10_000).ok_or_else(|| t!("error-expected-probability").into());
     }
-    // `0.05` is a share, `5` a percentage.
-    let meant = chance(text, if text.starts_with("0.") { 1_000_000 } else { 10_000 });
-    Err(meant.map_or_else(
+    // For the suggestion, treat `0.05` as a fraction and `5` as a percentage.
+    let suggestion = to_ppm(text, if text.starts_with("0.") { 1_000_000 } else { 10_000 });
+    Err(suggestion.map_or_else(
         || t!("error-expected-probability").into(),
-        |parts| t!("error-value-spelling", written = text, expected = chance_text(parts)),
+        |ppm| t!("error-value-spelling", written = text, expected = probability_to_string(ppm)),
     ))
 }
 
-/// `"0.1%"`.
-pub fn chance_text(parts_per_million: u32) -> String {
-    format!("{}%", hundredth_text(parts_per_million, 10_000))
+/// Formats a probability as a percentage, such as `"0.1%"`.
+pub fn probability_to_string(parts_per_million: u32) -> String {
+    format!("{}%", format_decimal(parts_per_million, 10_000))
 }
 
-/// Reads how fast a clock runs, in parts per million: `"+20%"`, `"-300ppm"`.
-pub fn parse_rate(text: &str) -> Result<i32, String> {
+/// Parses a clock drift rate such as `"+20%"` or `"-300ppm"` into parts per million.
+pub fn parse_drift_rate(text: &str) -> Result<i32, String> {
     let text = text.trim();
-    let (slow, rest) = match text.strip_prefix('-') {
+    let (is_negative, rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
         None => (false, text.strip_prefix('+').unwrap_or(text)),
     };
-    let percent = rest.strip_suffix('%').and_then(|number| scaled(number.trim(), 10_000));
-    let parts = percent.or_else(|| rest.strip_suffix("ppm").and_then(|number| scaled(number.trim(), 1)));
-    let parts = parts.and_then(|parts| i32::try_from(parts).ok());
-    let signed = parts.map(|parts| if slow { -parts } else { parts });
+    let percent = rest.strip_suffix('%').and_then(|number| parse_scaled(number.trim(), 10_000));
+    let ppm = percent.or_else(|| rest.strip_suffix("ppm").and_then(|number| parse_scaled(number.trim(), 1)));
+    let ppm = ppm.and_then(|ppm| i32::try_from(ppm).ok());
+    let signed = ppm.map(|ppm| if is_negative { -ppm } else { ppm });
     signed.filter(|rate| (-900_000..=9_000_000).contains(rate)).ok_or_else(|| t!("error-expected-drift-rate").into())
 }
 
-pub fn rate_text(parts_per_million: i32) -> String {
+pub fn drift_rate_to_string(parts_per_million: i32) -> String {
     format!("{parts_per_million}ppm")
 }
 
-/// `parts` of `whole` as a decimal number.
-fn hundredth_text(parts: u32, whole: u32) -> String {
-    let fraction = format!("{:04}", parts % whole);
+/// Formats `numerator / denominator` as a decimal. The denominator must be 10,000.
+fn format_decimal(numerator: u32, denominator: u32) -> String {
+    let fraction = format!("{:04}", numerator % denominator);
     let fraction = fraction.trim_end_matches('0');
-    let number = parts / whole;
+    let number = numerator / denominator;
     if fraction.is_empty() { number.to_string() } else { format!("{number}.{fraction}") }
 }
 
-/// A decimal number times `size`, if that is a whole number.
-fn scaled(number: &str, size: u64) -> Option<u64> {
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
+/// Parses a decimal and multiplies it by `scale`. `None` unless the result is an integer.
+fn parse_scaled(number: &str, scale: u64) -> Option<u64> {
+    let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    if !is_digits(whole) || !is_digits(fraction) {
+    if !is_digits(integer) || !is_digits(fraction) {
         return None;
     }
     let fraction = fraction.trim_end_matches('0');
-    let places = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-    let parts: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
-    let of_fraction = parts.checked_mul(size)?;
-    if !of_fraction.is_multiple_of(places) {
+    let denominator = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    let numerator: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
+    let scaled_fraction = numerator.checked_mul(scale)?;
+    if !scaled_fraction.is_multiple_of(denominator) {
         return None;
     }
-    whole.parse::<u64>().ok()?.checked_mul(size)?.checked_add(of_fraction / places)
+    integer.parse::<u64>().ok()?.checked_mul(scale)?.checked_add(scaled_fraction / denominator)
 }
 
 #[cfg(test)]
@@ -173,7 +173,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_exact() {
+    fn durations_parse_exactly() {
         for (text, micros) in [
             ("150ms", 150_000),
             ("1.075s", 1_075_000),
@@ -185,34 +185,34 @@ mod tests {
             ("0ms", 0),
             ("0.001ms", 1),
         ] {
-            assert_eq!(parse_span(text), Ok(micros), "{text}");
+            assert_eq!(parse_duration(text), Ok(micros), "{text}");
         }
         for text in ["", "150", "ms", "-1ms", "1.ms", ".5s", "0.0001ms", "1e3ms", "2d", "99999999999999999999s", "300h"]
         {
-            assert!(parse_span(text).is_err(), "{text}");
+            assert!(parse_duration(text).is_err(), "{text}");
         }
     }
 
     #[test]
-    fn what_is_written_reads_the_same() {
-        for span in [0, 1, 999, 1_000, 1_075_000, 60_000_000, 3_600_000_000, 123_456_789] {
-            assert_eq!(parse_span(&span_text(span)), Ok(span));
+    fn formatted_values_round_trip() {
+        for duration in [0, 1, 999, 1_000, 1_075_000, 60_000_000, 3_600_000_000, 123_456_789] {
+            assert_eq!(parse_duration(&duration_to_string(duration)), Ok(duration));
         }
-        for chance in [0, 1, 1_000, 12_345, 500_000, 1_000_000] {
-            assert_eq!(parse_chance(&chance_text(chance)), Ok(chance));
+        for probability in [0, 1, 1_000, 12_345, 500_000, 1_000_000] {
+            assert_eq!(parse_probability(&probability_to_string(probability)), Ok(probability));
         }
         for rate in [0, -300, 200_000, -900_000] {
-            assert_eq!(parse_rate(&rate_text(rate)), Ok(rate));
+            assert_eq!(parse_drift_rate(&drift_rate_to_string(rate)), Ok(rate));
         }
     }
 
     #[test]
-    fn chances_and_rates_keep_their_bounds() {
-        assert_eq!((parse_chance("0.1%"), parse_chance("100%")), (Ok(1_000), Ok(1_000_000)));
-        assert_eq!((parse_rate("+20%"), parse_rate("-0.03%")), (Ok(200_000), Ok(-300)));
+    fn probabilities_and_drift_rates_are_range_checked() {
+        assert_eq!((parse_probability("0.1%"), parse_probability("100%")), (Ok(1_000), Ok(1_000_000)));
+        assert_eq!((parse_drift_rate("+20%"), parse_drift_rate("-0.03%")), (Ok(200_000), Ok(-300)));
         for text in ["0.1", "101%", "-1%", "%", "0.00001%"] {
-            assert!(parse_chance(text).is_err(), "{text}");
+            assert!(parse_probability(text).is_err(), "{text}");
         }
-        assert!(parse_rate("-95%").is_err() && parse_rate("fast").is_err());
+        assert!(parse_drift_rate("-95%").is_err() && parse_drift_rate("fast").is_err());
     }
 }

@@ -1,15 +1,15 @@
-//! What else people call acts, fields, moments and roles. The nearest neighbour of an act may do harm: "write" looks like
-//! "wipe", and "put" like "cut".
+//! Synonyms for actions, fields, conditions and roles. Edit distance alone would give harmful suggestions, such as
+//! "wipe" for "write" and "cut" for "put".
 
-use super::elsewhere::squashed;
-use super::spans::parse_span;
-use crate::scenarios::who::plain;
+use super::elsewhere::to_lookup_key;
+use super::spans::parse_duration;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::Value;
 
-/// A name, and what else it is called: in small letters, without spaces and signs.
-type Names = &'static [(&'static str, &'static str)];
+/// Pairs of a name and its space-separated synonyms, in the form that `to_lookup_key` produces.
+type SynonymTable = &'static [(&'static str, &'static str)];
 
-const ACTS: Names = &[
+const ACTIONS: SynonymTable = &[
     (
         "crash",
         "kill kill9 stop halt shutdown terminate fail die down poweroff turnoff sigkill sigterm exit oom panic kernelpanic segfault outage takedown",
@@ -41,14 +41,14 @@ const ACTS: Names = &[
     ("tune", "configure config change reconfigure settings setting"),
 ];
 
-/// What may stand behind an act: `kill_node`.
-const OBJECTS: [&str; 7] = ["node", "server", "leader", "link", "message", "messages", "process"];
+/// Nouns that users append to an action, as in `kill_node`.
+const ACTION_SUFFIXES: [&str; 7] = ["node", "server", "leader", "link", "message", "messages", "process"];
 
-/// Fields that would name the act, if an act were no field itself.
-pub const ACT: &[&str] = &["act", "action", "do", "type", "event", "op", "fault", "command", "kind"];
+/// Keys that users write by mistake, as in `action: crash`. The action's name is itself the key.
+pub const ACTION_KEYS: &[&str] = &["act", "action", "do", "type", "event", "op", "fault", "command", "kind"];
 
-/// Fields of an entry, and inside of its acts.
-const FIELDS: Names = &[
+/// Fields of a script entry or of an action's arguments.
+const FIELDS: SynonymTable = &[
     ("at", "time t timestamp offset moment"),
     ("after", "wait then in sleep"),
     ("when", "on once cue if until trigger"),
@@ -62,7 +62,7 @@ const FIELDS: Names = &[
     ("duplicate", "duplication dup"),
 ];
 
-const DOCUMENT: Names = &[
+const TOP_LEVEL_FIELDS: SynonymTable = &[
     ("algorithm", "protocol algo family consensus"),
     (
         "nodes",
@@ -77,7 +77,7 @@ const DOCUMENT: Names = &[
     ("initial", "state start initialstate disks"),
 ];
 
-const CUES: Names = &[
+const CONDITIONS: SynonymTable = &[
     ("elected", "leaderelected newleader hasleader electiondone electionwon"),
     ("leaderless", "noleader leaderlost nobodyleads headless"),
     ("two leaders", "splitbrain 2leaders dualleaders dualprimary twoprimaries"),
@@ -86,7 +86,7 @@ const CUES: Names = &[
 ];
 
 /// The names that protocols and etcd use for message types. Unlike the other tables, these are accepted as input.
-const KINDS: Names = &[
+const MESSAGE_TYPES: SynonymTable = &[
     ("vote_request", "requestvote requestvoterpc msgvote"),
     ("vote", "requestvoteresponse requestvotereply msgvoteresp"),
     ("pre_vote_request", "prevote requestprevote msgprevote"),
@@ -101,80 +101,86 @@ const KINDS: Names = &[
     ("state", "leaderandisr"),
 ];
 
-const ROLES: Names = &[
+const ROLES: SynonymTable = &[
     ("leader", "primary master coordinator active holder main"),
     ("follower", "secondary slave replica backup standby passive any random"),
     ("old leader", "previousleader formerleader lastleader exleader oldprimary"),
 ];
 
-fn meant(name: &str, names: Names) -> Option<&'static str> {
-    let called = squashed(name);
-    names.iter().find(|(_, others)| others.split(' ').any(|other| other == called)).map(|&(name, _)| name)
+fn lookup(name: &str, table: SynonymTable) -> Option<&'static str> {
+    let normalized = to_lookup_key(name);
+    table.iter().find(|(_, synonyms)| synonyms.split(' ').any(|other| other == normalized)).map(|&(name, _)| name)
 }
 
-/// The field beside `algorithm` that is meant.
-pub fn of_document(name: &str) -> Option<&'static str> {
-    meant(name, DOCUMENT)
+pub fn suggest_top_level_field(name: &str) -> Option<&'static str> {
+    lookup(name, TOP_LEVEL_FIELDS)
 }
 
-/// The field that is meant, if it is one of these.
-pub fn field(name: &str, known: &[&str]) -> Option<&'static str> {
-    let called = squashed(name);
-    let is_meant = |(field, others): &&(&str, &str)| known.contains(field) && others.split(' ').any(|it| it == called);
-    FIELDS.iter().find(is_meant).map(|&(field, _)| field)
+/// The field in `known` that `name` is a synonym of.
+pub fn suggest_field(name: &str, known: &[&str]) -> Option<&'static str> {
+    let normalized = to_lookup_key(name);
+    let is_match = |(field, synonyms): &&(&str, &str)| {
+        known.contains(field) && synonyms.split(' ').any(|synonym| synonym == normalized)
+    };
+    FIELDS.iter().find(is_match).map(|&(field, _)| field)
 }
 
-pub fn cue(name: &str) -> Option<&'static str> {
-    meant(name, CUES)
+pub fn suggest_condition(name: &str) -> Option<&'static str> {
+    lookup(name, CONDITIONS)
 }
 
 /// Whether `name` is the protocol's own name for the message type `id`: `RequestVote`, or `NEWLEADER` for `new_leader`.
 pub fn names_message_type(name: &str, id: &str) -> bool {
-    meant(name, KINDS).map_or_else(|| squashed(name) == squashed(id), |meant| meant == id)
+    lookup(name, MESSAGE_TYPES).map_or_else(|| to_lookup_key(name) == to_lookup_key(id), |known| known == id)
 }
 
-/// The role, or the node of a text such as `node 3`.
-pub fn role(name: &str) -> Option<&str> {
-    let called = plain(name);
+/// The role that `name` is a synonym of, or the number in a name such as `node 3`.
+pub fn suggest_role(name: &str) -> Option<&str> {
+    let normalized = normalize_name(name);
     let digits = name.trim_start_matches(|c: char| !c.is_ascii_digit());
-    match ["node", "server"].iter().any(|word| called.starts_with(word)) && !digits.is_empty() {
+    match ["node", "server"].iter().any(|word| normalized.starts_with(word)) && !digits.is_empty() {
         true => Some(digits),
-        false => meant(name, ROLES),
+        false => lookup(name, ROLES),
     }
 }
 
-/// Whether several are meant, where there can be one.
-pub fn names_several(name: &str) -> bool {
+/// Whether `name` refers to several processes, as `all` or `1, 2` does.
+pub fn names_multiple_targets(name: &str) -> bool {
     ["all", "everyone", "everybody", "every", "both", "majority", "minority", "followers", "others", "rest", "quorum"]
-        .contains(&squashed(name).as_str())
+        .contains(&to_lookup_key(name).as_str())
         || name.contains([',', '+', '&'])
 }
 
-/// How long a fault is to last.
-pub fn is_length(name: &str) -> bool {
-    ["for", "duration", "lasts", "length", "during", "until"].contains(&squashed(name).as_str())
+/// Whether `name` looks like an attempt to give a fault a duration.
+pub fn is_duration_field(name: &str) -> bool {
+    ["for", "duration", "lasts", "length", "during", "until"].contains(&to_lookup_key(name).as_str())
 }
 
-/// Whether an entry is to happen several times.
-pub fn is_repetition(name: &str) -> bool {
-    ["every", "each", "repeat", "repeats", "times", "loop", "interval", "period"].contains(&squashed(name).as_str())
+/// Whether `name` looks like an attempt to repeat a script entry.
+pub fn is_repeat_field(name: &str) -> bool {
+    ["every", "each", "repeat", "repeats", "times", "loop", "interval", "period"]
+        .contains(&to_lookup_key(name).as_str())
 }
 
-/// Whether it is a word to whoever reads the document.
-pub fn is_remark(name: &str) -> bool {
-    ["comment", "note", "description", "desc", "why", "title", "name", "label", "id"].contains(&squashed(name).as_str())
+/// Whether `name` looks like an attempt to add a comment.
+pub fn is_comment_field(name: &str) -> bool {
+    ["comment", "note", "description", "desc", "why", "title", "name", "label", "id"]
+        .contains(&to_lookup_key(name).as_str())
 }
 
-/// The act that is meant; settings are set by `tune`, words by `request`.
-pub fn act(name: &str, value: &Value, known: impl Iterator<Item = &'static str>) -> Option<&'static str> {
-    let called = squashed(name);
+/// The action that `name` is a synonym of. `set` means `tune` if its value is an object, and `request` otherwise.
+pub fn suggest_action(name: &str, value: &Value, known: impl Iterator<Item = &'static str>) -> Option<&'static str> {
+    let normalized = to_lookup_key(name);
     match value {
-        Value::Map(_) if called == "set" => return Some("tune"),
-        // `sleep: 1s` is no fault.
-        Value::Text(text) if parse_span(text).is_ok() && field(name, &["after"]).is_some() => return Some("after"),
+        Value::Map(_) if normalized == "set" => return Some("tune"),
+        // `sleep: 1s` means a delay, not a pause fault.
+        Value::String(text) if parse_duration(text).is_ok() && suggest_field(name, &["after"]).is_some() => {
+            return Some("after");
+        }
         _ => {}
     }
-    let bare = OBJECTS.iter().find_map(|object| called.strip_suffix(object)).filter(|bare| !bare.is_empty());
-    let itself = |name: &str| known.into_iter().find(|known| squashed(known) == name);
-    meant(name, ACTS).or_else(|| bare.and_then(|bare| meant(bare, ACTS).or_else(|| itself(bare))))
+    let bare =
+        ACTION_SUFFIXES.iter().find_map(|suffix| normalized.strip_suffix(suffix)).filter(|bare| !bare.is_empty());
+    let exact = |name: &str| known.into_iter().find(|known| to_lookup_key(known) == name);
+    lookup(name, ACTIONS).or_else(|| bare.and_then(|bare| lookup(bare, ACTIONS).or_else(|| exact(bare))))
 }

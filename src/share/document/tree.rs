@@ -1,75 +1,81 @@
-//! From a text to the tree of a document, or to what it is that is no document at all.
+//! The first step in loading any document: parse the text, and reject files that are something else.
 
-use super::contents::{ExerciseDocument, ExperimentDocument, RunDocument, ScenesDocument};
-use super::fields::near;
-use super::problem::{MOST, Problem};
-use super::typed::names_of;
+use super::contents::{ExerciseDocument, ExperimentDocument, ScenarioDocument, ScenesDocument};
+use super::fields::closest_name;
+use super::problem::{DocumentError, MAX_ERRORS};
+use super::typed::field_names;
 use super::{elsewhere, kind, synonyms};
-use crate::share::json::pasted::inside_of_fence;
-use crate::share::json::reader::{self, Json, Reading, Value};
-use crate::share::saved::something_else;
+use crate::share::json::pasted::extract_fenced_block;
+use crate::share::json::reader::{self, Json, ParseOutput, Value};
+use crate::share::saved::detect_text_format;
 
-/// Reads a text as a tree, and the tree by `read`. What is wrong with the text is told together with what is wrong in it.
-pub fn read_with<T>(text: &str, read: impl Fn(&Json) -> Result<T, Vec<Problem>>) -> Result<T, Vec<Problem>> {
-    let Reading { json, slips } = reader::read_on(text);
+/// Parses `text` and passes the tree to `convert`. Syntax errors and conversion errors are reported together.
+pub fn parse_document_with<T>(
+    text: &str,
+    convert: impl Fn(&Json) -> Result<T, Vec<DocumentError>>,
+) -> Result<T, Vec<DocumentError>> {
+    let ParseOutput { json, errors: syntax_errors } = reader::parse_with_recovery(text);
     let is_map = json.as_ref().is_some_and(|json| matches!(json.value, Value::Map(_)));
-    // Out of a letter or a page, with the words around it.
-    if !is_map && let Some(inside) = inside_of_fence(text) {
-        return read_with(&inside, read);
+    // The document may be a code block in a pasted email or web page.
+    if !is_map && let Some(inside) = extract_fenced_block(text) {
+        return parse_document_with(&inside, convert);
     }
-    let mut problems: Vec<Problem> = slips.into_iter().map(|slip| alone(slip.line, slip.message)).collect();
-    match json.map(|json| expect_document(&json).and_then(|()| read(&json))) {
-        Some(Ok(read)) if problems.is_empty() => return Ok(read),
-        Some(Err(more)) => problems.extend(more),
+    let mut errors: Vec<DocumentError> =
+        syntax_errors.into_iter().map(|error| error_without_path(error.line, error.message)).collect();
+    match json.map(|json| expect_document(&json).and_then(|()| convert(&json))) {
+        Some(Ok(value)) if errors.is_empty() => return Ok(value),
+        Some(Err(more)) => errors.extend(more),
         _ => {}
     }
-    if let Some(what) = something_else(text) {
-        return Err(vec![alone(1, t!("files-not-a-scenario", format = what))]);
+    if let Some(description) = detect_text_format(text) {
+        return Err(vec![error_without_path(1, t!("files-not-a-scenario", format = description))]);
     }
-    problems.sort_by_key(|problem| problem.line);
-    problems.dedup();
-    problems.truncate(MOST);
-    Err(problems)
+    errors.sort_by_key(|error| error.line);
+    errors.dedup();
+    errors.truncate(MAX_ERRORS);
+    Err(errors)
 }
 
-fn alone(line: u32, message: String) -> Problem {
-    Problem { line, path: String::new(), message }
+fn error_without_path(line: u32, message: String) -> DocumentError {
+    DocumentError { line, path: String::new(), message }
 }
 
-/// What is no document gets one sentence, not one for every field.
-fn expect_document(json: &Json) -> Result<(), Vec<Problem>> {
-    let wrong = |message: String| Err(vec![alone(json.line, message)]);
-    if let Some(what) = kind::other_file(json) {
-        return wrong(what.into());
+/// Rejects unrelated files with a single error instead of one per field.
+fn expect_document(json: &Json) -> Result<(), Vec<DocumentError>> {
+    let fail = |message: String| Err(vec![error_without_path(json.line, message)]);
+    if let Some(description) = kind::describe_other_file(json) {
+        return fail(description.into());
     }
     match &json.value {
-        Value::Null => wrong(t!("error-input-empty").into()),
-        Value::Text(text) if text.split_once(':').is_some_and(|(name, _)| is_known(name.trim())) => {
-            wrong(t!("error-yaml-colon-space").into())
+        Value::Null => fail(t!("error-input-empty").into()),
+        Value::String(text) if text.split_once(':').is_some_and(|(name, _)| is_document_field(name.trim())) => {
+            fail(t!("error-yaml-colon-space").into())
         }
-        Value::Text(_) => wrong(t!("files-not-a-scenario", format = t!("files-format-plain-text"))),
+        Value::String(_) => fail(t!("files-not-a-scenario", format = t!("files-format-plain-text"))),
         Value::Map(members) if members.len() > 1 => {
             let mut names = members.iter().map(|member| member.name.as_str());
-            // Settings copied from a real system are led to ours, one by one.
-            match names.clone().any(is_known) || names.all(elsewhere::is_setting) {
+            // Let a config copied from a real system through, so that each setting gets its own hint.
+            match names.clone().any(is_document_field) || names.all(elsewhere::is_known_setting) {
                 true => Ok(()),
-                false => wrong(t!("files-not-a-scenario", format = t!("files-format-other-config"))),
+                false => fail(t!("files-not-a-scenario", format = t!("files-format-other-config"))),
             }
         }
         _ => Ok(()),
     }
 }
 
-/// A field of a document, or what may have been meant as the one that every scenario has.
-fn is_known(name: &str) -> bool {
-    let is_algorithm =
-        || near(name, ["algorithm"].into_iter()).is_some() || synonyms::of_document(name) == Some("algorithm");
+/// Whether `name` is a top-level field of some document, or a typo or synonym of `algorithm`.
+fn is_document_field(name: &str) -> bool {
+    let is_algorithm = || {
+        closest_name(name, ["algorithm"].into_iter()).is_some()
+            || synonyms::suggest_top_level_field(name) == Some("algorithm")
+    };
     let known = [
-        names_of::<RunDocument>(),
-        names_of::<ExperimentDocument>(),
-        names_of::<ExerciseDocument>(),
-        names_of::<ScenesDocument<Json>>(),
+        field_names::<ScenarioDocument>(),
+        field_names::<ExperimentDocument>(),
+        field_names::<ExerciseDocument>(),
+        field_names::<ScenesDocument<Json>>(),
     ];
-    // Other programs have versions too.
+    // Many other file formats have a `version` field too.
     name != "version" && known.iter().any(|known| known.contains(&name)) || is_algorithm()
 }

@@ -1,82 +1,88 @@
-//! Settings changed during a run: `"tune": { "pre_vote": true, "wires.loss": "3%" }`.
+//! Parses the `tune` action, which changes settings during a run: `"tune": { "pre_vote": true, "network.loss": "3%" }`.
 
-use super::acts::Cast;
+use super::acts::ActionContext;
 use super::aliases;
 use super::elsewhere;
-use super::fields::unknown;
-use super::places::place;
-use super::problem::{Part, Problems};
-use super::values::{find_field, value};
+use super::fields::unknown_name_message;
+use super::places::expect_process;
+use super::problem::{ErrorList, Located};
+use super::values::{expect_setting_value, find_field};
 use super::without;
 use crate::scenarios::algorithm::Algorithm;
 use crate::share::json::reader::Value;
-use crate::sim::duty::Work;
-use crate::sim::fault::{Fault, Scope};
-use crate::sim::network::Wires;
-use crate::sim::pauses::Pauses;
-use crate::sim::settings::{Field, Settings, Value as Setting, WITHOUT};
-use crate::sim::store::Guard;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::{Fault, SettingScope};
+use crate::sim::network::NetworkConfig;
+use crate::sim::pauses::PauseConfig;
+use crate::sim::settings::{DISABLED_RULES_KEY, Field, Settings, Value as Setting};
+use crate::sim::store::StoreConfig;
 
-/// A scope of settings, the prefix it goes by, and its fields.
-pub fn scopes(algorithm: Algorithm) -> [(Scope, &'static str, &'static [Field]); 5] {
+/// Each scope of settings, with its path prefix and its fields.
+pub fn setting_scopes(algorithm: Algorithm) -> [(SettingScope, &'static str, &'static [Field]); 5] {
     [
-        (Scope::Protocol, "", algorithm.fields()),
-        (Scope::Wires, "wires.", Wires::FIELDS),
-        (Scope::Pauses, "pauses.", Pauses::FIELDS),
-        (Scope::Work, "work.", Work::FIELDS),
-        (Scope::Store, "store.", Guard::FIELDS),
+        (SettingScope::Protocol, "", algorithm.fields()),
+        (SettingScope::Network, "wires.", NetworkConfig::FIELDS),
+        (SettingScope::Pauses, "pauses.", PauseConfig::FIELDS),
+        (SettingScope::Workload, "work.", WorkloadConfig::FIELDS),
+        (SettingScope::Store, "store.", StoreConfig::FIELDS),
     ]
 }
 
-pub fn tune(entry: &Part<'_>, own: &Part<'_>, cast: Cast, problems: &mut Problems) -> Option<Vec<Fault>> {
-    let Value::Map(members) = &own.json.value else {
-        return problems.at(own, t!("error-expected-settings"));
+pub fn parse_tune(
+    entry: &Located<'_>,
+    argument: &Located<'_>,
+    context: ActionContext,
+    errors: &mut ErrorList,
+) -> Option<Vec<Fault>> {
+    let Value::Map(members) = &argument.json.value else {
+        return errors.report(argument, t!("error-expected-settings"));
     };
-    let of = match entry.child("of") {
-        Some(of) => Some(place(&of, cast.census, problems)?),
+    let target = match entry.child("of") {
+        Some(target) => Some(expect_process(&target, context.topology, errors)?),
         None => None,
     };
     if members.is_empty() {
-        return problems.at(own, t!("error-no-settings"));
+        return errors.report(argument, t!("error-no-settings"));
     }
-    aliases::note_conflicts(own, members, problems);
+    aliases::report_conflicts(argument, members, errors);
     let mut faults = Vec::new();
     for member in members {
-        let part = Part { json: &member.json, path: own.path_to(&member.name) };
-        if member.name == without::WITHOUT {
-            let scope = of.map_or(Scope::Protocol, Scope::Node);
-            let bits = without::without(&part, cast.algorithm, problems);
-            faults.extend(bits.map(|bits| Fault::Tune(scope, WITHOUT, Setting::Count(bits))));
+        let input = Located { json: &member.json, path: argument.path_to(&member.name) };
+        if member.name == without::DISABLED_RULES_FIELD {
+            let scope = target.map_or(SettingScope::Protocol, SettingScope::Node);
+            let bits = without::parse_disabled_rules(&input, context.algorithm, errors);
+            faults.extend(bits.map(|bits| Fault::ChangeSetting(scope, DISABLED_RULES_KEY, Setting::Count(bits))));
             continue;
         }
-        let Some((scope, field)) = find_setting(&aliases::original_path(&member.name), cast.algorithm) else {
-            let known: Vec<String> = scopes(cast.algorithm)
+        let Some((scope, field)) = find_setting(&aliases::original_path(&member.name), context.algorithm) else {
+            let known: Vec<String> = setting_scopes(context.algorithm)
                 .iter()
                 .flat_map(|(_, prefix, fields)| fields.iter().map(move |field| format!("{prefix}{}", field.id)))
                 .map(|path| aliases::standard_path(&path))
                 .collect();
-            let unknown = || unknown(t!("error-kind-setting"), &member.name, known.iter().map(String::as_str));
-            let message = elsewhere::of_settings(&member.name, cast.algorithm).unwrap_or_else(unknown);
-            problems.note::<()>(member.line, part.path, message);
+            let default_message =
+                || unknown_name_message(t!("error-kind-setting"), &member.name, known.iter().map(String::as_str));
+            let message = elsewhere::setting_hint(&member.name, context.algorithm).unwrap_or_else(default_message);
+            errors.report_at_line::<()>(member.line, input.path, message);
             continue;
         };
-        let scope = match (of, scope) {
-            (Some(place), Scope::Protocol) => Scope::Node(place),
+        let scope = match (target, scope) {
+            (Some(process), SettingScope::Protocol) => SettingScope::Node(process),
             (Some(_), _) => {
-                problems.at::<()>(&part, t!("error-setting-not-per-node"));
+                errors.report::<()>(&input, t!("error-setting-not-per-node"));
                 continue;
             }
             (None, scope) => scope,
         };
-        if let Some(value) = value(field.kind, &part, problems) {
-            faults.push(Fault::Tune(scope, field.key, value));
+        if let Some(value) = expect_setting_value(field.kind, &input, errors) {
+            faults.push(Fault::ChangeSetting(scope, field.key, value));
         }
     }
     (faults.len() == members.len()).then_some(faults)
 }
 
-fn find_setting(name: &str, algorithm: Algorithm) -> Option<(Scope, &'static Field)> {
+fn find_setting(name: &str, algorithm: Algorithm) -> Option<(SettingScope, &'static Field)> {
     let (scope, prefix, fields) =
-        scopes(algorithm).into_iter().rev().find(|&(_, prefix, _)| name.starts_with(prefix))?;
+        setting_scopes(algorithm).into_iter().rev().find(|&(_, prefix, _)| name.starts_with(prefix))?;
     find_field(fields, &name[prefix.len()..]).map(|field| (scope, field))
 }

@@ -1,143 +1,143 @@
-//! Typed values out of the tree of a document. What is wrong is noted at its place and left out, and the rest is read all the same.
+//! Deserializes typed values from a `Json` tree. An invalid value is reported and skipped, and the rest is still read.
 
-use super::deserializer::{Names, take};
-use super::problem::{Part, Problem, Problems};
+use super::deserializer::{FieldNameProbe, deserialize_value};
+use super::problem::{DocumentError, ErrorList, Located};
 use crate::share::json::reader::Json;
 use serde::Deserialize;
 use serde::de::{self, Expected, Unexpected};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// What becomes of the name of a field that is not known here.
-pub type Elsewhere<'a> = &'a dyn Fn(&str) -> Option<String>;
+/// Returns a specific error message for an unknown field name, if it has one.
+pub type FieldHint<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-impl<'de> Part<'de> {
-    /// What is left of it once everything wrong has been noted; `None` if that is nothing.
-    pub fn read<T: Deserialize<'de>>(&self, problems: &mut Problems) -> Option<T> {
-        self.read_or(&|_| None, problems)
+impl<'de> Located<'de> {
+    /// Deserializes the valid parts of this value and reports the rest. `None` if the value as a whole is unusable.
+    pub fn deserialize<T: Deserialize<'de>>(&self, errors: &mut ErrorList) -> Option<T> {
+        self.deserialize_with_hint(&|_| None, errors)
     }
 
-    /// The same; `elsewhere` may know what becomes of a name that is not known here.
-    pub fn read_or<T: Deserialize<'de>>(&self, elsewhere: Elsewhere<'_>, problems: &mut Problems) -> Option<T> {
-        read(self, Some(elsewhere), problems)
+    /// Like `deserialize`, but `hint` can supply a better message for an unknown field.
+    pub fn deserialize_with_hint<T: Deserialize<'de>>(&self, hint: FieldHint<'_>, errors: &mut ErrorList) -> Option<T> {
+        deserialize_with_recovery(self, Some(hint), errors)
     }
 
-    /// The same, whatever else it may hold.
-    pub fn read_some<T: Deserialize<'de>>(&self, problems: &mut Problems) -> Option<T> {
-        read(self, None, problems)
+    /// Like `deserialize`, but unknown fields aren't errors.
+    pub fn deserialize_ignoring_unknown<T: Deserialize<'de>>(&self, errors: &mut ErrorList) -> Option<T> {
+        deserialize_with_recovery(self, None, errors)
     }
 }
 
-fn read<'de, T: Deserialize<'de>>(
-    whole: &Part<'de>,
-    elsewhere: Option<Elsewhere<'_>>,
-    problems: &mut Problems,
+fn deserialize_with_recovery<'de, T: Deserialize<'de>>(
+    root: &Located<'de>,
+    hint: Option<FieldHint<'_>>,
+    errors: &mut ErrorList,
 ) -> Option<T> {
-    let mut notes = Notes { whole: whole.json, elsewhere, problems, left_out: Vec::new() };
+    let mut state = DeserializeState { root: root.json, hint, errors, skipped: Vec::new() };
     loop {
-        // Every attempt leaves out what stopped the one before.
-        match take(PhantomData, whole, whole.json.line, &mut notes) {
-            Ok(read) => return Some(read),
-            Err(_) if notes.is_out(whole.json) || notes.problems.is_full() => return None,
+        // Serde stops at the first error, so retry. Each attempt skips the values that have already failed.
+        match deserialize_value(PhantomData, root, root.json.line, &mut state) {
+            Ok(value) => return Some(value),
+            Err(_) if state.is_skipped(root.json) || state.errors.is_full() => return None,
             Err(_) => {}
         }
     }
 }
 
-/// What is wrong so far with a value that is being read.
-pub struct Notes<'de, 'n> {
-    pub whole: &'de Json,
-    /// `None` if other fields are nobody's business.
-    pub elsewhere: Option<Elsewhere<'n>>,
-    pub problems: &'n mut Problems,
-    left_out: Vec<Part<'de>>,
+/// The errors and skipped values that carry over from one deserialization attempt to the next.
+pub struct DeserializeState<'de, 'n> {
+    pub root: &'de Json,
+    /// `None` if unknown fields are allowed.
+    pub hint: Option<FieldHint<'n>>,
+    pub errors: &'n mut ErrorList,
+    skipped: Vec<Located<'de>>,
 }
 
-impl<'de> Notes<'de, '_> {
-    pub fn is_out(&self, json: &Json) -> bool {
-        self.left_out.iter().any(|out| std::ptr::eq(out.json, json))
+impl<'de> DeserializeState<'de, '_> {
+    pub fn is_skipped(&self, json: &Json) -> bool {
+        self.skipped.iter().any(|skipped| std::ptr::eq(skipped.json, json))
     }
 
-    /// Notes what is wrong with this part, which is passed over from then on.
-    pub fn leave_out(&mut self, part: &Part<'de>, wrong: Wrong) -> Wrong {
-        if let Wrong(Some(message)) = wrong {
-            // Without something that was in it, nobody can judge the whole.
-            if !self.left_out.iter().any(|out| out.is_in(part)) {
-                self.problems.at::<()>(part, message);
+    /// Reports an error at `input` and skips that value in later attempts.
+    pub fn report_and_skip(&mut self, input: &Located<'de>, error: DeserializeError) -> DeserializeError {
+        if let DeserializeError(Some(message)) = error {
+            // If a nested value was skipped, this error is probably just a consequence.
+            if !self.skipped.iter().any(|skipped| skipped.is_within(input)) {
+                self.errors.report::<()>(input, message);
             }
-            self.left_out.push(part.clone());
+            self.skipped.push(input.clone());
         }
-        Wrong(None)
+        DeserializeError(None)
     }
 }
 
-/// Why a value cannot be read; nothing once that has been noted.
+/// A deserialization error. The message is `None` once the error has been reported.
 #[derive(Default, Debug)]
-pub struct Wrong(Option<String>);
+pub struct DeserializeError(Option<String>);
 
-impl fmt::Display for Wrong {
+impl fmt::Display for DeserializeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.0.as_deref().unwrap_or_default())
     }
 }
 
-impl std::error::Error for Wrong {}
+impl std::error::Error for DeserializeError {}
 
-impl From<String> for Wrong {
-    fn from(message: String) -> Wrong {
-        Wrong(Some(message))
+impl From<String> for DeserializeError {
+    fn from(message: String) -> DeserializeError {
+        DeserializeError(Some(message))
     }
 }
 
-impl de::Error for Wrong {
-    fn custom<T: fmt::Display>(message: T) -> Wrong {
+impl de::Error for DeserializeError {
+    fn custom<T: fmt::Display>(message: T) -> DeserializeError {
         message.to_string().into()
     }
 
-    fn invalid_type(_: Unexpected<'_>, expected: &dyn Expected) -> Wrong {
+    fn invalid_type(_: Unexpected<'_>, expected: &dyn Expected) -> DeserializeError {
         t!("error-must-be", expected).into()
     }
 
-    fn invalid_value(_: Unexpected<'_>, expected: &dyn Expected) -> Wrong {
+    fn invalid_value(_: Unexpected<'_>, expected: &dyn Expected) -> DeserializeError {
         t!("error-must-be", expected).into()
     }
 
-    fn invalid_length(_: usize, expected: &dyn Expected) -> Wrong {
+    fn invalid_length(_: usize, expected: &dyn Expected) -> DeserializeError {
         t!("error-must-be", expected).into()
     }
 
-    fn missing_field(field: &'static str) -> Wrong {
+    fn missing_field(field: &'static str) -> DeserializeError {
         t!("error-missing-field", field).into()
     }
 
-    fn duplicate_field(field: &'static str) -> Wrong {
+    fn duplicate_field(field: &'static str) -> DeserializeError {
         t!("error-duplicate-field", name = field).into()
     }
 }
 
-/// The names of the fields of a type.
-pub fn names_of<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
+/// The field names of the struct `T`.
+pub fn field_names<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
     let mut names: &'static [&'static str] = &[];
-    // It stops as soon as it knows them.
-    let stopped = T::deserialize(Names(&mut names)).is_err();
-    debug_assert!(stopped, "a type without fields");
+    // The probe fails on purpose once it has the names.
+    let stopped = T::deserialize(FieldNameProbe(&mut names)).is_err();
+    debug_assert!(stopped, "the field name probe should always fail");
     names
 }
 
-/// A part of a file of ours, whatever else the file holds.
+/// Deserializes part of a content file, ignoring unknown fields.
 ///
 /// # Errors
-/// What is missing or wrong; never empty.
-pub fn read_ours<'de, T: Deserialize<'de>>(json: &'de Json) -> Result<T, Vec<Problem>> {
-    let mut problems = Problems::default();
-    let read = Part { json, path: String::new() }.read_some(&mut problems);
-    read.filter(|_| problems.is_empty()).ok_or_else(|| problems.finish())
+/// Returns at least one error, in line order.
+pub fn deserialize_content<'de, T: Deserialize<'de>>(json: &'de Json) -> Result<T, Vec<DocumentError>> {
+    let mut errors = ErrorList::default();
+    let value = Located { json, path: String::new() }.deserialize_ignoring_unknown(&mut errors);
+    value.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::share::json::reader::read;
+    use crate::share::json::reader::parse;
 
     #[derive(Default, PartialEq, Debug, Deserialize)]
     #[serde(default)]
@@ -155,32 +155,33 @@ mod tests {
         up: bool,
     }
 
-    fn cluster(text: &str) -> (Option<Cluster>, Vec<(u32, String)>) {
-        let json = read(text).expect(text);
-        let mut problems = Problems::default();
-        let read = Part { json: &json, path: String::new() }.read(&mut problems);
-        (read, problems.finish().into_iter().map(|problem| (problem.line, problem.path)).collect())
+    fn parse_cluster(text: &str) -> (Option<Cluster>, Vec<(u32, String)>) {
+        let json = parse(text).expect(text);
+        let mut errors = ErrorList::default();
+        let parsed = Located { json: &json, path: String::new() }.deserialize(&mut errors);
+        (parsed, errors.into_sorted().into_iter().map(|error| (error.line, error.path)).collect())
     }
 
     #[test]
-    fn every_mistake_is_told_once_at_its_place_and_the_rest_is_read() {
+    fn reports_each_error_once_and_reads_the_valid_values() {
         let text =
             "name: 5\nnodes:\n- { id: 1, up: true }\n- { id: x, up: maybe }\n- { up: true }\n- 7\nnots: a\nnote:\n";
-        let (read, problems) = cluster(text);
+        let (parsed, errors) = parse_cluster(text);
         let at = |line, path: &str| (line, path.to_owned());
-        let wrong = [at(1, "name"), at(4, "nodes[1].id"), at(4, "nodes[1].up"), at(5, "nodes[2]"), at(6, "nodes[3]")];
-        assert_eq!(problems, [wrong.as_slice(), &[at(7, "nots")]].concat());
-        assert_eq!(read, Some(Cluster { nodes: vec![Node { id: 1, up: true }], ..Cluster::default() }));
-        assert_eq!(cluster("[1]"), (None, vec![at(1, "")]));
+        let expected =
+            [at(1, "name"), at(4, "nodes[1].id"), at(4, "nodes[1].up"), at(5, "nodes[2]"), at(6, "nodes[3]")];
+        assert_eq!(errors, [expected.as_slice(), &[at(7, "nots")]].concat());
+        assert_eq!(parsed, Some(Cluster { nodes: vec![Node { id: 1, up: true }], ..Cluster::default() }));
+        assert_eq!(parse_cluster("[1]"), (None, vec![at(1, "")]));
     }
 
     #[test]
-    fn what_is_left_as_it_is_keeps_its_lines_and_digits() {
+    fn untyped_json_keeps_its_lines_and_digits() {
         let text = "{\"free\":\n{\"a\": [1.50,\n null], \"b\":\n{\"c\": -2e3}}}";
-        let (read_again, problems) = cluster(text);
-        let json = read(text).expect(text);
-        assert_eq!(read_again.map(|cluster| cluster.free).as_ref(), json.member("free").map(|member| &member.json));
-        assert!(problems.is_empty());
-        assert_eq!(names_of::<Cluster>(), ["name", "nodes", "note", "free"]);
+        let (parsed, errors) = parse_cluster(text);
+        let json = parse(text).expect(text);
+        assert_eq!(parsed.map(|cluster| cluster.free).as_ref(), json.member("free").map(|member| &member.json));
+        assert!(errors.is_empty());
+        assert_eq!(field_names::<Cluster>(), ["name", "nodes", "note", "free"]);
     }
 }

@@ -1,102 +1,105 @@
-//! Values of settings, as their descriptions ask for them.
+//! Parses and writes setting values according to their `FieldKind`.
 
 use super::aliases;
-use super::fields::{expect_fields, flag, items, number, text, unknown};
-use super::problem::{Part, Problems};
-use super::spans::{chance_text, parse_chance, parse_span, span_text};
-use crate::scenarios::who::plain;
+use super::fields::{expect_bool, expect_fields, expect_integer, expect_list, expect_str, unknown_name_message};
+use super::problem::{ErrorList, Located};
+use super::spans::{duration_to_string, parse_duration, parse_probability, probability_to_string};
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Json, Value as JsonValue};
 use crate::sim::settings::{Field, FieldKind, Settings, Value, field_by_id};
 use crate::sim::time::Micros;
 
-pub fn span(part: &Part<'_>, problems: &mut Problems) -> Option<Micros> {
-    problems.take(part, part.json.as_span())
+pub fn expect_duration(input: &Located<'_>, errors: &mut ErrorList) -> Option<Micros> {
+    errors.capture(input, input.json.as_duration())
 }
 
-/// A time or a pair of times, the second not before the first.
-pub fn range(part: &Part<'_>, problems: &mut Problems) -> Option<(Micros, Micros)> {
-    if let JsonValue::Text(text) = &part.json.value
-        && let Some((low, high)) = two_spans(text)
+/// Parses a `[min, max]` pair of durations, or a single duration that serves as both bounds.
+pub fn expect_range(input: &Located<'_>, errors: &mut ErrorList) -> Option<(Micros, Micros)> {
+    if let JsonValue::String(text) = &input.json.value
+        && let Some((low, high)) = parse_range_leniently(text)
     {
-        return problems.at(part, t!("error-range-syntax", min = low, max = high));
+        return errors.report(input, t!("error-range-syntax", min = low, max = high));
     }
-    // `{ min: 150ms, max: 300ms }`
-    if let JsonValue::Map(ends) = &part.json.value
+    // Suggest the list syntax for `{ min: 150ms, max: 300ms }`.
+    if let JsonValue::Map(ends) = &input.json.value
         && let [low, high] = ends.as_slice()
-        && let (JsonValue::Text(low), JsonValue::Text(high)) = (&low.json.value, &high.json.value)
-        && let Some((low, high)) = two_spans(&format!("{low}..{high}"))
+        && let (JsonValue::String(low), JsonValue::String(high)) = (&low.json.value, &high.json.value)
+        && let Some((low, high)) = parse_range_leniently(&format!("{low}..{high}"))
     {
-        return problems.at(part, t!("error-range-syntax", min = low, max = high));
+        return errors.report(input, t!("error-range-syntax", min = low, max = high));
     }
-    let JsonValue::List(_) = part.json.value else {
-        return span(part, problems).map(|span| (span, span));
+    let JsonValue::List(_) = input.json.value else {
+        return expect_duration(input, errors).map(|duration| (duration, duration));
     };
-    let bounds = items(part, problems)?;
+    let bounds = expect_list(input, errors)?;
     let [low, high] = bounds.as_slice() else {
-        return problems.at(part, t!("error-expected-duration-range"));
+        return errors.report(input, t!("error-expected-duration-range"));
     };
-    let (low, high) = (span(low, problems), span(high, problems));
+    let (low, high) = (expect_duration(low, errors), expect_duration(high, errors));
     let (low, high) = (low?, high?);
     if low > high {
-        return problems.at(part, t!("error-range-reversed"));
+        return errors.report(input, t!("error-range-reversed"));
     }
     Some((low, high))
 }
 
-/// Two times in one text, as people write a range: `10ms-20ms`, `10 to 20 ms`, `10..20`.
-fn two_spans(text: &str) -> Option<(String, String)> {
-    let parted = ["..", "-", "–", "—", "~", " to ", ", ", ";", "/"].iter().find_map(|by| text.split_once(by))?;
-    let (low, high) = (parted.0.trim(), parted.1.trim_matches([' ', '.', '=']));
-    let number = |span: &str| span.trim_end_matches(|c: char| !c.is_ascii_digit()).len();
-    let with = |span: &str, unit: &str| format!("{}{unit}", &span[..number(span)]);
-    let unit = match (low[number(low)..].trim(), high[number(high)..].trim()) {
+/// Parses unsupported range spellings so that an error can suggest a fix: `10ms-20ms`, `10 to 20 ms`, `10..20`.
+fn parse_range_leniently(text: &str) -> Option<(String, String)> {
+    let halves =
+        ["..", "-", "–", "—", "~", " to ", ", ", ";", "/"].iter().find_map(|separator| text.split_once(separator))?;
+    let (low, high) = (halves.0.trim(), halves.1.trim_matches([' ', '.', '=']));
+    let number_len = |duration: &str| duration.trim_end_matches(|c: char| !c.is_ascii_digit()).len();
+    let with_unit = |duration: &str, unit: &str| format!("{}{unit}", &duration[..number_len(duration)]);
+    let unit = match (low[number_len(low)..].trim(), high[number_len(high)..].trim()) {
         (_, "") => "ms",
         (_, unit) => unit,
     };
-    let first = if number(low) == low.len() { with(low, unit) } else { low.to_owned() };
-    let second = if number(high) == high.len() { with(high, unit) } else { high.to_owned() };
-    Some((span_text(parse_span(&first).ok()?), span_text(parse_span(&second).ok()?)))
+    let first = if number_len(low) == low.len() { with_unit(low, unit) } else { low.to_owned() };
+    let second = if number_len(high) == high.len() { with_unit(high, unit) } else { high.to_owned() };
+    Some((duration_to_string(parse_duration(&first).ok()?), duration_to_string(parse_duration(&second).ok()?)))
 }
 
-pub fn chance(part: &Part<'_>, problems: &mut Problems) -> Option<u32> {
-    match &part.json.value {
-        JsonValue::Text(text) | JsonValue::Number(text) => match parse_chance(text) {
-            Ok(chance) => Some(chance),
-            Err(message) => problems.at(part, message),
+pub fn expect_probability(input: &Located<'_>, errors: &mut ErrorList) -> Option<u32> {
+    match &input.json.value {
+        JsonValue::String(text) | JsonValue::Number(text) => match parse_probability(text) {
+            Ok(probability) => Some(probability),
+            Err(message) => errors.report(input, message),
         },
-        _ => problems.at(part, t!("error-expected-probability-found", found = part.json.kind())),
+        _ => errors.report(input, t!("error-expected-probability-found", found = input.json.type_name())),
     }
 }
 
-/// A value of this kind, within its bounds.
-pub fn value(kind: FieldKind, part: &Part<'_>, problems: &mut Problems) -> Option<Value> {
+/// Parses a setting's value and checks its bounds.
+pub fn expect_setting_value(kind: FieldKind, input: &Located<'_>, errors: &mut ErrorList) -> Option<Value> {
     let value = match kind {
-        FieldKind::Switch => Value::Switch(flag(part, problems)?),
-        FieldKind::Span { .. } => Value::Span(span(part, problems)?),
-        FieldKind::Range { .. } => range(part, problems).map(|(low, high)| Value::Range(low, high))?,
-        FieldKind::Count { low, high } => Value::Count(number(part, low, high, problems)?),
-        FieldKind::Chance => Value::Chance(chance(part, problems)?),
+        FieldKind::Bool => Value::Bool(expect_bool(input, errors)?),
+        FieldKind::Duration { .. } => Value::Duration(expect_duration(input, errors)?),
+        FieldKind::Range { .. } => expect_range(input, errors).map(|(low, high)| Value::Range(low, high))?,
+        FieldKind::Count { low, high } => Value::Count(expect_integer(input, low, high, errors)?),
+        FieldKind::Probability => Value::Probability(expect_probability(input, errors)?),
         FieldKind::Choice(choices) => {
-            let name = match part.json.value {
-                // Programs for YAML 1.1 write `on` as a switch.
-                JsonValue::Flag(true) if choices.contains(&"on") => "on".to_owned(),
-                JsonValue::Flag(false) if choices.contains(&"off") => "off".to_owned(),
-                _ => plain(text(part, problems)?),
+            let name = match input.json.value {
+                // YAML 1.1 tools convert `on` and `off` to booleans.
+                JsonValue::Bool(true) if choices.contains(&"on") => "on".to_owned(),
+                JsonValue::Bool(false) if choices.contains(&"off") => "off".to_owned(),
+                _ => normalize_name(expect_str(input, errors)?),
             };
-            match choices.iter().position(|choice| plain(choice) == name) {
+            match choices.iter().position(|choice| normalize_name(choice) == name) {
                 Some(index) => Value::Choice(index as u8),
-                None => return problems.at(part, unknown(t!("error-kind-value"), &name, choices.iter().copied())),
+                None => {
+                    return errors
+                        .report(input, unknown_name_message(t!("error-kind-value"), &name, choices.iter().copied()));
+                }
             }
         }
     };
-    if kind.admits(value) {
+    if kind.accepts(value) {
         return Some(value);
     }
     match kind {
-        FieldKind::Span { low, high } | FieldKind::Range { low, high } => {
-            problems.at(part, t!("error-out-of-bounds", min = span_text(low), max = span_text(high)))
-        }
-        _ => problems.at(part, t!("error-out-of-range")),
+        FieldKind::Duration { low, high } | FieldKind::Range { low, high } => errors
+            .report(input, t!("error-out-of-bounds", min = duration_to_string(low), max = duration_to_string(high))),
+        _ => errors.report(input, t!("error-out-of-range")),
     }
 }
 
@@ -105,27 +108,31 @@ pub fn find_field(fields: &'static [Field], id: &str) -> Option<&'static Field> 
     field_by_id(fields, id).or_else(|| fields.iter().find(|field| aliases::means_loosely(id, field.id)))
 }
 
-/// An object whose fields are settings; `others` are read elsewhere.
-pub fn settings<S: Settings>(settings: &mut S, part: &Part<'_>, others: &[&str], problems: &mut Problems) {
-    let known: Vec<&str> = S::FIELDS.iter().map(|field| field.id).chain(others.iter().copied()).collect();
-    if !expect_fields(part, &known, problems) {
+/// Applies the fields of an object to `settings`. `extra_fields` are allowed too, but the caller parses them.
+pub fn parse_setting_group<S: Settings>(
+    settings: &mut S,
+    input: &Located<'_>,
+    extra_fields: &[&str],
+    errors: &mut ErrorList,
+) {
+    let known: Vec<&str> = S::FIELDS.iter().map(|field| field.id).chain(extra_fields.iter().copied()).collect();
+    if !expect_fields(input, &known, errors) {
         return;
     }
     for field in S::FIELDS {
-        if let Some(value) = part.child(field.id).and_then(|part| value(field.kind, &part, problems)) {
+        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field.kind, &input, errors)) {
             settings.set(field.key, value);
         }
     }
 }
 
-/// As a document writes it.
-pub fn written(value: Value, kind: FieldKind) -> Json {
+pub fn setting_to_json(value: Value, kind: FieldKind) -> Json {
     match (value, kind) {
-        (Value::Switch(on), _) => on.into(),
-        (Value::Span(span), _) => span_text(span).into(),
-        (Value::Range(low, high), _) => written_range((low, high)),
+        (Value::Bool(on), _) => on.into(),
+        (Value::Duration(duration), _) => duration_to_string(duration).into(),
+        (Value::Range(low, high), _) => range_to_json((low, high)),
         (Value::Count(count), _) => count.into(),
-        (Value::Chance(chance), _) => chance_text(chance).into(),
+        (Value::Probability(probability), _) => probability_to_string(probability).into(),
         (Value::Choice(choice), FieldKind::Choice(choices)) => {
             choices.get(usize::from(choice)).copied().unwrap_or("").into()
         }
@@ -133,6 +140,6 @@ pub fn written(value: Value, kind: FieldKind) -> Json {
     }
 }
 
-pub fn written_range((low, high): (Micros, Micros)) -> Json {
-    Json::list([span_text(low), span_text(high)])
+pub fn range_to_json((low, high): (Micros, Micros)) -> Json {
+    Json::list([duration_to_string(low), duration_to_string(high)])
 }

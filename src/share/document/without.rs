@@ -1,56 +1,56 @@
-//! Rules taken out: `"without": ["no_log_check"]`, or a whole rule, `"without": ["R-5"]`.
+//! Parses and writes the list of disabled rules, by name or rule id: `"without": ["no_log_check", "R-5"]`.
 
 use super::aliases;
-use super::fields::{items, text, unknown};
-use super::problem::{Part, Problems};
+use super::fields::{expect_list, expect_str, unknown_name_message};
+use super::problem::{ErrorList, Located};
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::who::plain;
+use crate::scenarios::who::normalize_name;
 use crate::share::json::reader::{Json, Value};
-use crate::sim::settings::taken_out;
+use crate::sim::settings::disabled_rule_ids;
 
-/// The name of the field.
-pub const WITHOUT: &str = "without";
+pub const DISABLED_RULES_FIELD: &str = "without";
 
-/// A bit for each rule that goes.
-pub fn without(part: &Part<'_>, algorithm: Algorithm, problems: &mut Problems) -> Option<u64> {
+/// Returns a mask with one bit per disabled rule.
+pub fn parse_disabled_rules(input: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Option<u64> {
     if algorithm.switches().is_empty() {
-        return problems.at(part, t!("error-rules-cannot-be-disabled"));
+        return errors.report(input, t!("error-rules-cannot-be-disabled"));
     }
-    let names = match &part.json.value {
-        Value::Text(_) => vec![part.clone()],
-        _ => items(part, problems)?,
+    let names = match &input.json.value {
+        Value::String(_) => vec![input.clone()],
+        _ => expect_list(input, errors)?,
     };
-    let read: Vec<Option<u64>> = names.iter().map(|name| named(name, algorithm, problems)).collect();
-    read.into_iter().try_fold(0, |all, bits| Some(all | bits?))
+    let masks: Vec<Option<u64>> = names.iter().map(|name| expect_rule_mask(name, algorithm, errors)).collect();
+    masks.into_iter().try_fold(0, |all, bits| Some(all | bits?))
 }
 
-fn named(part: &Part<'_>, algorithm: Algorithm, problems: &mut Problems) -> Option<u64> {
-    let name = text(part, problems)?;
-    find(name, algorithm).or_else(|| problems.at(part, unknown_rule(name, algorithm)))
+fn expect_rule_mask(input: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Option<u64> {
+    let name = expect_str(input, errors)?;
+    find_rule_mask(name, algorithm).or_else(|| errors.report(input, unknown_rule_message(name, algorithm)))
 }
 
-/// The switches that a name stands for: one by its id, all of a rule by the rule's.
-pub fn find(name: &str, algorithm: Algorithm) -> Option<u64> {
-    let wanted = plain(name);
-    let fits = |switch: &crate::sim::settings::Removable| {
-        aliases::means_loosely(name, switch.id) || plain(&switch.rule.to_string()) == wanted
+/// The bit for the switch with this id, or the bits of all switches that belong to a rule id such as `R-5`.
+pub fn find_rule_mask(name: &str, algorithm: Algorithm) -> Option<u64> {
+    let normalized = normalize_name(name);
+    let is_match = |switch: &crate::sim::settings::DisableableRule| {
+        aliases::means_loosely(name, switch.id) || normalize_name(&switch.rule.to_string()) == normalized
     };
     let switches = algorithm.switches().iter().enumerate();
-    let bits = switches.filter(|(_, switch)| fits(switch)).fold(0, |all, (index, _)| all | 1 << index);
+    let bits = switches.filter(|(_, switch)| is_match(switch)).fold(0, |all, (index, _)| all | 1 << index);
     (bits != 0).then_some(bits)
 }
 
-/// What to say of a name that stands for none.
-pub fn unknown_rule(name: &str, algorithm: Algorithm) -> String {
-    let owner = Algorithm::all().find(|&other| other != algorithm && find(name, other).is_some());
+pub fn unknown_rule_message(name: &str, algorithm: Algorithm) -> String {
+    let owner = Algorithm::all().find(|&other| other != algorithm && find_rule_mask(name, other).is_some());
     match owner {
         Some(other) => t!("error-rule-of-other-algorithm", name, algorithm = other.id()),
-        None => {
-            unknown(t!("error-kind-rule"), name, algorithm.switches().iter().map(|switch| aliases::standard(switch.id)))
-        }
+        None => unknown_name_message(
+            t!("error-kind-rule"),
+            name,
+            algorithm.switches().iter().map(|switch| aliases::standard(switch.id)),
+        ),
     }
 }
 
-pub fn written(bits: u64, algorithm: Algorithm) -> Json {
-    Json::list(taken_out(algorithm.switches(), bits))
+pub fn disabled_rules_to_json(bits: u64, algorithm: Algorithm) -> Json {
+    Json::list(disabled_rule_ids(algorithm.switches(), bits))
 }

@@ -1,88 +1,89 @@
-//! Acts as documents write them.
+//! Converts actions to the JSON of a scenario file.
 
-use super::acts::WAKINGS;
-use super::disks::{BESIDE, written_disk};
-use super::links::{written_ends, written_wires};
-use super::messages::written_which;
-use super::spans::{rate_text, span_text};
-use super::tuning::scopes;
+use super::acts::RESUME_ORDERS;
+use super::disks::{SLOW_DISK_FIELDS, disk_timing_to_json};
+use super::links::{endpoints_to_json, link_config_to_json};
+use super::messages::selector_to_json;
+use super::spans::{drift_rate_to_string, duration_to_string};
+use super::tuning::setting_scopes;
 use super::{values, without};
 use crate::scenarios::algorithm::Algorithm;
 use crate::share::json::reader::{Json, Member, Value as Written};
-use crate::sim::acts::{Home, Slot, blank};
-use crate::sim::fault::{Fault, Scope};
-use crate::sim::settings::{Field, Value, WITHOUT};
+use crate::sim::acts::{FieldLocation, FieldRef, find_template};
+use crate::sim::fault::{Fault, SettingScope};
+use crate::sim::settings::{DISABLED_RULES_KEY, Field, Value};
 
-/// The fields of an act.
-pub fn written_act(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {
+/// The fields that represent an action in a script entry.
+pub fn action_to_json(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {
     let mut fault = fault.clone();
-    let act = fault.describe();
-    let at_home = |home| {
-        let fields = act.fields.iter().filter(move |field| field.home == home);
-        fields.map(|field| written_slot(&field.slot, algorithm))
+    let action = fault.describe();
+    let values_at = |home| {
+        let fields = action.fields.iter().filter(move |field| field.location == home);
+        fields.map(|field| slot_to_json(&field.value, algorithm))
     };
-    let is_inside = act.fields.iter().any(|field| field.home == Home::Inside);
-    let own = match at_home(Home::Own).next() {
-        Some(own) => own,
-        None if is_inside => at_home(Home::Inside).flat_map(members).collect::<Vec<Member>>().into(),
+    let is_nested = action.fields.iter().any(|field| field.location == FieldLocation::Nested);
+    let argument = match values_at(FieldLocation::Primary).next() {
+        Some(argument) => argument,
+        None if is_nested => values_at(FieldLocation::Nested).flat_map(into_members).collect::<Vec<Member>>().into(),
         None => true.into(),
     };
-    let mut written = vec![Member::new(act.id, own)];
-    let mut unsaid = blank(|blank| blank.number == act.number).unwrap_or(Fault::Heal);
-    for (field, unsaid) in act.fields.iter().zip(&unsaid.describe().fields) {
-        let value = || written_slot(&field.slot, algorithm);
-        match field.home {
-            Home::Spread => written.extend(members(value())),
-            Home::Beside(names) => written.push(Member::new(names[0], value())),
-            Home::Optional(name) if field != unsaid => written.push(Member::new(name, value())),
+    let mut output = vec![Member::new(action.id, argument)];
+    let mut default = find_template(|blank| blank.number == action.number).unwrap_or(Fault::Heal);
+    for (field, default) in action.fields.iter().zip(&default.describe().fields) {
+        let value = || slot_to_json(&field.value, algorithm);
+        match field.location {
+            FieldLocation::Flattened => output.extend(into_members(value())),
+            FieldLocation::Sibling(names) => output.push(Member::new(names[0], value())),
+            FieldLocation::Optional(name) if field != default => output.push(Member::new(name, value())),
             _ => {}
         }
     }
-    if let Fault::Tune(Scope::Node(place), ..) = fault {
-        written.push(Member::new("of", place));
+    if let Fault::ChangeSetting(SettingScope::Node(process), ..) = fault {
+        output.push(Member::new("of", process));
     }
-    written
+    output
 }
 
-fn members(json: Json) -> Vec<Member> {
+fn into_members(json: Json) -> Vec<Member> {
     match json.value {
         Written::Map(members) => members,
         _ => Vec::new(),
     }
 }
 
-/// A value, or an object whose fields stand among others.
-fn written_slot(slot: &Slot<'_>, algorithm: Algorithm) -> Json {
+/// The JSON value of a slot. The caller may merge an object's fields into the enclosing object.
+fn slot_to_json(slot: &FieldRef<'_>, algorithm: Algorithm) -> Json {
     match slot {
-        Slot::Who(who) => (**who).into(),
-        Slot::Successor(to) => to.map_or_else(|| "best".into(), Json::from),
-        Slot::Ends(from, to, both) => written_ends((**from, **to, **both)).into(),
-        Slot::Wires(wires) => written_wires(**wires).into(),
-        Slot::Groups(groups) => Json::list(groups.iter().map(|group| Json::list(group.iter().copied()))),
-        Slot::Messages(which, _) => written_which(**which, algorithm).into(),
-        Slot::Late(by) => vec![Member::new("by", span_text(**by))].into(),
-        Slot::Rate(rate) => rate_text(**rate).into(),
-        Slot::Disk(disk) => written_disk(**disk, BESIDE).into(),
-        Slot::Word(word) => word.to_string().into(),
-        Slot::Times(times) => u64::from(**times).into(),
-        Slot::Waking(waking) => {
-            WAKINGS.iter().find(|&&(_, known)| known == **waking).map_or("", |&(name, _)| name).into()
+        FieldRef::Target(target) => (**target).into(),
+        FieldRef::Successor(to) => to.map_or_else(|| "best".into(), Json::from),
+        FieldRef::Endpoints(from, to, bidirectional) => endpoints_to_json((**from, **to, **bidirectional)).into(),
+        FieldRef::LinkConfig(network) => link_config_to_json(**network).into(),
+        FieldRef::Groups(groups) => Json::list(groups.iter().map(|group| Json::list(group.iter().copied()))),
+        FieldRef::Messages(selector, _) => selector_to_json(**selector, algorithm).into(),
+        FieldRef::Delay(by) => vec![Member::new("by", duration_to_string(**by))].into(),
+        FieldRef::DriftRate(rate) => drift_rate_to_string(**rate).into(),
+        FieldRef::Disk(disk) => disk_timing_to_json(**disk, SLOW_DISK_FIELDS).into(),
+        FieldRef::Text(word) => word.to_string().into(),
+        FieldRef::Count(times) => u64::from(**times).into(),
+        FieldRef::ResumeOrder(resume_order) => {
+            RESUME_ORDERS.iter().find(|&&(_, known)| known == **resume_order).map_or("", |&(name, _)| name).into()
         }
-        Slot::Nodes(nodes) => Json::list(nodes.nodes()),
-        Slot::Instead(step, other) => (**step == *other).into(),
-        Slot::Setting(scope, key, value) => written_setting(**scope, **key, **value, algorithm).into(),
+        FieldRef::Nodes(nodes) => Json::list(nodes.nodes()),
+        FieldRef::Alternative(step, other) => (**step == *other).into(),
+        FieldRef::Setting(scope, key, value) => tuned_setting_to_json(**scope, **key, **value, algorithm).into(),
     }
 }
 
-fn written_setting(scope: Scope, key: u8, value: Value, algorithm: Algorithm) -> Vec<Member> {
-    if let (WITHOUT, Value::Count(bits)) = (key, value) {
-        return vec![Member::new(without::WITHOUT, without::written(bits, algorithm))];
+fn tuned_setting_to_json(scope: SettingScope, key: u8, value: Value, algorithm: Algorithm) -> Vec<Member> {
+    if let (DISABLED_RULES_KEY, Value::Count(bits)) = (key, value) {
+        return vec![Member::new(without::DISABLED_RULES_FIELD, without::disabled_rules_to_json(bits, algorithm))];
     }
-    let general = if let Scope::Node(_) = scope { Scope::Protocol } else { scope };
-    let of_scope = scopes(algorithm).into_iter().find(|&(known, ..)| known == general);
-    let field = of_scope.and_then(|(_, prefix, fields)| Some((prefix, fields.iter().find(|field| field.key == key)?)));
+    let general = if let SettingScope::Node(_) = scope { SettingScope::Protocol } else { scope };
+    let scope_info = setting_scopes(algorithm).into_iter().find(|&(known, ..)| known == general);
+    let field =
+        scope_info.and_then(|(_, prefix, fields)| Some((prefix, fields.iter().find(|field| field.key == key)?)));
     let setting = |(prefix, field): (&str, &Field)| {
-        Member::new(format!("{prefix}{}", field.id), values::written(value, field.kind))
+        Member::new(format!("{prefix}{}", field.id), values::setting_to_json(value, field.kind))
     };
     field.map(setting).into_iter().collect()
 }

@@ -1,74 +1,74 @@
-//! Which faults an exercise allows, and what counts as one.
+//! The actions that an exercise allows, and which actions count as faults.
 
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::who::plain;
-use crate::share::document::without::WITHOUT as RULES;
-use crate::share::document::{aliases, scopes};
-use crate::sim::acts::ACTS;
-use crate::sim::disk::OwnDisk;
-use crate::sim::fault::{Fault, LinkWires, Scope};
-use crate::sim::settings::{Field, WITHOUT};
+use crate::scenarios::who::normalize_name;
+use crate::share::document::without::DISABLED_RULES_FIELD as RULES;
+use crate::share::document::{aliases, setting_scopes};
+use crate::sim::acts::ACTIONS;
+use crate::sim::disk::DiskConfig;
+use crate::sim::fault::{Fault, LinkConfig, SettingScope};
+use crate::sim::settings::{DISABLED_RULES_KEY, Field};
 
-/// Something that may be done, or a setting that may be changed.
+/// Permission to use an action or to change a setting.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Allowed {
-    /// The id of an act, or a setting as `tune` names it.
+pub struct Allowance {
+    /// An action id, or a setting's name in the form that `tune` uses.
     pub name: String,
-    /// At most so often.
-    pub most: Option<u32>,
+    /// Maximum number of uses, or `None` for no limit.
+    pub max: Option<u32>,
 }
 
-/// Whether it harms: what clients ask and what mends is no fault.
-pub fn is_fault(act: &Fault) -> bool {
-    !act.is_asked()
+/// Whether an action counts as a fault. Client requests and repairs do not.
+pub fn is_fault(action: &Fault) -> bool {
+    !action.is_client_request()
         && !matches!(
-            act,
+            action,
             Fault::Restart(_)
                 | Fault::Resume(..)
-                | Fault::Mend { .. }
+                | Fault::HealLink { .. }
                 | Fault::Rejoin(_)
                 | Fault::Heal
                 | Fault::Drift(_, 0)
-                | Fault::SlowDisk(_, OwnDisk { time: None, stall_chance: 0, stall_time: None })
-                | Fault::Rewire { wires: LinkWires { latency: None, loss: None }, .. }
+                | Fault::SlowDisk(_, DiskConfig { latency: None, stall_probability: 0, stall_latency: None })
+                | Fault::ConfigureLink { config: LinkConfig { latency: None, loss: None }, .. }
         )
 }
 
-/// The name that `allow` has for an act: of a change of settings, that of the setting.
-pub fn name_of(act: &Fault, algorithm: Algorithm) -> String {
-    match act {
-        Fault::Tune(Scope::Node(_), key, _) => setting_name(Scope::Protocol, *key, algorithm),
-        Fault::Tune(scope, key, _) => setting_name(*scope, *key, algorithm),
-        _ => act.id().to_owned(),
+/// The name of an action in an exercise's `allow` list. A setting change is named after the setting.
+pub fn allowance_name(action: &Fault, algorithm: Algorithm) -> String {
+    match action {
+        Fault::ChangeSetting(SettingScope::Node(_), key, _) => setting_name(SettingScope::Protocol, *key, algorithm),
+        Fault::ChangeSetting(scope, key, _) => setting_name(*scope, *key, algorithm),
+        _ => action.id().to_owned(),
     }
 }
 
-pub fn setting_name(scope: Scope, key: u8, algorithm: Algorithm) -> String {
-    if key == WITHOUT {
+pub fn setting_name(scope: SettingScope, key: u8, algorithm: Algorithm) -> String {
+    if key == DISABLED_RULES_KEY {
         return RULES.to_owned();
     }
-    let of_scope = scopes(algorithm).into_iter().find(|(known, ..)| *known == scope);
+    let scope_fields = setting_scopes(algorithm).into_iter().find(|(other, ..)| *other == scope);
     let field = |fields: &'static [Field]| fields.iter().find(|field| field.key == key);
-    of_scope.and_then(|(_, prefix, fields)| Some(format!("{prefix}{}", field(fields)?.id))).unwrap_or_default()
+    scope_fields.and_then(|(_, prefix, fields)| Some(format!("{prefix}{}", field(fields)?.id))).unwrap_or_default()
 }
 
-/// Everything that `allow` may name.
-pub fn names(algorithm: Algorithm) -> Vec<String> {
-    let mut names: Vec<String> = ACTS.iter().map(|act| act.fault.id().to_owned()).collect();
+/// All names that are valid in an exercise's `allow` list.
+pub fn allowance_names(algorithm: Algorithm) -> Vec<String> {
+    let mut names: Vec<String> = ACTIONS.iter().map(|action| action.fault.id().to_owned()).collect();
     names.dedup();
     names.push(RULES.to_owned());
-    let settings = scopes(algorithm);
+    let settings = setting_scopes(algorithm);
     let settings =
         settings.iter().flat_map(|(_, prefix, fields)| fields.iter().map(move |f| format!("{prefix}{}", f.id)));
     names.extend(settings);
     names
 }
 
-/// The name that is meant: `Time-out now`, `crashes` and `partitions` will do.
-pub fn name_meant(written: &str, algorithm: Algorithm) -> Option<String> {
-    let written = plain(written);
-    let spellings = [Some(written.as_str()), written.strip_suffix("es"), written.strip_suffix('s')];
-    let known = names(algorithm);
-    let find = |one: &str| known.iter().find(|name| aliases::means_loosely(one, name));
+/// Resolves a loosely spelled name, such as `Time-out now` or `crashes`, to its canonical form.
+pub fn resolve_allowance_name(input: &str, algorithm: Algorithm) -> Option<String> {
+    let input = normalize_name(input);
+    let spellings = [Some(input.as_str()), input.strip_suffix("es"), input.strip_suffix('s')];
+    let known = allowance_names(algorithm);
+    let find = |spelling: &str| known.iter().find(|name| aliases::means_loosely(spelling, name));
     spellings.into_iter().flatten().find_map(find).cloned()
 }

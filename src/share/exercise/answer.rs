@@ -1,87 +1,92 @@
-//! The run in what somebody handed in: a link however it arrived, or a document.
+//! Extracts the run from a student's submission: a scenario file, or a link that may have been mangled in transit.
 
 use crate::playback::recording::Recording;
-use crate::share::address::PageName;
-use crate::share::link::payload_of;
-use crate::share::source::Source;
-use crate::share::url::{Url, is_unseen};
+use crate::share::address::PageKind;
+use crate::share::link::link_payload;
+use crate::share::source::RunSource;
+use crate::share::url::{Url, is_invisible};
 
-/// How an address begins, also where it is encoded.
-const BEGINNINGS: [&str; 7] = ["http://", "https://", "#/", "#s=", "%23%2f", "%23/", "s=1."];
+/// Ways that a link can start, including percent-encoded forms.
+const URL_PREFIXES: [&str; 7] = ["http://", "https://", "#/", "#s=", "%23%2f", "%23/", "s=1."];
 
-/// Whether a text holds something that means to be a run.
-pub fn is_like(text: &str) -> bool {
-    let small = text.to_ascii_lowercase();
-    BEGINNINGS.iter().any(|beginning| small.contains(beginning))
-        || small.contains("algorithm")
-        || is_sealed(text.trim())
+/// Whether the text appears to contain a link or a scenario, valid or not.
+pub fn looks_like_run(text: &str) -> bool {
+    let lowercase = text.to_ascii_lowercase();
+    URL_PREFIXES.iter().any(|prefix| lowercase.contains(prefix))
+        || lowercase.contains("algorithm")
+        || is_bare_payload(text.trim())
 }
 
-/// `1.<payload>.<check>` by itself.
-fn is_sealed(text: &str) -> bool {
+/// Whether the text is a bare link payload: `1.<payload>.<check>`.
+fn is_bare_payload(text: &str) -> bool {
     let parts: Vec<&str> = text.split('.').collect();
     matches!(parts[..], [version, payload, _, ..] if version.parse::<u32>().is_ok() && payload.len() > 20)
 }
 
 /// # Errors
-/// Why there is no run in it, in a sentence.
-pub fn read(text: &str) -> Result<Recording, String> {
-    first_that_reads(text, read_one)
+/// The text does not contain exactly one valid run.
+pub fn parse_submission(text: &str) -> Result<Recording, String> {
+    parse_first_candidate(text, parse_run)
 }
 
-/// What `read` makes of the text, or of the address in it.
+/// Applies `parse` to each plausible reading of the text and returns the first success.
 ///
 /// # Errors
-/// The first thing that is wrong, in a sentence.
-pub fn first_that_reads<T>(text: &str, read: fn(&str) -> Result<T, String>) -> Result<T, String> {
-    let text = text.trim_matches(|letter: char| is_unseen(letter));
+/// No reading parses. Returns the first error.
+pub fn parse_first_candidate<T>(text: &str, parse: fn(&str) -> Result<T, String>) -> Result<T, String> {
+    let text = text.trim_matches(|c: char| is_invisible(c));
     if text.is_empty() {
         return Err(t!("grade-no-answer").into());
     }
-    let mut first = None;
+    let mut first_error = None;
     for candidate in candidates(text) {
-        match read(&candidate) {
-            Ok(found) => return Ok(found),
-            Err(problem) => drop(first.get_or_insert(problem)),
+        match parse(&candidate) {
+            Ok(parsed) => return Ok(parsed),
+            Err(error) => drop(first_error.get_or_insert(error)),
         }
     }
-    Err(first.unwrap_or_else(|| t!("grade-not-a-link").into()))
+    Err(first_error.unwrap_or_else(|| t!("grade-not-a-link").into()))
 }
 
-/// The text itself, the address in it, and that address where it was torn apart.
+/// Plausible readings of the text: the URL with whitespace removed, the URL up to its first delimiter, and the text
+/// itself.
 fn candidates(text: &str) -> Vec<String> {
-    if !is_like(text) {
-        return if Source::is_like(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };
+    if !looks_like_run(text) {
+        return if RunSource::is_reference(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };
     }
     if text.contains("algorithm") && text.contains(':') {
         return vec![text.to_owned()];
     }
-    let small = text.to_ascii_lowercase();
-    let begins = BEGINNINGS.iter().filter_map(|beginning| small.find(beginning)).min().unwrap_or(0);
-    let address = &text[begins..];
-    let whole: String = address.chars().filter(|&letter| !is_unseen(letter)).collect();
-    let first = address.split(|letter: char| letter.is_whitespace() || "\"'<>".contains(letter)).next().unwrap_or("");
-    vec![whole, first.to_owned(), text.to_owned()]
+    let lowercase = text.to_ascii_lowercase();
+    let start = URL_PREFIXES.iter().filter_map(|prefix| lowercase.find(prefix)).min().unwrap_or(0);
+    let url = &text[start..];
+    let joined: String = url.chars().filter(|&c| !is_invisible(c)).collect();
+    let first_token = url.split(|c: char| c.is_whitespace() || "\"'<>".contains(c)).next().unwrap_or("");
+    vec![joined, first_token.to_owned(), text.to_owned()]
 }
 
-/// An address that names no page of ours would show the usual run.
+/// Rejects URLs that name no page of the web app, which would otherwise open the default run.
 ///
 /// # Errors
-/// It is one; a sentence.
-pub fn expect_ours(text: &str) -> Result<(), String> {
-    let is_ours = |url: &Url| payload_of(url).is_some() || PageName::is_named(url);
-    if Url::is_like(text) && !is_ours(&Url::read(text)) { Err(t!("grade-not-a-link").into()) } else { Ok(()) }
+/// The text is such a URL.
+pub fn check_app_url(text: &str) -> Result<(), String> {
+    let is_app_url = |url: &Url| link_payload(url).is_some() || PageKind::is_explicit(url);
+    if Url::looks_like_url(text) && !is_app_url(&Url::parse(text)) {
+        Err(t!("grade-not-a-link").into())
+    } else {
+        Ok(())
+    }
 }
 
-fn read_one(text: &str) -> Result<Recording, String> {
-    expect_ours(text)?;
-    let mut source = Source::read(text).map_err(|problems| one_sentence(&problems[0]))?;
+fn parse_run(text: &str) -> Result<Recording, String> {
+    check_app_url(text)?;
+    let mut source = RunSource::parse(text).map_err(|problems| first_sentence(&problems[0]))?;
     match source.recordings.len() {
         1 => Ok(source.recordings.remove(0)),
         _ => Err(t!("grade-two-runs").into()),
     }
 }
 
-fn one_sentence(text: &str) -> String {
+fn first_sentence(text: &str) -> String {
     text.split_once(". ").map_or_else(|| text.to_owned(), |(first, _)| format!("{first}."))
 }

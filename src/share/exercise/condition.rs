@@ -1,45 +1,46 @@
-//! What a goal is made of, as people write it: `two leaders`, `never leaderless`, `fail-over under 5s`, `lost_writes >= 1`.
+//! Exercise goals and their syntax: `two leaders`, `never leaderless`, `failover under 5s`, `lost_writes >= 1`.
 
-use super::figure::Figure;
-use crate::scenarios::cue::Cue;
-use crate::scenarios::who::plain;
-use crate::share::document::{cue_text, parse_cue, parse_span, span_text};
+use super::figure::MetricCheck;
+use crate::scenarios::cue::Condition;
+use crate::scenarios::who::normalize_name;
+use crate::share::document::{condition_to_string, duration_to_string, parse_condition, parse_duration};
 use crate::sim::time::Micros;
 use crate::words::messages::exercises as say;
 use std::fmt;
 
+/// A single requirement in a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Condition {
-    Cue(Cue, When),
-    /// So many writes are gone that clients were told are written.
+pub enum Criterion {
+    Condition(Condition, Timing),
+    /// At least this many acknowledged writes were lost.
     LostWrites(u64),
-    /// A client was answered with what had been overwritten.
+    /// A read returned a value that had already been overwritten.
     StaleRead,
-    /// After each of so many faults a majority followed a leader again.
-    Through(u64),
-    /// Whenever the leader was lost, a majority followed another in less than this; and it was lost.
-    FailOver(Micros),
-    /// A leader lost its office that ran and reached a majority.
-    Deposed,
-    NobodyDeposed,
-    /// A figure of the summary, at the end.
-    Figure(Figure),
+    /// The cluster regained a leader with majority support after each of this many faults.
+    SurvivesFaults(u64),
+    /// At least one failover happened, and every failover took less than this.
+    FailoverUnder(Micros),
+    /// A leader was replaced although it was running and could reach a majority.
+    UnnecessaryLeaderChange,
+    NoUnnecessaryLeaderChange,
+    /// A comparison against the run's summary, checked at the end.
+    Metric(MetricCheck),
 }
 
-/// When a cue has to be true.
+/// When a script condition must hold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
-    /// At some moment, and on for so long.
+pub enum Timing {
+    /// At some point, continuously for at least this long.
     Once(Micros),
     Never,
-    AtTheEnd,
+    AtEnd,
 }
 
-/// All of these; each is reached by any one of its conditions.
+/// A list of clauses that must all be met. A clause is met if any of its criteria is.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Goal(pub Vec<Vec<Condition>>);
+pub struct Goal(pub Vec<Vec<Criterion>>);
 
-/// Phrases that are no cue, as error messages list them.
+/// Examples of goals that are not script conditions, listed in error messages.
 const PHRASES: [&str; 6] = [
     "lost write",
     "stale read",
@@ -49,145 +50,154 @@ const PHRASES: [&str; 6] = [
     "unnecessary leader change",
 ];
 
-const NUMBERS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+const NUMBER_WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-impl Condition {
-    /// Conditions parted by `or`: any of them will do.
+impl Criterion {
+    /// Parses criteria separated by `or`.
     ///
     /// # Errors
-    /// A sentence that says what there is.
-    pub fn read_any(text: &str) -> Result<Vec<Condition>, String> {
-        words_apart(text, "or").iter().map(|one| Condition::read(one)).collect()
+    /// A criterion is invalid. For an unknown one, the message lists the valid goals.
+    pub fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, String> {
+        split_on_word(text, "or").iter().map(|alternative| Criterion::parse(alternative)).collect()
     }
 
-    fn read(text: &str) -> Result<Condition, String> {
-        let name = plain(text);
+    fn parse(text: &str) -> Result<Criterion, String> {
+        let name = normalize_name(text);
         let name = name.trim_end_matches('.');
-        if let Some(phrase) = phrase(name) {
-            return Ok(phrase);
+        if let Some(criterion) = parse_phrase(name) {
+            return Ok(criterion);
         }
-        if let Some(figure) = Figure::read(text)? {
-            return Ok(Condition::Figure(figure));
+        if let Some(metric) = MetricCheck::parse(text)? {
+            return Ok(Criterion::Metric(metric));
         }
-        let (cue, when) = if let Some(rest) = name.strip_prefix("never ") {
-            (rest, When::Never)
+        let (condition, timing) = if let Some(rest) = name.strip_prefix("never ") {
+            (rest, Timing::Never)
         } else if let Some(rest) = name.strip_suffix(" at the end") {
-            (rest, When::AtTheEnd)
-        } else if let Some((rest, span)) = name.rsplit_once(" for ").filter(|(rest, _)| *rest != "quiet") {
-            (rest, When::Once(time(span)?))
+            (rest, Timing::AtEnd)
+        } else if let Some((rest, duration)) = name.rsplit_once(" for ").filter(|(rest, _)| *rest != "quiet") {
+            (rest, Timing::Once(parse_spelled_duration(duration)?))
         } else {
-            (name, When::Once(0))
+            (name, Timing::Once(0))
         };
-        match parse_cue(cue) {
-            Ok(Cue::Quiet(_)) => Err(t!("grade-file-quiet-goal").into()),
-            Ok(cue) => Ok(Condition::Cue(cue, when)),
+        match parse_condition(condition) {
+            Ok(Condition::Quiet(_)) => Err(t!("grade-file-quiet-goal").into()),
+            Ok(condition) => Ok(Criterion::Condition(condition, timing)),
             Err(message) => Err(t!("grade-file-unknown-goal", error = message, goals = PHRASES.join(", "))),
         }
     }
 }
 
-/// Everything but cues and figures.
-fn phrase(name: &str) -> Option<Condition> {
+/// Parses the criteria that are neither script conditions nor metric checks.
+fn parse_phrase(name: &str) -> Option<Criterion> {
     let name = name.replace("failover", "fail over");
     match name.as_str() {
-        "unnecessary leader change" => return Some(Condition::Deposed),
-        "no unnecessary leader change" | "never unnecessary leader change" => return Some(Condition::NobodyDeposed),
-        "deposed for nothing" | "somebody deposed for nothing" => return Some(Condition::Deposed),
-        "nobody deposed for nothing" | "nobody is deposed for nothing" | "never deposed for nothing" => {
-            return Some(Condition::NobodyDeposed);
+        "unnecessary leader change" => return Some(Criterion::UnnecessaryLeaderChange),
+        "no unnecessary leader change" | "never unnecessary leader change" => {
+            return Some(Criterion::NoUnnecessaryLeaderChange);
         }
-        "lost write" | "lost writes" | "a lost write" => return Some(Condition::LostWrites(1)),
-        "stale read" | "stale reads" | "a stale read" => return Some(Condition::StaleRead),
+        "deposed for nothing" | "somebody deposed for nothing" => return Some(Criterion::UnnecessaryLeaderChange),
+        "nobody deposed for nothing" | "nobody is deposed for nothing" | "never deposed for nothing" => {
+            return Some(Criterion::NoUnnecessaryLeaderChange);
+        }
+        "lost write" | "lost writes" | "a lost write" => return Some(Criterion::LostWrites(1)),
+        "stale read" | "stale reads" | "a stale read" => return Some(Criterion::StaleRead),
         _ => {}
     }
-    if let Some(count) = name.strip_suffix(" lost writes").and_then(number).filter(|&count| count > 0) {
-        return Some(Condition::LostWrites(count));
+    if let Some(count) = name.strip_suffix(" lost writes").and_then(parse_count).filter(|&count| count > 0) {
+        return Some(Criterion::LostWrites(count));
     }
     if let Some(rest) = name.strip_prefix("available through ") {
         let count = rest.strip_suffix(" faults").or_else(|| rest.strip_suffix(" fault")).unwrap_or(rest);
-        return number(count).map(Condition::Through);
+        return parse_count(count).map(Criterion::SurvivesFaults);
     }
     let rest = name.strip_prefix("fail over ")?;
     let limit = ["under ", "in under ", "within ", "below ", "< "].iter().find_map(|word| rest.strip_prefix(word))?;
-    time(limit).ok().map(Condition::FailOver)
+    parse_spelled_duration(limit).ok().map(Criterion::FailoverUnder)
 }
 
-fn number(text: &str) -> Option<u64> {
-    let word = NUMBERS.iter().position(|word| *word == text).map(|number| number as u64);
+fn parse_count(text: &str) -> Option<u64> {
+    let word = NUMBER_WORDS.iter().position(|word| *word == text).map(|number| number as u64);
     word.or_else(|| text.parse().ok())
 }
 
-/// Also `5 seconds`.
-fn time(text: &str) -> Result<Micros, String> {
-    let short =
+/// Parses a duration whose unit may be spelled out, as in `5 seconds`.
+fn parse_spelled_duration(text: &str) -> Result<Micros, String> {
+    let abbreviated =
         text.replace("milliseconds", "ms").replace("seconds", "s").replace("second", "s").replace("minutes", "min");
-    parse_span(&short)
+    parse_duration(&abbreviated)
 }
 
-/// The parts of a text between such a word.
-fn words_apart<'a>(text: &'a str, word: &str) -> Vec<&'a str> {
+fn split_on_word<'a>(text: &'a str, word: &str) -> Vec<&'a str> {
     text.split(&format!(" {word} ")).map(str::trim).collect()
 }
 
 impl Goal {
-    /// What stands in one text: several goals are parted by `and`, or some of which one will do by `or`.
+    /// Parses clauses joined by `and`, or a single clause of alternatives joined by `or`.
     ///
     /// # Errors
-    /// As [`Condition::read_any`]; or it has both.
-    pub fn read(text: &str) -> Result<Vec<Vec<Condition>>, String> {
-        let all = words_apart(text, "and");
-        if all.len() > 1 && all.iter().any(|part| words_apart(part, "or").len() > 1) {
+    /// A criterion is invalid, or the text mixes `and` with `or`.
+    pub fn parse(text: &str) -> Result<Vec<Vec<Criterion>>, String> {
+        let clauses = split_on_word(text, "and");
+        if clauses.len() > 1 && clauses.iter().any(|clause| split_on_word(clause, "or").len() > 1) {
             return Err(t!("grade-file-mixed-operators").into());
         }
-        all.iter().map(|part| Condition::read_any(part)).collect()
+        clauses.iter().map(|clause| Criterion::parse_alternatives(clause)).collect()
     }
 
-    /// Each of its parts, as a document writes it.
-    pub fn texts(&self) -> impl Iterator<Item = String> {
-        self.0.iter().map(|any| any.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or "))
+    /// Formats each clause in exercise file syntax.
+    pub fn clause_texts(&self) -> impl Iterator<Item = String> {
+        self.0.iter().map(|alternatives| alternatives.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or "))
     }
 }
 
-impl Condition {
-    /// As people read it, in the midst of a sentence.
-    pub fn said(&self) -> String {
+impl Criterion {
+    /// A localized description that can be embedded in a sentence.
+    pub fn describe(&self) -> String {
         match self {
-            Condition::Cue(cue, When::Once(0)) => say::cue(*cue),
-            Condition::Cue(cue, When::Once(span)) => say::for_duration(&say::cue(*cue), *span),
-            Condition::Cue(cue, When::Never) => say::never(*cue),
-            Condition::Cue(cue, When::AtTheEnd) => t!("goal-at-end", goal = say::cue(*cue)),
-            Condition::LostWrites(count) => t!("goal-lost-writes", count = *count),
-            Condition::StaleRead => t!("goal-stale-read").into(),
-            Condition::Through(count) => t!("goal-recovers", faults = *count),
-            Condition::FailOver(limit) => say::failover_within(*limit),
-            Condition::Deposed => t!("goal-deposed").into(),
-            Condition::NobodyDeposed => t!("goal-never-deposed").into(),
-            Condition::Figure(figure) => figure.to_string(),
+            Criterion::Condition(condition, Timing::Once(0)) => say::describe_condition(*condition),
+            Criterion::Condition(condition, Timing::Once(duration)) => {
+                say::for_duration(&say::describe_condition(*condition), *duration)
+            }
+            Criterion::Condition(condition, Timing::Never) => say::describe_never(*condition),
+            Criterion::Condition(condition, Timing::AtEnd) => {
+                t!("goal-at-end", goal = say::describe_condition(*condition))
+            }
+            Criterion::LostWrites(count) => t!("goal-lost-writes", count = *count),
+            Criterion::StaleRead => t!("goal-stale-read").into(),
+            Criterion::SurvivesFaults(count) => t!("goal-recovers", faults = *count),
+            Criterion::FailoverUnder(limit) => say::failover_within(*limit),
+            Criterion::UnnecessaryLeaderChange => t!("goal-deposed").into(),
+            Criterion::NoUnnecessaryLeaderChange => t!("goal-never-deposed").into(),
+            Criterion::Metric(metric) => metric.to_string(),
         }
     }
 
-    /// Of conditions of which one will do.
-    pub fn said_any(any: &[Condition]) -> String {
-        say::or(&any.iter().map(Condition::said).collect::<Vec<_>>())
+    /// A localized description of a clause, with its criteria joined by "or".
+    pub fn describe_alternatives(alternatives: &[Criterion]) -> String {
+        say::any_of(&alternatives.iter().map(Criterion::describe).collect::<Vec<_>>())
     }
 }
 
-impl fmt::Display for Condition {
+impl fmt::Display for Criterion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Condition::Cue(cue, When::Never) => write!(f, "never {}", cue_text(*cue)),
-            Condition::Cue(cue, When::AtTheEnd) => write!(f, "{} at the end", cue_text(*cue)),
-            Condition::Cue(cue, When::Once(0)) => f.write_str(&cue_text(*cue)),
-            Condition::Cue(cue, When::Once(span)) => write!(f, "{} for {}", cue_text(*cue), span_text(*span)),
-            Condition::LostWrites(1) => f.write_str("lost write"),
-            Condition::LostWrites(count) => write!(f, "{count} lost writes"),
-            Condition::StaleRead => f.write_str("stale read"),
-            Condition::Through(1) => f.write_str("available through 1 fault"),
-            Condition::Through(count) => write!(f, "available through {count} faults"),
-            Condition::FailOver(limit) => write!(f, "fail-over under {}", span_text(*limit)),
-            Condition::Deposed => f.write_str("deposed for nothing"),
-            Condition::NobodyDeposed => f.write_str("nobody deposed for nothing"),
-            Condition::Figure(figure) => figure.fmt(f),
+            Criterion::Condition(condition, Timing::Never) => write!(f, "never {}", condition_to_string(*condition)),
+            Criterion::Condition(condition, Timing::AtEnd) => {
+                write!(f, "{} at the end", condition_to_string(*condition))
+            }
+            Criterion::Condition(condition, Timing::Once(0)) => f.write_str(&condition_to_string(*condition)),
+            Criterion::Condition(condition, Timing::Once(duration)) => {
+                write!(f, "{} for {}", condition_to_string(*condition), duration_to_string(*duration))
+            }
+            Criterion::LostWrites(1) => f.write_str("lost write"),
+            Criterion::LostWrites(count) => write!(f, "{count} lost writes"),
+            Criterion::StaleRead => f.write_str("stale read"),
+            Criterion::SurvivesFaults(1) => f.write_str("available through 1 fault"),
+            Criterion::SurvivesFaults(count) => write!(f, "available through {count} faults"),
+            Criterion::FailoverUnder(limit) => write!(f, "fail-over under {}", duration_to_string(*limit)),
+            Criterion::UnnecessaryLeaderChange => f.write_str("deposed for nothing"),
+            Criterion::NoUnnecessaryLeaderChange => f.write_str("nobody deposed for nothing"),
+            Criterion::Metric(metric) => metric.fmt(f),
         }
     }
 }
@@ -197,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn goals_are_written_as_people_say_them() {
+    fn goals_round_trip_and_accept_loose_spellings() {
         for text in [
             "two leaders",
             "two leaders for 2s",
@@ -215,24 +225,24 @@ mod tests {
             "leaderless_us < 1s",
             "two leaders or lost write",
         ] {
-            let read = Goal::read(text).unwrap_or_else(|message| panic!("{text}: {message}"));
-            assert_eq!(Goal(read).texts().collect::<Vec<_>>(), [text]);
+            let clauses = Goal::parse(text).unwrap_or_else(|message| panic!("{text}: {message}"));
+            assert_eq!(Goal(clauses).clause_texts().collect::<Vec<_>>(), [text]);
         }
-        for (written, meant) in [
+        for (input, canonical) in [
             ("Two_leaders", "two leaders"),
             ("Available through three faults", "available through 3 faults"),
             ("failover within 5 seconds", "fail-over under 5s"),
             ("a lost write", "lost write"),
         ] {
-            assert_eq!(Goal::read(written), Goal::read(meant), "{written}");
+            assert_eq!(Goal::parse(input), Goal::parse(canonical), "{input}");
         }
-        assert_eq!(Goal::read("two leaders and lost write").expect("two").len(), 2);
+        assert_eq!(Goal::parse("two leaders and lost write").expect("a valid goal").len(), 2);
     }
 
     #[test]
-    fn what_is_no_goal_says_what_there_is() {
-        assert!(Goal::read("three leaders").expect_err("no cue").contains("failover under 5s"));
-        assert!(Goal::read("quiet for 1s").is_err() && Goal::read("two leaders for long").is_err());
-        assert!(Goal::read("leader and followed or leaderless").is_err());
+    fn invalid_goals_are_rejected_with_suggestions() {
+        assert!(Goal::parse("three leaders").expect_err("an unknown condition").contains("failover under 5s"));
+        assert!(Goal::parse("quiet for 1s").is_err() && Goal::parse("two leaders for long").is_err());
+        assert!(Goal::parse("leader and followed or leaderless").is_err());
     }
 }

@@ -1,159 +1,169 @@
-//! What goals ask of a run as a whole: how it came through its faults, whom it deposed, what it lost.
+//! Whole-run statistics that goals depend on: faults survived, failover times, leader changes and lost writes.
 
 use super::allowance::is_fault;
-use crate::sim::event::{EventId, What};
-use crate::sim::fault::{Fault, Who};
+use crate::sim::event::{EventId, EventKind};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{Micros, SECOND};
 
-/// Faults that strike closer to one another count as one.
-const APART: Micros = 2 * SECOND;
+/// Faults that are closer together than this count as one.
+const MIN_FAULT_GAP: Micros = 2 * SECOND;
 
 #[derive(Clone, Debug, Default)]
-pub struct Course {
-    /// Events and acts before these have been read.
-    events: EventId,
-    acts: usize,
-    lost: u64,
-    /// The most writes that were lost at one time.
-    pub most_lost: u64,
-    /// How many tenures had begun when the last fault struck.
-    pub tenures: usize,
-    /// The fault that nobody knows the outcome of yet, and those after which a majority followed a leader again.
-    struck: Option<Micros>,
+pub struct RunStats {
+    /// The first event not yet processed. `next_action` is the equivalent for actions.
+    next_event: EventId,
+    next_action: usize,
+    lost_writes: u64,
+    /// Peak number of writes that were missing at the same time.
+    pub max_lost_writes: u64,
+    pub tenures_at_last_fault: usize,
+    /// Time of the latest fault, which `survived` does not include yet.
+    last_fault_at: Option<Micros>,
     survived: u64,
-    led: bool,
-    office: Option<Office>,
-    /// Since when there is no leader that a majority follows and can reach, after there was one.
-    missed_since: Option<Micros>,
-    longest: Micros,
-    fail_overs: u64,
-    /// How many leaders lost their office though they ran and reached a majority.
-    pub deposed: u64,
+    has_leader: bool,
+    incumbent: Option<Incumbent>,
+    /// Start of the current period without a healthy leader that a majority follows. The first election does not count.
+    outage_since: Option<Micros>,
+    longest_outage: Micros,
+    failovers: u64,
+    /// Number of leaders replaced although they were running and could reach a majority.
+    pub unnecessary_changes: u64,
 }
 
-/// Of the newest leader.
+/// The most recent leader and its health.
 #[derive(Clone, Copy, Debug)]
-struct Office {
-    place: Place,
-    /// Since when it does not run or does not reach a majority.
-    unwell: Option<Micros>,
-    /// It was unwell once, or somebody wanted another leader.
-    excused: bool,
+struct Incumbent {
+    process: ProcessId,
+    /// When the leader stopped running or lost contact with the majority.
+    unhealthy_since: Option<Micros>,
+    /// The leader has been unhealthy or slowed down, or an admin command asked for a leader change.
+    may_be_replaced: bool,
 }
 
-impl Course {
-    /// To be called after everything done.
-    pub fn note(&mut self, simulation: &dyn Simulation) {
+impl RunStats {
+    /// Must be called after every simulation step and action.
+    pub fn update(&mut self, simulation: &dyn Simulation) {
         let now = simulation.now();
-        let was_refused = self.read_events(simulation);
-        self.read_acts(simulation, now, was_refused);
-        self.note_office(simulation, now);
-        self.led = simulation.kernel().measures.majority_is_led();
-        if self.led
-            && self.office.is_some_and(|office| office.unwell.is_none())
-            && let Some(since) = self.missed_since.take()
+        let was_rejected = self.process_events(simulation);
+        self.process_actions(simulation, now, was_rejected);
+        self.update_incumbent(simulation, now);
+        self.has_leader = simulation.kernel().metrics.has_quorum_leader();
+        if self.has_leader
+            && self.incumbent.is_some_and(|incumbent| incumbent.unhealthy_since.is_none())
+            && let Some(since) = self.outage_since.take()
         {
-            self.longest = self.longest.max(now - since);
-            self.fail_overs += 1;
+            self.longest_outage = self.longest_outage.max(now - since);
+            self.failovers += 1;
         }
     }
 
-    /// Whether an act came to nothing.
-    fn read_events(&mut self, simulation: &dyn Simulation) -> bool {
+    /// Processes new events and returns whether an action was rejected.
+    fn process_events(&mut self, simulation: &dyn Simulation) -> bool {
         let history = simulation.history();
-        let mut was_refused = false;
-        for event in (self.events..history.end()).filter_map(|id| history.event(id)) {
-            match event.what {
-                What::WriteLost { .. } => self.lost += 1,
-                What::WriteFound { .. } => self.lost = self.lost.saturating_sub(1),
-                What::NotActed => was_refused = true,
+        let mut was_rejected = false;
+        for event in (self.next_event..history.end()).filter_map(|id| history.event(id)) {
+            match event.kind {
+                EventKind::WriteLost { .. } => self.lost_writes += 1,
+                EventKind::WriteRecovered { .. } => self.lost_writes = self.lost_writes.saturating_sub(1),
+                EventKind::ActionFailed => was_rejected = true,
                 _ => {}
             }
-            self.most_lost = self.most_lost.max(self.lost);
+            self.max_lost_writes = self.max_lost_writes.max(self.lost_writes);
         }
-        self.events = history.end();
-        was_refused
+        self.next_event = history.end();
+        was_rejected
     }
 
-    fn read_acts(&mut self, simulation: &dyn Simulation, now: Micros, was_refused: bool) {
-        let acts = &simulation.history().acts;
-        for act in acts.get(self.acts..).unwrap_or_default().iter().filter(|act| !was_refused && is_fault(&act.fault)) {
-            let is_new = self.struck.is_none_or(|struck| now - struck >= APART);
-            self.survived += u64::from(is_new && self.struck.is_some() && self.led);
-            self.struck = Some(now);
-            self.tenures = simulation.kernel().measures.tenures.len();
-            let is_hindrance = matches!(act.fault, Fault::Drift(..) | Fault::SlowDisk(..) | Fault::Rewire { .. });
-            if let Some(office) = &mut self.office {
-                office.excused |= act.fault.is_order() || is_hindrance && act.target == Some(office.place);
+    fn process_actions(&mut self, simulation: &dyn Simulation, now: Micros, was_rejected: bool) {
+        let actions = &simulation.history().actions;
+        for action in actions
+            .get(self.next_action..)
+            .unwrap_or_default()
+            .iter()
+            .filter(|action| !was_rejected && is_fault(&action.fault))
+        {
+            let is_new = self.last_fault_at.is_none_or(|last_fault_at| now - last_fault_at >= MIN_FAULT_GAP);
+            self.survived += u64::from(is_new && self.last_fault_at.is_some() && self.has_leader);
+            self.last_fault_at = Some(now);
+            self.tenures_at_last_fault = simulation.kernel().metrics.tenures.len();
+            let is_slowdown =
+                matches!(action.fault, Fault::Drift(..) | Fault::SlowDisk(..) | Fault::ConfigureLink { .. });
+            if let Some(incumbent) = &mut self.incumbent {
+                incumbent.may_be_replaced |=
+                    action.fault.is_admin_command() || is_slowdown && action.target == Some(incumbent.process);
             }
         }
-        self.acts = acts.len();
+        self.next_action = actions.len();
     }
 
-    fn note_office(&mut self, simulation: &dyn Simulation, now: Micros) {
+    fn update_incumbent(&mut self, simulation: &dyn Simulation, now: Micros) {
         let kernel = simulation.kernel();
-        let leader = kernel.resolve(Who::Leader);
-        if let Some(office) = &mut self.office {
-            if is_well(simulation, office.place) {
-                office.unwell = None;
+        let leader = kernel.resolve(Target::Leader);
+        if let Some(incumbent) = &mut self.incumbent {
+            if is_healthy(simulation, incumbent.process) {
+                incumbent.unhealthy_since = None;
             } else {
-                office.unwell.get_or_insert(now);
-                office.excused = true;
+                incumbent.unhealthy_since.get_or_insert(now);
+                incumbent.may_be_replaced = true;
             }
-            let slot = kernel.census.slot(office.place);
-            let leads = kernel.statuses[slot] != Status::Down && kernel.standings[slot].role == Role::Leader;
-            if !leads || leader != Some(office.place) {
-                self.deposed += u64::from(!office.excused);
-                self.missed_since.get_or_insert(office.unwell.unwrap_or(now));
-                self.office = None;
+            let slot = kernel.topology.slot(incumbent.process);
+            let is_leader = kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
+            if !is_leader || leader != Some(incumbent.process) {
+                self.unnecessary_changes += u64::from(!incumbent.may_be_replaced);
+                self.outage_since.get_or_insert(incumbent.unhealthy_since.unwrap_or(now));
+                self.incumbent = None;
             }
         }
-        if self.office.is_none() {
-            self.office = leader.map(|place| {
-                let unwell = (!is_well(simulation, place)).then_some(now);
-                Office { place, unwell, excused: unwell.is_some() }
+        if self.incumbent.is_none() {
+            self.incumbent = leader.map(|process| {
+                let unhealthy_since = (!is_healthy(simulation, process)).then_some(now);
+                Incumbent { process, unhealthy_since, may_be_replaced: unhealthy_since.is_some() }
             });
         }
     }
 
-    /// How many faults were survived, the last one counted once a majority follows a leader long enough after it.
-    pub fn survived(&self, now: Micros) -> u64 {
-        self.survived + u64::from(self.led && self.struck.is_some_and(|struck| now - struck >= APART))
+    /// The latest fault counts once `MIN_FAULT_GAP` has passed and a majority follows a leader.
+    pub fn faults_survived(&self, now: Micros) -> u64 {
+        self.survived
+            + u64::from(
+                self.has_leader && self.last_fault_at.is_some_and(|last_fault_at| now - last_fault_at >= MIN_FAULT_GAP),
+            )
     }
 
-    pub fn is_led(&self) -> bool {
-        self.led
+    pub fn has_leader(&self) -> bool {
+        self.has_leader
     }
 
-    /// The longest time for which a lost leader was missed, and whether one that is missed now has been for longer.
-    pub fn longest_fail_over(&self, now: Micros) -> Micros {
-        let lacking = self.missed_since.or(self.office.and_then(|office| office.unwell));
-        lacking.map_or(self.longest, |since| self.longest.max(now - since))
+    /// Duration of the longest failover, including one still in progress.
+    pub fn longest_failover(&self, now: Micros) -> Micros {
+        let outage_since = self.outage_since.or(self.incumbent.and_then(|incumbent| incumbent.unhealthy_since));
+        outage_since.map_or(self.longest_outage, |since| self.longest_outage.max(now - since))
     }
 
-    /// A lost leader was followed by another, and none is missed now.
+    /// Whether at least one failover has completed and none is in progress.
     pub fn failed_over(&self) -> bool {
-        self.fail_overs > 0 && self.missed_since.is_none()
+        self.failovers > 0 && self.outage_since.is_none()
     }
 }
 
-/// Whether it runs and is linked both ways with a majority: of the service's servers, where there is one.
-fn is_well(simulation: &dyn Simulation, place: Place) -> bool {
+/// Whether a process is up and has two-way links to a majority of the nodes, or of the coordination servers if any.
+fn is_healthy(simulation: &dyn Simulation, process: ProcessId) -> bool {
     let kernel = simulation.kernel();
-    let runs = |place: Place| kernel.statuses[kernel.census.slot(place)] == Status::Up;
-    if !runs(place) {
+    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    if !is_up(process) {
         return false;
     }
     let network = &kernel.network;
-    let is_cut = |peer: Place| network.cuts > 0 && (network.is_cut(place, peer) || network.is_cut(peer, place));
-    let peers: Vec<Place> = match kernel.census.servers {
-        0 => kernel.census.nodes().collect(),
-        servers => (1..=servers).map(Place::Server).collect(),
+    let is_cut =
+        |peer: ProcessId| network.cut_count > 0 && (network.is_cut(process, peer) || network.is_cut(peer, process));
+    let peers: Vec<ProcessId> = match kernel.topology.servers {
+        0 => kernel.topology.nodes().collect(),
+        servers => (1..=servers).map(ProcessId::Server).collect(),
     };
-    let reached = peers.iter().filter(|&&peer| peer == place || runs(peer) && !is_cut(peer)).count();
-    reached > peers.len() / 2
+    let reachable = peers.iter().filter(|&&peer| peer == process || is_up(peer) && !is_cut(peer)).count();
+    reachable > peers.len() / 2
 }

@@ -1,62 +1,62 @@
-//! A figure of a run's summary, and what it has to be: `lost_writes >= 1`, `leaderless_us < 5s`, `leaders <= 2`.
+//! Goals that compare a field of the run's summary with a value: `lost_writes >= 1`, `leaderless_us < 5s`.
 
 use crate::scenarios::algorithm::Algorithm;
-use crate::share::document::{parse_span, patch};
-use crate::share::json::line::line;
+use crate::share::document::{parse_duration, patch};
+use crate::share::json::line::to_json_line;
 use crate::share::json::reader::{self, Value};
-use crate::share::summary::Summary;
+use crate::share::summary::RunSummary;
 use crate::sim::simulation::Simulation;
 use std::cmp::Ordering;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Figure {
-    /// The way to it in the summary: `store.corrupted`.
+pub struct MetricCheck {
+    /// Dotted path of the summary field, such as `store.corrupted`.
     path: String,
-    relation: &'static str,
-    /// As it was written.
-    wanted: String,
+    operator: &'static str,
+    /// The right-hand side, unparsed.
+    expected: String,
 }
 
-/// The longer ones come first.
-const RELATIONS: [&str; 6] = [">=", "<=", "!=", ">", "<", "="];
+/// Two-character operators come first, so that `>=` is not parsed as `>`.
+const OPERATORS: [&str; 6] = [">=", "<=", "!=", ">", "<", "="];
 
-impl Figure {
-    /// `None` if the text compares nothing.
+impl MetricCheck {
+    /// Parses a comparison, or returns `None` if the text contains no operator.
     ///
     /// # Errors
-    /// It names no figure, or nothing to compare it with.
-    pub fn read(text: &str) -> Result<Option<Figure>, String> {
+    /// One side of the comparison is empty, or a duration is invalid.
+    pub fn parse(text: &str) -> Result<Option<MetricCheck>, String> {
         let text = text.replace("==", "=").replace('≥', ">=").replace('≤', "<=");
-        let parted = RELATIONS.iter().find_map(|&relation| text.split_once(relation).map(|parts| (relation, parts)));
-        let Some((relation, (path, wanted))) = parted else { return Ok(None) };
-        let (path, wanted) = (path.trim().replace([' ', '-'], "_").to_ascii_lowercase(), wanted.trim().to_owned());
-        if path.is_empty() || wanted.is_empty() {
+        let split = OPERATORS.iter().find_map(|&operator| text.split_once(operator).map(|parts| (operator, parts)));
+        let Some((operator, (path, expected))) = split else { return Ok(None) };
+        let (path, expected) = (path.trim().replace([' ', '-'], "_").to_ascii_lowercase(), expected.trim().to_owned());
+        if path.is_empty() || expected.is_empty() {
             return Err(t!("grade-file-bad-comparison").into());
         }
-        if path.ends_with("_us") && wanted.parse::<u64>().is_err() {
-            parse_span(&wanted)?;
+        if path.ends_with("_us") && expected.parse::<u64>().is_err() {
+            parse_duration(&expected)?;
         }
-        Ok(Some(Figure { path, relation, wanted }))
+        Ok(Some(MetricCheck { path, operator, expected }))
     }
 
-    /// Whether the summary has it.
+    /// Whether the summary has a comparable field at this path.
     pub fn exists(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
-        self.found(simulation, algorithm).is_some()
+        self.actual_value(simulation, algorithm).is_some()
     }
 
-    /// Whether it is so now.
+    /// Whether the comparison is true for the run so far.
     pub fn holds(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
-        let Some(found) = self.found(simulation, algorithm) else { return false };
-        let wanted = match parse_span(&self.wanted) {
-            Ok(span) if self.path.ends_with("_us") => span.to_string(),
-            _ => self.wanted.clone(),
+        let Some(actual) = self.actual_value(simulation, algorithm) else { return false };
+        let expected = match parse_duration(&self.expected) {
+            Ok(duration) if self.path.ends_with("_us") => duration.to_string(),
+            _ => self.expected.clone(),
         };
-        let order = match (found.parse::<u64>(), wanted.parse::<u64>()) {
-            (Ok(found), Ok(wanted)) => found.cmp(&wanted),
-            _ => found.cmp(&wanted),
+        let order = match (actual.parse::<u64>(), expected.parse::<u64>()) {
+            (Ok(actual), Ok(expected)) => actual.cmp(&expected),
+            _ => actual.cmp(&expected),
         };
-        match self.relation {
+        match self.operator {
             ">=" => order != Ordering::Less,
             "<=" => order != Ordering::Greater,
             "!=" => order != Ordering::Equal,
@@ -66,21 +66,21 @@ impl Figure {
         }
     }
 
-    /// Of a list, how much is in it.
-    fn found(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> Option<String> {
-        let summary = reader::read(&line(&Summary::of(simulation, algorithm, None))).ok()?;
+    /// The summary field as text. A list yields its length.
+    fn actual_value(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> Option<String> {
+        let summary = reader::parse(&to_json_line(&RunSummary::new(simulation, algorithm, None))).ok()?;
         Some(match &patch::find(&summary, &self.path)?.value {
-            Value::Number(text) | Value::Text(text) => text.clone(),
+            Value::Number(text) | Value::String(text) => text.clone(),
             Value::List(items) => items.len().to_string(),
-            Value::Flag(flag) => flag.to_string(),
+            Value::Bool(flag) => flag.to_string(),
             Value::Null => String::new(),
             Value::Map(_) => return None,
         })
     }
 }
 
-impl fmt::Display for Figure {
+impl fmt::Display for MetricCheck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} {}", self.path, self.relation, self.wanted)
+        write!(f, "{} {} {}", self.path, self.operator, self.expected)
     }
 }

@@ -1,59 +1,64 @@
-//! Judges a run by a goal while it is played.
+//! Evaluates a goal incrementally as a run is simulated.
 
-use super::condition::{Condition, Goal, When};
-use super::course::Course;
-use crate::playback::arrival::{is_crowded, most_done};
-use crate::playback::director::Director;
+use super::condition::{Criterion, Goal, Timing};
+use super::course::RunStats;
+use crate::playback::arrival::{is_overloaded, step_budget};
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner;
-use crate::scenarios::scenario::OpenError;
-use crate::sim::history::BOUND;
-use crate::sim::linearizability::judge;
+use crate::scenarios::scenario::ScenarioError;
+use crate::sim::history::DEFAULT_CAPACITY;
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 
-/// How far one part of a goal has come.
+/// The status of one clause of a goal, ordered from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum State {
-    /// It cannot be reached in this run any more.
+pub enum ClauseState {
+    /// Can no longer be met in this run.
     Missed,
     Open,
-    /// So far; what follows may change it.
+    /// Met for now, but later events may change that.
     Holds,
-    /// For good.
+    /// Met regardless of what happens later.
     Reached,
 }
 
-pub struct Judge {
+/// Simulates its own copy of a recording and tracks the state of each clause of a goal.
+pub struct GoalEvaluator {
     recording: Recording,
     simulation: Box<dyn Simulation>,
-    director: Director,
-    watch: Watch,
+    scheduler: Scheduler,
+    tracker: Tracker,
 }
 
-struct Watch {
-    goal: Vec<Vec<Watched>>,
-    course: Course,
+struct Tracker {
+    goal: Vec<Vec<TrackedCriterion>>,
+    stats: RunStats,
 }
 
-/// A condition, and what its cue has done so far.
-struct Watched {
-    condition: Condition,
-    since: Option<Micros>,
+/// A criterion and the history of its script condition, if it has one.
+struct TrackedCriterion {
+    criterion: Criterion,
+    true_since: Option<Micros>,
     was_true: bool,
 }
 
-impl Judge {
+impl GoalEvaluator {
     /// # Errors
-    /// The scenario cannot be opened.
-    pub fn new(goal: &Goal, recording: Recording) -> Result<Judge, OpenError> {
-        let simulation = recording.scenario.open_with_history(BOUND)?;
-        let watched = |condition: &Condition| Watched { condition: condition.clone(), since: None, was_true: false };
-        let goal = goal.0.iter().map(|any| any.iter().map(watched).collect()).collect();
-        let mut watch = Watch { goal, course: Course::default() };
-        watch.note(simulation.as_ref());
-        let director = Director::new(&recording);
-        Ok(Judge { recording, simulation, director, watch })
+    /// The scenario is invalid.
+    pub fn new(goal: &Goal, recording: Recording) -> Result<GoalEvaluator, ScenarioError> {
+        let simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+        let tracked = |criterion: &Criterion| TrackedCriterion {
+            criterion: criterion.clone(),
+            true_since: None,
+            was_true: false,
+        };
+        let goal = goal.0.iter().map(|alternatives| alternatives.iter().map(tracked).collect()).collect();
+        let mut tracker = Tracker { goal, stats: RunStats::default() };
+        tracker.update(simulation.as_ref());
+        let scheduler = Scheduler::new(&recording);
+        Ok(GoalEvaluator { recording, simulation, scheduler, tracker })
     }
 
     pub fn recording(&self) -> &Recording {
@@ -64,68 +69,74 @@ impl Judge {
         self.simulation.now()
     }
 
-    /// Plays on to this time. False if the run is too long or too busy for that.
+    /// Simulates up to `until`. Returns false if the run exceeds the step or load limits first.
     pub fn play_to(&mut self, until: Micros) -> bool {
-        let Judge { recording, simulation, director, watch } = self;
-        let most = director.done.saturating_add(most_done(recording));
-        let (mut done, mut is_whole) = (director.done, true);
-        runner::run(simulation.as_mut(), director, &recording.interventions, until, |simulation| {
-            watch.note(simulation);
+        let GoalEvaluator { recording, simulation, scheduler, tracker } = self;
+        let limit = scheduler.steps.saturating_add(step_budget(recording));
+        let (mut done, mut within_limits) = (scheduler.steps, true);
+        runner::run(simulation.as_mut(), scheduler, &recording.actions, until, |simulation| {
+            tracker.update(simulation);
             done += 1;
-            is_whole = done < most && !is_crowded(simulation.kernel());
-            is_whole
+            within_limits = done < limit && !is_overloaded(simulation.kernel());
+            within_limits
         });
-        watch.note(simulation.as_ref());
-        is_whole
+        tracker.update(simulation.as_ref());
+        within_limits
     }
 
-    /// How far each part of the goal has come.
-    pub fn states(&self) -> Vec<State> {
-        let state = |watched: &Watched| self.state(watched);
-        self.watch.goal.iter().map(|any| any.iter().map(state).max().unwrap_or(State::Open)).collect()
+    /// The state of each clause of the goal.
+    pub fn states(&self) -> Vec<ClauseState> {
+        let state = |tracked: &TrackedCriterion| self.state(tracked);
+        self.tracker
+            .goal
+            .iter()
+            .map(|alternatives| alternatives.iter().map(state).max().unwrap_or(ClauseState::Open))
+            .collect()
     }
 
-    fn state(&self, watched: &Watched) -> State {
-        let (course, now) = (&self.watch.course, self.now());
-        let for_good = |is_reached: bool| if is_reached { State::Reached } else { State::Open };
-        let so_far = |holds: bool| if holds { State::Holds } else { State::Open };
-        let unless = |is_missed: bool| if is_missed { State::Missed } else { State::Holds };
-        match &watched.condition {
-            Condition::Cue(_, When::Once(_)) => for_good(watched.was_true),
-            Condition::Cue(_, When::Never) => unless(watched.was_true),
-            Condition::Cue(_, When::AtTheEnd) => so_far(watched.since.is_some()),
-            Condition::LostWrites(count) => for_good(course.most_lost >= *count),
-            Condition::StaleRead => for_good(!judge(&self.simulation.kernel().clients).stale.is_empty()),
-            Condition::Through(count) => so_far(course.is_led() && course.survived(now) >= *count),
-            Condition::FailOver(limit) if course.longest_fail_over(now) >= *limit => State::Missed,
-            Condition::FailOver(_) => so_far(course.failed_over()),
-            Condition::Deposed => for_good(course.deposed > 0),
-            Condition::NobodyDeposed => unless(course.deposed > 0),
-            Condition::Figure(figure) => {
-                so_far(figure.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
+    fn state(&self, tracked: &TrackedCriterion) -> ClauseState {
+        let (stats, now) = (&self.tracker.stats, self.now());
+        let permanent = |is_achieved: bool| if is_achieved { ClauseState::Reached } else { ClauseState::Open };
+        let provisional = |holds: bool| if holds { ClauseState::Holds } else { ClauseState::Open };
+        let holds_unless = |has_failed: bool| if has_failed { ClauseState::Missed } else { ClauseState::Holds };
+        match &tracked.criterion {
+            Criterion::Condition(_, Timing::Once(_)) => permanent(tracked.was_true),
+            Criterion::Condition(_, Timing::Never) => holds_unless(tracked.was_true),
+            Criterion::Condition(_, Timing::AtEnd) => provisional(tracked.true_since.is_some()),
+            Criterion::LostWrites(count) => permanent(stats.max_lost_writes >= *count),
+            Criterion::StaleRead => {
+                permanent(!check_linearizability(&self.simulation.kernel().clients).stale_reads.is_empty())
+            }
+            Criterion::SurvivesFaults(count) => provisional(stats.has_leader() && stats.faults_survived(now) >= *count),
+            Criterion::FailoverUnder(limit) if stats.longest_failover(now) >= *limit => ClauseState::Missed,
+            Criterion::FailoverUnder(_) => provisional(stats.failed_over()),
+            Criterion::UnnecessaryLeaderChange => permanent(stats.unnecessary_changes > 0),
+            Criterion::NoUnnecessaryLeaderChange => holds_unless(stats.unnecessary_changes > 0),
+            Criterion::Metric(figure) => {
+                provisional(figure.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
             }
         }
     }
 }
 
-impl Watch {
-    fn note(&mut self, simulation: &dyn Simulation) {
-        self.course.note(simulation);
-        let (now, tenures) = (simulation.now(), self.course.tenures);
-        for watched in self.goal.iter_mut().flatten() {
-            let Condition::Cue(cue, when) = watched.condition else { continue };
-            let span = if let When::Once(span) = when { span } else { 0 };
-            if watched.was_true && when != When::AtTheEnd {
+impl Tracker {
+    fn update(&mut self, simulation: &dyn Simulation) {
+        self.stats.update(simulation);
+        let (now, tenures) = (simulation.now(), self.stats.tenures_at_last_fault);
+        for tracked in self.goal.iter_mut().flatten() {
+            let Criterion::Condition(condition, timing) = tracked.criterion else { continue };
+            let min_duration = if let Timing::Once(min_duration) = timing { min_duration } else { 0 };
+            if tracked.was_true && timing != Timing::AtEnd {
                 continue;
             }
-            let is_true = cue.is_true(simulation, tenures);
+            let is_true = condition.holds(simulation, tenures);
             if is_true {
-                watched.since.get_or_insert(now);
+                tracked.true_since.get_or_insert(now);
             }
-            // It was true up to now, though it may have ended this moment.
-            watched.was_true |= watched.since.is_some_and(|since| now - since >= span);
+            // Check before resetting, because the condition held until now even if it just became false.
+            tracked.was_true |= tracked.true_since.is_some_and(|true_since| now - true_since >= min_duration);
             if !is_true {
-                watched.since = None;
+                tracked.true_since = None;
             }
         }
     }

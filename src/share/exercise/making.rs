@@ -1,19 +1,19 @@
-//! Making an exercise out of a run: what happened in it that does not happen by itself, and what was done for it.
+//! Creates an exercise from a run. The run's faults become the solution, and their effects become the possible goals.
 
 use super::Exercise;
-use super::allowance::{Allowed, is_fault, name_of};
+use super::allowance::{Allowance, allowance_name, is_fault};
 use super::condition::Goal;
-use crate::playback::arrival::last_act;
+use crate::playback::arrival::last_action_time;
 use crate::playback::player::Player;
-use crate::playback::recording::{Intervention, Recording};
-use crate::sim::fault::By;
+use crate::playback::recording::{Recording, UserAction};
+use crate::sim::fault::Initiator;
 use crate::sim::time::{Micros, SECOND};
 
-/// So long after its last known time a script may still wait for something.
-const PATIENCE: Micros = 30 * SECOND;
+/// Extra time to simulate after the last timed action, so that script entries waiting on a condition can fire.
+const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;
 
-/// What may be asked for, the more telling first.
-const GOALS: [&str; 12] = [
+/// Goals to suggest, most interesting first.
+const CANDIDATE_GOALS: [&str; 12] = [
     "lost write",
     "stale read",
     "store.corrupted >= 1",
@@ -28,32 +28,37 @@ const GOALS: [&str; 12] = [
     "fail-over under 5s",
 ];
 
-/// The same run as if somebody had caused the faults that its script causes.
-fn by_hand(run: &Recording) -> Recording {
+/// Returns an equivalent run in which the script's faults are user actions.
+fn script_faults_to_user_actions(run: &Recording) -> Recording {
     let mut run = run.clone();
     let Ok(mut player) = Player::new(run.clone()) else { return run };
-    player.seek(last_act(&run) + PATIENCE);
-    let scripted = player.sim().history().acts.iter().filter(|act| act.by == By::Script && is_fault(&act.fault));
-    // A little later than the script, so that whatever it waited for has happened.
-    let acts = scripted.map(|act| Intervention { at: act.at + 1, after: 0, fault: act.fault.clone() });
-    run.interventions.extend(acts);
-    run.interventions.sort_by_key(|act| act.at);
-    run.scenario.script.retain(|entry| !is_fault(&entry.act));
+    player.seek(last_action_time(&run) + SCRIPT_GRACE_PERIOD);
+    let scripted = player
+        .sim()
+        .history()
+        .actions
+        .iter()
+        .filter(|action| action.initiator == Initiator::Script && is_fault(&action.fault));
+    // Act one microsecond later, so that the event the script entry waited for has already happened.
+    let actions = scripted.map(|action| UserAction { at: action.at + 1, after_steps: 0, fault: action.fault.clone() });
+    run.actions.extend(actions);
+    run.actions.sort_by_key(|action| action.at);
+    run.scenario.script.retain(|entry| !is_fault(&entry.action));
     run
 }
 
 impl Exercise {
-    /// The run without what was done in it, which becomes the solution. It has no goal yet. Where nobody did anything, it is
-    /// the script that did.
-    pub fn of_run(run: &Recording) -> Exercise {
-        let was_touched = run.interventions.iter().any(|act| is_fault(&act.fault));
-        let run = &if was_touched { run.clone() } else { by_hand(run) };
+    /// Creates an exercise with no goal whose solution is the run's user actions. If the user injected no faults, the
+    /// script's faults are used.
+    pub fn from_run(run: &Recording) -> Exercise {
+        let has_user_faults = run.actions.iter().any(|action| is_fault(&action.fault));
+        let run = &if has_user_faults { run.clone() } else { script_faults_to_user_actions(run) };
         let base = run.scenario.clone();
-        let faults = run.interventions.iter().map(|act| &act.fault).filter(|act| is_fault(act));
-        let mut allow: Vec<Allowed> = Vec::new();
-        for name in faults.clone().map(|act| name_of(act, base.algorithm)) {
-            if !allow.iter().any(|known| known.name == name) {
-                allow.push(Allowed { name, most: None });
+        let faults = run.actions.iter().map(|action| &action.fault).filter(|action| is_fault(action));
+        let mut allow: Vec<Allowance> = Vec::new();
+        for name in faults.clone().map(|action| allowance_name(action, base.algorithm)) {
+            if !allow.iter().any(|allowance| allowance.name == name) {
+                allow.push(Allowance { name, max: None });
             }
         }
         let par = faults.count() as u32;
@@ -64,28 +69,28 @@ impl Exercise {
             allow: Some(allow),
             goal: Goal::default(),
             par: Some(par),
-            until: (last_act(run) + 10 * SECOND).div_ceil(SECOND) * SECOND,
+            until: (last_action_time(run) + 10 * SECOND).div_ceil(SECOND) * SECOND,
             hints: Vec::new(),
-            solution: Some(run.interventions.clone()),
+            solution: Some(run.actions.clone()),
             base,
         }
     }
 
-    /// The same with another goal, given as a document writes it.
+    /// Replaces the goal with `goals`, given in exercise file syntax. Invalid goals are ignored.
     #[must_use]
     pub fn with_goals(mut self, goals: &[&str]) -> Exercise {
-        self.goal = Goal(goals.iter().filter_map(|goal| Goal::read(goal).ok()).flatten().collect());
+        self.goal = Goal(goals.iter().filter_map(|goal| Goal::parse(goal).ok()).flatten().collect());
         self
     }
 
-    /// What its solution reaches, and what the untouched run does not.
-    pub fn goals_to_choose(&self) -> Vec<&'static str> {
-        let Some(solved) = self.solved() else { return Vec::new() };
-        let untouched = self.untouched(self.base.seed);
-        let is_telling = |goal: &&str| {
-            let asked = self.clone().with_goals(&[*goal]);
-            asked.judge(&solved).is_ok() && asked.judge(&untouched).is_err()
+    /// Goals that the solution achieves and the baseline run does not.
+    pub fn suggested_goals(&self) -> Vec<&'static str> {
+        let Some(solution) = self.solution_run() else { return Vec::new() };
+        let baseline = self.baseline_run(self.base.seed);
+        let needs_faults = |goal: &&str| {
+            let exercise = self.clone().with_goals(&[*goal]);
+            exercise.evaluate(&solution).is_ok() && exercise.evaluate(&baseline).is_err()
         };
-        GOALS.into_iter().filter(is_telling).collect()
+        CANDIDATE_GOALS.into_iter().filter(needs_faults).collect()
     }
 }

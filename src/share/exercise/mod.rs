@@ -1,5 +1,5 @@
-//! Exercises: a cluster, the faults that are allowed, and a goal that the run itself judges. `docs/teaching.md` describes
-//! their files; [`super::document`] reads them.
+//! Automatically graded exercises. Each has a base scenario, a set of allowed faults and a goal to achieve with them.
+//! `docs/teaching.md` describes the file format.
 
 pub mod allowance;
 pub mod answer;

@@ -1,39 +1,39 @@
-//! How far somebody has come who works at an exercise.
+//! Live progress on an exercise while the learner works on it.
 
 use super::Exercise;
-use super::judge::{Judge, State};
+use super::judge::{ClauseState, GoalEvaluator};
 use crate::playback::recording::Recording;
 use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Progress {
-    /// Of each part of the goal.
-    pub states: Vec<State>,
+    /// One state per clause of the goal.
+    pub states: Vec<ClauseState>,
     pub faults: u32,
-    /// Why the answer would not count.
-    pub objection: Option<String>,
+    /// Why the run would be rejected even if it met the goal.
+    pub rejection: Option<String>,
     pub solved: bool,
-    /// What only holds so far is judged at this time of the run.
+    /// The simulated time at which clauses that only hold for now become final.
     pub end: Micros,
-    /// This is the solution that comes with the exercise.
-    pub is_given: bool,
+    /// The run's actions are exactly the exercise's own solution.
+    pub is_reference_solution: bool,
 }
 
 impl Exercise {
-    /// Judges a run that has been played to `newest`. The judge is kept from one call to the next: it plays on where it was,
-    /// unless the run is another one.
-    pub fn follow(&self, judge: &mut Option<Judge>, run: Recording, newest: Micros) -> Progress {
-        let end = self.end(&run);
-        let until = newest.min(end);
-        if judge.as_ref().is_none_or(|judge| *judge.recording() != run || judge.now() > until) {
-            *judge = Judge::new(&self.goal, run.clone()).ok();
+    /// Evaluates `run` up to `played_until`. `evaluator` is a cache that lets the next call resume from this point,
+    /// unless the run changes or is rewound.
+    pub fn progress(&self, evaluator: &mut Option<GoalEvaluator>, run: Recording, played_until: Micros) -> Progress {
+        let end = self.end_time(&run);
+        let until = played_until.min(end);
+        if evaluator.as_ref().is_none_or(|evaluator| *evaluator.recording() != run || evaluator.now() > until) {
+            *evaluator = GoalEvaluator::new(&self.goal, run.clone()).ok();
         }
-        let Some(judge) = judge else { return Progress::default() };
-        judge.play_to(until);
-        let states = judge.states();
-        let (faults, objection) = self.objection(&run);
-        let solved = objection.is_none() && self.is_reached(&states, judge.now(), &run);
-        let is_given = self.solution.as_ref() == Some(&run.interventions) && !run.interventions.is_empty();
-        Progress { states, faults, objection, solved, end, is_given }
+        let Some(evaluator) = evaluator else { return Progress::default() };
+        evaluator.play_to(until);
+        let states = evaluator.states();
+        let (faults, rejection) = self.check_rules(&run);
+        let solved = rejection.is_none() && self.is_achieved(&states, evaluator.now(), &run);
+        let is_reference_solution = self.solution.as_ref() == Some(&run.actions) && !run.actions.is_empty();
+        Progress { states, faults, rejection, solved, end, is_reference_solution }
     }
 }

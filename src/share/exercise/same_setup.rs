@@ -1,81 +1,87 @@
-//! Whether a run starts from the set-up of an exercise. Titles do not matter, and everybody may have a seed of their own.
+//! Compares a submission's scenario with the exercise's base scenario, ignoring the title and seed.
 
 use super::allowance::setting_name;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::scenario::{Initial, Scenario};
+use crate::scenarios::scenario::{InitialState, Scenario};
 use crate::scenarios::script::{Entry, Trigger};
-use crate::share::document::scopes;
-use crate::share::document::without::WITHOUT as RULES;
-use crate::sim::fault::Scope;
+use crate::share::document::setting_scopes;
+use crate::share::document::without::DISABLED_RULES_FIELD as RULES;
+use crate::sim::fault::SettingScope;
 use crate::sim::settings::{Settings, Value};
 use crate::words::lookup::Words;
 
-/// What an answer has besides the exercise's own set-up.
+/// The changes that a submission makes to the base scenario.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Other {
-    /// Settings with other values, as `tune` names them.
+pub struct SetupDiff {
+    /// Names of the changed settings, in the form that `tune` uses.
     pub settings: Vec<String>,
-    /// Entries that were added to the script.
+    /// Entries added to the script.
     pub entries: Vec<Entry>,
 }
 
 /// # Errors
-/// It is another set-up, and how; a sentence.
-pub fn difference(base: &Scenario, answer: &Scenario) -> Result<Other, String> {
-    if base.algorithm != answer.algorithm {
-        let name = |algorithm: Algorithm| Words::of(algorithm.id()).family_name(algorithm.id());
-        return Err(t!("grade-different-algorithm", actual = name(answer.algorithm), expected = name(base.algorithm)));
+/// The scenarios differ in more than settings and added script entries.
+pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, String> {
+    if base.algorithm != submission.algorithm {
+        let name = |algorithm: Algorithm| Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+        return Err(t!(
+            "grade-different-algorithm",
+            actual = name(submission.algorithm),
+            expected = name(base.algorithm)
+        ));
     }
-    if base.nodes != answer.nodes {
-        return Err(t!("grade-different-size", actual = answer.nodes, expected = base.nodes));
+    if base.nodes != submission.nodes {
+        return Err(t!("grade-different-size", actual = submission.nodes, expected = base.nodes));
     }
-    if in_order(&base.initial) != in_order(&answer.initial) || base.links != answer.links {
+    if sorted_by_process(&base.initial) != sorted_by_process(&submission.initial) || base.links != submission.links {
         return Err(t!("grade-different-initial-state").into());
     }
-    let entries = added(&base.script, &answer.script).ok_or(t!("grade-different-script"))?;
+    let entries = added_entries(&base.script, &submission.script).ok_or(t!("grade-different-script"))?;
     let mut settings = Vec::new();
-    if base.taken_out() != answer.taken_out() {
+    if base.disabled_rule_mask() != submission.disabled_rule_mask() {
         settings.push(RULES.to_owned());
     }
-    for (scope, _, fields) in scopes(base.algorithm) {
-        let changed = fields.iter().filter(|field| value(base, scope, field.key) != value(answer, scope, field.key));
+    for (scope, _, fields) in setting_scopes(base.algorithm) {
+        let changed = fields
+            .iter()
+            .filter(|field| setting_value(base, scope, field.key) != setting_value(submission, scope, field.key));
         settings.extend(changed.map(|field| setting_name(scope, field.key, base.algorithm)));
     }
-    Ok(Other { settings, entries })
+    Ok(SetupDiff { settings, entries })
 }
 
-fn value(scenario: &Scenario, scope: Scope, key: u8) -> Option<Value> {
+fn setting_value(scenario: &Scenario, scope: SettingScope, key: u8) -> Option<Value> {
     match scope {
-        Scope::Protocol | Scope::Node(_) => scenario.setting(key),
-        Scope::Wires => Some(scenario.wires.value(key)),
-        Scope::Pauses => Some(scenario.pauses.value(key)),
-        Scope::Work => Some(scenario.work.value(key)),
-        Scope::Store => Some(scenario.guard.value(key)),
+        SettingScope::Protocol | SettingScope::Node(_) => scenario.setting(key),
+        SettingScope::Network => Some(scenario.network.value(key)),
+        SettingScope::Pauses => Some(scenario.pauses.value(key)),
+        SettingScope::Workload => Some(scenario.workload.value(key)),
+        SettingScope::Store => Some(scenario.store.value(key)),
     }
 }
 
-fn in_order(initial: &[Initial]) -> Vec<&Initial> {
-    let mut places: Vec<&Initial> = initial.iter().collect();
-    places.sort_by_key(|initial| initial.place);
-    places
+fn sorted_by_process(initial: &[InitialState]) -> Vec<&InitialState> {
+    let mut sorted: Vec<&InitialState> = initial.iter().collect();
+    sorted.sort_by_key(|initial| initial.process);
+    sorted
 }
 
-/// The entries of the second script that the first does not have; `None` if it is no script that was added to.
-fn added(base: &[Entry], answer: &[Entry]) -> Option<Vec<Entry>> {
-    let (mut own, mut more) = (base.iter().peekable(), Vec::new());
-    let mut is_new = false;
-    for entry in answer {
-        if own.peek() == Some(&entry) {
-            // What waits for the entry before it would wait for another one.
-            if is_new && !matches!(entry.trigger, Trigger::At(..)) {
+/// The entries that `submission` adds to the `base` script, or `None` if it also alters the existing entries.
+fn added_entries(base: &[Entry], submission: &[Entry]) -> Option<Vec<Entry>> {
+    let (mut base_entries, mut added) = (base.iter().peekable(), Vec::new());
+    let mut follows_added = false;
+    for entry in submission {
+        if base_entries.peek() == Some(&entry) {
+            // An untimed entry is relative to its predecessor, so inserting before it changes its meaning.
+            if follows_added && !matches!(entry.trigger, Trigger::At(..)) {
                 return None;
             }
-            own.next();
-            is_new = false;
+            base_entries.next();
+            follows_added = false;
         } else {
-            more.push(entry.clone());
-            is_new = true;
+            added.push(entry.clone());
+            follows_added = true;
         }
     }
-    own.next().is_none().then_some(more)
+    base_entries.next().is_none().then_some(added)
 }

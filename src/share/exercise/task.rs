@@ -1,11 +1,11 @@
-//! What an exercise asks, and how an answer is judged.
+//! The `Exercise` type and the grading of submissions.
 
-use super::allowance::{Allowed, is_fault, name_of};
-use super::condition::{Condition, Goal};
-use super::judge::{Judge, State};
-use super::same_setup::{Other, difference};
-use crate::playback::arrival::last_act;
-use crate::playback::recording::{Intervention, Recording};
+use super::allowance::{Allowance, allowance_name, is_fault};
+use super::condition::{Criterion, Goal};
+use super::judge::{ClauseState, GoalEvaluator};
+use super::same_setup::{SetupDiff, diff_setup};
+use crate::playback::arrival::last_action_time;
+use crate::playback::recording::{Recording, UserAction};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::fault::Fault;
@@ -13,136 +13,138 @@ use crate::sim::time::{HOUR, Micros, SECOND};
 use crate::words::lookup::Words;
 use crate::words::messages::class::{not_allowed, over_limit};
 
-/// So long after the last thing done a run is judged.
-const AFTERMATH: Micros = 10 * SECOND;
-/// No run is judged for longer.
-const LONGEST: Micros = HOUR;
+/// How long a run continues after its last action before it is graded.
+const SETTLE_TIME: Micros = 10 * SECOND;
+/// Upper limit on the simulated duration of a graded run.
+const MAX_DURATION: Micros = HOUR;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Exercise {
     pub title: String,
-    /// What is to be done, and what to think of.
+    /// The task description shown to the learner.
     pub about: String,
-    /// 1 to 3.
+    /// Difficulty, from 1 to 3.
     pub level: u64,
     pub base: Scenario,
-    /// Every fault, if it names none.
-    pub allow: Option<Vec<Allowed>>,
+    /// The allowed actions and settings. `None` allows every fault but no setting changes.
+    pub allow: Option<Vec<Allowance>>,
     pub goal: Goal,
-    /// How many faults a good answer takes.
+    /// The number of faults that a good solution needs.
     pub par: Option<u32>,
-    /// Runs are judged up to this time at least.
+    /// Minimum simulated duration of a graded run.
     pub until: Micros,
     pub hints: Vec<String>,
-    pub solution: Option<Vec<Intervention>>,
+    pub solution: Option<Vec<UserAction>>,
 }
 
-/// What an answer is worth.
+/// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Mark {
+pub struct Grade {
     pub faults: u32,
-    /// Why it does not count, in a sentence.
-    pub problem: Option<String>,
+    /// Why the submission fails, or `None` if it passes.
+    pub failure: Option<String>,
 }
 
 impl Exercise {
-    /// The run to begin with.
-    pub fn untouched(&self, seed: u64) -> Recording {
+    /// The base scenario with this seed and no user actions.
+    pub fn baseline_run(&self, seed: u64) -> Recording {
         Recording::new(Scenario { seed, ..self.base.clone() })
     }
 
-    /// The run that solves it, if it has one.
-    pub fn solved(&self) -> Option<Recording> {
+    /// The run of the exercise's own solution, if it has one.
+    pub fn solution_run(&self) -> Option<Recording> {
         let interventions = self.solution.clone()?;
-        Some(Recording { scenario: self.base.clone(), interventions })
+        Some(Recording { scenario: self.base.clone(), actions: interventions })
     }
 
-    /// How long this answer is played before it is judged.
-    pub fn end(&self, answer: &Recording) -> Micros {
-        self.until.max(last_act(answer).saturating_add(AFTERMATH)).min(LONGEST)
+    /// The simulated time at which a submission is graded.
+    pub fn end_time(&self, submission: &Recording) -> Micros {
+        self.until.max(last_action_time(submission).saturating_add(SETTLE_TIME)).min(MAX_DURATION)
     }
 
-    /// Whether all is reached: what only holds so far must still do so at the end.
-    pub fn is_reached(&self, states: &[State], now: Micros, answer: &Recording) -> bool {
-        let needed = if now >= self.end(answer) { State::Holds } else { State::Reached };
-        states.iter().all(|&state| state >= needed)
+    /// Whether the goal is met at `now`. Clauses that only hold for now count once the run reaches `end_time`.
+    pub fn is_achieved(&self, states: &[ClauseState], now: Micros, submission: &Recording) -> bool {
+        let required = if now >= self.end_time(submission) { ClauseState::Holds } else { ClauseState::Reached };
+        states.iter().all(|&state| state >= required)
     }
 
-    /// Plays the run and judges it.
+    /// Simulates a submission and checks the goal.
     ///
     /// # Errors
-    /// The first part of the goal that is not reached, or why it cannot be told; a sentence.
-    pub fn judge(&self, answer: &Recording) -> Result<(), String> {
-        let mut judge = Judge::new(&self.goal, answer.clone())
-            .map_err(|error| crate::words::messages::misfits::cannot_open(&error))?;
-        if last_act(answer) > LONGEST || !judge.play_to(self.end(answer)) {
+    /// Describes the first unmet clause, or why the run cannot be simulated.
+    pub fn evaluate(&self, submission: &Recording) -> Result<(), String> {
+        let mut evaluator = GoalEvaluator::new(&self.goal, submission.clone())
+            .map_err(|error| crate::words::messages::misfits::describe_scenario_error(&error))?;
+        if last_action_time(submission) > MAX_DURATION || !evaluator.play_to(self.end_time(submission)) {
             return Err(t!("grade-too-large").into());
         }
-        match judge.states().iter().position(|&state| state < State::Holds) {
-            Some(missing) => Err(t!("grade-goal-not-met", goal = Condition::said_any(&self.goal.0[missing]))),
+        match evaluator.states().iter().position(|&state| state < ClauseState::Holds) {
+            Some(unmet) => Err(t!("grade-goal-not-met", goal = Criterion::describe_alternatives(&self.goal.0[unmet]))),
             None => Ok(()),
         }
     }
 
-    /// Checks that it is an answer to this exercise, counts its faults, plays it and judges it.
-    pub fn mark(&self, answer: &Recording) -> Mark {
-        let (faults, objection) = self.objection(answer);
-        let problem = objection.or_else(|| match self.judge(answer) {
-            Err(_) if faults == 0 && answer.interventions.is_empty() => Some(t!("grade-unchanged").into()),
-            Err(why) => Some(why),
-            Ok(()) => self.reached_by_chance(answer.scenario.seed),
+    /// Grades a submission by checking its setup, its actions and the goal.
+    pub fn grade(&self, submission: &Recording) -> Grade {
+        let (faults, rejection) = self.check_rules(submission);
+        let failure = rejection.or_else(|| match self.evaluate(submission) {
+            Err(_) if faults == 0 && submission.actions.is_empty() => Some(t!("grade-unchanged").into()),
+            Err(reason) => Some(reason),
+            Ok(()) => self.check_trivial_seed(submission.scenario.seed),
         });
-        Mark { faults, problem }
+        Grade { faults, failure }
     }
 
-    /// How many faults it takes, and why it would not count whatever comes of it.
-    pub fn objection(&self, answer: &Recording) -> (u32, Option<String>) {
-        match difference(&self.base, &answer.scenario) {
-            Ok(other) => (count(answer, &other), self.forbidden(answer, &other)),
-            Err(why) => (count(answer, &Other::default()), Some(why)),
+    /// Returns the submission's fault count and, if it breaks the exercise's rules, the reason.
+    pub fn check_rules(&self, submission: &Recording) -> (u32, Option<String>) {
+        match diff_setup(&self.base, &submission.scenario) {
+            Ok(diff) => (count_faults(submission, &diff), self.find_forbidden(submission, &diff)),
+            Err(reason) => (count_faults(submission, &SetupDiff::default()), Some(reason)),
         }
     }
 
-    /// The first thing in it that is not allowed, or not so often.
-    fn forbidden(&self, answer: &Recording, other: &Other) -> Option<String> {
+    /// Describes the first action or setting change that is not allowed or exceeds its limit.
+    fn find_forbidden(&self, submission: &Recording, diff: &SetupDiff) -> Option<String> {
         let algorithm = self.base.algorithm;
-        let acts = acts(answer, &other.entries).filter(|&act| is_fault(act) || self.names(&name_of(act, algorithm)));
+        let actions = all_actions(submission, &diff.entries)
+            .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
         let names: Vec<String> =
-            acts.map(|act| name_of(act, algorithm)).chain(other.settings.iter().cloned()).collect();
-        let is_setting = |name: &String| !crate::sim::acts::ACTS.iter().any(|act| act.fault.id() == name);
-        let words = Words::of(algorithm.id());
+            actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
+        let is_setting = |name: &String| !crate::sim::acts::ACTIONS.iter().any(|action| action.fault.id() == name);
+        let words = Words::for_algorithm(algorithm.id());
         names.iter().find_map(|name| {
-            let rule = self.allow.as_ref().map(|allow| allow.iter().find(|allowed| allowed.name == *name));
-            let done = names.iter().filter(|other| *other == name).count() as u32;
-            match rule {
-                // No setting is open unless it is named.
+            let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
+            let uses = names.iter().filter(|other| *other == name).count() as u32;
+            match entry {
+                // A setting may be changed only if `allow` lists it.
                 None | Some(None) if is_setting(name) => Some(not_allowed(&words, name)),
                 Some(None) => Some(not_allowed(&words, name)),
-                Some(Some(Allowed { most: Some(most), .. })) if done > *most => {
-                    Some(over_limit(&words, name, done, *most))
+                Some(Some(Allowance { max: Some(max), .. })) if uses > *max => {
+                    Some(over_limit(&words, name, uses, *max))
                 }
                 _ => None,
             }
         })
     }
 
-    fn names(&self, name: &str) -> bool {
-        self.allow.iter().flatten().any(|allowed| allowed.name == name)
+    fn is_listed(&self, name: &str) -> bool {
+        self.allow.iter().flatten().any(|allowance| allowance.name == name)
     }
 
-    /// A seed with which the goal is reached without doing anything proves nothing.
-    fn reached_by_chance(&self, seed: u64) -> Option<String> {
-        let alone = |seed: u64| self.judge(&self.untouched(seed)).is_ok();
-        (seed != self.base.seed && alone(seed) && !alone(self.base.seed)).then(|| t!("grade-trivial-seed", seed))
+    /// Rejects a seed that meets the goal without any faults, unless the exercise's own seed does too.
+    fn check_trivial_seed(&self, seed: u64) -> Option<String> {
+        let passes_without_faults = |seed: u64| self.evaluate(&self.baseline_run(seed)).is_ok();
+        (seed != self.base.seed && passes_without_faults(seed) && !passes_without_faults(self.base.seed))
+            .then(|| t!("grade-trivial-seed", seed))
     }
 }
 
-/// Everything that was done in an answer, by hand or by entries that it adds to the script.
-fn acts<'a>(answer: &'a Recording, entries: &'a [Entry]) -> impl Iterator<Item = &'a Fault> {
-    answer.interventions.iter().map(|act| &act.fault).chain(entries.iter().map(|entry| &entry.act))
+/// A submission's user actions, followed by the actions of the script entries that it adds.
+fn all_actions<'a>(submission: &'a Recording, entries: &'a [Entry]) -> impl Iterator<Item = &'a Fault> {
+    submission.actions.iter().map(|action| &action.fault).chain(entries.iter().map(|entry| &entry.action))
 }
 
-/// Every fault, and every setting that was changed.
-fn count(answer: &Recording, other: &Other) -> u32 {
-    (acts(answer, &other.entries).filter(|act| is_fault(act)).count() + other.settings.len()) as u32
+/// Each changed setting also counts as one fault.
+fn count_faults(submission: &Recording, diff: &SetupDiff) -> u32 {
+    (all_actions(submission, &diff.entries).filter(|action| is_fault(action)).count() + diff.settings.len()) as u32
 }

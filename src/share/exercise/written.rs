@@ -1,53 +1,53 @@
-//! An exercise as a document: to be saved, or to travel in an address.
+//! Serializes an exercise to a file or a URL.
 
 use super::Exercise;
-use super::allowance::Allowed;
+use super::allowance::Allowance;
 use crate::playback::recording::Recording;
-use crate::share::document::{ExerciseDocument, Span, Whole, run_as_json};
+use crate::share::document::{BoundedInt, DurationValue, ExerciseDocument, scenario_to_json};
 use crate::share::json::layout;
 use crate::share::json::reader::{Json, Member};
 use crate::share::link::{LinkError, envelope};
-use crate::share::source::Source;
+use crate::share::source::RunSource;
 
 impl Exercise {
-    /// With its solution, as whoever made it keeps it.
-    pub fn document(&self) -> String {
-        let solution = self.solved().map(|run| Source::of_document(run).address);
-        self.written(run_as_json(&Recording::new(self.base.clone())), solution)
+    /// The exercise file, including the solution.
+    pub fn to_json(&self) -> String {
+        let solution = self.solution_run().map(|run| RunSource::from_recording(run).url);
+        self.format_file(scenario_to_json(&Recording::new(self.base.clone())), solution)
     }
 
-    /// Without its solution, as it is handed out; what is behind `e=` in an address.
-    pub fn sealed(&self) -> String {
-        let base = Source::of_document(Recording::new(self.base.clone())).address;
-        envelope::seal(self.written(base.into(), None).as_bytes())
+    /// The value of the `e=` parameter in a URL for students. The solution is left out.
+    pub fn to_url_payload(&self) -> String {
+        let base = RunSource::from_recording(Recording::new(self.base.clone())).url;
+        envelope::encode_envelope(self.format_file(base.into(), None).as_bytes())
     }
 
-    /// The document in a sealed text.
+    /// Decodes the output of `to_url_payload` into the text of an exercise file.
     ///
     /// # Errors
-    /// It was damaged on the way, or comes from a newer version.
-    pub fn unsealed(sealed: &str) -> Result<String, LinkError> {
-        let bytes = envelope::open(&envelope::alone(sealed))?;
-        String::from_utf8(bytes).map_err(|_| LinkError::Damaged)
+    /// The payload is damaged or comes from a newer version.
+    pub fn decode_url_payload(payload: &str) -> Result<String, LinkError> {
+        let bytes = envelope::decode_envelope(&envelope::trim_envelope(payload))?;
+        String::from_utf8(bytes).map_err(|_| LinkError::Corrupted)
     }
 
-    fn written(&self, base: Json, solution: Option<String>) -> String {
-        let allowed = |Allowed { name, most }: &Allowed| match most {
-            Some(most) => Member::new(name, u64::from(*most)),
+    fn format_file(&self, base: Json, solution: Option<String>) -> String {
+        let to_member = |Allowance { name, max }: &Allowance| match max {
+            Some(max) => Member::new(name, u64::from(*max)),
             None => Member::new(name, true),
         };
-        let allow = self.allow.as_ref().map(|allow| allow.iter().map(allowed).collect::<Vec<Member>>());
-        layout::exercise(&ExerciseDocument {
+        let allow = self.allow.as_ref().map(|allow| allow.iter().map(to_member).collect::<Vec<Member>>());
+        layout::format_exercise(&ExerciseDocument {
             title: self.title.clone(),
             about: self.about.clone(),
-            level: Some(Whole(self.level)),
+            level: Some(BoundedInt(self.level)),
             base,
             allow: allow.map(Json::from).unwrap_or_default(),
-            par: self.par.map(|par| Whole(par.into())),
-            until: Some(Span(self.until)),
+            par: self.par.map(|par| BoundedInt(par.into())),
+            until: Some(DurationValue(self.until)),
             hints: if self.hints.is_empty() { Json::default() } else { Json::list(self.hints.clone()) },
             solution: solution.map(Json::from).unwrap_or_default(),
-            goal: Json::list(self.goal.texts()),
+            goal: Json::list(self.goal.clause_texts()),
         })
     }
 }

@@ -1,272 +1,305 @@
-//! A stretch of a run as one picture that moves by itself: no script, so that it plays in a README.
+//! Exports a time span as an animated SVG. It uses no scripts, so it plays in a README.
 //!
-//! All of it is style: what is seen when is a matter of keyframes, and they apply only to whoever has nothing against
-//! motion. Everybody else, and every tool that prints, sees the end of the stretch standing still.
+//! The animation consists of CSS keyframes. With reduced motion, or in print, the image shows the final frame.
 
-use super::column::{column, key};
-use super::format::Format;
-use super::frame::{Origin, whole};
-use super::snapshot::headed;
-use super::span::{Span, play};
-use super::stage::{close_up, counts, ground, has_ring, layout_of, node, place_of};
-use super::timeline::{Cell, Clock, Writer};
-use crate::picture::courses::{Drawn, is_plain};
-use crate::picture::defs::DEFS;
-use crate::picture::geometry::{Point, Rect, short};
+use super::column::{render_legend, render_side_column};
+use super::format::ImageSize;
+use super::frame::{ExportContext, render_document};
+use super::snapshot::render_headline;
+use super::span::{TimeSpan, replay_span};
+use super::stage::{
+    export_layout, has_ring, node_transform, render_background, render_node, render_vote_counts, small_screen_css,
+};
+use super::timeline::{AnimationClock, AnimationWriter, Layer};
+use crate::picture::courses::{MessageSprite, is_blocked_by_partition};
+use crate::picture::defs::SVG_DEFS;
+use crate::picture::geometry::{Point, Rect, fmt_num};
 use crate::picture::layout::Layout;
-use crate::picture::motion::{Course, End, courses, ring_dash, ring_left};
-use crate::picture::phrases::{escape, wax};
+use crate::picture::motion::{Delivery, VisibleMessage, collect_visible_messages, ring_dasharray, ring_remaining};
+use crate::picture::phrases::{escape_xml, term_class};
 use crate::picture::scene::Scene;
 use crate::playback::recording::Recording;
-use crate::sim::inspection::Ring;
-use crate::sim::message::Kind;
+use crate::sim::inspection::TimerProgress;
+use crate::sim::message::MessageKind;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, Micros};
 use crate::words::headline::headline;
 use crate::words::messages::picture_line::{alt_text, playback_speed, time_range};
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use std::fmt::Write;
 
-/// As many messages as one picture holds.
-const MOST: usize = 600;
-/// How long the end is held before it begins anew, in milliseconds.
-const HOLD: u64 = 2_000;
-/// The printed clock moves so often.
-const TICKS: u64 = 50;
+/// The most messages in one animation.
+const MAX_MESSAGES: usize = 600;
+/// How long the final frame is held before the animation loops.
+const HOLD_MS: u64 = 2_000;
+/// How many times the displayed time is updated per loop.
+const CLOCK_TICKS: u64 = 50;
 
-/// How long a stretch plays: at a twentieth of real speed, but 4 to 10 s in all.
-fn plays(span: Span) -> u64 {
-    ((span.to - span.from) / MILLISECOND * 20).clamp(4_000, 10_000 - HOLD)
+/// Playback time at 1/20 of real speed, limited to between 4 and 8 s.
+fn play_duration_ms(span: TimeSpan) -> u64 {
+    ((span.to - span.from) / MILLISECOND * 20).clamp(4_000, 10_000 - HOLD_MS)
 }
 
+/// Renders `span` as a looping SVG animation.
+///
 /// # Errors
-/// As [`play`]; and too many messages fly.
-pub fn animated(recording: &Recording, span: Span, origin: &Origin) -> Result<String, String> {
-    let mut film = Film::default();
-    let end = play(recording, span, |sim| film.take(sim, origin))?;
-    if film.journeys.len() > MOST {
+/// Fails if `replay_span` fails or the span has too many messages.
+pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let mut animation = Animation::default();
+    let end = replay_span(recording, span, |sim| animation.capture(sim, context))?;
+    if animation.flights.len() > MAX_MESSAGES {
         return Err(t!(
             "picture-range-too-long",
             items = t!("picture-limit-messages"),
-            count = film.journeys.len(),
-            limit = MOST
+            count = animation.flights.len(),
+            limit = MAX_MESSAGES
         ));
     }
-    let clock = Clock { from: span.from, to: span.to, plays: plays(span), holds: HOLD };
-    let (layout, format) = (layout_of(end.as_ref(), origin), origin.format);
-    let mut writer = Writer::new(clock);
-    let body = film.write(&layout, format, end.as_ref(), &mut writer);
-    let said = headline(&origin.words, end.as_ref());
-    let told = alt_text(&origin.words, origin.family, origin.nodes, &said.title, &said.why);
-    let when = format!(
+    let clock = AnimationClock { from: span.from, to: span.to, play_ms: play_duration_ms(span), hold_ms: HOLD_MS };
+    let (layout, image_size) = (export_layout(end.as_ref(), context), context.image_size);
+    let mut writer = AnimationWriter::new(clock);
+    let body = animation.render(&layout, image_size, end.as_ref(), &mut writer);
+    let summary = headline(&context.words, end.as_ref());
+    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+    let time_label = format!(
         "{}, {}",
         time_range(span.from, span.to),
-        playback_speed(span.to - span.from, clock.plays * MILLISECOND)
+        playback_speed(span.to - span.from, clock.play_ms * MILLISECOND)
     );
-    let style = writer.style(&close_up(&layout, format));
-    let height = format.head() + format.stage() + format.clock() + format.foot();
-    Ok(whole(origin, (format.width(), height), &when, &told, &style, &body))
+    let style = writer.stylesheet(&small_screen_css(&layout, image_size));
+    let height =
+        image_size.header_height() + image_size.stage_height() + image_size.clock_height() + image_size.footer_height();
+    Ok(render_document(context, (image_size.width(), height), &time_label, &description, &style, &body))
 }
 
-/// What was seen, from the start to the end.
+/// The states of every stage element over the span.
 #[derive(Default)]
-struct Film {
-    head: Cell,
-    ground: Cell,
-    counts: Cell,
-    column: Cell,
-    nodes: Vec<Cell>,
-    rings: Vec<Vec<(Micros, Option<Ring>)>>,
-    journeys: Vec<Journey>,
-    kinds: &'static [Kind],
+struct Animation {
+    headline: Layer,
+    background: Layer,
+    tallies: Layer,
+    side_column: Layer,
+    nodes: Vec<Layer>,
+    rings: Vec<Vec<(Micros, Option<TimerProgress>)>>,
+    flights: Vec<AnimatedMessage>,
+    kinds: &'static [MessageKind],
 }
 
-/// A message from when it is first seen until it is no more, or becomes another.
-struct Journey {
-    course: Course,
+/// A message and the interval in which it is visible. A change in its delivery starts a new interval.
+struct AnimatedMessage {
+    message: VisibleMessage,
     from: Micros,
     until: Option<Micros>,
-    is_plain: bool,
+    is_blocked: bool,
 }
 
-impl Journey {
-    /// Both are on their way at some moment.
-    fn meets(&self, other: &Journey) -> bool {
-        let begins_in =
-            |one: &Journey, other: &Journey| one.from <= other.from && one.until.is_none_or(|until| until > other.from);
-        begins_in(self, other) || begins_in(other, self)
+impl AnimatedMessage {
+    /// Whether both messages are visible at the same time.
+    fn overlaps(&self, other: &AnimatedMessage) -> bool {
+        let is_active_at_start = |one: &AnimatedMessage, other: &AnimatedMessage| {
+            one.from <= other.from && one.until.is_none_or(|until| until > other.from)
+        };
+        is_active_at_start(self, other) || is_active_at_start(other, self)
     }
 }
 
-impl Film {
-    fn take(&mut self, sim: &dyn Simulation, origin: &Origin) {
+impl Animation {
+    fn capture(&mut self, sim: &dyn Simulation, context: &ExportContext) {
         let now = sim.now();
-        let layout = layout_of(sim, origin);
-        let scene = Scene::of(sim);
-        self.kinds = sim.kinds();
-        self.head.note(now, headed(&headline(&origin.words, sim), origin.format));
-        self.ground.note(now, ground(&scene, &layout));
-        self.counts.note(now, counts(&scene, &layout));
-        self.column.note(now, column(&origin.words, sim, &layout));
-        self.nodes.resize_with(scene.nodes.len(), Cell::default);
+        let layout = export_layout(sim, context);
+        let scene = Scene::from_sim(sim);
+        self.kinds = sim.message_kinds();
+        self.headline.record(now, render_headline(&headline(&context.words, sim), context.image_size));
+        self.background.record(now, render_background(&scene, &layout));
+        self.tallies.record(now, render_vote_counts(&scene, &layout));
+        self.side_column.record(now, render_side_column(&context.words, sim, &layout));
+        self.nodes.resize_with(scene.nodes.len(), Layer::default);
         self.rings.resize_with(scene.nodes.len(), Vec::new);
-        for (slot, facts) in scene.nodes.iter().enumerate() {
-            self.nodes[slot].note(now, node(facts, &layout, slot));
-            let ring = scene.rings[slot].filter(|_| has_ring(facts));
-            let known = &mut self.rings[slot];
-            if known.last().is_none_or(|(_, last)| *last != ring) {
-                known.push((now, ring));
+        for (slot, node) in scene.nodes.iter().enumerate() {
+            self.nodes[slot].record(now, render_node(node, &layout, slot));
+            let ring = scene.rings[slot].filter(|_| has_ring(node));
+            let history = &mut self.rings[slot];
+            if history.last().is_none_or(|(_, last)| *last != ring) {
+                history.push((now, ring));
             }
         }
-        self.take_messages(sim, now, !scene.partition.groups.is_empty());
+        self.capture_messages(sim, now, !scene.partition.groups.is_empty());
     }
 
-    fn take_messages(&mut self, sim: &dyn Simulation, now: Micros, is_parted: bool) {
-        let mut flying: Vec<Course> = Vec::new();
-        courses(sim.kernel(), now, &mut flying);
-        for journey in self.journeys.iter_mut().filter(|journey| journey.until.is_none()) {
-            if !flying.contains(&journey.course) {
-                journey.until = Some(now);
+    fn capture_messages(&mut self, sim: &dyn Simulation, now: Micros, is_partitioned: bool) {
+        let mut in_flight: Vec<VisibleMessage> = Vec::new();
+        collect_visible_messages(sim.kernel(), now, &mut in_flight);
+        for flight in self.flights.iter_mut().filter(|flight| flight.until.is_none()) {
+            if !in_flight.contains(&flight.message) {
+                flight.until = Some(now);
             }
         }
-        for course in flying {
-            let known = self.journeys.iter().any(|journey| journey.until.is_none() && journey.course == course);
-            if !known {
-                self.journeys.push(Journey { course, from: now, until: None, is_plain: is_plain(&course, is_parted) });
+        for message in in_flight {
+            let is_tracked = self.flights.iter().any(|flight| flight.until.is_none() && flight.message == message);
+            if !is_tracked {
+                self.flights.push(AnimatedMessage {
+                    message,
+                    from: now,
+                    until: None,
+                    is_blocked: is_blocked_by_partition(&message, is_partitioned),
+                });
             }
         }
     }
 
-    fn write(&self, layout: &Layout, format: Format, end: &dyn Simulation, w: &mut Writer) -> String {
-        let many = if layout.view.nodes > 6 { " class=\"many\"" } else { "" };
-        let mut body = format!("<defs>{DEFS}</defs>\n");
-        w.cell(&mut body, &self.head);
-        let _ = writeln!(body, "<g transform=\"translate(0 {})\"{many}>", short(format.head()));
-        w.cell(&mut body, &self.ground);
-        let mut taken: Vec<Rect> = Vec::new();
-        for journey in &self.journeys {
-            let meeting = self.journeys.iter().filter(|other| other.meets(journey));
-            let flying: Vec<Course> = meeting.map(|other| other.course).collect();
-            let drawn = Drawn::new(&journey.course, &flying, layout, &taken, self.kinds);
-            w.journey(&mut body, journey, &drawn, &mut taken);
+    fn render(
+        &self,
+        layout: &Layout,
+        image_size: ImageSize,
+        end: &dyn Simulation,
+        writer: &mut AnimationWriter,
+    ) -> String {
+        let class_attr = if layout.config.nodes > 6 { " class=\"many\"" } else { "" };
+        let mut body = format!("<defs>{SVG_DEFS}</defs>\n");
+        writer.layer(&mut body, &self.headline);
+        let _ = writeln!(body, "<g transform=\"translate(0 {})\"{class_attr}>", fmt_num(image_size.header_height()));
+        writer.layer(&mut body, &self.background);
+        let mut occupied: Vec<Rect> = Vec::new();
+        for flight in &self.flights {
+            let concurrent = self.flights.iter().filter(|other| other.overlaps(flight));
+            let in_flight: Vec<VisibleMessage> = concurrent.map(|other| other.message).collect();
+            let sprite = MessageSprite::new(&flight.message, &in_flight, layout, &occupied, self.kinds);
+            writer.flight(&mut body, flight, &sprite, &mut occupied);
         }
-        w.cell(&mut body, &self.counts);
-        for (slot, cell) in self.nodes.iter().enumerate() {
-            let _ = writeln!(body, "<g class=\"node\" transform=\"{}\">", place_of(layout, slot));
-            w.ring(&mut body, &self.rings[slot], layout, slot);
-            w.cell(&mut body, cell);
+        writer.layer(&mut body, &self.tallies);
+        for (slot, layer) in self.nodes.iter().enumerate() {
+            let _ = writeln!(body, "<g class=\"node\" transform=\"{}\">", node_transform(layout, slot));
+            writer.write_ring(&mut body, &self.rings[slot], layout, slot);
+            writer.layer(&mut body, layer);
             body.push_str("</g>\n");
         }
-        w.cell(&mut body, &self.column);
-        let _ = writeln!(body, "{}\n</g>", key(end, layout));
-        w.clock(&mut body, format);
+        writer.layer(&mut body, &self.side_column);
+        let _ = writeln!(body, "{}\n</g>", render_legend(end, layout));
+        writer.write_clock(&mut body, image_size);
         body
     }
 }
 
-impl Writer {
-    fn journey(&mut self, body: &mut String, journey: &Journey, drawn: &Drawn, taken: &mut Vec<Rect>) {
-        let course = &journey.course;
+impl AnimationWriter {
+    fn flight(
+        &mut self,
+        body: &mut String,
+        flight: &AnimatedMessage,
+        sprite: &MessageSprite,
+        occupied: &mut Vec<Rect>,
+    ) {
+        let message = &flight.message;
         let to = self.clock.to;
-        let natural = match course.end {
-            End::Arrives => course.arrives_at,
+        let latest_end = match message.delivery {
+            Delivery::Arrives => message.arrives_at,
             _ => to,
         };
-        let until = journey.until.unwrap_or(to).min(natural).min(to);
-        let over_at = match course.end {
-            End::Lost(..) => (journey.from..=until).step_by(500).find(|&at| course.is_over(at)).unwrap_or(until),
+        let until = flight.until.unwrap_or(to).min(latest_end).min(to);
+        let lost_at = match message.delivery {
+            Delivery::Lost(..) => {
+                (flight.from..=until).step_by(500).find(|&at| message.has_been_lost(at)).unwrap_or(until)
+            }
             _ => until,
         };
-        let moves_until = over_at.min(until);
-        let part = |at: Micros| drawn.seen_at(course.part(at).min(drawn.stop));
-        let more = format!(" class=\"msg {}\" transform=\"{}\"", wax(course.reign), drawn.transform);
-        if moves_until > journey.from {
-            // A bow is flown in short straight pieces.
-            let pieces = if drawn.lane.bow == 0.0 { 1 } else { 8 };
+        let moves_until = lost_at.min(until);
+        let progress = |at: Micros| sprite.clamp_to_bubble_range(message.progress(at).min(sprite.max_progress));
+        let attrs = format!(" class=\"msg {}\" transform=\"{}\"", term_class(message.term), sprite.transform);
+        if moves_until > flight.from {
+            // Approximate a bent track with straight segments.
+            let segments = if sprite.track.bend == 0.0 { 1 } else { 8 };
             let mut css = String::new();
-            for piece in 0..=pieces {
-                let at = journey.from + (moves_until - journey.from) * piece / pieces;
-                let Point { x, y } = drawn.lane.along(part(at));
-                let _ = write!(css, "{}{{transform:translateX({}px)", self.clock.percent(at), short(x));
-                css.push_str(&if pieces == 1 { "}".to_owned() } else { format!(" translateY({}px)}}", short(y)) });
+            for segment in 0..=segments {
+                let at = flight.from + (moves_until - flight.from) * segment / segments;
+                let Point { x, y } = sprite.track.local_point(progress(at));
+                let _ = write!(css, "{}{{transform:translateX({}px)", self.clock.percent(at), fmt_num(x));
+                css.push_str(&if segments == 1 { "}".to_owned() } else { format!(" translateY({}px)}}", fmt_num(y)) });
             }
-            let slide = self.follow(&css);
-            let flies = format!(
+            let slide = self.add_keyframes(&css);
+            let moving = format!(
                 "{}<g class=\"m\" {slide} transform=\"{}\">{}</g>",
-                drawn.ahead,
-                drawn.lane.transform(part(moves_until)),
-                drawn.upright(&drawn.glyph)
+                sprite.remaining_path,
+                sprite.track.svg_transform(progress(moves_until)),
+                sprite.upright(&sprite.glyph)
             );
-            self.seen(body, &[(journey.from, moves_until)], &flies, &more);
+            self.write_during(body, &[(flight.from, moves_until)], &moving, &attrs);
         }
-        if until > over_at || course.end == End::Held && until > journey.from && moves_until == journey.from {
-            let has_room = !journey.is_plain && drawn.label.is_some();
-            let words = if has_room { drawn.words("lost-words") } else { String::new() };
+        if until > lost_at || message.delivery == Delivery::Stalled && until > flight.from && moves_until == flight.from
+        {
+            let has_room = !flight.is_blocked && sprite.label.is_some();
+            let label = if has_room { sprite.render_label("lost-words") } else { String::new() };
             if has_room {
-                taken.extend(drawn.label);
-                // Words of messages long gone make room again.
-                let crowd = taken.len().saturating_sub(6);
-                taken.drain(..crowd);
+                occupied.extend(sprite.label);
+                // Keep only the last six labels, so that old ones free their space.
+                let excess = occupied.len().saturating_sub(6);
+                occupied.drain(..excess);
             }
-            let rest = format!(
+            let stopped = format!(
                 "<g transform=\"{}\">{}</g>",
-                drawn.lane.transform(part(until)),
-                drawn.upright(&format!("{}{words}", drawn.ruin))
+                sprite.track.svg_transform(progress(until)),
+                sprite.upright(&format!("{}{label}", sprite.lost_glyph))
             );
-            self.seen(body, &[(over_at, until)], &rest, &more);
+            self.write_during(body, &[(lost_at, until)], &stopped, &attrs);
         }
     }
 
-    /// One ring that empties, is set anew, stops.
-    fn ring(&mut self, body: &mut String, known: &[(Micros, Option<Ring>)], layout: &Layout, slot: usize) {
+    /// Animates a node's timer ring as it runs down, resets and stops.
+    fn write_ring(
+        &mut self,
+        body: &mut String,
+        history: &[(Micros, Option<TimerProgress>)],
+        layout: &Layout,
+        slot: usize,
+    ) {
         let to = self.clock.to;
-        if known.iter().all(|(_, ring)| ring.is_none()) {
+        if history.iter().all(|(_, ring)| ring.is_none()) {
             return;
         }
         let mut css = String::new();
-        for (index, (since, ring)) in known.iter().enumerate() {
-            let until = known.get(index + 1).map_or(to, |(next, _)| *next);
-            let left = |at: Micros| ring.as_ref().map_or(0, |ring| ring_left(ring, at).0);
+        for (index, (since, ring)) in history.iter().enumerate() {
+            let until = history.get(index + 1).map_or(to, |(next, _)| *next);
+            let steps_left = |at: Micros| ring.as_ref().map_or(0, |ring| ring_remaining(ring, at).0);
             let _ = write!(
                 css,
                 "{}{{stroke-dasharray:{}}}{}{{stroke-dasharray:{}}}",
-                after(&self.clock, *since, self.clock.from),
-                ring_dash(left(*since)),
+                keyframe_after(&self.clock, *since, self.clock.from),
+                ring_dasharray(steps_left(*since)),
                 self.clock.percent(until),
-                ring_dash(left(until))
+                ring_dasharray(steps_left(until))
             );
         }
-        let follow = self.follow(&css);
-        let last = known.last().and_then(|(_, ring)| *ring);
-        let drawn =
-            super::stage::ring(last.as_ref(), to, layout, slot, &follow).replace("class=\"ring\"", "class=\"ring m\"");
-        let _ = writeln!(body, "{drawn}");
+        let animation_attr = self.add_keyframes(&css);
+        let last = history.last().and_then(|(_, ring)| *ring);
+        let markup = super::stage::timer_ring(last.as_ref(), to, layout, slot, &animation_attr)
+            .replace("class=\"ring\"", "class=\"ring m\"");
+        let _ = writeln!(body, "{markup}");
     }
 
-    /// The printed clock and a line that fills.
-    fn clock(&mut self, body: &mut String, format: Format) {
+    /// Animates the displayed time and the progress bar.
+    fn write_clock(&mut self, body: &mut String, image_size: ImageSize) {
         let (from, to) = (self.clock.from, self.clock.to);
-        let mut cell = Cell::default();
-        let bottom = format.head() + format.stage() + format.clock();
+        let mut layer = Layer::default();
+        let bottom = image_size.header_height() + image_size.stage_height() + image_size.clock_height();
         let y = bottom - 12.0;
-        for tick in 0..=TICKS {
-            let at = from + (to - from) * tick / TICKS;
-            let text = format!("{} ms", instant(at));
-            cell.note(at, format!("<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>", short(y), escape(&text)));
+        for tick in 0..=CLOCK_TICKS {
+            let at = from + (to - from) * tick / CLOCK_TICKS;
+            let text = format!("{} ms", format_instant(at));
+            layer
+                .record(at, format!("<text class=\"bold\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(&text)));
         }
-        self.cell(body, &cell);
-        let fills = self.follow(&format!("0%{{transform:scaleX(0)}}{}{{transform:scaleX(1)}}", self.clock.percent(to)));
+        self.layer(body, &layer);
+        let fill_attr =
+            self.add_keyframes(&format!("0%{{transform:scaleX(0)}}{}{{transform:scaleX(1)}}", self.clock.percent(to)));
         let _ = writeln!(
             body,
-            "<g transform=\"translate(0 {})\"><rect class=\"whole\" width=\"{w}\" height=\"3\"/><rect class=\"past m\" {fills} width=\"{w}\" height=\"3\"/></g>",
-            short(bottom - 3.0),
-            w = short(format.width())
+            "<g transform=\"translate(0 {})\"><rect class=\"whole\" width=\"{w}\" height=\"3\"/><rect class=\"past m\" {fill_attr} width=\"{w}\" height=\"3\"/></g>",
+            fmt_num(bottom - 3.0),
+            w = fmt_num(image_size.width())
         );
     }
 }
 
-/// A keyframe just behind the one before it, so that a ring jumps when it is set anew instead of growing.
-fn after(clock: &Clock, at: Micros, from: Micros) -> String {
+/// A keyframe offset just after `at`, so that a timer ring jumps on reset instead of being interpolated.
+fn keyframe_after(clock: &AnimationClock, at: Micros, from: Micros) -> String {
     if at <= from {
         return clock.percent(at);
     }

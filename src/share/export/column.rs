@@ -1,56 +1,56 @@
-//! The column at the right of a picture: the store's ledger, or what happened, and the key.
+//! Draws the right column of an exported image: the ledger or the recent events, and the legend.
 
-use crate::picture::geometry::{Rect, short};
+use crate::picture::geometry::{Rect, fmt_num};
 use crate::picture::layout::Layout;
-use crate::picture::ledger::{ledger, line};
-use crate::picture::legend::entries;
-use crate::picture::phrases::{escape, wrapped};
-use crate::picture::uses::Uses;
+use crate::picture::ledger::{render_ledger, render_text};
+use crate::picture::legend::legend_entries;
+use crate::picture::phrases::{escape_xml, wrap_text};
+use crate::picture::uses::StageFeatures;
 use crate::sim::simulation::Simulation;
 use crate::sim::store::Job;
-use crate::words::event_line::{Topic, event_line};
+use crate::words::event_line::{Topic, describe_event};
 use crate::words::lookup::Words;
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use std::fmt::Write;
 
-/// The ledger where leaders work, else the last things that happened.
-pub fn column(words: &Words, sim: &dyn Simulation, layout: &Layout) -> String {
-    let Some(room) = layout.store else { return String::new() };
+/// Draws the store's ledger if leaders write to it, or else the most recent events.
+pub fn render_side_column(words: &Words, sim: &dyn Simulation, layout: &Layout) -> String {
+    let Some(rect) = layout.store else { return String::new() };
     let store = &sim.kernel().store;
     match store.job {
-        Job::None => happened(words, sim, room),
-        _ => ledger(store, room),
+        Job::None => render_recent_events(words, sim, rect),
+        _ => render_ledger(store, rect),
     }
 }
 
-fn happened(words: &Words, sim: &dyn Simulation, room: Rect) -> String {
-    const MOST: usize = 5;
-    let told = |topic: Topic| matches!(topic, Topic::Acts | Topic::Leadership | Topic::Clients);
-    let lines = sim.history().events().rev().map(|event| event_line(words, sim, event));
-    let mut news: Vec<_> = lines.filter(|line| !line.routine && told(line.topic)).take(MOST).collect();
-    news.reverse();
+fn render_recent_events(words: &Words, sim: &dyn Simulation, rect: Rect) -> String {
+    const MAX_EVENTS: usize = 5;
+    let is_notable = |topic: Topic| matches!(topic, Topic::Actions | Topic::Leadership | Topic::Clients);
+    let lines = sim.history().events().rev().map(|event| describe_event(words, sim, event));
+    let mut recent: Vec<_> = lines.filter(|line| !line.routine && is_notable(line.topic)).take(MAX_EVENTS).collect();
+    recent.reverse();
     let rows: Vec<(String, Vec<String>)> =
-        news.iter().map(|one| (instant(one.at), wrapped(&one.text, 27, 3))).collect();
-    // The oldest go first where there is no room.
+        recent.iter().map(|event| (format_instant(event.at), wrap_text(&event.text, 27, 3))).collect();
+    // Drop the oldest events until the rest fit.
     let height =
         |rows: &[(String, Vec<String>)]| rows.iter().map(|(_, text)| 17.0 * text.len() as f64 + 7.0).sum::<f64>();
     let mut first = 0;
-    while first < rows.len() && height(&rows[first..]) > room.h - 34.0 {
+    while first < rows.len() && height(&rows[first..]) > rect.h - 34.0 {
         first += 1;
     }
-    let mut svg = line("bold", room.x, room.y + 14.0, t!("picture-recent-events"));
+    let mut svg = render_text("bold", rect.x, rect.y + 14.0, t!("picture-recent-events"));
     let _ = write!(
         svg,
         "<path class=\"rule strong\" d=\"M{} {}H{}\"/>",
-        short(room.x),
-        short(room.y + 24.0),
-        short(room.right())
+        fmt_num(rect.x),
+        fmt_num(rect.y + 24.0),
+        fmt_num(rect.right())
     );
-    let mut y = room.y + 44.0;
+    let mut y = rect.y + 44.0;
     for (at, text) in &rows[first..] {
-        svg.push_str(&line("quiet end", room.x + 40.0, y, at));
-        for words in text {
-            svg.push_str(&line("small", room.x + 50.0, y, words));
+        svg.push_str(&render_text("quiet end", rect.x + 40.0, y, at));
+        for row_text in text {
+            svg.push_str(&render_text("small", rect.x + 50.0, y, row_text));
             y += 17.0;
         }
         y += 7.0;
@@ -58,18 +58,17 @@ fn happened(words: &Words, sim: &dyn Simulation, room: Rect) -> String {
     svg
 }
 
-/// What the shapes mean.
-pub fn key(sim: &dyn Simulation, layout: &Layout) -> String {
-    let Some(room) = layout.key else { return String::new() };
-    let mut svg = line("small bold", room.x, room.y + 12.0, t!("picture-legend"));
-    for (index, (drawing, words)) in entries(Uses::of(sim)).into_iter().enumerate() {
-        let (x, y) = (room.x + 116.0 * (index % 2) as f64, room.y + 17.0 + 24.0 * (index / 2) as f64);
+pub fn render_legend(sim: &dyn Simulation, layout: &Layout) -> String {
+    let Some(rect) = layout.legend else { return String::new() };
+    let mut svg = render_text("small bold", rect.x, rect.y + 12.0, t!("picture-legend"));
+    for (index, (icon, label)) in legend_entries(StageFeatures::from_sim(sim)).into_iter().enumerate() {
+        let (x, y) = (rect.x + 116.0 * (index % 2) as f64, rect.y + 17.0 + 24.0 * (index / 2) as f64);
         let _ = write!(
             svg,
-            "<g transform=\"translate({} {})\">{drawing}<text class=\"quiet\" x=\"37\" y=\"19\">{}</text></g>",
-            short(x),
-            short(y),
-            escape(words)
+            "<g transform=\"translate({} {})\">{icon}<text class=\"quiet\" x=\"37\" y=\"19\">{}</text></g>",
+            fmt_num(x),
+            fmt_num(y),
+            escape_xml(label)
         );
     }
     svg

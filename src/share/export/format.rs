@@ -1,51 +1,49 @@
-//! How wide a picture is drawn: for a page, or for a phone, where it would be shown so small that nobody could read it.
+//! The dimensions of exported images. Phones get their own size, because a scaled-down desktop image is unreadable.
 
-use super::frame::FOOT;
-use super::snapshot::HEAD;
-use super::stage::{HEIGHT, WIDTH};
+use super::frame::FOOTER_HEIGHT_PX;
+use super::snapshot::HEADER_HEIGHT_PX;
+use super::stage::{STAGE_HEIGHT_PX, STAGE_WIDTH_PX};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Format {
-    /// As the page at 1280 x 800, with the ledger and the key.
+pub enum ImageSize {
+    /// Matches the web app at 1280 × 800, with the ledger and the legend.
     #[default]
-    Page,
-    /// As the page on a phone: the nodes alone.
+    Desktop,
+    /// Matches the web app on a phone, with only the nodes.
     Phone,
 }
 
-impl Format {
+impl ImageSize {
     pub fn width(self) -> f64 {
-        self.choose(WIDTH, 375.0)
+        self.choose(STAGE_WIDTH_PX, 375.0)
     }
 
-    /// The height of the headline above the stage.
-    pub fn head(self) -> f64 {
-        self.choose(HEAD, 118.0)
+    pub fn header_height(self) -> f64 {
+        self.choose(HEADER_HEIGHT_PX, 118.0)
     }
 
-    /// The height of the stage.
-    pub fn stage(self) -> f64 {
-        self.choose(HEIGHT, 340.0)
+    pub fn stage_height(self) -> f64 {
+        self.choose(STAGE_HEIGHT_PX, 340.0)
     }
 
-    /// What the clock of a moving picture takes below the stage.
-    pub fn clock(self) -> f64 {
+    /// Extra height below the stage for an animation's clock.
+    pub fn clock_height(self) -> f64 {
         self.choose(0.0, 30.0)
     }
 
-    pub fn foot(self) -> f64 {
-        self.choose(FOOT, 66.0)
+    pub fn footer_height(self) -> f64 {
+        self.choose(FOOTER_HEIGHT_PX, 66.0)
     }
 
-    /// How many letters of the title, and of what is told below it, go into a line, and how many lines both have.
-    pub fn lines(self) -> (usize, usize, usize) {
+    /// Characters per title line, characters per explanation line, and the total number of lines.
+    pub fn headline_limits(self) -> (usize, usize, usize) {
         match self {
-            Format::Page => (usize::MAX, 128, 3),
-            Format::Phone => (22, 42, 5),
+            ImageSize::Desktop => (usize::MAX, 128, 3),
+            ImageSize::Phone => (22, 42, 5),
         }
     }
 
-    fn choose(self, page: f64, phone: f64) -> f64 {
-        if self == Format::Page { page } else { phone }
+    fn choose(self, desktop: f64, phone: f64) -> f64 {
+        if self == ImageSize::Desktop { desktop } else { phone }
     }
 }

@@ -1,141 +1,165 @@
-//! What surrounds every picture: its size, its ground, and the line that says where it comes from.
+//! Wraps exported markup in a standalone SVG document with a style sheet, a background and an attribution footer.
 
-use super::format::Format;
-use super::sheet::{Sheets, style_for};
-use crate::picture::geometry::short;
-use crate::picture::phrases::{escape, wrapped};
-use crate::playback::recording::{Intervention, Recording};
+use super::format::ImageSize;
+use super::sheet::{Stylesheets, build_stylesheet};
+use crate::picture::geometry::fmt_num;
+use crate::picture::phrases::{escape_xml, wrap_text};
+use crate::playback::recording::{Recording, UserAction};
 use crate::share::theme::Theme;
 use crate::words::lookup::Words;
 use crate::words::messages::picture_line;
 use std::fmt::Write;
 
-/// Where a picture comes from, and in which colours it is wanted.
+/// The run that an export comes from, and the options for rendering it.
 #[derive(Clone)]
-pub struct Origin<'a> {
+pub struct ExportContext<'a> {
     pub words: Words,
-    /// The family's id.
-    pub family: &'static str,
+    /// The protocol's id.
+    pub protocol: &'static str,
     pub nodes: u8,
     pub seed: u64,
-    /// The rules taken out in it.
-    pub without: Vec<&'static str>,
-    /// The address that shows the run; empty if none is known. Only what [`safe_link`] lets through is written.
+    pub disabled_rules: Vec<&'static str>,
+    /// The URL that opens the run, or empty if there is none. It must have passed `safe_link`.
     pub link: String,
-    pub sheets: Sheets<'a>,
-    pub look: Theme,
-    /// What each node keeps stands beside it.
+    pub sheets: Stylesheets<'a>,
+    pub theme: Theme,
+    /// Whether to draw each node's log next to it.
     pub logs: bool,
-    pub format: Format,
+    pub image_size: ImageSize,
 }
 
-impl<'a> Origin<'a> {
-    pub fn of(recording: &Recording, link: &str, sheets: Sheets<'a>, look: Theme) -> Origin<'a> {
+impl<'a> ExportContext<'a> {
+    pub fn new(recording: &Recording, link: &str, sheets: Stylesheets<'a>, theme: Theme) -> ExportContext<'a> {
         let scenario = &recording.scenario;
-        let family = scenario.algorithm.id();
-        let writes = |act: &Intervention| act.fault.writes();
-        Origin {
-            words: Words::of(family),
-            family,
+        let protocol = scenario.algorithm.id();
+        let writes = |action: &UserAction| action.fault.is_write();
+        ExportContext {
+            words: Words::for_algorithm(protocol),
+            protocol,
             nodes: scenario.nodes,
             seed: scenario.seed,
-            without: recording.taken_out(),
+            disabled_rules: recording.disabled_rules(),
             link: safe_link(link).unwrap_or_default().to_owned(),
             sheets,
-            look,
-            logs: scenario.is_about_logs() || recording.interventions.iter().any(writes),
-            format: Format::default(),
+            theme,
+            logs: scenario.involves_logs() || recording.actions.iter().any(writes),
+            image_size: ImageSize::default(),
         }
     }
 
     /// `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
     pub fn signature(&self) -> String {
-        picture_line::signature(self.family, &self.without, self.seed)
+        picture_line::signature(self.protocol, &self.disabled_rules, self.seed)
     }
 }
 
-/// A link that does nothing but lead somewhere: to the web, or into a page of Conclave.
+/// Accepts only HTTP(S) URLs and in-app routes that have no characters that could break out of an attribute.
 pub fn safe_link(link: &str) -> Option<&str> {
     let link = link.trim();
-    let known = ["https://", "http://", "#/"].iter().any(|start| link.starts_with(start));
-    let clean = link.chars().all(|letter| letter.is_ascii_graphic() && !matches!(letter, '"' | '<' | '>' | '\'' | '`'));
-    (known && clean).then_some(link)
+    let has_allowed_prefix = ["https://", "http://", "#/"].iter().any(|start| link.starts_with(start));
+    let has_safe_chars = link.chars().all(|ch| ch.is_ascii_graphic() && !matches!(ch, '"' | '<' | '>' | '\'' | '`'));
+    (has_allowed_prefix && has_safe_chars).then_some(link)
 }
 
-/// The height of the line at the foot.
-pub const FOOT: f64 = 34.0;
+pub const FOOTER_HEIGHT_PX: f64 = 34.0;
 
-/// What is the same around pictures of all kinds.
-pub struct Mount<'a> {
-    /// What it is of.
+/// The attribution and styling of an SVG document, for simulated and observed runs alike.
+pub struct DocumentInfo<'a> {
+    /// Identifies the run in the title and the footer.
     pub signature: String,
     pub link: &'a str,
-    pub sheets: &'a Sheets<'a>,
-    pub look: Theme,
+    pub sheets: &'a Stylesheets<'a>,
+    pub theme: Theme,
 }
 
-/// A whole picture. `when` says which moment or stretch it shows, `told` what there is to see, for whoever cannot.
-/// `style` is added to the style as it is.
-pub fn whole(origin: &Origin, size: (f64, f64), when: &str, told: &str, style: &str, body: &str) -> String {
-    let Origin { link, sheets, look, .. } = origin;
-    mounted(&Mount { signature: origin.signature(), link, sheets, look: *look }, size, when, told, style, body)
-}
-
-pub fn mounted(mount: &Mount, size: (f64, f64), when: &str, told: &str, style: &str, body: &str) -> String {
-    let (width, height) = size;
-    let foot = foot(mount, width, height, when);
-    let ground = format!("<rect class=\"ground\" width=\"{}\" height=\"{}\"/>", short(width), short(height));
-    let markup = format!("{ground}\n{body}\n{foot}");
-    let css = style_for(&markup, mount.sheets, mount.look);
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{} {}</desc>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
-        escape(&format!("{}, {when}", mount.signature)),
-        escape(told),
-        escape(mount.link),
-        w = short(width),
-        h = short(height),
+/// Wraps `body` in an SVG document. `time_label` names the time or span shown, `description` is the alt text, and
+/// `style` is extra CSS.
+pub fn render_document(
+    context: &ExportContext,
+    size: (f64, f64),
+    time_label: &str,
+    description: &str,
+    style: &str,
+    body: &str,
+) -> String {
+    let ExportContext { link, sheets, theme, .. } = context;
+    render_document_with(
+        &DocumentInfo { signature: context.signature(), link, sheets, theme: *theme },
+        size,
+        time_label,
+        description,
+        style,
+        body,
     )
 }
 
-/// The same in three lines, for a picture that is narrow.
-fn narrow_foot(mount: &Mount, width: f64, height: f64, when: &str) -> String {
-    let top = height - Format::Phone.foot();
-    let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", short(top), short(width));
+/// Like `render_document`, for callers that have no `ExportContext`.
+pub fn render_document_with(
+    info: &DocumentInfo,
+    size: (f64, f64),
+    time_label: &str,
+    description: &str,
+    style: &str,
+    body: &str,
+) -> String {
+    let (width, height) = size;
+    let footer = render_footer(info, width, height, time_label);
+    let background = format!("<rect class=\"ground\" width=\"{}\" height=\"{}\"/>", fmt_num(width), fmt_num(height));
+    let markup = format!("{background}\n{body}\n{footer}");
+    let css = build_stylesheet(&markup, info.sheets, info.theme);
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{} {}</desc>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
+        escape_xml(&format!("{}, {time_label}", info.signature)),
+        escape_xml(description),
+        escape_xml(info.link),
+        w = fmt_num(width),
+        h = fmt_num(height),
+    )
+}
+
+/// Draws the footer on up to three lines, for phone-sized images.
+fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, time_label: &str) -> String {
+    let top = height - ImageSize::Phone.footer_height();
+    let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", fmt_num(top), fmt_num(width));
     let mut y = top + 18.0;
-    for words in wrapped(&format!("{}, {when}", mount.signature), 47, 2) {
-        let _ = write!(svg, "<text class=\"quiet\" x=\"16\" y=\"{}\">{}</text>", short(y), escape(&words));
+    for line in wrap_text(&format!("{}, {time_label}", info.signature), 47, 2) {
+        let _ = write!(svg, "<text class=\"quiet\" x=\"16\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(&line));
         y += 18.0;
     }
-    if !mount.link.is_empty() {
-        let (link, said) = (escape(mount.link), escape(t!("picture-open-link")));
-        let _ = write!(svg, "<a href=\"{link}\"><text class=\"quiet\" x=\"16\" y=\"{}\">{said}</text></a>", short(y));
+    if !info.link.is_empty() {
+        let (link, link_text) = (escape_xml(info.link), escape_xml(t!("picture-open-link")));
+        let _ = write!(
+            svg,
+            "<a href=\"{link}\"><text class=\"quiet\" x=\"16\" y=\"{}\">{link_text}</text></a>",
+            fmt_num(y)
+        );
     }
     svg
 }
 
-fn foot(mount: &Mount, width: f64, height: f64, when: &str) -> String {
-    const MOST: usize = 64;
-    if width <= Format::Phone.width() {
-        return narrow_foot(mount, width, height, when);
+fn render_footer(info: &DocumentInfo, width: f64, height: f64, time_label: &str) -> String {
+    const MAX_LINK_CHARS: usize = 64;
+    if width <= ImageSize::Phone.width() {
+        return render_narrow_footer(info, width, height, time_label);
     }
     let y = height - 12.0;
     let mut svg = format!(
         "<path class=\"rule\" d=\"M0 {0}H{1}\"/><text class=\"quiet\" x=\"16\" y=\"{2}\">{3}</text>",
-        short(height - FOOT),
-        short(width),
-        short(y),
-        escape(&format!("{}, {when}", mount.signature))
+        fmt_num(height - FOOTER_HEIGHT_PX),
+        fmt_num(width),
+        fmt_num(y),
+        escape_xml(&format!("{}, {time_label}", info.signature))
     );
-    if !mount.link.is_empty() {
-        // A picture on paper shows the address itself, if it is one that can be typed.
-        let shown = if mount.link.len() <= MOST { mount.link } else { t!("picture-open-link") };
+    if !info.link.is_empty() {
+        // Show the URL itself if it is short enough to type from a printout.
+        let link_text = if info.link.len() <= MAX_LINK_CHARS { info.link } else { t!("picture-open-link") };
         let _ = write!(
             svg,
             "<a href=\"{}\"><text class=\"quiet end\" x=\"{}\" y=\"{}\">{}</text></a>",
-            escape(mount.link),
-            short(width - 16.0),
-            short(y),
-            escape(shown)
+            escape_xml(info.link),
+            fmt_num(width - 16.0),
+            fmt_num(y),
+            escape_xml(link_text)
         );
     }
     svg
@@ -146,7 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_links_that_lead_somewhere_are_written() {
+    fn safe_link_accepts_only_web_urls_and_routes() {
         let good = ["https://a.example/#/play/raft?n=3", "#/play/raft", " http://localhost:1/ "];
         assert!(good.iter().all(|link| safe_link(link).is_some()));
         let bad = ["javascript:alert(1)", "data:text/html,x", "https://a\"onload=", "#/<b>", "//a.example", ""];

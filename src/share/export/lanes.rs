@@ -1,81 +1,91 @@
-//! A stretch of a run as the space-time diagram of the page: a lane for everybody, time from left to right.
+//! Exports a time span as an SVG space-time diagram, with one lane per process and time from left to right.
 
-use super::frame::{FOOT, Origin, whole};
-use super::snapshot::{HEAD, head};
-use super::span::Span;
-use super::stage::WIDTH;
-use crate::picture::geometry::short;
-use crate::picture::phrases::escape;
-use crate::playback::arrival::Arrival;
+use super::frame::{ExportContext, FOOTER_HEIGHT_PX, render_document};
+use super::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
+use super::span::TimeSpan;
+use super::stage::STAGE_WIDTH_PX;
+use crate::picture::geometry::fmt_num;
+use crate::picture::phrases::escape_xml;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::Player;
 use crate::playback::recording::Recording;
-use crate::share::spacetime::clients::REQUESTS;
-use crate::share::spacetime::draw::{Scene, draw};
-use crate::share::spacetime::frame::{Frame, Lane, Window, lanes, names};
-use crate::share::spacetime::picture::{Anchor, Ink, Path, Pen, Picture, Shape, Text};
-use crate::share::spacetime::requests::bring;
+use crate::share::spacetime::clients::CLIENT_LANE;
+use crate::share::spacetime::draw::{TimelineScene, draw_timeline};
+use crate::share::spacetime::frame::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use crate::share::spacetime::picture::{Anchor, Color, DisplayList, Paint, Path, Shape, Text};
+use crate::share::spacetime::requests::register_client_lane;
 use crate::sim::time::END_OF_TIME;
 use crate::words::headline::headline;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use crate::words::messages::picture_line::{alt_text, time_range};
 use std::fmt::Write;
 
-/// The unit of type in a picture.
-pub const REM: f64 = 16.0;
-const PITCH: f64 = 36.0;
-/// The flags above the lanes and the axis below them.
-const AROUND: f64 = 46.0;
-const MARGIN: f64 = 12.0;
+/// The base font size of an exported diagram.
+pub const REM_PX: f64 = 16.0;
+const LANE_HEIGHT_PX: f64 = 36.0;
+/// Combined height of the markers above the lanes and the axis below them.
+const MARKERS_AND_AXIS_PX: f64 = 46.0;
+const MARGIN_PX: f64 = 12.0;
 
+/// Renders `span` as a space-time diagram.
+///
 /// # Errors
-/// The span ends before it begins, its end is too far away, or the scenario cannot be opened.
-pub fn space_time(recording: &Recording, span: Span, origin: &Origin) -> Result<String, String> {
+/// Fails if the span is empty, its end is too far away, or the scenario is invalid.
+pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
     if span.from >= span.to {
         return Err(t!("picture-range-empty").into());
     }
-    let mut player = Player::new(recording.clone()).map_err(|error| cannot_open(&error))?;
-    if !player.arrive(Arrival::At(span.to)) {
+    let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
+    if !player.seek_bounded(SeekTarget::At(span.to)) {
         return Err(t!("url-seek-too-far").into());
     }
     let sim = player.sim();
-    bring(REQUESTS);
-    let mut lanes = lanes(sim);
-    if player.spacetime().clients.count() > 0 {
+    register_client_lane(CLIENT_LANE);
+    let mut lanes = lanes_for(sim);
+    if player.timeline().clients.count() > 0 {
         lanes.push(Lane::Clients);
     }
-    let height = AROUND + PITCH * lanes.len() as f64;
-    let window = Window { from: span.from as f64, length: (span.to - span.from) as f64 };
-    let names = names(&lanes, REM);
-    let frame = Frame { width: WIDTH - 2.0 * MARGIN, height, rem: REM, window, lanes, names, slim: false };
-    let scene = Scene {
-        words: &origin.words,
-        sim,
-        index: player.spacetime(),
-        marks: player.milestones(),
-        frame: &frame,
-        // Nothing of it is dimmed, for nobody stands in the middle of it.
-        now: END_OF_TIME,
-        newest: span.to,
-        chosen: None,
+    let height = MARKERS_AND_AXIS_PX + LANE_HEIGHT_PX * lanes.len() as f64;
+    let window = TimeWindow { from: span.from as f64, length: (span.to - span.from) as f64 };
+    let label_width = lane_label_width(&lanes, REM_PX);
+    let layout = TimelineLayout {
+        width: STAGE_WIDTH_PX - 2.0 * MARGIN_PX,
+        height,
+        rem: REM_PX,
+        window,
+        lanes,
+        label_width,
+        slim: false,
     };
-    let said = headline(&origin.words, sim);
-    let told = alt_text(&origin.words, origin.family, origin.nodes, &said.title, &said.why);
+    let scene = TimelineScene {
+        words: &context.words,
+        sim,
+        index: player.timeline(),
+        milestones: player.milestones(),
+        layout: &layout,
+        // An export has no playhead, so nothing is dimmed.
+        now: END_OF_TIME,
+        latest: span.to,
+        selected: None,
+    };
+    let summary = headline(&context.words, sim);
+    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
     let mut body = format!(
         "{}\n<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\">\n",
-        head(&said),
-        short(MARGIN),
-        short(HEAD),
-        short(frame.width),
-        short(height)
+        render_desktop_headline(&summary),
+        fmt_num(MARGIN_PX),
+        fmt_num(HEADER_HEIGHT_PX),
+        fmt_num(layout.width),
+        fmt_num(height)
     );
-    write_shapes(&mut body, &draw(&scene, false));
+    write_shapes(&mut body, &draw_timeline(&scene, false));
     body.push_str("</svg>");
-    let size = (WIDTH, HEAD + height + FOOT);
-    Ok(whole(origin, size, &time_range(span.from, span.to), &told, "", &body))
+    let size = (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + height + FOOTER_HEIGHT_PX);
+    Ok(render_document(context, size, &time_range(span.from, span.to), &description, "", &body))
 }
 
-pub fn write_shapes(body: &mut String, picture: &Picture) {
-    for shape in &picture.shapes {
+pub fn write_shapes(body: &mut String, list: &DisplayList) {
+    for shape in &list.shapes {
         match shape {
             Shape::Path(path) => write_path(body, path),
             Shape::Text(text) => write_text(body, text),
@@ -83,31 +93,36 @@ pub fn write_shapes(body: &mut String, picture: &Picture) {
     }
 }
 
-/// The wax around it as an attribute, and its name in the style: `fill-ink-2`, `line-wax`.
-fn class_of(ink: Ink, what: &str) -> (String, String) {
-    match ink {
-        Ink::Wax(0) => (" class=\"rn\"".into(), format!("{what}-wax")),
-        Ink::Wax(wax) => (format!(" class=\"r{}\"", (wax - 1) % 6 + 1), format!("{what}-wax")),
-        other => (String::new(), format!("{what}{}", &other.token()[1..])),
+/// The `class` attribute that sets the term color on the parent group, and the element's own class, such as
+/// `fill-ink-2`.
+fn color_classes(color: Color, prefix: &str) -> (String, String) {
+    match color {
+        Color::Term(0) => (" class=\"rn\"".into(), format!("{prefix}-wax")),
+        Color::Term(index) => (format!(" class=\"r{}\"", (index - 1) % 6 + 1), format!("{prefix}-wax")),
+        other => (String::new(), format!("{prefix}{}", &other.css_variable()[1..])),
     }
 }
 
 fn write_path(body: &mut String, path: &Path) {
-    let (what, more) = match path.pen {
-        Pen::Fill => ("fill", String::new()),
-        Pen::Stroke(width, (dash, gap)) => {
-            let dashes =
-                if gap > 0.0 { format!(" stroke-dasharray=\"{} {}\"", short(dash), short(gap)) } else { String::new() };
-            ("line", format!(" stroke-width=\"{}\"{dashes}", short(width)))
+    let (prefix, stroke_attrs) = match path.paint {
+        Paint::Fill => ("fill", String::new()),
+        Paint::Stroke(width, (dash, gap)) => {
+            let dashes = if gap > 0.0 {
+                format!(" stroke-dasharray=\"{} {}\"", fmt_num(dash), fmt_num(gap))
+            } else {
+                String::new()
+            };
+            ("line", format!(" stroke-width=\"{}\"{dashes}", fmt_num(width)))
         }
     };
-    let see_through = if path.opacity < 100 {
-        format!(" opacity=\"{}\"", short(f64::from(path.opacity) / 100.0))
+    let opacity_attr = if path.opacity < 100 {
+        format!(" opacity=\"{}\"", fmt_num(f64::from(path.opacity) / 100.0))
     } else {
         String::new()
     };
-    let (wax, class) = class_of(path.ink, what);
-    let _ = writeln!(body, "<g{wax}><path class=\"{class}\"{more}{see_through} d=\"{}\"/></g>", path.data);
+    let (term_class, class) = color_classes(path.color, prefix);
+    let _ =
+        writeln!(body, "<g{term_class}><path class=\"{class}\"{stroke_attrs}{opacity_attr} d=\"{}\"/></g>", path.data);
 }
 
 fn write_text(body: &mut String, text: &Text) {
@@ -117,13 +132,13 @@ fn write_text(body: &mut String, text: &Text) {
         Anchor::End => " end",
     };
     let bold = if text.bold { " bold" } else { "" };
-    let (wax, class) = class_of(text.ink, "fill");
+    let (term_class, class) = color_classes(text.color, "fill");
     let _ = writeln!(
         body,
-        "<g{wax}><text class=\"{class}{anchor}{bold}\" font-size=\"{}\" x=\"{}\" y=\"{}\">{}</text></g>",
-        short(text.size),
-        short(text.at.0),
-        short(text.at.1),
-        escape(&text.text)
+        "<g{term_class}><text class=\"{class}{anchor}{bold}\" font-size=\"{}\" x=\"{}\" y=\"{}\">{}</text></g>",
+        fmt_num(text.size),
+        fmt_num(text.at.0),
+        fmt_num(text.at.1),
+        escape_xml(&text.text)
     );
 }

@@ -1,112 +1,119 @@
-//! A stretch of a run as Mermaid text, which many wikis and GitHub draw by themselves.
+//! Exports a time span as a Mermaid sequence diagram, which GitHub and many wikis render.
 
-use super::frame::Origin;
-use super::sequence::{Diagram, RowKind};
-use super::span::Span;
+use super::frame::ExportContext;
+use super::sequence::{RowKind, SequenceDiagram};
+use super::span::TimeSpan;
 use crate::playback::recording::Recording;
 use crate::sim::time::Micros;
 use crate::words::messages::picture_line::{omitted_heartbeats, participant, time_range};
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use std::fmt::Write;
 
+/// Formats `span` as Mermaid source.
+///
 /// # Errors
-/// As [`Diagram::of`].
-pub fn mermaid(recording: &Recording, span: Span, origin: &Origin) -> Result<String, String> {
-    let diagram = Diagram::of(recording, span, origin)?;
-    let title = format!("{}, {}", origin.signature(), time_range(span.from, span.to));
-    let names: Vec<String> = diagram.places.iter().map(|place| participant(*place)).collect();
-    Ok(written(&diagram, &Sides { title: &title, names: &names, clock: &time, link: &origin.link }))
+/// Fails if `SequenceDiagram::from_recording` fails.
+pub fn export_mermaid(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let diagram = SequenceDiagram::from_recording(recording, span, context)?;
+    let title = format!("{}, {}", context.signature(), time_range(span.from, span.to));
+    let names: Vec<String> = diagram.participants.iter().map(|process| participant(*process)).collect();
+    Ok(format_mermaid(
+        &diagram,
+        &MermaidOptions { title: &title, names: &names, format_time: &format_time_ms, link: &context.link },
+    ))
 }
 
-/// What stands around a diagram, and how its times are written.
-pub struct Sides<'a> {
+/// The labels and the time format of a Mermaid diagram.
+pub struct MermaidOptions<'a> {
     pub title: &'a str,
-    /// Of those who take part.
+    /// Display names of the participants.
     pub names: &'a [String],
-    pub clock: &'a dyn Fn(Micros) -> String,
+    pub format_time: &'a dyn Fn(Micros) -> String,
     pub link: &'a str,
 }
 
-pub fn written(diagram: &Diagram, sides: &Sides) -> String {
-    let time = sides.clock;
-    let mut text = format!("---\ntitle: \"{}\"\n---\nsequenceDiagram\n", plain(sides.title));
-    if !diagram.told.is_empty() {
-        let _ = writeln!(text, "    accDescr: {}", plain(&diagram.told));
+pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> String {
+    let time = options.format_time;
+    let mut text = format!("---\ntitle: \"{}\"\n---\nsequenceDiagram\n", escape_mermaid(options.title));
+    if !diagram.description.is_empty() {
+        let _ = writeln!(text, "    accDescr: {}", escape_mermaid(&diagram.description));
     }
-    for (place, name) in diagram.places.iter().zip(sides.names) {
-        let id = participant(*place);
-        let called = if *name == id { String::new() } else { format!(" as {}", plain(name)) };
-        let _ = writeln!(text, "    participant {id}{called}");
+    for (process, name) in diagram.participants.iter().zip(options.names) {
+        let id = participant(*process);
+        let alias = if *name == id { String::new() } else { format!(" as {}", escape_mermaid(name)) };
+        let _ = writeln!(text, "    participant {id}{alias}");
     }
-    let all = match diagram.places.as_slice() {
+    let all = match diagram.participants.as_slice() {
         [first, .., last] => format!("{},{}", participant(*first), participant(*last)),
-        one => one.first().map_or_else(String::new, |place| participant(*place)),
+        one => one.first().map_or_else(String::new, |process| participant(*process)),
     };
     for row in &diagram.rows {
-        match &row.what {
-            RowKind::Note { place, text: said, .. } => {
+        match &row.kind {
+            RowKind::Note { process, text: note, .. } => {
                 let _ = writeln!(
                     text,
                     "    Note over {}: {}: {}",
-                    place.map_or_else(|| all.clone(), participant),
+                    process.map_or_else(|| all.clone(), participant),
                     time(row.at),
-                    plain(said)
+                    escape_mermaid(note)
                 );
             }
-            RowKind::Ends { message } => {
+            RowKind::Ended { message } => {
                 let arrow = &diagram.arrows[*message];
                 let sent = arrow.sent.map_or_else(|| t!("picture-sent-earlier").into(), time);
-                let head = if arrow.lost { "--x" } else { "->>" };
+                let arrowhead = if arrow.lost { "--x" } else { "->>" };
                 let when = if arrow.sent == Some(row.at) {
                     sent
                 } else {
                     t!("action-value-range", low = sent, high = time(row.at))
                 };
                 let (from, to) = (participant(arrow.from), participant(arrow.to));
-                let _ = writeln!(text, "    {from}{head}{to}: {} [{when}]", plain(&arrow.label));
+                let _ = writeln!(text, "    {from}{arrowhead}{to}: {} [{when}]", escape_mermaid(&arrow.label));
             }
             RowKind::Sent { message } => {
                 let arrow = &diagram.arrows[*message];
-                // Mermaid draws a message at one height: where it ends. Those that do not end here stand where they left.
+                // Mermaid arrows are horizontal, so a message is listed when it ends. One that does not end in the span
+                // is listed when it is sent.
                 if arrow.ended.is_none() {
-                    let (head, then) = if arrow.lost { ("--x", "") } else { ("-)", t!("picture-still-in-flight")) };
+                    let (arrowhead, suffix) =
+                        if arrow.lost { ("--x", "") } else { ("-)", t!("picture-still-in-flight")) };
                     let _ = writeln!(
                         text,
-                        "    {}{head}{}: {} [{}{then}]",
+                        "    {}{arrowhead}{}: {} [{}{suffix}]",
                         participant(arrow.from),
                         participant(arrow.to),
-                        plain(&arrow.label),
+                        escape_mermaid(&arrow.label),
                         time(row.at)
                     );
                 }
             }
         }
     }
-    let left_out = omitted_heartbeats(diagram.left_out);
-    if !left_out.is_empty() {
-        let _ = writeln!(text, "    Note over {all}: {}", plain(&left_out));
+    let omitted = omitted_heartbeats(diagram.omitted_heartbeats);
+    if !omitted.is_empty() {
+        let _ = writeln!(text, "    Note over {all}: {}", escape_mermaid(&omitted));
     }
-    // A comment: an address would make the drawing as wide as it is long.
-    if !sides.link.is_empty() {
-        let _ = writeln!(text, "    %% {}", sides.link.replace(['{', '}'], ""));
+    // Put the URL in a comment, because visible text would widen the diagram to its length.
+    if !options.link.is_empty() {
+        let _ = writeln!(text, "    %% {}", options.link.replace(['{', '}'], ""));
     }
     text
 }
 
-fn time(at: Micros) -> String {
-    format!("{} ms", instant(at))
+fn format_time_ms(at: Micros) -> String {
+    format!("{} ms", format_instant(at))
 }
 
-/// Letters that mean something to Mermaid, or to HTML, by their number.
-fn plain(text: &str) -> String {
+/// Replaces characters that are special in Mermaid or HTML with numeric entity codes.
+fn escape_mermaid(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for ch in text.chars() {
+        match ch {
             '#' | ';' | '<' | '>' | '"' | '&' | '%' | '\\' | '`' => {
-                let _ = write!(out, "#{};", u32::from(letter));
+                let _ = write!(out, "#{};", u32::from(ch));
             }
             '\n' | '\r' | '\t' => out.push(' '),
-            _ => out.push(letter),
+            _ => out.push(ch),
         }
     }
     out
@@ -117,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_in_a_text_is_taken_for_mermaid() {
-        assert_eq!(plain("a;b #1 <i>\n\"x\""), "a#59;b #35;1 #60;i#62; #34;x#34;");
+    fn escapes_mermaid_and_html_syntax() {
+        assert_eq!(escape_mermaid("a;b #1 <i>\n\"x\""), "a#59;b #35;1 #60;i#62; #34;x#34;");
     }
 }

@@ -1,9 +1,7 @@
-//! Pictures of a run that live where no script runs: a moment, a span as a sequence diagram, a span that moves.
+//! Exports a run as a standalone, script-free file: an SVG snapshot, animation or diagram, Mermaid source, or a text
+//! transcript.
 //!
-//! [`snapshot`] draws one moment; [`span`] plays a stretch of a recording; [`sequence`] and [`mermaid`] write it down,
-//! [`animated`] lets it move, [`lanes`] draws it from left to right, [`transcript`] tells it. [`sheet`] turns the page's
-//! style into plain colours; [`format`] says how wide it is drawn; [`frame`] is what surrounds every picture, with the line that
-//! says where it comes from. The same recording gives the same bytes everywhere.
+//! The same recording produces the same bytes on every platform.
 
 pub mod animated;
 pub mod column;

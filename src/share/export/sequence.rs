@@ -1,109 +1,124 @@
-//! A stretch of a run as a sequence diagram: who said what to whom, and what came of it, row by row.
+//! Builds a sequence diagram of the messages and notable events in a time span.
 
-use super::frame::{Origin, whole};
-use super::sequence_drawing::{Sides, drawn};
-use super::span::{Span, play};
+use super::frame::{ExportContext, render_document};
+use super::sequence_drawing::{SequenceOptions, render_sequence};
+use super::span::{TimeSpan, replay_span};
 use crate::playback::recording::Recording;
-use crate::sim::event::{Event, EventId, What};
+use crate::sim::event::{Event, EventId, EventKind};
 use crate::sim::message::{ABSENT, Purpose};
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::words::event_line::{Topic, event_line, kind_of, loss_id};
+use crate::words::event_line::{Topic, describe_event, loss_id, message_kind};
 use crate::words::messages::picture_line::{alt_text, message_label, participant, time_range};
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use std::collections::BTreeMap;
 
-/// As many rows as one diagram holds.
-const MOST: usize = 240;
+/// The most rows in one diagram.
+const MAX_ROWS: usize = 240;
 
-/// One row.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Row {
+pub struct SequenceRow {
     pub at: Micros,
-    pub what: RowKind,
+    pub kind: RowKind,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum RowKind {
-    /// A message leaves.
+    /// The message with this index in `arrows` is sent.
     Sent { message: usize },
-    /// It arrives, or is lost.
-    Ends { message: usize },
-    /// Something happens at a place, or to all of them.
-    Note { place: Option<Place>, text: String, leads: Option<Reign> },
+    /// The message with this index in `arrows` is delivered or lost.
+    Ended { message: usize },
+    /// An event at one process, or a cluster-wide event if `process` is `None`.
+    Note { process: Option<ProcessId>, text: String, leader_term: Option<Term> },
 }
 
-/// One message of the stretch.
+/// A message in the diagram. `sent` and `ended` are `None` if they fall outside the span.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Arrow {
-    pub from: Place,
-    pub to: Place,
+    pub from: ProcessId,
+    pub to: ProcessId,
     pub label: String,
     pub sent: Option<Micros>,
     pub ended: Option<Micros>,
     pub lost: bool,
 }
 
-/// What a diagram shows.
+/// The contents of a sequence diagram, independent of the output format.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Diagram {
-    pub places: Vec<Place>,
+pub struct SequenceDiagram {
+    pub participants: Vec<ProcessId>,
     pub arrows: Vec<Arrow>,
-    pub rows: Vec<Row>,
-    /// Signs of life and their answers, which say nothing new.
-    pub left_out: usize,
-    /// What it tells whoever cannot see it.
-    pub told: String,
+    pub rows: Vec<SequenceRow>,
+    /// The number of heartbeats left out. Their responses are left out too.
+    pub omitted_heartbeats: usize,
+    /// The diagram's alt text.
+    pub description: String,
 }
 
-impl Diagram {
+impl SequenceDiagram {
+    /// Replays `span` and collects its events.
+    ///
     /// # Errors
-    /// As [`play`]; and more happens than a diagram holds.
-    pub fn of(recording: &Recording, span: Span, origin: &Origin) -> Result<Diagram, String> {
-        let end = play(recording, span, |_| {})?;
-        let mut diagram = Diagram::default();
-        let mut under_way = BTreeMap::new();
+    /// Fails if `replay_span` fails or the diagram would have too many rows.
+    pub fn from_recording(
+        recording: &Recording,
+        span: TimeSpan,
+        context: &ExportContext,
+    ) -> Result<SequenceDiagram, String> {
+        let end = replay_span(recording, span, |_| {})?;
+        let mut diagram = SequenceDiagram::default();
+        let mut in_flight = BTreeMap::new();
         for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
-            diagram.take(event, end.as_ref(), origin, &mut under_way);
+            diagram.add_event(event, end.as_ref(), context, &mut in_flight);
         }
-        if diagram.rows.len() > MOST {
+        if diagram.rows.len() > MAX_ROWS {
             return Err(t!(
                 "picture-range-too-long",
                 items = t!("picture-limit-rows"),
                 count = diagram.rows.len(),
-                limit = MOST
+                limit = MAX_ROWS
             ));
         }
-        let said = crate::words::headline::headline(&origin.words, end.as_ref());
-        diagram.told = alt_text(&origin.words, origin.family, origin.nodes, &said.title, &said.why);
-        diagram.places = diagram.taking_part(end.as_ref());
+        let summary = crate::words::headline::headline(&context.words, end.as_ref());
+        diagram.description =
+            alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+        diagram.participants = diagram.find_participants(end.as_ref());
         Ok(diagram)
     }
 
-    /// Everybody that competes; of servers and the store, those that something happens to.
-    fn taking_part(&self, sim: &dyn Simulation) -> Vec<Place> {
-        let census = sim.kernel().census;
-        let all = census.nodes().chain((1..=census.servers).map(Place::Server)).chain([Place::Store]);
-        let is_named = |place: &Place| {
-            self.arrows.iter().any(|arrow| arrow.from == *place || arrow.to == *place)
-                || self.rows.iter().any(|row| matches!(&row.what, RowKind::Note { place: Some(at), .. } if at == place))
+    /// All nodes, plus the servers and the store if they appear in an arrow or a note.
+    fn find_participants(&self, sim: &dyn Simulation) -> Vec<ProcessId> {
+        let topology = sim.kernel().topology;
+        let all = topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)).chain([ProcessId::Store]);
+        let is_involved = |process: &ProcessId| {
+            self.arrows.iter().any(|arrow| arrow.from == *process || arrow.to == *process)
+                || self
+                    .rows
+                    .iter()
+                    .any(|row| matches!(&row.kind, RowKind::Note { process: Some(at), .. } if at == process))
         };
-        all.filter(|place| place.is_node() || is_named(place)).collect()
+        all.filter(|process| process.is_node() || is_involved(process)).collect()
     }
 
-    fn take(&mut self, event: &Event, sim: &dyn Simulation, origin: &Origin, under_way: &mut BTreeMap<EventId, usize>) {
-        let line = event_line(&origin.words, sim, event);
+    fn add_event(
+        &mut self,
+        event: &Event,
+        sim: &dyn Simulation,
+        context: &ExportContext,
+        in_flight: &mut BTreeMap<EventId, usize>,
+    ) {
+        let line = describe_event(&context.words, sim, event);
         let at = event.at;
-        match event.what {
-            What::Sent { message, lost, .. } => {
-                if is_sign_of_life(sim, &message) {
-                    self.left_out += 1;
+        match event.kind {
+            EventKind::Sent { message, loss: lost, .. } => {
+                if is_heartbeat(sim, &message) {
+                    self.omitted_heartbeats += 1;
                     return;
                 }
                 let index = self.arrows.len();
-                let label = label(origin, sim, &message, lost.map(loss_id));
+                let label = arrow_label(context, sim, &message, lost.map(loss_id));
                 self.arrows.push(Arrow {
                     from: message.from,
                     to: message.to,
@@ -112,20 +127,20 @@ impl Diagram {
                     ended: None,
                     lost: lost.is_some(),
                 });
-                self.rows.push(Row { at, what: RowKind::Sent { message: index } });
-                under_way.insert(event.id, index);
+                self.rows.push(SequenceRow { at, kind: RowKind::Sent { message: index } });
+                in_flight.insert(event.id, index);
             }
-            What::Delivered { message } | What::Waits { message } | What::Lost { message, .. } => {
-                if is_sign_of_life(sim, &message) {
+            EventKind::Delivered { message } | EventKind::Queued { message } | EventKind::Lost { message, .. } => {
+                if is_heartbeat(sim, &message) {
                     return;
                 }
-                let lost = match event.what {
-                    What::Lost { why, .. } => Some(loss_id(why)),
+                let lost = match event.kind {
+                    EventKind::Lost { reason, .. } => Some(loss_id(reason)),
                     _ => None,
                 };
-                let known = event.cause.and_then(|cause| under_way.get(&cause)).copied();
-                let index = known.unwrap_or_else(|| {
-                    let label = label(origin, sim, &message, lost);
+                let existing = event.cause.and_then(|cause| in_flight.get(&cause)).copied();
+                let index = existing.unwrap_or_else(|| {
+                    let label = arrow_label(context, sim, &message, lost);
                     self.arrows.push(Arrow {
                         from: message.from,
                         to: message.to,
@@ -136,35 +151,36 @@ impl Diagram {
                     });
                     self.arrows.len() - 1
                 });
-                // What is sent twice ends once here; a message already lost when it was sent has ended.
+                // A duplicated message ends only once in the diagram.
                 if self.arrows[index].ended.is_some() {
                     return;
                 }
                 if let (Some(_), false) = (lost, self.arrows[index].lost) {
-                    self.arrows[index].label = label(origin, sim, &message, lost);
+                    self.arrows[index].label = arrow_label(context, sim, &message, lost);
                 }
                 self.arrows[index].ended = Some(at);
                 self.arrows[index].lost |= lost.is_some();
-                self.rows.push(Row { at, what: RowKind::Ends { message: index } });
+                self.rows.push(SequenceRow { at, kind: RowKind::Ended { message: index } });
             }
-            // The act that made a client ask has been told.
-            What::Asked { .. } if follows_act(event, sim) => {}
-            _ if !line.routine && matches!(line.topic, Topic::Acts | Topic::Leadership | Topic::Clients) => {
-                let leads = match event.what {
-                    What::Became(standing) if standing.role == Role::Leader => standing.reign,
+            // The action that triggered this request already has a note.
+            EventKind::ClientRequest { .. } if is_caused_by_action(event, sim) => {}
+            _ if !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients) => {
+                let leader_term = match event.kind {
+                    EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => role_state.term,
                     _ => None,
                 };
-                let hits_all = matches!(event.what, What::Acted { .. }) && event.place == Place::Store;
-                let place = (!hits_all).then_some(event.place);
-                let note = Row { at, what: RowKind::Note { place, text: line.text, leads } };
-                // What a node becomes is the reason for what it sends at that instant: it is read first.
-                let became = matches!(event.what, What::Became(_));
-                let sent_now = |row: &&Row| {
+                let is_cluster_wide =
+                    matches!(event.kind, EventKind::Action { .. }) && event.process == ProcessId::Store;
+                let process = (!is_cluster_wide).then_some(event.process);
+                let note = SequenceRow { at, kind: RowKind::Note { process, text: line.text, leader_term } };
+                // A role change causes the messages sent at the same instant, so list it before them.
+                let is_role_change = matches!(event.kind, EventKind::RoleChanged(_));
+                let sent_now = |row: &&SequenceRow| {
                     row.at == at
-                        && matches!(row.what, RowKind::Sent { message } | RowKind::Ends { message }
-                            if self.arrows[message].from == event.place && self.arrows[message].sent == Some(at))
+                        && matches!(row.kind, RowKind::Sent { message } | RowKind::Ended { message }
+                            if self.arrows[message].from == event.process && self.arrows[message].sent == Some(at))
                 };
-                let before = if became { self.rows.iter().rev().take_while(sent_now).count() } else { 0 };
+                let before = if is_role_change { self.rows.iter().rev().take_while(sent_now).count() } else { 0 };
                 self.rows.insert(self.rows.len() - before, note);
             }
             _ => {}
@@ -172,31 +188,39 @@ impl Diagram {
     }
 }
 
-fn follows_act(event: &Event, sim: &dyn Simulation) -> bool {
+fn is_caused_by_action(event: &Event, sim: &dyn Simulation) -> bool {
     let cause = event.cause.and_then(|cause| sim.history().event(cause));
-    cause.is_some_and(|cause| matches!(cause.what, What::Acted { .. }))
+    cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }))
 }
 
-fn is_sign_of_life(sim: &dyn Simulation, message: &crate::sim::event::MessageRef) -> bool {
-    kind_of(sim, message.kind).is_some_and(|kind| kind.is_for(Purpose::SignOfLife))
+fn is_heartbeat(sim: &dyn Simulation, message: &crate::sim::event::MessageRef) -> bool {
+    message_kind(sim, message.kind).is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat))
 }
 
-/// `vote request (term 8)`.
-fn label(origin: &Origin, sim: &dyn Simulation, message: &crate::sim::event::MessageRef, lost: Option<&str>) -> String {
-    let Some(kind) = kind_of(sim, message.kind) else { return String::new() };
-    let word = origin.words.reign_word();
-    let index = kind.fields.iter().position(|field| origin.words.name("field", field) == word);
-    let number = index.map(|index| message.facts[index]).filter(|&number| number != ABSENT);
-    message_label(&origin.words, kind.id, number.map(|number| format!("{word} {number}")), lost)
+/// The label of a message arrow, such as `RequestVote (term 8)`.
+fn arrow_label(
+    context: &ExportContext,
+    sim: &dyn Simulation,
+    message: &crate::sim::event::MessageRef,
+    lost: Option<&str>,
+) -> String {
+    let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
+    let term_word = context.words.term_word();
+    let index = kind.fields.iter().position(|field| context.words.name("field", field) == term_word);
+    let number = index.map(|index| message.values[index]).filter(|&number| number != ABSENT);
+    message_label(&context.words, kind.id, number.map(|number| format!("{term_word} {number}")), lost)
 }
 
-/// The stretch as a diagram.
+/// Renders `span` as an SVG sequence diagram.
 ///
 /// # Errors
-/// As [`Diagram::of`].
-pub fn sequence(recording: &Recording, span: Span, origin: &Origin) -> Result<String, String> {
-    let diagram = Diagram::of(recording, span, origin)?;
-    let names = diagram.places.iter().map(|place| participant(*place)).collect();
-    let (size, body) = drawn(&diagram, &Sides { left: 76.0, names, clock: &instant, unit: " ms" });
-    Ok(whole(origin, size, &time_range(span.from, span.to), &diagram.told, "", &body))
+/// Fails if `SequenceDiagram::from_recording` fails.
+pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let diagram = SequenceDiagram::from_recording(recording, span, context)?;
+    let names = diagram.participants.iter().map(|process| participant(*process)).collect();
+    let (size, body) = render_sequence(
+        &diagram,
+        &SequenceOptions { left_margin: 76.0, names, format_time: &format_instant, unit: " ms" },
+    );
+    Ok(render_document(context, size, &time_range(span.from, span.to), &diagram.description, "", &body))
 }

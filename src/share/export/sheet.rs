@@ -1,23 +1,23 @@
-//! The page's style made part of a picture: only the rules that the picture needs, with colours written out, because
-//! tools that print SVG know neither custom properties nor the page.
+//! Builds the style sheet of an exported SVG from the web app's CSS. It keeps only the rules that the image uses and
+//! inlines custom properties, which many SVG tools do not support.
 
 use crate::share::theme::Theme;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-/// The text of the page's own style sheets: `style/tokens.css` and `style/stage.css`.
+/// The contents of `style/tokens.css` and `style/stage.css`.
 #[derive(Clone, Copy)]
-pub struct Sheets<'a> {
+pub struct Stylesheets<'a> {
     pub tokens: &'a str,
     pub stage: &'a str,
 }
 
-/// The page's sheets, for whoever has no page to ask for them.
-pub const SHEETS: Sheets<'static> =
-    Sheets { tokens: include_str!("../../../style/tokens.css"), stage: include_str!("../../../style/stage.css") };
+/// The style sheets compiled into the binary, for use outside the browser.
+pub const BUNDLED_STYLESHEETS: Stylesheets<'static> =
+    Stylesheets { tokens: include_str!("../../../style/tokens.css"), stage: include_str!("../../../style/stage.css") };
 
-/// What pictures have that the stage has not.
-const OWN: &str = ".stage text{fill:var(--ink)}
+/// Rules for elements that appear only in exports.
+const EXPORT_CSS: &str = ".stage text{fill:var(--ink)}
 .ml{font-size:12.5px}
 .stage .ml.lost-words{fill:var(--ink-3)}
 .ground{fill:var(--sheet)}
@@ -75,8 +75,8 @@ const OWN: &str = ".stage text{fill:var(--ink)}
 .line-wax{stroke:var(--rc);fill:none}
 ";
 
-/// Only what means something in a picture; the rest is for the page's pointer and motion.
-const KEPT: [&str; 17] = [
+/// The CSS properties that an export keeps. The rest concern pointer interaction and animation.
+const SVG_PROPERTIES: [&str; 17] = [
     "fill",
     "fill-opacity",
     "stroke",
@@ -96,124 +96,130 @@ const KEPT: [&str; 17] = [
     "letter-spacing",
 ];
 
-/// Declared by wax classes, not by the root.
-const WAXES: [&str; 7] = ["r1", "r2", "r3", "r4", "r5", "r6", "rn"];
+/// The classes that define the term color properties, which `:root` does not.
+const TERM_CLASSES: [&str; 7] = ["r1", "r2", "r3", "r4", "r5", "r6", "rn"];
 
-/// The style for this markup.
-pub fn style_for(markup: &str, sheets: &Sheets, look: Theme) -> String {
-    let worn = classes(markup);
-    let (light, dark) = properties(sheets.tokens);
-    let (first, second) = match look {
+/// Builds the minimal style sheet for `markup`.
+pub fn build_stylesheet(markup: &str, sheets: &Stylesheets, theme: Theme) -> String {
+    let used_classes = classes_in(markup);
+    let (light, dark) = theme_properties(sheets.tokens);
+    let (base_theme, dark_theme) = match theme {
         Theme::Auto => (&light, Some(&dark)),
         Theme::Light => (&light, None),
         Theme::Dark => (&dark, None),
     };
-    let waxes = waxes(sheets.stage);
+    let term_colors = term_color_properties(sheets.stage);
     let font = light.get("font").map_or("sans-serif", String::as_str);
     let mut css = format!(".stage text{{font-family:{font};font-variant-numeric:tabular-nums}}\n");
-    let mut night = String::new();
-    for (selectors, body) in rules(sheets.stage).into_iter().chain(rules(OWN)) {
-        let chosen: Vec<String> = selectors.split(',').filter_map(|one| fitting(one.trim(), &worn)).collect();
-        let kept = declarations(&body);
-        if chosen.is_empty() || kept.is_empty() {
+    let mut dark_css = String::new();
+    for (selectors, body) in parse_rules(sheets.stage).into_iter().chain(parse_rules(EXPORT_CSS)) {
+        let applicable: Vec<String> =
+            selectors.split(',').filter_map(|selector| adapt_selector(selector.trim(), &used_classes)).collect();
+        let declarations = svg_declarations(&body);
+        if applicable.is_empty() || declarations.is_empty() {
             continue;
         }
-        let by_wax = body.contains("var(--rc)") || body.contains("var(--rw)");
-        let dyes: Vec<Option<&str>> = match by_wax {
-            true => WAXES.into_iter().filter(|wax| worn.contains(wax)).map(Some).collect(),
+        let uses_term_color = body.contains("var(--rc)") || body.contains("var(--rw)");
+        let term_classes: Vec<Option<&str>> = match uses_term_color {
+            true => TERM_CLASSES.into_iter().filter(|class| used_classes.contains(class)).map(Some).collect(),
             false => vec![None],
         };
-        for dye in dyes {
-            let wax = dye.and_then(|dye| waxes.get(dye));
-            let names = chosen.iter().map(|selector| dyed(selector, dye)).collect::<Vec<_>>().join(",");
-            let told = |tones: &BTreeMap<String, String>| -> Vec<(String, String)> {
-                kept.iter().map(|(key, value)| (key.clone(), resolved(value, tones, wax))).collect()
+        for term_class in term_classes {
+            let term_properties = term_class.and_then(|term_class| term_colors.get(term_class));
+            let selector_list =
+                applicable.iter().map(|selector| scope_to_term(selector, term_class)).collect::<Vec<_>>().join(",");
+            let resolve_all = |properties: &BTreeMap<String, String>| -> Vec<(String, String)> {
+                declarations
+                    .iter()
+                    .map(|(key, value)| (key.clone(), resolve_vars(value, properties, term_properties)))
+                    .collect()
             };
-            let by_day = told(first);
-            write_rule(&mut css, &names, &by_day);
-            if let Some(tones) = second {
-                let by_night = told(tones);
-                let other: Vec<_> = by_night.into_iter().filter(|one| !by_day.contains(one)).collect();
-                if !other.is_empty() {
-                    write_rule(&mut night, &names, &other);
+            let base_values = resolve_all(base_theme);
+            write_rule(&mut css, &selector_list, &base_values);
+            if let Some(properties) = dark_theme {
+                let dark_values = resolve_all(properties);
+                let overrides: Vec<_> =
+                    dark_values.into_iter().filter(|declaration| !base_values.contains(declaration)).collect();
+                if !overrides.is_empty() {
+                    write_rule(&mut dark_css, &selector_list, &overrides);
                 }
             }
         }
     }
-    if !night.is_empty() {
-        let _ = write!(css, "@media (prefers-color-scheme:dark){{\n{night}}}\n");
+    if !dark_css.is_empty() {
+        let _ = write!(css, "@media (prefers-color-scheme:dark){{\n{dark_css}}}\n");
     }
     css
 }
 
-fn write_rule(css: &mut String, names: &str, told: &[(String, String)]) {
-    let body = told.iter().map(|(key, value)| format!("{key}:{value}")).collect::<Vec<_>>().join(";");
-    let _ = writeln!(css, "{names}{{{body}}}");
+fn write_rule(css: &mut String, selector_list: &str, declarations: &[(String, String)]) {
+    let body = declarations.iter().map(|(key, value)| format!("{key}:{value}")).collect::<Vec<_>>().join(";");
+    let _ = writeln!(css, "{selector_list}{{{body}}}");
 }
 
-/// Every class that occurs in the markup.
-fn classes(markup: &str) -> BTreeSet<&str> {
+/// All class names that occur in `markup`.
+fn classes_in(markup: &str) -> BTreeSet<&str> {
     let lists = markup.split("class=\"").skip(1).filter_map(|rest| rest.split('"').next());
     lists.flat_map(str::split_whitespace).collect()
 }
 
-/// The custom properties of the light and of the dark page.
-fn properties(tokens: &str) -> (BTreeMap<String, String>, BTreeMap<String, String>) {
+/// The custom properties of the light theme and of the dark theme.
+fn theme_properties(tokens: &str) -> (BTreeMap<String, String>, BTreeMap<String, String>) {
     let mut light = BTreeMap::new();
     let mut dark = BTreeMap::new();
-    for (selector, body) in rules(tokens) {
-        let into = match selector.as_str() {
+    for (selector, body) in parse_rules(tokens) {
+        let target = match selector.as_str() {
             ":root" => &mut light,
             ":root[data-theme=\"dark\"]" => &mut dark,
             _ => continue,
         };
-        into.extend(own_properties(&body));
+        target.extend(custom_properties(&body));
     }
     let dark = light.iter().map(|(key, value)| (key.clone(), value.clone())).chain(dark).collect();
     (light, dark)
 }
 
-fn own_properties(body: &str) -> impl Iterator<Item = (String, String)> {
-    body.split(';').filter_map(|one| {
-        let (key, value) = one.split_once(':')?;
+fn custom_properties(body: &str) -> impl Iterator<Item = (String, String)> {
+    body.split(';').filter_map(|declaration| {
+        let (key, value) = declaration.split_once(':')?;
         Some((key.trim().strip_prefix("--")?.to_owned(), value.trim().to_owned()))
     })
 }
 
-/// What each wax class means by `--rc` and `--rw`.
-fn waxes(stage: &str) -> BTreeMap<String, BTreeMap<String, String>> {
-    let is_wax = |selector: &str| WAXES.contains(&selector.trim_start_matches('.'));
-    let rules = rules(stage).into_iter().filter(|(selector, _)| is_wax(selector));
-    rules.map(|(selector, body)| (selector[1..].to_owned(), own_properties(&body).collect())).collect()
+/// The values of `--rc` and `--rw` for each term class.
+fn term_color_properties(stage: &str) -> BTreeMap<String, BTreeMap<String, String>> {
+    let is_term_class = |selector: &str| TERM_CLASSES.contains(&selector.trim_start_matches('.'));
+    let rules = parse_rules(stage).into_iter().filter(|(selector, _)| is_term_class(selector));
+    rules.map(|(selector, body)| (selector[1..].to_owned(), custom_properties(&body).collect())).collect()
 }
 
-/// Rules outside at-rules, comments left out.
-fn rules(css: &str) -> Vec<(String, String)> {
-    let mut bare = String::with_capacity(css.len());
+/// Parses CSS into (selector, body) pairs, skipping comments and at-rules.
+fn parse_rules(css: &str) -> Vec<(String, String)> {
+    let mut stripped = String::with_capacity(css.len());
     let mut rest = css;
     while let Some(start) = rest.find("/*") {
-        bare.push_str(&rest[..start]);
+        stripped.push_str(&rest[..start]);
         rest = rest[start..].find("*/").map_or("", |end| &rest[start + end + 2..]);
     }
-    bare.push_str(rest);
-    let mut found = Vec::new();
-    let mut rest = bare.as_str();
+    stripped.push_str(rest);
+    let mut rules = Vec::new();
+    let mut rest = stripped.as_str();
     while let Some(open) = rest.find('{') {
         let selector = rest[..open].trim();
-        let inside = &rest[open + 1..];
-        let end = end_of_block(inside);
+        let block = &rest[open + 1..];
+        let end = end_of_block(block);
         if !selector.starts_with('@') {
-            found.push((selector.to_owned(), inside[..end].to_owned()));
+            rules.push((selector.to_owned(), block[..end].to_owned()));
         }
-        rest = inside.get(end + 1..).unwrap_or("");
+        rest = block.get(end + 1..).unwrap_or("");
     }
-    found
+    rules
 }
 
-fn end_of_block(inside: &str) -> usize {
+fn end_of_block(block: &str) -> usize {
     let mut depth = 1;
-    for (at, letter) in inside.char_indices() {
-        match letter {
+    for (at, ch) in block.char_indices() {
+        match ch {
             '{' => depth += 1,
             '}' => depth -= 1,
             _ => {}
@@ -222,51 +228,56 @@ fn end_of_block(inside: &str) -> usize {
             return at;
         }
     }
-    inside.len()
+    block.len()
 }
 
-/// The selector as it stands in a picture, if it can apply there.
-fn fitting(selector: &str, worn: &BTreeSet<&str>) -> Option<String> {
+/// Rewrites a selector for a standalone SVG. Returns `None` if it cannot match there.
+fn adapt_selector(selector: &str, used_classes: &BTreeSet<&str>) -> Option<String> {
     if selector.contains([':', '[', '*', '>', '@']) || selector == ".stage" || selector == ".divide" {
         return None;
     }
     for part in selector.split('.').skip(1) {
         let class = part.split(' ').next().unwrap_or("");
-        if class != "stage" && !worn.contains(class) {
+        if class != "stage" && !used_classes.contains(class) {
             return None;
         }
     }
-    // On the page the stage is an element around the drawing; here it is the drawing.
+    // In the web app, `.stage` wraps the `<svg>` element. In an export, it is the `<svg>` element.
     Some(selector.replace(".stage svg ", ".stage "))
 }
 
-/// The selector below, or on, an element that wears this wax.
-fn dyed(selector: &str, dye: Option<&str>) -> String {
-    let Some(dye) = dye else { return selector.to_owned() };
+/// Restricts a selector to elements that have `term_class` or are inside one that does.
+fn scope_to_term(selector: &str, term_class: Option<&str>) -> String {
+    let Some(term_class) = term_class else { return selector.to_owned() };
     let (stage, inner) = match selector.strip_prefix(".stage ") {
         Some(inner) => (".stage ", inner),
         None => ("", selector),
     };
-    format!("{stage}.{dye} {inner},{stage}.{dye}{inner}")
+    format!("{stage}.{term_class} {inner},{stage}.{term_class}{inner}")
 }
 
-fn declarations(body: &str) -> Vec<(String, String)> {
-    let each = body.split(';').filter_map(|one| one.split_once(':'));
-    let each = each.map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned()));
-    each.filter(|(key, _)| KEPT.contains(&key.as_str())).collect()
+fn svg_declarations(body: &str) -> Vec<(String, String)> {
+    let pairs = body.split(';').filter_map(|declaration| declaration.split_once(':'));
+    let pairs = pairs.map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned()));
+    pairs.filter(|(key, _)| SVG_PROPERTIES.contains(&key.as_str())).collect()
 }
 
-/// Custom properties replaced by what they stand for.
-fn resolved(value: &str, tones: &BTreeMap<String, String>, wax: Option<&BTreeMap<String, String>>) -> String {
+/// Replaces `var(--name)` references with their values.
+fn resolve_vars(
+    value: &str,
+    properties: &BTreeMap<String, String>,
+    term_properties: Option<&BTreeMap<String, String>>,
+) -> String {
     let mut text = value.to_owned();
-    // A wax stands for a reign's colour, which stands for a colour.
+    // Variables nest: `--rc` refers to a term color, which refers to a literal color.
     for _ in 0..4 {
         let Some(start) = text.find("var(--") else { break };
         let Some(length) = text[start..].find(')') else { break };
         let name = &text[start + 6..start + length];
-        let meant = wax.and_then(|wax| wax.get(name)).or_else(|| tones.get(name));
-        let meant = meant.map_or("currentColor", String::as_str).to_owned();
-        text.replace_range(start..=start + length, &meant);
+        let replacement =
+            term_properties.and_then(|term_properties| term_properties.get(name)).or_else(|| properties.get(name));
+        let replacement = replacement.map_or("currentColor", String::as_str).to_owned();
+        text.replace_range(start..=start + length, &replacement);
     }
     text
 }
@@ -281,23 +292,23 @@ mod tests {
 .slip .paper{stroke:var(--rc);cursor:pointer}.node:hover .seal{fill:red}.unworn{fill:var(--ink)}";
 
     #[test]
-    fn only_worn_rules_stay_and_colours_are_written_out() {
+    fn keeps_only_used_rules_and_inlines_colors() {
         let markup = "<g class=\"r1\"><path class=\"seal\"/><g class=\"slip r1\"><path class=\"paper\"/></g></g>";
-        let sheets = Sheets { tokens: TOKENS, stage: STAGE };
-        let css = style_for(markup, &sheets, Theme::Auto);
+        let sheets = Stylesheets { tokens: TOKENS, stage: STAGE };
+        let css = build_stylesheet(markup, &sheets, Theme::Auto);
         assert!(css.contains(".r1 .seal,.r1.seal{fill:#00f}"), "{css}");
         assert!(css.contains(".r1 .slip .paper,.r1.slip .paper{stroke:#00f}"), "{css}");
         assert!(css.contains(".stage text{fill:#111}") && css.contains("@media (prefers-color-scheme:dark)"), "{css}");
         assert!(css.contains("{fill:#99f}") && css.contains("font-family:serif"), "{css}");
         assert!(!css.contains("var(") && !css.contains("unworn") && !css.contains("hover") && !css.contains("cursor"));
-        let dark = style_for(markup, &sheets, Theme::Dark);
+        let dark = build_stylesheet(markup, &sheets, Theme::Dark);
         assert!(dark.contains("fill:#99f") && !dark.contains("@media") && !dark.contains("#111"), "{dark}");
     }
 
     #[test]
-    fn broken_sheets_end_without_a_loop() {
+    fn malformed_css_does_not_hang() {
         for css in ["a{", "a{b:c", "/* never", "@media{a{b:c}", "a{fill:var(--"] {
-            let _ = style_for("<g class=\"a\"/>", &Sheets { tokens: css, stage: css }, Theme::Auto);
+            let _ = build_stylesheet("<g class=\"a\"/>", &Stylesheets { tokens: css, stage: css }, Theme::Auto);
         }
     }
 }

@@ -1,104 +1,118 @@
-//! One moment of a run as a picture: the page's stage with its headline, its ledger and its key.
+//! Exports one instant of a run as an SVG image of the stage, with its headline, ledger and legend.
 
-use super::column::{column, key};
-use super::format::Format;
-use super::frame::{Origin, whole};
-use super::stage::{close_up, counts, ground, has_ring, layout_of, message, node, place_of, ring};
-use crate::picture::courses::{Drawn, is_plain};
-use crate::picture::defs::DEFS;
-use crate::picture::geometry::{Rect, short};
-use crate::picture::motion::{Course, courses};
-use crate::picture::partition::division;
-use crate::picture::phrases::{escape, wrapped};
-use crate::picture::queue::lapse_markup;
+use super::column::{render_legend, render_side_column};
+use super::format::ImageSize;
+use super::frame::{ExportContext, render_document};
+use super::stage::{
+    export_layout, has_ring, node_transform, render_background, render_message, render_node, render_vote_counts,
+    small_screen_css, timer_ring,
+};
+use crate::picture::courses::{MessageSprite, is_blocked_by_partition};
+use crate::picture::defs::SVG_DEFS;
+use crate::picture::geometry::{Rect, fmt_num};
+use crate::picture::motion::{VisibleMessage, collect_visible_messages};
+use crate::picture::partition::layout_partition;
+use crate::picture::phrases::{escape_xml, wrap_text};
+use crate::picture::queue::render_countdown;
 use crate::picture::scene::Scene;
-use crate::picture::seats::rooms;
+use crate::picture::seats::tally_rects;
 use crate::sim::simulation::Simulation;
-use crate::words::headline::{Gravity, Headline, headline};
+use crate::words::headline::{Headline, Severity, headline};
 use crate::words::messages::picture_line::{alt_text, timestamp};
 use std::fmt::Write;
 
-/// The height of the headline above the stage.
-pub const HEAD: f64 = 76.0;
+pub const HEADER_HEIGHT_PX: f64 = 76.0;
 
-/// The moment at which this world stands.
-pub fn snapshot(sim: &dyn Simulation, origin: &Origin) -> String {
-    let said = headline(&origin.words, sim);
-    let format = origin.format;
-    let body = format!("<defs>{DEFS}</defs>\n{}\n{}", headed(&said, format), drawn(sim, origin, format.head()));
-    let told = alt_text(&origin.words, origin.family, origin.nodes, &said.title, &said.why);
-    let close_up = close_up(&layout_of(sim, origin), format);
-    let size = (format.width(), format.head() + format.stage() + format.foot());
-    whole(origin, size, &timestamp(sim.now()), &told, &close_up, &body)
+/// Renders the simulation's current state.
+pub fn export_snapshot(sim: &dyn Simulation, context: &ExportContext) -> String {
+    let summary = headline(&context.words, sim);
+    let image_size = context.image_size;
+    let body = format!(
+        "<defs>{SVG_DEFS}</defs>\n{}\n{}",
+        render_headline(&summary, image_size),
+        render_stage(sim, context, image_size.header_height())
+    );
+    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+    let zoom_css = small_screen_css(&export_layout(sim, context), image_size);
+    let size =
+        (image_size.width(), image_size.header_height() + image_size.stage_height() + image_size.footer_height());
+    render_document(context, size, &timestamp(sim.now()), &description, &zoom_css, &body)
 }
 
-/// The same without the headline: what there is to see is for the reader to find out.
-pub fn wordless(sim: &dyn Simulation, origin: &Origin) -> String {
-    let body = format!("<defs>{DEFS}</defs>\n{}", drawn(sim, origin, 0.0));
-    let format = origin.format;
-    whole(origin, (format.width(), format.stage() + format.foot()), &timestamp(sim.now()), "", "", &body)
+/// Renders the current state without the headline or alt text, which would give away the answer to an exercise.
+pub fn export_snapshot_without_headline(sim: &dyn Simulation, context: &ExportContext) -> String {
+    let body = format!("<defs>{SVG_DEFS}</defs>\n{}", render_stage(sim, context, 0.0));
+    let image_size = context.image_size;
+    render_document(
+        context,
+        (image_size.width(), image_size.stage_height() + image_size.footer_height()),
+        &timestamp(sim.now()),
+        "",
+        "",
+        &body,
+    )
 }
 
-/// The stage, so far below the upper edge.
-fn drawn(sim: &dyn Simulation, origin: &Origin, below: f64) -> String {
+/// Draws the stage, offset downward by `top`.
+fn render_stage(sim: &dyn Simulation, context: &ExportContext, top: f64) -> String {
     let now = sim.now();
-    let scene = Scene::of(sim);
-    let mut layout = layout_of(sim, origin);
-    let cut = division(&scene.partition, &layout).rooms();
-    layout.counts = scene.tallies.as_ref().map_or(Vec::new(), |facts| rooms(facts, &layout, &cut));
-    let many = if layout.view.nodes > 6 { " class=\"many\"" } else { "" };
-    let mut body = format!("<g transform=\"translate(0 {})\"{many}>\n", short(below));
-    let _ = writeln!(body, "{}{}", ground(&scene, &layout), lapse_markup(&scene.queue, &layout, now));
-    let mut flying: Vec<Course> = Vec::new();
-    courses(sim.kernel(), now, &mut flying);
-    let mut taken: Vec<Rect> = Vec::new();
-    // What speaks is read over whatever else flies.
-    let mut speaking = String::new();
-    for course in &flying {
-        let drawn = Drawn::new(course, &flying, &layout, &taken, sim.kinds());
-        let is_plain = is_plain(course, !scene.partition.groups.is_empty());
-        taken.extend(drawn.label.filter(|_| !is_plain));
-        let into = if drawn.stays.is_some() { &mut speaking } else { &mut body };
-        let _ = writeln!(into, "{}", message(course, &drawn, now, is_plain));
+    let scene = Scene::from_sim(sim);
+    let mut layout = export_layout(sim, context);
+    let obstacles = layout_partition(&scene.partition, &layout).obstacles();
+    layout.tally_rects = scene.tallies.as_ref().map_or(Vec::new(), |tallies| tally_rects(tallies, &layout, &obstacles));
+    let class_attr = if layout.config.nodes > 6 { " class=\"many\"" } else { "" };
+    let mut body = format!("<g transform=\"translate(0 {})\"{class_attr}>\n", fmt_num(top));
+    let _ = writeln!(body, "{}{}", render_background(&scene, &layout), render_countdown(&scene.service, &layout, now));
+    let mut in_flight: Vec<VisibleMessage> = Vec::new();
+    collect_visible_messages(sim.kernel(), now, &mut in_flight);
+    let mut occupied: Vec<Rect> = Vec::new();
+    // Draw speech bubbles last so that other messages do not cover them.
+    let mut bubbles = String::new();
+    for message in &in_flight {
+        let sprite = MessageSprite::new(message, &in_flight, &layout, &occupied, sim.message_kinds());
+        let is_blocked = is_blocked_by_partition(message, !scene.partition.groups.is_empty());
+        occupied.extend(sprite.label.filter(|_| !is_blocked));
+        let target = if sprite.bubble_range.is_some() { &mut bubbles } else { &mut body };
+        let _ = writeln!(target, "{}", render_message(message, &sprite, now, is_blocked));
     }
-    body.push_str(&speaking);
-    let _ = writeln!(body, "{}", counts(&scene, &layout));
-    for (slot, facts) in scene.nodes.iter().enumerate() {
-        let around =
-            if has_ring(facts) { ring(scene.rings[slot].as_ref(), now, &layout, slot, "") } else { String::new() };
+    body.push_str(&bubbles);
+    let _ = writeln!(body, "{}", render_vote_counts(&scene, &layout));
+    for (slot, node) in scene.nodes.iter().enumerate() {
+        let ring_svg =
+            if has_ring(node) { timer_ring(scene.rings[slot].as_ref(), now, &layout, slot, "") } else { String::new() };
         let _ = writeln!(
             body,
-            "<g class=\"node\" transform=\"{}\">{around}{}</g>",
-            place_of(&layout, slot),
-            node(facts, &layout, slot)
+            "<g class=\"node\" transform=\"{}\">{ring_svg}{}</g>",
+            node_transform(&layout, slot),
+            render_node(node, &layout, slot)
         );
     }
-    let _ = write!(body, "{}\n{}\n</g>", column(&origin.words, sim, &layout), key(sim, &layout));
+    let _ = write!(body, "{}\n{}\n</g>", render_side_column(&context.words, sim, &layout), render_legend(sim, &layout));
     body
 }
 
-/// The state in one sentence, and why.
-pub fn head(said: &Headline) -> String {
-    headed(said, Format::Page)
+pub fn render_desktop_headline(summary: &Headline) -> String {
+    render_headline(summary, ImageSize::Desktop)
 }
 
-pub fn headed(said: &Headline, format: Format) -> String {
-    let alarmed = said.gravity > Gravity::Calm;
+/// Draws the headline: a one-sentence summary of the state, and its explanation.
+pub fn render_headline(summary: &Headline, image_size: ImageSize) -> String {
+    let is_alert = summary.severity > Severity::Normal;
     let mut svg = String::new();
-    if alarmed {
-        let _ = write!(svg, "<rect class=\"alarm-bar\" width=\"{}\" height=\"4\"/>", short(format.width()));
+    if is_alert {
+        let _ = write!(svg, "<rect class=\"alarm-bar\" width=\"{}\" height=\"4\"/>", fmt_num(image_size.width()));
     }
-    let tone = if alarmed { " alarm-words" } else { "" };
-    let (of_title, of_why, lines) = format.lines();
-    let titles = wrapped(&said.title, of_title, 2);
+    let class = if is_alert { " alarm-words" } else { "" };
+    let (title_chars, explanation_chars, max_lines) = image_size.headline_limits();
+    let titles = wrap_text(&summary.title, title_chars, 2);
     let mut y = 32.0;
-    for words in &titles {
-        let _ = write!(svg, "<text class=\"title{tone}\" x=\"20\" y=\"{}\">{}</text>", short(y), escape(words));
+    for line in &titles {
+        let _ = write!(svg, "<text class=\"title{class}\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(line));
         y += 24.0;
     }
     y -= 2.0;
-    for words in &wrapped(&said.why, of_why, lines - titles.len()) {
-        let _ = write!(svg, "<text class=\"why\" x=\"20\" y=\"{}\">{}</text>", short(y), escape(words));
+    for line in &wrap_text(&summary.details, explanation_chars, max_lines - titles.len()) {
+        let _ = write!(svg, "<text class=\"why\" x=\"20\" y=\"{}\">{}</text>", fmt_num(y), escape_xml(line));
         y += 18.0;
     }
     svg

@@ -1,79 +1,80 @@
-//! A stretch of a recording, played from its start to its end.
+//! Selects and replays the time span that an export covers.
 
-use crate::playback::director::Director;
+use crate::playback::director::Scheduler;
 use crate::playback::recording::Recording;
 use crate::playback::runner;
-use crate::sim::history::BOUND;
+use crate::sim::history::DEFAULT_CAPACITY;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 
-/// So many things may happen in a stretch that is drawn.
-const MOST: usize = 20_000;
-/// Shown if nobody asks for a moment: so long after the first leader.
-const SOME_HISTORY: Micros = 400 * MILLISECOND;
-/// A run in which nobody ever leads is shown at this time.
-const GIVE_UP: Micros = 10 * SECOND;
-/// A stretch that nobody bounds ends at the moment shown and begins so long before.
-const USUAL: Micros = SECOND;
+/// The most events in an exported span.
+const MAX_EVENTS: usize = 20_000;
+/// By default, an export shows the run this long after the first leader is elected.
+const DELAY_AFTER_FIRST_LEADER: Micros = 400 * MILLISECOND;
+/// The time shown for a run that has elected no leader by then.
+const LEADER_SEARCH_LIMIT: Micros = 10 * SECOND;
+/// The length of a span with a missing bound.
+const DEFAULT_LENGTH: Micros = SECOND;
 
-/// From and to, both included.
+/// An inclusive range of simulated time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Span {
+pub struct TimeSpan {
     pub from: Micros,
     pub to: Micros,
 }
 
-impl Span {
-    /// What is not given follows from the other, or from the moment shown.
-    pub fn around(from: Option<Micros>, to: Option<Micros>, shown: Micros) -> Span {
-        let to = to.unwrap_or_else(|| from.map_or(shown, |from| shown.max(from + USUAL)));
-        Span { from: from.unwrap_or_else(|| to.saturating_sub(USUAL)), to }
+impl TimeSpan {
+    /// Fills in a missing bound from the other bound or from the `current` time.
+    pub fn with_defaults(from: Option<Micros>, to: Option<Micros>, current: Micros) -> TimeSpan {
+        let to = to.unwrap_or_else(|| from.map_or(current, |from| current.max(from + DEFAULT_LENGTH)));
+        TimeSpan { from: from.unwrap_or_else(|| to.saturating_sub(DEFAULT_LENGTH)), to }
     }
 }
 
-/// The moment to show if nobody asks for one: a little after the first leader, or the last entry of a script.
+/// The time to show if the user specifies none: shortly after the first leader is elected.
 ///
 /// # Errors
-/// The scenario cannot be opened.
-pub fn telling_moment(recording: &Recording) -> Result<Micros, String> {
+/// Fails if the scenario is invalid.
+pub fn default_time(recording: &Recording) -> Result<Micros, String> {
     let mut at = None;
-    let mut sim = recording.scenario.open().map_err(|error| cannot_open(&error))?;
-    let mut director = Director::new(recording);
-    runner::run(sim.as_mut(), &mut director, &recording.interventions, GIVE_UP, |sim| {
-        at = sim.kernel().measures.tenures.first().map(|tenure| tenure.from);
+    let mut sim = recording.scenario.open().map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    runner::run(sim.as_mut(), &mut scheduler, &recording.actions, LEADER_SEARCH_LIMIT, |sim| {
+        at = sim.kernel().metrics.tenures.first().map(|tenure| tenure.from);
         at.is_none()
     });
-    Ok(at.map_or(GIVE_UP, |at| at + SOME_HISTORY))
+    Ok(at.map_or(LEADER_SEARCH_LIMIT, |at| at + DELAY_AFTER_FIRST_LEADER))
 }
 
-/// Plays the stretch: `see` is told of the world at its start and after everything that happens; what is returned
-/// stands at its end.
+/// Replays `span` and returns the simulation at its end. Calls `observe` at the start, after every event and at the
+/// end.
 ///
 /// # Errors
-/// The scenario cannot be opened, the span ends before it begins, or too much happens in it.
-pub fn play(
+/// Fails if the scenario is invalid, the span is empty, or it has too many events.
+pub fn replay_span(
     recording: &Recording,
-    span: Span,
-    mut see: impl FnMut(&dyn Simulation),
+    span: TimeSpan,
+    mut observe: impl FnMut(&dyn Simulation),
 ) -> Result<Box<dyn Simulation>, String> {
     if span.from >= span.to {
         return Err(t!("picture-range-empty").into());
     }
-    let mut sim = recording.scenario.open_with_history(BOUND).map_err(|error| cannot_open(&error))?;
-    let mut director = Director::new(recording);
-    let acts = &recording.interventions;
-    runner::run_through(sim.as_mut(), &mut director, acts, span.from);
-    see(sim.as_ref());
+    let mut sim =
+        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    let actions = &recording.actions;
+    runner::run_fast(sim.as_mut(), &mut scheduler, actions, span.from);
+    observe(sim.as_ref());
     let mut count = 0;
-    runner::run(sim.as_mut(), &mut director, acts, span.to, |sim| {
+    runner::run(sim.as_mut(), &mut scheduler, actions, span.to, |sim| {
         count += 1;
-        see(sim);
-        count < MOST
+        observe(sim);
+        count < MAX_EVENTS
     });
-    if count >= MOST {
-        return Err(t!("picture-range-too-long", items = t!("picture-limit-events"), count, limit = MOST));
+    if count >= MAX_EVENTS {
+        return Err(t!("picture-range-too-long", items = t!("picture-limit-events"), count, limit = MAX_EVENTS));
     }
-    see(sim.as_ref());
+    observe(sim.as_ref());
     Ok(sim)
 }

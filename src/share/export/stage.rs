@@ -1,175 +1,204 @@
-//! The stage as markup without handles: what the page draws, for a picture that nobody can touch.
+//! Draws the layers of the stage for export, without interactive elements.
 
-use super::format::Format;
-use super::frame::Origin;
-use crate::picture::beside::data_markup;
-use crate::picture::countries::countries_of;
-use crate::picture::courses::Drawn;
-use crate::picture::facts::NodeFacts;
-use crate::picture::geometry::{Rect, short};
-use crate::picture::layout::{BADGE, Layout, RING, Spot, View};
-use crate::picture::links::{links_markup, waits_markup};
-use crate::picture::motion::{Course, End, ring_dash, ring_left};
-use crate::picture::partition::division;
-use crate::picture::phrases::wax;
-use crate::picture::portrait::body_markup;
-use crate::picture::queue::queue_markup;
+use super::format::ImageSize;
+use super::frame::ExportContext;
+use crate::picture::beside::render_details;
+use crate::picture::countries::render_regions_for_nodes;
+use crate::picture::courses::MessageSprite;
+use crate::picture::facts::NodeModel;
+use crate::picture::geometry::{Rect, fmt_num};
+use crate::picture::layout::{BADGE_RADIUS_PX, Layout, NodeSpot, RING_MARGIN_PX, StageConfig};
+use crate::picture::links::{render_links, render_wait_arrows};
+use crate::picture::motion::{Delivery, VisibleMessage, ring_dasharray, ring_remaining};
+use crate::picture::partition::layout_partition;
+use crate::picture::phrases::term_class;
+use crate::picture::portrait::render_node_body;
+use crate::picture::queue::render_service;
 use crate::picture::scene::Scene;
-use crate::picture::seats::tallies_markup;
-use crate::picture::uses::Uses;
-use crate::picture::votes::votes_markup;
-use crate::sim::inspection::Ring;
+use crate::picture::seats::render_tallies;
+use crate::picture::uses::StageFeatures;
+use crate::picture::votes::render_vote_table;
+use crate::sim::inspection::TimerProgress;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
 use std::fmt::Write;
 
-/// The size of the stage in a picture: that of the page at 1280 x 800.
-pub const WIDTH: f64 = 936.0;
-pub const HEIGHT: f64 = 456.0;
+/// Matches the stage of the web app at 1280 × 800.
+pub const STAGE_WIDTH_PX: f64 = 936.0;
+pub const STAGE_HEIGHT_PX: f64 = 456.0;
 
-pub fn layout_of(sim: &dyn Simulation, origin: &Origin) -> Layout {
-    let census = sim.kernel().census;
-    let (nodes, servers, cards) = (census.nodes, census.servers, Uses::of(sim).cards);
-    let &Origin { format, logs, .. } = origin;
-    let is_wide = format == Format::Page;
-    let room = View { width: format.width(), height: format.stage(), ..View::default() };
-    Layout::new(View { nodes, servers, cards, open: is_wide, store: is_wide, key: is_wide, logs, ..room })
+pub fn export_layout(sim: &dyn Simulation, context: &ExportContext) -> Layout {
+    let topology = sim.kernel().topology;
+    let (nodes, servers, cards) = (topology.nodes, topology.servers, StageFeatures::from_sim(sim).cards);
+    let &ExportContext { image_size, logs, .. } = context;
+    let is_desktop = image_size == ImageSize::Desktop;
+    let base = StageConfig { width: image_size.width(), height: image_size.stage_height(), ..StageConfig::default() };
+    Layout::new(StageConfig {
+        nodes,
+        servers,
+        cards,
+        expanded: is_desktop,
+        store: is_desktop,
+        legend: is_desktop,
+        logs,
+        ..base
+    })
 }
 
-/// The style of a wide picture that is shown small, as on a phone: the nodes alone, as large as they fit below the headline.
-pub fn close_up(layout: &Layout, format: Format) -> String {
-    const TITLE: f64 = 46.0;
-    if format != Format::Page {
+/// CSS for a desktop image shown on a small screen: it hides the side column and enlarges the nodes to fill the space.
+pub fn small_screen_css(layout: &Layout, image_size: ImageSize) -> String {
+    const TITLE_HEIGHT_PX: f64 = 46.0;
+    if image_size != ImageSize::Desktop {
         return String::new();
     }
-    let head = format.head();
-    let around = |spot: &Spot| {
-        let reach = spot.radius + RING + BADGE;
-        Rect { x: spot.at.x - reach, y: spot.at.y - reach, w: 2.0 * reach, h: 2.0 * reach }
+    let header_height = image_size.header_height();
+    let node_bounds = |spot: &NodeSpot| {
+        let radius = spot.radius + RING_MARGIN_PX + BADGE_RADIUS_PX;
+        Rect { x: spot.center.x - radius, y: spot.center.y - radius, w: 2.0 * radius, h: 2.0 * radius }
     };
-    let drawn = || layout.spots.iter().map(around).chain(layout.ensemble).chain(layout.queue);
-    let (left, top) = (drawn().map(|it| it.x).fold(WIDTH, f64::min), drawn().map(|it| it.y).fold(HEIGHT, f64::min));
+    let rects = || layout.spots.iter().map(node_bounds).chain(layout.service_box).chain(layout.queue_area);
+    let (left, top) = (
+        rects().map(|rect| rect.x).fold(STAGE_WIDTH_PX, f64::min),
+        rects().map(|rect| rect.y).fold(STAGE_HEIGHT_PX, f64::min),
+    );
     let (right, bottom) =
-        (drawn().map(|it| it.right()).fold(0.0, f64::max), drawn().map(|it| it.y + it.h).fold(0.0, f64::max));
+        (rects().map(|rect| rect.right()).fold(0.0, f64::max), rects().map(|rect| rect.y + rect.h).fold(0.0, f64::max));
     let (width, height) = ((right - left).max(1.0), (bottom - top).max(1.0));
-    let room = head + HEIGHT - TITLE;
-    let scale = (WIDTH / width).min(room / height).clamp(1.0, 2.0);
-    let (x, y) = (WIDTH / 2.0 - scale * (left + right) / 2.0, TITLE + room / 2.0 - scale * (top + bottom) / 2.0);
-    // Behind the nodes come the column and the key.
+    let available = header_height + STAGE_HEIGHT_PX - TITLE_HEIGHT_PX;
+    let scale = (STAGE_WIDTH_PX / width).min(available / height).clamp(1.0, 2.0);
+    let (x, y) = (
+        STAGE_WIDTH_PX / 2.0 - scale * (left + right) / 2.0,
+        TITLE_HEIGHT_PX + available / 2.0 - scale * (top + bottom) / 2.0,
+    );
+    // The side column and the legend are the siblings that follow the nodes.
     format!(
         "@media (max-width:600px){{.node~:not(.node),.why,.small,.quiet{{display:none}}.title,.bold{{font-size:32px}}\
 .stage>g[transform=\"translate(0 {})\"]{{transform:translate({}px,{}px) scale({scale:.2})}}\
 .nm,.sub{{transform:scale(1.15);transform-box:fill-box;transform-origin:center}}}}\n",
-        short(head),
-        short(x),
-        short(y),
+        fmt_num(header_height),
+        fmt_num(x),
+        fmt_num(y),
     )
 }
 
-/// What messages fly over: links, arrows of waiting, the box of an ensemble, the line of a partition.
-pub fn ground(scene: &Scene, layout: &Layout) -> String {
-    let mut svg = countries_of(scene.nodes.iter(), layout);
-    if let Some(room) = layout.ensemble {
+/// Draws the layer below the messages: term regions, links, wait arrows, the service box and the partition line.
+pub fn render_background(scene: &Scene, layout: &Layout) -> String {
+    let mut svg = render_regions_for_nodes(scene.nodes.iter(), layout);
+    if let Some(rect) = layout.service_box {
         let _ = write!(
             svg,
             "<rect class=\"ensemble\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\"/>",
-            short(room.x),
-            short(room.y),
-            short(room.w),
-            short(room.h)
+            fmt_num(rect.x),
+            fmt_num(rect.y),
+            fmt_num(rect.w),
+            fmt_num(rect.h)
         );
     }
-    svg.push_str(&links_markup(&scene.links, layout, !scene.partition.groups.is_empty()));
+    svg.push_str(&render_links(&scene.links, layout, !scene.partition.groups.is_empty()));
     let waits =
-        |facts: &NodeFacts| facts.waits_for.iter().filter_map(|&to| Some((facts.place?, to))).collect::<Vec<_>>();
-    let waits: Vec<(Place, Place)> = scene.nodes.iter().flat_map(waits).collect();
-    if layout.queue.is_none() {
-        svg.push_str(&waits_markup(&waits, layout));
+        |node: &NodeModel| node.waits_for.iter().filter_map(|&to| Some((node.process?, to))).collect::<Vec<_>>();
+    let waits: Vec<(ProcessId, ProcessId)> = scene.nodes.iter().flat_map(waits).collect();
+    if layout.queue_area.is_none() {
+        svg.push_str(&render_wait_arrows(&waits, layout));
     }
-    svg.push_str(&queue_markup(&scene.queue, layout));
-    let parted = division(&scene.partition, layout);
-    for path in &parted.paths {
+    svg.push_str(&render_service(&scene.service, layout));
+    let partition = layout_partition(&scene.partition, layout);
+    for path in &partition.paths {
         let _ = write!(svg, "<path class=\"part-clear\" d=\"{path}\"/><path class=\"part\" d=\"{path}\"/>");
     }
-    bare(&svg)
+    strip_interactive(&svg)
 }
 
-/// The votes that are counted.
-pub fn counts(scene: &Scene, layout: &Layout) -> String {
-    let cut = division(&scene.partition, layout).rooms();
-    let layout = &Layout { counts: Vec::new(), ..layout.clone() };
-    let drawn = |facts| tallies_markup(facts, layout, &cut) + &votes_markup(facts, layout, None);
-    scene.tallies.as_ref().map_or_else(String::new, drawn)
+/// Draws the vote tallies and the vote table.
+pub fn render_vote_counts(scene: &Scene, layout: &Layout) -> String {
+    let obstacles = layout_partition(&scene.partition, layout).obstacles();
+    let layout = &Layout { tally_rects: Vec::new(), ..layout.clone() };
+    let render = |tallies| render_tallies(tallies, layout, &obstacles) + &render_vote_table(tallies, layout, None);
+    scene.tallies.as_ref().map_or_else(String::new, render)
 }
 
-/// Where a node's own drawing goes.
-pub fn place_of(layout: &Layout, slot: usize) -> String {
+/// The SVG transform that moves a node to its position.
+pub fn node_transform(layout: &Layout, slot: usize) -> String {
     layout
         .spots
         .get(slot)
-        .map_or_else(String::new, |spot| format!("translate({} {})", short(spot.at.x), short(spot.at.y)))
+        .map_or_else(String::new, |spot| format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y)))
 }
 
-/// A node around the origin, its ring left out.
-pub fn node(facts: &NodeFacts, layout: &Layout, slot: usize) -> String {
+/// Draws a node and its details, centered on the origin and without the timer ring.
+pub fn render_node(node: &NodeModel, layout: &Layout, slot: usize) -> String {
     let Some(spot) = layout.spots.get(slot) else { return String::new() };
-    format!("{}{}", data_markup(facts, spot), body_markup(facts, spot))
+    format!("{}{}", render_details(node, spot), render_node_body(node, spot))
 }
 
-/// All of a stage on which nothing moves: what lies under the nodes, and each of them.
-pub fn standing(scene: &Scene, layout: &Layout) -> Vec<String> {
-    let placed = |(slot, facts)| {
-        format!("<g class=\"node\" transform=\"{}\">{}</g>", place_of(layout, slot), node(facts, layout, slot))
+/// Draws a stage without messages or timers: the background first, then one element per node.
+pub fn render_static_stage(scene: &Scene, layout: &Layout) -> Vec<String> {
+    let render_placed = |(slot, node)| {
+        format!(
+            "<g class=\"node\" transform=\"{}\">{}</g>",
+            node_transform(layout, slot),
+            render_node(node, layout, slot)
+        )
     };
-    let nodes = scene.nodes.iter().enumerate().map(placed);
-    [ground(scene, layout)].into_iter().chain(nodes).collect()
+    let nodes = scene.nodes.iter().enumerate().map(render_placed);
+    [render_background(scene, layout)].into_iter().chain(nodes).collect()
 }
 
-pub fn has_ring(facts: &NodeFacts) -> bool {
-    facts.timer.is_some() && facts.status != Status::Down
+pub fn has_ring(node: &NodeModel) -> bool {
+    node.timer.is_some() && node.status != Status::Down
 }
 
-/// The track of a timer ring and the ring itself. `more` goes into the ring's element.
-pub fn ring(ring: Option<&Ring>, now: Micros, layout: &Layout, slot: usize, more: &str) -> String {
+/// Draws a timer ring on its gray track. `attrs` is added to the ring's element.
+pub fn timer_ring(
+    timer_ring: Option<&TimerProgress>,
+    now: Micros,
+    layout: &Layout,
+    slot: usize,
+    attrs: &str,
+) -> String {
     let Some(spot) = layout.spots.get(slot) else { return String::new() };
-    let radius = short(spot.radius + 8.0);
-    let (steps, is_low) = ring.map_or((0, false), |ring| ring_left(ring, now));
-    let class = if is_low && more.is_empty() { "ring low" } else { "ring" };
-    let dash = if steps == 0 && more.is_empty() { String::new() } else { ring_dash(steps) };
+    let radius = fmt_num(spot.radius + 8.0);
+    let (steps, is_low) = timer_ring.map_or((0, false), |ring| ring_remaining(ring, now));
+    let class = if is_low && attrs.is_empty() { "ring low" } else { "ring" };
+    let dash = if steps == 0 && attrs.is_empty() { String::new() } else { ring_dasharray(steps) };
     let track = format!("<circle class=\"ring-t\" r=\"{radius}\" fill=\"none\"/>");
     if dash.is_empty() {
         return track;
     }
     format!(
-        "{track}<circle class=\"{class}\" r=\"{radius}\" pathLength=\"100\" transform=\"rotate(-90)\" stroke-dasharray=\"{dash}\" {more}/>"
+        "{track}<circle class=\"{class}\" r=\"{radius}\" pathLength=\"100\" transform=\"rotate(-90)\" stroke-dasharray=\"{dash}\" {attrs}/>"
     )
 }
 
-/// One message where it is now.
-pub fn message(course: &Course, drawn: &Drawn, now: Micros, is_plain: bool) -> String {
-    let part = course.part(now).min(drawn.stop);
-    let spoken = drawn.seen_at(part);
-    let is_over = course.is_over(now);
-    let stays = is_over || course.end == End::Held;
-    let words = if stays && !is_plain && drawn.label.is_some() { drawn.words("lost-words") } else { String::new() };
-    let seen = if is_over { drawn.ruin } else { drawn.glyph.as_str() };
+/// Draws a message at its position at `now`.
+pub fn render_message(message: &VisibleMessage, sprite: &MessageSprite, now: Micros, is_blocked: bool) -> String {
+    let progress = message.progress(now).min(sprite.max_progress);
+    let glyph_progress = sprite.clamp_to_bubble_range(progress);
+    let is_lost = message.has_been_lost(now);
+    let is_stopped = is_lost || message.delivery == Delivery::Stalled;
+    let label = if is_stopped && !is_blocked && sprite.label.is_some() {
+        sprite.render_label("lost-words")
+    } else {
+        String::new()
+    };
+    let glyph = if is_lost { sprite.lost_glyph } else { sprite.glyph.as_str() };
     format!(
         "<g class=\"msg {}{}\" transform=\"{}\">{}<path class=\"trail\" d=\"{}\"/><g transform=\"{}\">{}</g></g>",
-        wax(course.reign),
-        if is_over { " over" } else { "" },
-        drawn.transform,
-        drawn.ahead,
-        drawn.lane.path(part),
-        drawn.lane.transform(spoken),
-        drawn.upright(&format!("{seen}{words}")),
+        term_class(message.term),
+        if is_lost { " over" } else { "" },
+        sprite.transform,
+        sprite.remaining_path,
+        sprite.track.svg_path(progress),
+        sprite.track.svg_transform(glyph_progress),
+        sprite.upright(&format!("{glyph}{label}")),
     )
 }
 
-/// Without what only a pointer or a screen reader on the page makes use of.
-fn bare(markup: &str) -> String {
-    let cuts = [
+/// Removes the click targets and the ARIA and data attributes that only the web app needs.
+fn strip_interactive(markup: &str) -> String {
+    let patterns = [
         ("<path class=\"hit\"", "/>"),
         (" aria-hidden=\"true\"", ""),
         (" role=\"img\"", ""),
@@ -177,10 +206,10 @@ fn bare(markup: &str) -> String {
         (" data-a=\"", "\""),
         (" data-b=\"", "\""),
     ];
-    cuts.iter().fold(markup.to_owned(), |text, (start, end)| without(&text, start, end))
+    patterns.iter().fold(markup.to_owned(), |text, (start, end)| remove_between(&text, start, end))
 }
 
-fn without(text: &str, start: &str, end: &str) -> String {
+fn remove_between(text: &str, start: &str, end: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find(start) {
@@ -197,9 +226,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn handles_are_cut_away() {
+    fn strips_click_targets_and_aria_attributes() {
         let markup = "<g class=\"link\" role=\"img\" aria-label=\"x\" data-a=\"1\" data-b=\"2\"><path class=\"lk\" d=\"M0\"/><path class=\"hit\" d=\"M1\"/></g>";
-        assert_eq!(bare(markup), "<g class=\"link\"><path class=\"lk\" d=\"M0\"/></g>");
-        assert_eq!(without("a[b", "[", "]"), "a");
+        assert_eq!(strip_interactive(markup), "<g class=\"link\"><path class=\"lk\" d=\"M0\"/></g>");
+        assert_eq!(remove_between("a[b", "[", "]"), "a");
     }
 }

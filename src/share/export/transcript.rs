@@ -1,36 +1,38 @@
-//! A stretch of a run as plain text, a line for everything that tells something.
+//! Exports a time span as a plain text transcript.
 
-use super::frame::Origin;
-use super::span::{Span, play};
+use super::frame::ExportContext;
+use super::span::{TimeSpan, replay_span};
 use crate::playback::recording::Recording;
-use crate::words::event_line::event_line;
+use crate::words::event_line::describe_event;
 use crate::words::headline::headline;
 use crate::words::messages::picture_line::{omitted_events, time_range};
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use std::fmt::Write;
 
+/// Lists the events in `span`, one per line. Routine events are only counted.
+///
 /// # Errors
-/// As [`play`].
-pub fn transcript(recording: &Recording, span: Span, origin: &Origin) -> Result<String, String> {
-    let end = play(recording, span, |_| {})?;
-    let mut text = format!("{}, {}\n", origin.signature(), time_range(span.from, span.to));
-    if !origin.link.is_empty() {
-        text += &format!("{}\n", origin.link);
+/// Fails if `replay_span` fails.
+pub fn export_transcript(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let end = replay_span(recording, span, |_| {})?;
+    let mut text = format!("{}, {}\n", context.signature(), time_range(span.from, span.to));
+    if !context.link.is_empty() {
+        text += &format!("{}\n", context.link);
     }
     text.push('\n');
-    let mut routine = 0;
+    let mut routine_count = 0;
     for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
-        let line = event_line(&origin.words, end.as_ref(), event);
+        let line = describe_event(&context.words, end.as_ref(), event);
         if line.routine {
-            routine += 1;
+            routine_count += 1;
             continue;
         }
-        let _ = writeln!(text, "{:>9} ms  {}", instant(event.at), line.text);
+        let _ = writeln!(text, "{:>9} ms  {}", format_instant(event.at), line.text);
     }
-    let said = headline(&origin.words, end.as_ref());
-    let _ = writeln!(text, "\n{}. {}", said.title, said.why);
-    if routine > 0 {
-        let _ = writeln!(text, "{}", omitted_events(routine));
+    let summary = headline(&context.words, end.as_ref());
+    let _ = writeln!(text, "\n{}. {}", summary.title, summary.details);
+    if routine_count > 0 {
+        let _ = writeln!(text, "{}", omitted_events(routine_count));
     }
     Ok(text)
 }

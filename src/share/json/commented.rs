@@ -1,6 +1,6 @@
-//! JSON, also with comments, trailing commas, single quotes and names without quotes.
+//! Parses JSON, allowing comments, trailing commas, single quotes and unquoted field names.
 
-use super::reader::{DEEPEST, Json, JsonError, Member, Reading, Value};
+use super::reader::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
 use super::slips;
 use crate::words::messages::refusals as say;
 use jsonc_parser::ast::{ObjectPropName, Value as Ast};
@@ -12,7 +12,7 @@ use jsonc_parser::{
 };
 use std::collections::BTreeSet;
 
-const WRITTEN: ParseOptions = ParseOptions {
+const PARSE_OPTIONS: ParseOptions = ParseOptions {
     allow_comments: true,
     allow_loose_object_property_names: true,
     allow_trailing_commas: true,
@@ -25,71 +25,72 @@ const WRITTEN: ParseOptions = ParseOptions {
     allow_extended_string_escapes: false,
 };
 
-pub struct Refused {
-    pub error: JsonError,
-    /// What stopped the reader is no structure gone wrong, but a word that YAML knows.
+pub struct JsonFailure {
+    pub error: SyntaxError,
+    /// Whether the error was at a token that could be an unquoted YAML scalar.
     pub may_be_yaml: bool,
-    /// The text without this slip, where it is plain what was meant.
-    pub mended: Option<String>,
+    /// The input with this error fixed, if the fix is obvious.
+    pub repaired: Option<String>,
 }
 
-pub fn read(text: &str) -> Result<Reading, Refused> {
-    let parsed = parse_to_ast(text, &CollectOptions::default(), &WRITTEN).map_err(|error| refused(text, &error))?;
-    let mut lines = Lines { text, at: 0, line: 1, slips: Vec::new() };
+pub fn parse(text: &str) -> Result<ParseOutput, JsonFailure> {
+    let parsed =
+        parse_to_ast(text, &CollectOptions::default(), &PARSE_OPTIONS).map_err(|error| explain_error(text, &error))?;
+    let mut builder = TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() };
     let json = match &parsed.value {
-        Some(value) => lines.json(value, 0),
-        None => Err(JsonError::new(1, t!("error-input-empty"))),
+        Some(value) => builder.convert(value, 0),
+        None => Err(SyntaxError::new(1, t!("error-input-empty"))),
     };
     match json {
-        Ok(json) => Ok(Reading { json: Some(json), slips: lines.slips }),
-        Err(error) => Err(Refused { error, may_be_yaml: false, mended: None }),
+        Ok(json) => Ok(ParseOutput { json: Some(json), errors: builder.errors }),
+        Err(error) => Err(JsonFailure { error, may_be_yaml: false, repaired: None }),
     }
 }
 
-/// Turns offsets that only grow into lines.
-struct Lines<'a> {
+/// Converts the AST to a `Json` tree with line numbers. Offsets must be visited in increasing order.
+struct TreeBuilder<'a> {
     text: &'a str,
-    at: usize,
+    offset: usize,
     line: u32,
-    /// What is wrong, but hides nothing behind it.
-    slips: Vec<JsonError>,
+    /// Errors that don't stop parsing.
+    errors: Vec<SyntaxError>,
 }
 
-impl Lines<'_> {
-    fn of(&mut self, offset: usize) -> u32 {
-        let passed = self.text.as_bytes().get(self.at..offset).unwrap_or_default();
+impl TreeBuilder<'_> {
+    fn line_at(&mut self, offset: usize) -> u32 {
+        let passed = self.text.as_bytes().get(self.offset..offset).unwrap_or_default();
         self.line += passed.iter().filter(|&&byte| byte == b'\n').count() as u32;
-        self.at = self.at.max(offset);
+        self.offset = self.offset.max(offset);
         self.line
     }
 
-    fn json(&mut self, ast: &Ast<'_>, depth: usize) -> Result<Json, JsonError> {
-        let line = self.of(ast.start());
+    fn convert(&mut self, ast: &Ast<'_>, depth: usize) -> Result<Json, SyntaxError> {
+        let line = self.line_at(ast.start());
         let value = match ast {
-            Ast::Array(_) | Ast::Object(_) if depth == DEEPEST => {
-                return Err(JsonError::new(line, t!("error-nested-too-deep", limit = DEEPEST)));
+            Ast::Array(_) | Ast::Object(_) if depth == MAX_DEPTH => {
+                return Err(SyntaxError::new(line, t!("error-nested-too-deep", limit = MAX_DEPTH)));
             }
             Ast::NullKeyword(_) => Value::Null,
-            Ast::BooleanLit(flag) => Value::Flag(flag.value),
+            Ast::BooleanLit(flag) => Value::Bool(flag.value),
             Ast::NumberLit(number) => Value::Number(number.value.into()),
-            Ast::StringLit(text) => Value::Text(text.value.clone().into_owned()),
+            Ast::StringLit(text) => Value::String(text.value.clone().into_owned()),
             Ast::Array(list) => {
-                Value::List(list.elements.iter().map(|item| self.json(item, depth + 1)).collect::<Result<_, _>>()?)
+                Value::List(list.elements.iter().map(|item| self.convert(item, depth + 1)).collect::<Result<_, _>>()?)
             }
             Ast::Object(object) => {
                 let mut names = BTreeSet::new();
                 let mut members = Vec::new();
                 for property in &object.properties {
-                    let line = self.of(property.start());
+                    let line = self.line_at(property.start());
                     let name = match &property.name {
                         ObjectPropName::String(name) => name.value.clone().into_owned(),
                         ObjectPropName::Word(name) => name.value.to_owned(),
                     };
-                    let json = self.json(&property.value, depth + 1)?;
+                    let json = self.convert(&property.value, depth + 1)?;
                     if names.insert(name.clone()) {
                         members.push(Member { name, line, json });
                     } else {
-                        self.slips.push(JsonError::new(line, t!("error-duplicate-field", name)));
+                        self.errors.push(SyntaxError::new(line, t!("error-duplicate-field", name)));
                     }
                 }
                 Value::Map(members)
@@ -99,14 +100,14 @@ impl Lines<'_> {
     }
 }
 
-fn refused(text: &str, error: &ParseError) -> Refused {
+fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
     let at = error.range().start;
-    let line_at = |offset| Lines { text, at: 0, line: 1, slips: Vec::new() }.of(offset);
-    if let Some(start) = text_over_lines(text, at) {
-        let error = JsonError::new(line_at(start), t!("error-unterminated-string"));
-        return Refused { error, may_be_yaml: false, mended: None };
+    let line_at = |offset| TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() }.line_at(offset);
+    if let Some(start) = find_multiline_string(text, at) {
+        let error = SyntaxError::new(line_at(start), t!("error-unterminated-string"));
+        return JsonFailure { error, may_be_yaml: false, repaired: None };
     }
-    let (behind, found) = (text[..at].trim_end(), found(text[at..].trim_start()));
+    let (before, found) = (text[..at].trim_end(), describe_next_char(text[at..].trim_start()));
     let message = match error.kind() {
         Kind::ExpectedComma => t!("error-missing-comma", found),
         Kind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
@@ -116,11 +117,11 @@ fn refused(text: &str, error: &ParseError) -> Refused {
         Kind::UnterminatedArray => t!("error-unclosed-bracket", bracket = '['),
         Kind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
         Kind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
-        Kind::NestingDepthExceeded => t!("error-nested-too-deep", limit = DEEPEST),
+        Kind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
         Kind::UnexpectedWord | Kind::UnexpectedToken if text[at..].starts_with(char::is_alphabetic) => {
             t!("error-expected-quoted-value").into()
         }
-        Kind::UnexpectedCloseBrace | Kind::UnexpectedColon if !behind.ends_with([',', ':', '[']) => {
+        Kind::UnexpectedCloseBrace | Kind::UnexpectedColon if !before.ends_with([',', ':', '[']) => {
             t!("error-expected-list-separator", found)
         }
         Kind::String(kind) => match kind {
@@ -128,7 +129,7 @@ fn refused(text: &str, error: &ParseError) -> Refused {
             InText::ExpectedFourHexDigits | InText::ExpectedTwoHexDigits => t!("error-short-unicode-escape").into(),
             InText::InvalidUnicodeEscapeSequence(_) => t!("error-unpaired-surrogate").into(),
             _ => match text[at..].trim_start_matches('\\').chars().next() {
-                Some(letter) if !letter.is_control() => t!("error-invalid-escape", character = letter),
+                Some(c) if !c.is_control() => t!("error-invalid-escape", character = c),
                 _ => t!("error-incomplete-escape").into(),
             },
         },
@@ -149,16 +150,16 @@ fn refused(text: &str, error: &ParseError) -> Refused {
             | Kind::UnaryPlusNumbersNotAllowed
             | Kind::NonFiniteNumbersNotAllowed
     );
-    let mended = match error.kind() {
-        Kind::ExpectedComma => slips::with_a_comma(text, at),
-        Kind::ExpectedColonAfterObjectKey => slips::with_a_colon(text, at),
-        _ => slips::without_a_sign(text, at),
+    let repaired = match error.kind() {
+        Kind::ExpectedComma => slips::insert_comma(text, at),
+        Kind::ExpectedColonAfterObjectKey => slips::insert_colon(text, at),
+        _ => slips::fix_stray_punctuation(text, at),
     };
-    Refused { error: JsonError::new(line_at(at), message), may_be_yaml, mended }
+    JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, repaired }
 }
 
-/// Where a text begins that goes on over the end of its line: its closing quote was forgotten, which shows only later.
-fn text_over_lines(text: &str, until: usize) -> Option<usize> {
+/// The start of a string that spans lines. That usually means a missing quote, which the parser notices only later.
+fn find_multiline_string(text: &str, until: usize) -> Option<usize> {
     let mut scanner = Scanner::new(
         text,
         &ScannerOptions {
@@ -182,11 +183,11 @@ fn text_over_lines(text: &str, until: usize) -> Option<usize> {
     None
 }
 
-/// What stands here, as an error names it.
-fn found(rest: &str) -> String {
+/// Describes the next character for an error message.
+fn describe_next_char(rest: &str) -> String {
     match rest.chars().next() {
         None => t!("error-found-end").into(),
-        Some(c) if c.is_control() => say::a_control_character(c as u32),
+        Some(c) if c.is_control() => say::control_character(c as u32),
         Some(c) => format!("'{c}'"),
     }
 }

@@ -1,46 +1,46 @@
-//! What a word without quotes is in YAML 1.2: `on`, `off`, `yes` and `no` are texts.
+//! Resolves unquoted scalars with the YAML 1.2 core schema, in which `on`, `off`, `yes` and `no` are strings.
 
 use super::reader::Value;
 
-pub fn resolved(word: &str) -> Value {
-    let word = word.trim();
-    match word {
+pub fn resolve_scalar(scalar: &str) -> Value {
+    let scalar = scalar.trim();
+    match scalar {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,
-        "true" | "True" | "TRUE" => Value::Flag(true),
-        "false" | "False" | "FALSE" => Value::Flag(false),
-        _ => number(word).map_or_else(|| Value::Text(word.to_owned()), Value::Number),
+        "true" | "True" | "TRUE" => Value::Bool(true),
+        "false" | "False" | "FALSE" => Value::Bool(false),
+        _ => normalize_number(scalar).map_or_else(|| Value::String(scalar.to_owned()), Value::Number),
     }
 }
 
-/// The number as JSON writes it.
-fn number(word: &str) -> Option<String> {
+/// Converts a YAML number to JSON syntax. `None` if the scalar isn't a number.
+fn normalize_number(scalar: &str) -> Option<String> {
     for (prefix, base) in [("0x", 16), ("0o", 8)] {
-        if let Some(digits) = word.strip_prefix(prefix) {
+        if let Some(digits) = scalar.strip_prefix(prefix) {
             return u64::from_str_radix(digits, base).ok().filter(|_| !digits.starts_with('+')).map(|n| n.to_string());
         }
     }
-    let (sign, rest) = match word.strip_prefix('-') {
+    let (sign, rest) = match scalar.strip_prefix('-') {
         Some(rest) => ("-", rest),
-        None => ("", word.strip_prefix('+').unwrap_or(word)),
+        None => ("", scalar.strip_prefix('+').unwrap_or(scalar)),
     };
     let are_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let (decimal, exponent) = rest.split_once(['e', 'E']).map_or((rest, None), |(number, e)| (number, Some(e)));
-    let (whole, fraction) = decimal.split_once('.').unwrap_or((decimal, ""));
-    let power = exponent.map(|exponent| exponent.strip_prefix(['-', '+']).unwrap_or(exponent));
-    if !are_digits(whole)
+    let (integer, fraction) = decimal.split_once('.').unwrap_or((decimal, ""));
+    let exponent_digits = exponent.map(|exponent| exponent.strip_prefix(['-', '+']).unwrap_or(exponent));
+    if !are_digits(integer)
         || !are_digits(fraction)
-        || whole.len() + fraction.len() == 0
-        || power.is_some_and(|power| power.is_empty() || !are_digits(power))
+        || integer.len() + fraction.len() == 0
+        || exponent_digits.is_some_and(|exponent_digits| exponent_digits.is_empty() || !are_digits(exponent_digits))
     {
         return None;
     }
-    let whole = match whole.trim_start_matches('0') {
+    let integer = match integer.trim_start_matches('0') {
         "" => "0",
-        whole => whole,
+        integer => integer,
     };
     let fraction = if fraction.is_empty() { String::new() } else { format!(".{fraction}") };
     let exponent = exponent.map(|exponent| format!("e{exponent}")).unwrap_or_default();
-    Some(format!("{sign}{whole}{fraction}{exponent}"))
+    Some(format!("{sign}{integer}{fraction}{exponent}"))
 }
 
 #[cfg(test)]
@@ -48,8 +48,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_written_as_in_json() {
-        for (word, number) in [
+    fn yaml_numbers_are_normalized_to_json_syntax() {
+        for (scalar, number) in [
             ("5", "5"),
             ("-0", "-0"),
             ("+12", "12"),
@@ -62,12 +62,12 @@ mod tests {
             ("1E3", "1e3"),
             ("18446744073709551615", "18446744073709551615"),
         ] {
-            assert_eq!(resolved(word), Value::Number(number.into()), "{word}");
+            assert_eq!(resolve_scalar(scalar), Value::Number(number.into()), "{scalar}");
         }
-        for word in
+        for scalar in
             ["on", "off", "yes", "no", "1s", "1_000", "12:30", "0x", "0x+1", ".", "-", "1e", ".inf", "2024-01-01"]
         {
-            assert_eq!(resolved(word), Value::Text(word.into()), "{word}");
+            assert_eq!(resolve_scalar(scalar), Value::String(scalar.into()), "{scalar}");
         }
     }
 }

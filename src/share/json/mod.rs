@@ -1,4 +1,5 @@
-//! Documents as a tree of values that know their lines: JSON, also with comments, and YAML. And how JSON is written.
+//! Text decoding, and JSON and YAML parsing and writing. Both formats parse into the same tree, in which every value
+//! has a line number.
 
 mod commented;
 mod core_schema;

@@ -1,43 +1,44 @@
-//! Text as it was pasted: out of a Markdown fence, or through a program that sets quotes and spaces for print.
+//! Cleans up pasted text: Markdown fences, email quoting, curly quotes and non-breaking spaces.
 
 use std::borrow::Cow;
 
-/// Without a byte-order mark, the `>` of a quotation and a Markdown fence around it, and with plain ends of lines. Every
-/// line keeps its number.
-pub fn unwrapped(text: &str) -> Cow<'_, str> {
+/// Removes a byte order mark, `>` quoting and a surrounding Markdown fence, and normalizes line endings. Line numbers
+/// are preserved.
+pub fn unwrap_pasted_text(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = match text.contains('\r') {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
         false => Cow::Borrowed(text),
     };
-    let text = match unquoted(&text) {
+    let text = match strip_email_quoting(&text) {
         Some(unquoted) => Cow::Owned(unquoted),
         None => text,
     };
-    let begins = text.trim_start();
-    match (begins.starts_with("```") || begins.starts_with("~~~")).then(|| inside_of_fence(&text)).flatten() {
+    let trimmed = text.trim_start();
+    match (trimmed.starts_with("```") || trimmed.starts_with("~~~")).then(|| extract_fenced_block(&text)).flatten() {
         Some(inside) => Cow::Owned(inside),
         None => text,
     }
 }
 
-fn unquoted(text: &str) -> Option<String> {
+fn strip_email_quoting(text: &str) -> Option<String> {
     let is_quoted =
         text.trim_start().starts_with('>') && text.lines().all(|line| line.is_empty() || line.starts_with('>'));
-    let bare = |line: &str| line.strip_prefix("> ").or(line.strip_prefix('>')).unwrap_or(line).to_owned() + "\n";
-    is_quoted.then(|| text.lines().map(bare).collect())
+    let strip_marker =
+        |line: &str| line.strip_prefix("> ").or(line.strip_prefix('>')).unwrap_or(line).to_owned() + "\n";
+    is_quoted.then(|| text.lines().map(strip_marker).collect())
 }
 
-/// What stands in the only Markdown fence of a text, with empty lines in place of those before it.
-pub fn inside_of_fence(text: &str) -> Option<String> {
+/// The contents of the only fenced code block in `text`, padded with blank lines to preserve line numbers.
+pub fn extract_fenced_block(text: &str) -> Option<String> {
     let mut lines = text.lines();
     let mut inside = String::new();
     let fence = loop {
         let line = lines.next()?.trim_start();
         inside.push('\n');
-        let marks = line.len() - line.trim_start_matches(['`', '~']).len();
-        if marks >= 3 {
-            break &line[..marks];
+        let fence_len = line.len() - line.trim_start_matches(['`', '~']).len();
+        if fence_len >= 3 {
+            break &line[..fence_len];
         }
     };
     for line in lines.by_ref().take_while(|line| !line.trim().starts_with(fence)) {
@@ -48,46 +49,54 @@ pub fn inside_of_fence(text: &str) -> Option<String> {
     is_only.then_some(inside)
 }
 
-const DOUBLE: [char; 8] = ['“', '”', '„', '‟', '«', '»', '″', '＂'];
-const SINGLE: [char; 5] = ['‘', '’', '‚', '‛', '′'];
+const CURLY_DOUBLE_QUOTES: [char; 8] = ['“', '”', '„', '‟', '«', '»', '″', '＂'];
+const CURLY_SINGLE_QUOTES: [char; 5] = ['‘', '’', '‚', '‛', '′'];
 
-/// No quote is looked for further away, so that many that are not closed take no time.
-const LONGEST_TEXT: usize = 300;
+/// Limits the search for a closing quote, so that many unclosed quotes don't take quadratic time.
+const MAX_QUOTED_CHARS: usize = 300;
 
-/// Straight quotes around texts, plain spaces between them, and no comments of JSON, if it is like JSON. What stands
-/// inside of texts stays.
-pub fn plain(text: &str, like_json: bool) -> Cow<'_, str> {
-    if text.is_ascii() && !like_json {
+/// Replaces curly quotes around strings and unusual spaces between tokens with ASCII. String contents are unchanged.
+pub fn normalize_typography(text: &str, strip_json_comments: bool) -> Cow<'_, str> {
+    if text.is_ascii() && !strip_json_comments {
         return Cow::Borrowed(text);
     }
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    // Whether a value or a name may begin here.
-    let mut may_begin = true;
+    // Whether a key or value can start here.
+    let mut at_token_start = true;
     while let Some(c) = rest.chars().next() {
         let after = &rest[c.len_utf8()..];
-        let taken = match c {
-            '"' | '\'' if may_begin => closed(after, |letter| letter == c),
-            _ if may_begin && DOUBLE.contains(&c) => closed(after, |letter| DOUBLE.contains(&letter)),
-            _ if may_begin && SINGLE.contains(&c) => closed(after, |letter| SINGLE.contains(&letter)),
-            '#' if may_begin || out.ends_with(' ') => Some(after.find('\n').unwrap_or(after.len())),
+        let token_len = match c {
+            '"' | '\'' if at_token_start => find_closing_quote(after, |ch| ch == c),
+            _ if at_token_start && CURLY_DOUBLE_QUOTES.contains(&c) => {
+                find_closing_quote(after, |ch| CURLY_DOUBLE_QUOTES.contains(&ch))
+            }
+            _ if at_token_start && CURLY_SINGLE_QUOTES.contains(&c) => {
+                find_closing_quote(after, |ch| CURLY_SINGLE_QUOTES.contains(&ch))
+            }
+            '#' if at_token_start || out.ends_with(' ') => Some(after.find('\n').unwrap_or(after.len())),
             _ => None,
         };
-        // But for `https://`.
-        if like_json && c == '/' && taken.is_none() && after.starts_with(['/', '*']) && !out.ends_with(':') {
+        // A `//` after a colon is part of a URL, not a comment.
+        if strip_json_comments
+            && c == '/'
+            && token_len.is_none()
+            && after.starts_with(['/', '*'])
+            && !out.ends_with(':')
+        {
             let length = if after.starts_with('*') { after.find("*/").map(|end| end + 2) } else { after.find('\n') };
-            let (comment, behind) = after.split_at(length.unwrap_or(after.len()));
+            let (comment, following) = after.split_at(length.unwrap_or(after.len()));
             out.push(' ');
             out.extend(comment.chars().filter(|&c| c == '\n'));
-            rest = behind;
+            rest = following;
             continue;
         }
-        match taken {
+        match token_len {
             Some(length) if c.is_ascii() => {
                 out.push(c);
                 out.push_str(&after[..length]);
                 rest = &after[length..];
-                may_begin = false;
+                at_token_start = false;
                 continue;
             }
             Some(length) => {
@@ -95,17 +104,17 @@ pub fn plain(text: &str, like_json: bool) -> Cow<'_, str> {
                 out.push_str(&after[..length].replace('\\', "\\\\").replace('"', "\\\""));
                 out.push('"');
                 rest = after[length..].get(after[length..].chars().next().map_or(0, char::len_utf8)..).unwrap_or("");
-                may_begin = false;
+                at_token_start = false;
                 continue;
             }
             None => {}
         }
         match c {
-            '\u{200b}' | '\u{2060}' | '\u{feff}' if may_begin => {}
-            _ if may_begin && c != '\n' && c != '\t' && c.is_whitespace() => out.push(' '),
+            '\u{200b}' | '\u{2060}' | '\u{feff}' if at_token_start => {}
+            _ if at_token_start && c != '\n' && c != '\t' && c.is_whitespace() => out.push(' '),
             _ => {
                 out.push(c);
-                may_begin = matches!(c, '\n' | '{' | '[' | ',' | ':') || may_begin && matches!(c, '-' | '\t');
+                at_token_start = matches!(c, '\n' | '{' | '[' | ',' | ':') || at_token_start && matches!(c, '-' | '\t');
             }
         }
         rest = after;
@@ -113,16 +122,16 @@ pub fn plain(text: &str, like_json: bool) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// How long the text is that a quote opened: it ends on its line, where something else can follow.
-fn closed(text: &str, is_quote: impl Fn(char) -> bool) -> Option<usize> {
-    let ends = |&(at, letter): &(usize, char)| {
-        if !is_quote(letter) || text[..at].ends_with('\\') {
+/// The offset of the closing quote, which must be on the same line and followed by a delimiter.
+fn find_closing_quote(text: &str, is_quote: impl Fn(char) -> bool) -> Option<usize> {
+    let is_closing = |&(at, ch): &(usize, char)| {
+        if !is_quote(ch) || text[..at].ends_with('\\') {
             return false;
         }
-        let behind = text[at + letter.len_utf8()..].trim_start_matches([' ', '\t', '\u{a0}']);
-        behind.is_empty() || behind.starts_with(['\n', ',', ':', '}', ']', '#', '/'])
+        let following = text[at + ch.len_utf8()..].trim_start_matches([' ', '\t', '\u{a0}']);
+        following.is_empty() || following.starts_with(['\n', ',', ':', '}', ']', '#', '/'])
     };
-    text.char_indices().take(LONGEST_TEXT).take_while(|&(_, letter)| letter != '\n').find(ends).map(|(at, _)| at)
+    text.char_indices().take(MAX_QUOTED_CHARS).take_while(|&(_, ch)| ch != '\n').find(is_closing).map(|(at, _)| at)
 }
 
 #[cfg(test)]
@@ -130,14 +139,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_stands_around_texts_is_made_plain() {
-        for (text, made) in [
+    fn normalizes_quotes_and_spaces_only_outside_strings() {
+        for (text, expected) in [
             ("{“a”: “b”, ‘c’: 1}", "{\"a\": \"b\", \"c\": 1}"),
             ("{\"a\": \"“b”, c\"}", "{\"a\": \"“b”, c\"}"),
             ("a:\u{a0}“x: y”\n\u{a0}b: it’s “so” here", "a: \"x: y\"\n b: it’s “so” here"),
             ("- “a \"b\" c” # don’t", "- \"a \\\"b\\\" c\" # don’t"),
         ] {
-            assert_eq!(plain(text, false), made);
+            assert_eq!(normalize_typography(text, false), expected);
         }
     }
 }

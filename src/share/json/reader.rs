@@ -1,17 +1,17 @@
-//! The tree that documents are read into. Every value knows its line, for errors that can be found.
+//! The `Json` tree, and the entry point that parses JSON or YAML into it. Every value has a line number for error
+//! messages.
 
-use super::slips::{self, MOST_MENDED};
+use super::slips::{self, MAX_REPAIRS};
 use super::{commented, pasted, yaml};
 use std::borrow::Cow;
 use std::fmt;
 
-/// Deeper nesting is refused, so that no input can exhaust the stack.
-pub const DEEPEST: usize = 64;
+/// Limits nesting so that no input can overflow the stack.
+pub const MAX_DEPTH: usize = 64;
 
-/// Longer texts are refused, in bytes.
-pub const LONGEST: usize = 4 << 20;
+pub const MAX_INPUT_BYTES: usize = 4 << 20;
 
-/// A value and the line it begins on, counted from 1.
+/// A JSON or YAML value and the line that it starts on. The first line is 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Json {
     pub line: u32,
@@ -21,32 +21,32 @@ pub struct Json {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
     Null,
-    Flag(bool),
-    /// As JSON writes it: `12`, `-3`, `1.5e9`.
+    Bool(bool),
+    /// The digits in JSON syntax: `12`, `-3`, `1.5e9`.
     Number(String),
-    Text(String),
+    String(String),
     List(Vec<Json>),
-    /// In the order written; no name twice.
+    /// Members are in source order, and their names are unique.
     Map(Vec<Member>),
 }
 
-/// A named value of a map.
+/// A key and its value in a map.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Member {
     pub name: String,
-    /// The line of the name.
+    /// The line of the key.
     pub line: u32,
     pub json: Json,
 }
 
 impl Json {
-    /// In words, for errors: "a list".
-    pub fn kind(&self) -> &'static str {
+    /// The value's type for error messages, such as "a list".
+    pub fn type_name(&self) -> &'static str {
         match self.value {
             Value::Null => "null",
-            Value::Flag(_) => t!("error-type-boolean"),
+            Value::Bool(_) => t!("error-type-boolean"),
             Value::Number(_) => t!("error-type-number"),
-            Value::Text(_) => t!("error-type-string"),
+            Value::String(_) => t!("error-type-string"),
             Value::List(_) => t!("error-type-list"),
             Value::Map(_) => t!("error-type-object"),
         }
@@ -61,90 +61,89 @@ impl Json {
     }
 }
 
-/// Where and why a text is no document.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct JsonError {
+pub struct SyntaxError {
     pub line: u32,
     pub message: String,
 }
 
-impl JsonError {
-    pub(super) fn new(line: u32, message: impl Into<String>) -> JsonError {
-        JsonError { line, message: message.into() }
+impl SyntaxError {
+    pub(super) fn new(line: u32, message: impl Into<String>) -> SyntaxError {
+        SyntaxError { line, message: message.into() }
     }
 }
 
-impl fmt::Display for JsonError {
+impl fmt::Display for SyntaxError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} (line {})", self.message, self.line)
     }
 }
 
-/// What a text holds, and everything that is wrong with how it is written.
-pub struct Reading {
-    /// With slips put right where it was plain what was meant. `None` if the reader could not go on.
+/// The parsed tree and all syntax errors that were found.
+pub struct ParseOutput {
+    /// The tree after obvious errors were repaired, or `None` if the parser couldn't recover.
     pub json: Option<Json>,
-    /// As they were found.
-    pub slips: Vec<JsonError>,
+    /// In the order in which they were found.
+    pub errors: Vec<SyntaxError>,
 }
 
-/// Reads one value and nothing after it: JSON, also with comments and trailing commas, or YAML 1.2.
+/// Parses a single value in YAML 1.2 or in JSON, which may have comments and trailing commas.
 ///
 /// # Errors
-/// The text is neither, is too long or nested too deeply, or names a member twice.
-pub fn read(text: &str) -> Result<Json, JsonError> {
-    let Reading { json, slips } = read_on(text);
-    match (json, slips.into_iter().min_by_key(|slip| slip.line)) {
+/// Fails if the text is malformed, too large or nested too deeply, or has a duplicate key.
+pub fn parse(text: &str) -> Result<Json, SyntaxError> {
+    let ParseOutput { json, errors } = parse_with_recovery(text);
+    match (json, errors.into_iter().min_by_key(|error| error.line)) {
         (Some(json), None) => Ok(json),
-        (_, slip) => Err(slip.unwrap_or_else(|| JsonError::new(1, t!("error-input-empty")))),
+        (_, error) => Err(error.unwrap_or_else(|| SyntaxError::new(1, t!("error-input-empty")))),
     }
 }
 
-/// The same, but goes on behind what is wrong, as far as it can.
-pub fn read_on(text: &str) -> Reading {
-    let refused = |error| Reading { json: None, slips: vec![error] };
-    if text.len() > LONGEST {
-        return refused(JsonError::new(1, t!("error-input-too-large", megabytes = LONGEST >> 20)));
+/// Like `parse`, but continues past errors where it can and returns all of them.
+pub fn parse_with_recovery(text: &str) -> ParseOutput {
+    let failure = |error| ParseOutput { json: None, errors: vec![error] };
+    if text.len() > MAX_INPUT_BYTES {
+        return failure(SyntaxError::new(1, t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20)));
     }
-    let text = pasted::unwrapped(text);
-    match first_sign(&text) {
-        None => refused(JsonError::new(1, t!("error-input-empty"))),
-        Some('{' | '[' | '"' | '\'') => between_brackets(text),
-        Some(_) => yaml::read(&pasted::plain(&text, false)),
+    let text = pasted::unwrap_pasted_text(text);
+    match first_significant_char(&text) {
+        None => failure(SyntaxError::new(1, t!("error-input-empty"))),
+        Some('{' | '[' | '"' | '\'') => parse_json_like(text),
+        Some(_) => yaml::parse(&pasted::normalize_typography(&text, false)),
     }
 }
 
-fn between_brackets(text: Cow<'_, str>) -> Reading {
-    let refused = match commented::read(&text) {
-        Ok(reading) => return reading,
-        Err(refused) => refused,
+fn parse_json_like(text: Cow<'_, str>) -> ParseOutput {
+    let failure = match commented::parse(&text) {
+        Ok(output) => return output,
+        Err(failure) => failure,
     };
-    // Words without quotes are YAML, between brackets too.
-    if refused.may_be_yaml || !text.trim_start().starts_with(['{', '[']) {
-        let reading = yaml::read(&pasted::plain(&text, true));
-        if reading.json.is_some() && reading.slips.is_empty() {
-            return reading;
+    // Unquoted strings inside brackets are valid YAML.
+    if failure.may_be_yaml || !text.trim_start().starts_with(['{', '[']) {
+        let output = yaml::parse(&pasted::normalize_typography(&text, true));
+        if output.json.is_some() && output.errors.is_empty() {
+            return output;
         }
     }
-    let Some(mut text) = slips::with_quotes(&text) else {
-        return Reading { json: None, slips: vec![refused.error] };
+    let Some(mut text) = slips::quote_bare_words(&text) else {
+        return ParseOutput { json: None, errors: vec![failure.error] };
     };
-    let mut slips = Vec::new();
+    let mut errors = Vec::new();
     loop {
-        let refused = match commented::read(&text) {
-            Ok(reading) => return Reading { slips: [slips, reading.slips].concat(), ..reading },
-            Err(refused) => refused,
+        let failure = match commented::parse(&text) {
+            Ok(output) => return ParseOutput { errors: [errors, output.errors].concat(), ..output },
+            Err(failure) => failure,
         };
-        slips.push(refused.error);
-        match refused.mended.filter(|_| slips.len() < MOST_MENDED) {
-            Some(mended) => text = mended,
-            None => return Reading { json: None, slips },
+        errors.push(failure.error);
+        match failure.repaired.filter(|_| errors.len() < MAX_REPAIRS) {
+            Some(repaired) => text = repaired,
+            None => return ParseOutput { json: None, errors },
         }
     }
 }
 
-/// Behind comments and spaces.
-fn first_sign(text: &str) -> Option<char> {
+/// The first character after any whitespace and comments.
+fn first_significant_char(text: &str) -> Option<char> {
     let mut rest = text.trim_start();
     loop {
         let comment = match rest.get(..2) {
@@ -162,19 +161,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_know_their_lines() {
-        let json = read("{\n \"a\": [1,\n 2.5e-3, \"x\\n\\u00e9\\ud83d\\ude00\"],\n\"b\": null }").unwrap();
+    fn values_have_line_numbers() {
+        let json = parse("{\n \"a\": [1,\n 2.5e-3, \"x\\n\\u00e9\\ud83d\\ude00\"],\n\"b\": null }").unwrap();
         let list = &json.member("a").unwrap().json;
         assert_eq!(list.line, 2);
         let Value::List(items) = &list.value else { panic!("a list") };
         assert_eq!((items[1].line, &items[1].value), (3, &Value::Number("2.5e-3".into())));
-        assert_eq!(items[2].value, Value::Text("x\né😀".into()));
+        assert_eq!(items[2].value, Value::String("x\né😀".into()));
         assert_eq!(json.member("b").unwrap().line, 4);
     }
 
     #[test]
-    fn one_document_is_the_same_in_every_form() {
-        let clean = read("{\"a\": [1, \"two\"],\n\"b\": {\"c\": true}}").unwrap();
+    fn json_and_yaml_variants_parse_to_the_same_tree() {
+        let clean = parse("{\"a\": [1, \"two\"],\n\"b\": {\"c\": true}}").unwrap();
         for text in [
             "// why\n{\"a\": [1, \"two\",], /* so */ \"b\": {\"c\": true,},} // end\n",
             "{a: [1, 'two'], b: {c: true}}",
@@ -188,19 +187,18 @@ mod tests {
             "{“a”: [1, “two”], “b”: {“c”: true}}",
             "a:\u{a0}[1, ‘two’]\nb:\n\u{a0}\u{a0}c: true",
         ] {
-            let read = read(text).unwrap_or_else(|error| panic!("{text}: {error}"));
-            assert_eq!(values(&read), values(&clean), "{text}");
+            let parsed = parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
+            assert_eq!(without_lines(&parsed), without_lines(&clean), "{text}");
         }
     }
 
-    /// Without lines.
-    fn values(json: &Json) -> String {
-        super::super::line::line(json)
+    fn without_lines(json: &Json) -> String {
+        super::super::line::to_json_line(json)
     }
 
     #[test]
-    fn what_cannot_be_read_is_refused_with_its_line_and_cause() {
-        for (text, line, cause) in [
+    fn syntax_errors_report_line_and_cause() {
+        for (text, line, expected) in [
             ("", 1, "the input is empty"),
             ("{\n", 1, "is never closed"),
             ("{\"a\": 1,\n\"a\": 2}", 2, "duplicate field \"a\""),
@@ -226,15 +224,15 @@ mod tests {
             ("a: &b [*b]\n", 1, "the value that contains it"),
             ("a: 1\n---\na: 2\n", 2, "unexpected content after the end"),
         ] {
-            let error = read(text).expect_err(text);
-            assert!(error.message.contains(cause), "{text:?}: {error}");
+            let error = parse(text).expect_err(text);
+            assert!(error.message.contains(expected), "{text:?}: {error}");
             assert_eq!(error.line, line, "{text:?}: {error}");
         }
     }
 
     #[test]
-    fn what_is_too_much_is_refused_at_once() {
-        assert!(read(&("[".repeat(64) + &"]".repeat(64))).is_ok());
+    fn depth_size_and_alias_limits_are_enforced() {
+        assert!(parse(&("[".repeat(64) + &"]".repeat(64))).is_ok());
         for text in [
             "[".repeat(65) + &"]".repeat(65),
             "{\"a\":".repeat(500_000),
@@ -242,14 +240,14 @@ mod tests {
             "- ".repeat(1_000_000),
             "a: {".repeat(90),
         ] {
-            let error = read(&text).expect_err("too deep");
+            let error = parse(&text).expect_err("too deep");
             assert!(error.message.contains("deep"), "{error}");
         }
-        assert!(read(&" ".repeat(LONGEST + 1)).unwrap_err().message.contains("4 MB"));
+        assert!(parse(&" ".repeat(MAX_INPUT_BYTES + 1)).unwrap_err().message.contains("4 MB"));
         let bomb = (1..20).fold("a0: &a0 [x, x]\n".to_owned(), |text, n| {
             let before = format!("*a{}", n - 1);
             format!("{text}a{n}: &a{n} [{}]\n", [before.as_str(); 9].join(", "))
         });
-        assert!(read(&bomb).unwrap_err().message.contains("expand to more than"));
+        assert!(parse(&bomb).unwrap_err().message.contains("expand to more than"));
     }
 }

@@ -1,4 +1,4 @@
-//! Trees as parts of typed documents, read and written by `serde`. Numbers pass as bytes: their digits as they are written.
+//! `From` and serde implementations for `Json`. Numbers pass through serde as bytes to preserve their digits.
 
 use super::reader::{Json, Member, Value};
 use serde::de::{MapAccess, SeqAccess, Visitor};
@@ -23,7 +23,7 @@ impl Default for Json {
     }
 }
 
-/// It stands on no line yet.
+/// A constructed value has no source, so its line is 0.
 impl From<Value> for Json {
     fn from(value: Value) -> Json {
         Json { line: 0, value }
@@ -32,7 +32,7 @@ impl From<Value> for Json {
 
 impl From<bool> for Json {
     fn from(flag: bool) -> Json {
-        Value::Flag(flag).into()
+        Value::Bool(flag).into()
     }
 }
 
@@ -44,7 +44,7 @@ impl From<u64> for Json {
 
 impl From<String> for Json {
     fn from(text: String) -> Json {
-        Value::Text(text).into()
+        Value::String(text).into()
     }
 }
 
@@ -64,34 +64,34 @@ impl Serialize for Json {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.value {
             Value::Null => serializer.serialize_unit(),
-            Value::Flag(flag) => serializer.serialize_bool(*flag),
+            Value::Bool(flag) => serializer.serialize_bool(*flag),
             Value::Number(digits) => serializer.serialize_bytes(digits.as_bytes()),
-            Value::Text(text) => serializer.serialize_str(text),
+            Value::String(text) => serializer.serialize_str(text),
             Value::List(items) => serializer.collect_seq(items),
             Value::Map(members) => serializer.collect_map(members.iter().map(|member| (&member.name, &member.json))),
         }
     }
 }
 
-/// The line of its name, its own line, and what it is: a document gives these to whoever asks for a tuple struct.
+/// The line of the key, the line of the value, and the value. `JsonDeserializer` supplies these for any tuple struct.
 #[derive(Deserialize)]
-struct Placed(u32, u32, Value);
+struct ValueWithLines(u32, u32, Value);
 
 impl<'de> Deserialize<'de> for Json {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Json, D::Error> {
-        Placed::deserialize(deserializer).map(|Placed(_, line, value)| Json { line, value })
+        ValueWithLines::deserialize(deserializer).map(|ValueWithLines(_, line, value)| Json { line, value })
     }
 }
 
 impl<'de> Deserialize<'de> for Value {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Value, D::Error> {
-        deserializer.deserialize_any(AsItIs)
+        deserializer.deserialize_any(ValueVisitor)
     }
 }
 
-struct AsItIs;
+struct ValueVisitor;
 
-impl<'de> Visitor<'de> for AsItIs {
+impl<'de> Visitor<'de> for ValueVisitor {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -103,7 +103,7 @@ impl<'de> Visitor<'de> for AsItIs {
     }
 
     fn visit_bool<E>(self, flag: bool) -> Result<Value, E> {
-        Ok(Value::Flag(flag))
+        Ok(Value::Bool(flag))
     }
 
     fn visit_bytes<E>(self, digits: &[u8]) -> Result<Value, E> {
@@ -111,7 +111,7 @@ impl<'de> Visitor<'de> for AsItIs {
     }
 
     fn visit_str<E>(self, text: &str) -> Result<Value, E> {
-        Ok(Value::Text(text.into()))
+        Ok(Value::String(text.into()))
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Value, A::Error> {
@@ -124,8 +124,8 @@ impl<'de> Visitor<'de> for AsItIs {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Value, A::Error> {
         let mut members = Vec::new();
-        while let Some((name, Placed(named, line, value))) = map.next_entry()? {
-            members.push(Member { name, line: named, json: Json { line, value } });
+        while let Some((name, ValueWithLines(key_line, line, value))) = map.next_entry()? {
+            members.push(Member { name, line: key_line, json: Json { line, value } });
         }
         Ok(Value::Map(members))
     }

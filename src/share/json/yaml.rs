@@ -1,224 +1,228 @@
-//! YAML 1.2.
+//! Parses YAML 1.2 into a `Json` tree, with specific messages for common mistakes.
 
-use super::core_schema::resolved;
-use super::reader::{DEEPEST, Json, JsonError, Member, Reading, Value};
-use super::slips::{self, MOST_MENDED, lacks_a_space};
+use super::core_schema::resolve_scalar;
+use super::reader::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
+use super::slips::{self, MAX_REPAIRS, lacks_space_after_colon};
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Values that aliases such as `*name` may repeat in all: a few of them could stand for billions.
-const MOST_REPEATED: usize = 100_000;
+/// Limits alias expansion, since a few nested aliases can expand to billions of values.
+const MAX_EXPANDED_VALUES: usize = 100_000;
 
-/// Reads on behind slips that leave no doubt of what was meant.
-pub fn read(text: &str) -> Reading {
+/// Parses YAML, repairing obvious errors to find the later ones too.
+pub fn parse(text: &str) -> ParseOutput {
     let mut text = Cow::Borrowed(text);
-    let mut slips = Vec::new();
+    let mut errors = Vec::new();
     loop {
-        let (read, others) = Tree::read(&text);
-        let error = match read {
-            Ok(json) => return Reading { json: Some(json), slips: [slips, others].concat() },
+        let (result, recovered) = TreeBuilder::parse(&text);
+        let error = match result {
+            Ok(json) => return ParseOutput { json: Some(json), errors: [errors, recovered].concat() },
             Err(error) => error,
         };
-        let mended = slips::without_this(&text, &error).filter(|_| slips.len() < MOST_MENDED);
-        slips.push(error);
-        match mended {
-            Some(mended) => text = Cow::Owned(mended),
-            None => return Reading { json: None, slips: [slips, others].concat() },
+        let repaired = slips::repair_yaml(&text, &error).filter(|_| errors.len() < MAX_REPAIRS);
+        errors.push(error);
+        match repaired {
+            Some(repaired) => text = Cow::Owned(repaired),
+            None => return ParseOutput { json: None, errors: [errors, recovered].concat() },
         }
     }
 }
 
-fn line(span: Span) -> u32 {
+fn start_line(span: Span) -> u32 {
     span.start.line() as u32
 }
 
-/// A value with a name that aliases repeat, and how many values it holds.
+/// An anchored value and its size, counted in values.
 type Anchored = (Json, usize);
 
-struct Tree<'a> {
+struct TreeBuilder<'a> {
     text: &'a str,
     parser: Parser<'a, StrInput<'a>>,
     anchors: BTreeMap<usize, Anchored>,
-    repeated: usize,
-    /// What is wrong, but hides nothing behind it.
-    slips: Vec<JsonError>,
+    expanded: usize,
+    /// Errors that don't stop parsing.
+    errors: Vec<SyntaxError>,
 }
 
-impl<'a> Tree<'a> {
-    /// The document, or what stopped the reader; and the slips on the way.
-    fn read(text: &'a str) -> (Result<Json, JsonError>, Vec<JsonError>) {
+impl<'a> TreeBuilder<'a> {
+    /// Returns the tree or the fatal error, along with the non-fatal errors.
+    fn parse(text: &'a str) -> (Result<Json, SyntaxError>, Vec<SyntaxError>) {
         let parser = Parser::new_from_str(text);
-        let mut tree = Tree { text, parser, anchors: BTreeMap::new(), repeated: 0, slips: Vec::new() };
-        (tree.document(), tree.slips)
+        let mut builder = TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, errors: Vec::new() };
+        (builder.parse_document(), builder.errors)
     }
 
-    fn document(&mut self) -> Result<Json, JsonError> {
+    fn parse_document(&mut self) -> Result<Json, SyntaxError> {
         let json = loop {
-            match self.next()? {
+            match self.next_event()? {
                 (Event::StreamStart | Event::DocumentStart(_), _) => {}
-                (Event::StreamEnd, _) => return Err(JsonError::new(1, t!("error-input-empty"))),
-                (event, span) => break self.value(event, span, 0)?,
+                (Event::StreamEnd, _) => return Err(SyntaxError::new(1, t!("error-input-empty"))),
+                (event, span) => break self.parse_value(event, span, 0)?,
             }
         };
-        let mut begins = None;
+        let mut document_line = None;
         loop {
-            match self.next()? {
+            match self.next_event()? {
                 (Event::DocumentEnd, _) => {}
-                (Event::DocumentStart(_), span) => begins = Some(line(span)),
-                // A line `---` with nothing behind it.
+                (Event::DocumentStart(_), span) => document_line = Some(start_line(span)),
+                // Ignore a trailing `---` with no content.
                 (Event::Scalar(text, ScalarStyle::Plain, ..), _) if text.is_empty() => {}
                 (Event::StreamEnd, _) => return Ok(json),
                 (_, span) => {
-                    self.slips.push(JsonError::new(begins.unwrap_or(line(span)), t!("error-trailing-content")));
+                    self.errors.push(SyntaxError::new(
+                        document_line.unwrap_or(start_line(span)),
+                        t!("error-trailing-content"),
+                    ));
                     return Ok(json);
                 }
             }
         }
     }
 
-    fn next(&mut self) -> Result<(Event<'a>, Span), JsonError> {
+    fn next_event(&mut self) -> Result<(Event<'a>, Span), SyntaxError> {
         match self.parser.next_event() {
             Some(Ok(event)) => Ok(event),
-            Some(Err(error)) => Err(refused(self.text, &error)),
-            None => Err(JsonError::new(1, t!("error-input-empty"))),
+            Some(Err(error)) => Err(explain_error(self.text, &error)),
+            None => Err(SyntaxError::new(1, t!("error-input-empty"))),
         }
     }
 
-    fn value(&mut self, event: Event<'a>, span: Span, depth: usize) -> Result<Json, JsonError> {
-        let line = line(span);
-        let wrong = |message: String| Err(JsonError::new(line, message));
+    fn parse_value(&mut self, event: Event<'a>, span: Span, depth: usize) -> Result<Json, SyntaxError> {
+        let line = start_line(span);
+        let fail = |message: String| Err(SyntaxError::new(line, message));
         let (anchor, value) = match event {
-            Event::SequenceStart(..) | Event::MappingStart(..) if depth == DEEPEST => {
-                return wrong(t!("error-nested-too-deep", limit = DEEPEST));
+            Event::SequenceStart(..) | Event::MappingStart(..) if depth == MAX_DEPTH => {
+                return fail(t!("error-nested-too-deep", limit = MAX_DEPTH));
             }
-            Event::Alias(anchor) => return self.repeat(anchor, line),
+            Event::Alias(anchor) => return self.resolve_alias(anchor, line),
             Event::Scalar(text, style, anchor, tag) => {
-                let is_text = style != ScalarStyle::Plain || tag.is_some_and(|tag| tag.suffix == "str");
-                let value = if is_text { Value::Text(text.into_owned()) } else { self.word(&text, line) };
+                let is_string = style != ScalarStyle::Plain || tag.is_some_and(|tag| tag.suffix == "str");
+                let value =
+                    if is_string { Value::String(text.into_owned()) } else { self.parse_plain_scalar(&text, line) };
                 (anchor, value)
             }
             Event::SequenceStart(anchor, _) => {
                 let mut items = Vec::new();
                 loop {
-                    match self.next()? {
+                    match self.next_event()? {
                         (Event::SequenceEnd, _) => break,
-                        (event, span) => items.push(self.value(event, span, depth + 1)?),
+                        (event, span) => items.push(self.parse_value(event, span, depth + 1)?),
                     }
                 }
                 (anchor, Value::List(items))
             }
-            // Between brackets a map begins with one; else with its first name.
-            Event::MappingStart(anchor, _) => (anchor, self.map(span.len() == 1, depth)?),
-            _ => return wrong(t!("error-yaml-invalid").into()),
+            // A flow mapping starts with a one-character span, its `{`.
+            Event::MappingStart(anchor, _) => (anchor, self.parse_map(span.len() == 1, depth)?),
+            _ => return fail(t!("error-yaml-invalid").into()),
         };
         let json = Json { line, value };
         if anchor > 0 {
-            let size = size(&json);
-            self.count(size, line)?;
+            let size = count_values(&json);
+            self.count_expanded(size, line)?;
             self.anchors.insert(anchor, (json.clone(), size));
         }
         Ok(json)
     }
 
-    /// A text without quotes, and without what does not belong to it.
-    fn word(&mut self, text: &str, line: u32) -> Value {
-        let mut word = text;
+    /// Resolves an unquoted scalar, after reporting and removing a `//` comment or a trailing comma.
+    fn parse_plain_scalar(&mut self, text: &str, line: u32) -> Value {
+        let mut scalar = text;
         if let Some(comment) = if text.starts_with("//") { Some(0) } else { text.find(" //") } {
-            self.slips.push(JsonError::new(line, t!("error-yaml-comment")));
-            word = text[..comment].trim_end();
+            self.errors.push(SyntaxError::new(line, t!("error-yaml-comment")));
+            scalar = text[..comment].trim_end();
         }
-        // Between brackets a comma ends the text.
-        if let Some(text) = word.strip_suffix(',') {
-            self.slips.push(JsonError::new(line, t!("error-yaml-trailing-comma")));
-            word = text;
+        // This only happens in block style, because a comma ends a scalar inside brackets.
+        if let Some(text) = scalar.strip_suffix(',') {
+            self.errors.push(SyntaxError::new(line, t!("error-yaml-trailing-comma")));
+            scalar = text;
         }
-        resolved(word)
+        resolve_scalar(scalar)
     }
 
-    fn map(&mut self, between_brackets: bool, depth: usize) -> Result<Value, JsonError> {
+    fn parse_map(&mut self, is_flow_style: bool, depth: usize) -> Result<Value, SyntaxError> {
         let mut names = BTreeSet::new();
         let mut members = Vec::new();
         loop {
-            let (event, span) = self.next()?;
+            let (event, span) = self.next_event()?;
             let name = match event {
                 Event::MappingEnd => return Ok(Value::Map(members)),
                 Event::Scalar(name, ..) => name.trim().to_owned(),
-                _ => return Err(JsonError::new(line(span), t!("error-yaml-field-name"))),
+                _ => return Err(SyntaxError::new(start_line(span), t!("error-yaml-field-name"))),
             };
-            let named = line(span);
+            let key_line = start_line(span);
             if name.starts_with("//") {
-                return Err(JsonError::new(named, t!("error-yaml-comment")));
+                return Err(SyntaxError::new(key_line, t!("error-yaml-comment")));
             }
-            let (event, span) = self.next()?;
+            let (event, span) = self.next_event()?;
             if let Event::Scalar(text, ScalarStyle::Plain, _, None) = &event {
-                if text.is_empty() && between_brackets {
-                    // `{ at:1s }`
-                    if let Some((name, value)) = name.split_once(':').filter(|_| lacks_a_space(&name)) {
-                        self.slips.push(JsonError::new(named, t!("error-yaml-colon-space")));
-                        let json = Json { line: named, value: resolved(value) };
-                        members.push(Member { name: name.into(), line: named, json });
+                if text.is_empty() && is_flow_style {
+                    // YAML parses `{ at:1s }` as a key without a value.
+                    if let Some((name, value)) = name.split_once(':').filter(|_| lacks_space_after_colon(&name)) {
+                        self.errors.push(SyntaxError::new(key_line, t!("error-yaml-colon-space")));
+                        let json = Json { line: key_line, value: resolve_scalar(value) };
+                        members.push(Member { name: name.into(), line: key_line, json });
                     } else {
-                        self.slips.push(JsonError::new(named, t!("error-expected-field-value", name)));
+                        self.errors.push(SyntaxError::new(key_line, t!("error-expected-field-value", name)));
                     }
                     continue;
                 }
-                if line(span) > named && lacks_a_space(text) {
-                    return Err(JsonError::new(line(span), t!("error-yaml-colon-space")));
+                if start_line(span) > key_line && lacks_space_after_colon(text) {
+                    return Err(SyntaxError::new(start_line(span), t!("error-yaml-colon-space")));
                 }
             }
-            let json = self.value(event, span, depth + 1)?;
+            let json = self.parse_value(event, span, depth + 1)?;
             if name == "<<" {
-                self.slips.push(JsonError::new(named, t!("error-yaml-merge-key")));
+                self.errors.push(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
             } else if names.insert(name.clone()) {
-                members.push(Member { name, line: named, json });
+                members.push(Member { name, line: key_line, json });
             } else {
-                self.slips.push(JsonError::new(named, t!("error-duplicate-field", name)));
+                self.errors.push(SyntaxError::new(key_line, t!("error-duplicate-field", name)));
             }
         }
     }
 
-    fn repeat(&mut self, anchor: usize, line: u32) -> Result<Json, JsonError> {
+    fn resolve_alias(&mut self, anchor: usize, line: u32) -> Result<Json, SyntaxError> {
         let Some((json, size)) = self.anchors.get(&anchor).cloned() else {
-            return Err(JsonError::new(line, t!("error-yaml-recursive-alias")));
+            return Err(SyntaxError::new(line, t!("error-yaml-recursive-alias")));
         };
-        self.count(size, line)?;
+        self.count_expanded(size, line)?;
         Ok(json)
     }
 
-    fn count(&mut self, size: usize, line: u32) -> Result<(), JsonError> {
-        self.repeated += size;
-        match self.repeated > MOST_REPEATED {
-            true => Err(JsonError::new(line, t!("error-yaml-alias-limit", limit = MOST_REPEATED))),
+    fn count_expanded(&mut self, size: usize, line: u32) -> Result<(), SyntaxError> {
+        self.expanded += size;
+        match self.expanded > MAX_EXPANDED_VALUES {
+            true => Err(SyntaxError::new(line, t!("error-yaml-alias-limit", limit = MAX_EXPANDED_VALUES))),
             false => Ok(()),
         }
     }
 }
 
-fn size(json: &Json) -> usize {
+fn count_values(json: &Json) -> usize {
     1 + match &json.value {
-        Value::List(items) => items.iter().map(size).sum(),
-        Value::Map(members) => members.iter().map(|member| size(&member.json)).sum(),
+        Value::List(items) => items.iter().map(count_values).sum(),
+        Value::Map(members) => members.iter().map(|member| count_values(&member.json)).sum(),
         _ => 0,
     }
 }
 
-/// The cause, where it is one that people meet; it may stand on the line before the one that could not be read.
-fn refused(text: &str, error: &ScanError) -> JsonError {
+/// Translates a scanner error into a likely cause, which may be on a neighboring line.
+fn explain_error(text: &str, error: &ScanError) -> SyntaxError {
     let (at, info) = (error.marker().line(), error.info());
     if info.contains("recursion limit") {
-        return JsonError::new(at as u32, t!("error-nested-too-deep", limit = DEEPEST));
+        return SyntaxError::new(at as u32, t!("error-nested-too-deep", limit = MAX_DEPTH));
     }
-    let near = text.lines().enumerate().skip(at.saturating_sub(2)).take(3);
-    for (index, line) in near {
+    let nearby_lines = text.lines().enumerate().skip(at.saturating_sub(2)).take(3);
+    for (index, line) in nearby_lines {
         let indent = &line[..line.len() - line.trim_start().len()];
         let cause = match line.trim_start() {
             _ if indent.contains('\t') => t!("error-yaml-tabs"),
             rest if rest.starts_with("//") => t!("error-yaml-comment"),
-            rest if index < at && lacks_a_space(rest) => t!("error-yaml-colon-space"),
+            rest if index < at && lacks_space_after_colon(rest) => t!("error-yaml-colon-space"),
             _ => continue,
         };
-        return JsonError::new(index as u32 + 1, cause);
+        return SyntaxError::new(index as u32 + 1, cause);
     }
     let message = match info {
         _ if info.contains("unknown anchor") => t!("error-yaml-unknown-anchor"),
@@ -233,5 +237,5 @@ fn refused(text: &str, error: &ScanError) -> JsonError {
         _ if info.contains("did not find expected") || info.contains("indentation") => t!("error-yaml-indentation"),
         _ => t!("error-yaml-invalid"),
     };
-    JsonError::new(at as u32, message)
+    SyntaxError::new(at as u32, message)
 }

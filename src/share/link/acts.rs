@@ -1,212 +1,219 @@
-//! Acts, by numbers that never change.
+//! The binary encoding of actions. Their tags must never change.
 
-use super::bytes::{Eye, Pen};
+use super::bytes::{Decoder, Encoder};
 use super::values::{
-    read_place, read_range, read_span, read_value, read_who, write_place, write_range, write_span, write_value,
-    write_who,
+    read_duration, read_process, read_range, read_target, read_value, write_duration, write_process, write_range,
+    write_target, write_value,
 };
-use crate::scenarios::scenario::MOST_NODES;
-use crate::sim::acts::{MOST_TIMES, Slot, blank};
-use crate::sim::disk::{OwnDisk, WRITE_TIME};
-use crate::sim::fault::{Fault, LinkWires, MessageName, Scope, Waking, Which};
+use crate::scenarios::scenario::MAX_NODES;
+use crate::sim::acts::{FieldRef, MAX_CONCURRENT_WRITES, find_template};
+use crate::sim::disk::{DISK_LATENCY_RANGE, DiskConfig};
+use crate::sim::fault::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope};
 use crate::sim::node_set::NodeSet;
-use crate::sim::request::Word;
+use crate::sim::request::ShortText;
 use crate::sim::settings::Value;
 
-/// As many groups of a partition, and members of a group.
-const MOST_GROUPED: usize = 64;
+/// Limits both the number of groups in a partition and the size of each group.
+const MAX_GROUP_LEN: usize = 64;
 
-/// A bit for each of the most nodes that there can be.
-const MOST_NODES_AS_BITS: u64 = (1 << MOST_NODES) - 1;
+const ALL_NODES_MASK: u64 = (1 << MAX_NODES) - 1;
 
-const WAKINGS: [Waking; 3] = [Waking::Either, Waking::InboxFirst, Waking::TimersFirst];
+const RESUME_ORDERS: [ResumeOrder; 3] = [ResumeOrder::Random, ResumeOrder::InboxFirst, ResumeOrder::TimersFirst];
 
-pub fn write_fault(fault: &Fault, pen: &mut Pen) {
+pub fn write_fault(fault: &Fault, encoder: &mut Encoder) {
     let mut fault = fault.clone();
-    let act = fault.describe();
-    pen.byte(act.number);
-    for field in act.fields {
-        match field.slot {
-            Slot::Who(who) => write_who(*who, pen),
-            Slot::Successor(to) => write_optional(*to, write_who, pen),
-            Slot::Ends(from, to, both) => {
-                write_who(*from, pen);
-                write_who(*to, pen);
-                pen.flag(*both);
+    let action = fault.describe();
+    encoder.write_u8(action.number);
+    for field in action.fields {
+        match field.value {
+            FieldRef::Target(target) => write_target(*target, encoder),
+            FieldRef::Successor(to) => write_optional(*to, write_target, encoder),
+            FieldRef::Endpoints(from, to, bidirectional) => {
+                write_target(*from, encoder);
+                write_target(*to, encoder);
+                encoder.write_bool(*bidirectional);
             }
-            Slot::Wires(wires) => write_wires(*wires, pen),
-            Slot::Groups(groups) => {
-                pen.count(groups.len());
+            FieldRef::LinkConfig(network) => write_link_config(*network, encoder),
+            FieldRef::Groups(groups) => {
+                encoder.write_len(groups.len());
                 for group in groups {
-                    pen.count(group.len());
-                    group.iter().for_each(|&who| write_who(who, pen));
+                    encoder.write_len(group.len());
+                    group.iter().for_each(|&target| write_target(target, encoder));
                 }
             }
-            Slot::Messages(which, _) => write_which(*which, pen),
-            Slot::Late(by) => write_span(*by, pen),
-            Slot::Rate(rate) => pen.signed(*rate),
-            Slot::Disk(disk) => write_disk(*disk, pen),
-            Slot::Word(word) => pen.text(&word.to_string()),
-            Slot::Times(times) => pen.number(u64::from(*times)),
-            Slot::Waking(waking) => pen.byte(*waking as u8),
-            Slot::Nodes(nodes) => pen.number(nodes.bits().into()),
-            Slot::Instead(step, other) => pen.flag(*step == other),
-            Slot::Setting(scope, key, value) => {
-                write_scope(*scope, pen);
-                pen.byte(*key);
-                write_value(*value, pen);
+            FieldRef::Messages(selector, _) => write_selector(*selector, encoder),
+            FieldRef::Delay(delay) => write_duration(*delay, encoder),
+            FieldRef::DriftRate(rate) => encoder.write_signed(*rate),
+            FieldRef::Disk(disk) => write_disk(*disk, encoder),
+            FieldRef::Text(word) => encoder.write_str(&word.to_string()),
+            FieldRef::Count(times) => encoder.write_varint(u64::from(*times)),
+            FieldRef::ResumeOrder(resume_order) => encoder.write_u8(*resume_order as u8),
+            FieldRef::Nodes(nodes) => encoder.write_varint(nodes.bits().into()),
+            FieldRef::Alternative(step, other) => encoder.write_bool(*step == other),
+            FieldRef::Setting(scope, key, value) => {
+                write_scope(*scope, encoder);
+                encoder.write_u8(*key);
+                write_value(*value, encoder);
             }
         }
     }
 }
 
-pub fn read_fault(eye: &mut Eye<'_>) -> Fault {
-    let number = eye.byte();
-    let Some(mut fault) = blank(|act| act.number == number) else {
-        eye.fail();
+pub fn read_fault(decoder: &mut Decoder<'_>) -> Fault {
+    let number = decoder.read_u8();
+    let Some(mut fault) = find_template(|action| action.number == number) else {
+        decoder.fail();
         return Fault::Heal;
     };
     for field in fault.describe().fields {
-        match field.slot {
-            Slot::Who(who) => *who = read_who(eye),
-            Slot::Successor(to) => *to = read_optional(read_who, eye),
-            Slot::Ends(from, to, both) => (*from, *to, *both) = (read_who(eye), read_who(eye), eye.flag()),
-            Slot::Wires(wires) => *wires = read_wires(eye),
-            Slot::Groups(groups) => {
-                let count = eye.count(MOST_GROUPED);
-                let group = |eye: &mut Eye<'_>| {
-                    let members = eye.count(MOST_GROUPED);
-                    (0..members).map(|_| read_who(eye)).collect()
-                };
-                *groups = (0..count).map(|_| group(eye)).collect();
+        match field.value {
+            FieldRef::Target(target) => *target = read_target(decoder),
+            FieldRef::Successor(to) => *to = read_optional(read_target, decoder),
+            FieldRef::Endpoints(from, to, bidirectional) => {
+                (*from, *to, *bidirectional) = (read_target(decoder), read_target(decoder), decoder.read_bool())
             }
-            Slot::Messages(which, _) => *which = read_which(eye),
-            Slot::Late(by) => *by = read_span(eye),
-            Slot::Rate(rate) => *rate = eye.signed(),
-            Slot::Disk(disk) => *disk = read_disk(eye),
-            Slot::Word(word) => *word = read_word(eye),
-            Slot::Times(times) => *times = eye.number_to(u64::from(MOST_TIMES)) as u16,
-            Slot::Waking(waking) => *waking = WAKINGS[eye.number_to(2) as usize],
-            Slot::Nodes(nodes) => *nodes = NodeSet::from_bits(eye.number_to(MOST_NODES_AS_BITS) as u32),
-            Slot::Instead(step, other) => {
-                if eye.flag() {
+            FieldRef::LinkConfig(network) => *network = read_link_config(decoder),
+            FieldRef::Groups(groups) => {
+                let count = decoder.read_len(MAX_GROUP_LEN);
+                let group = |decoder: &mut Decoder<'_>| {
+                    let members = decoder.read_len(MAX_GROUP_LEN);
+                    (0..members).map(|_| read_target(decoder)).collect()
+                };
+                *groups = (0..count).map(|_| group(decoder)).collect();
+            }
+            FieldRef::Messages(selector, _) => *selector = read_selector(decoder),
+            FieldRef::Delay(delay) => *delay = read_duration(decoder),
+            FieldRef::DriftRate(rate) => *rate = decoder.read_signed(),
+            FieldRef::Disk(disk) => *disk = read_disk(decoder),
+            FieldRef::Text(word) => *word = read_short_text(decoder),
+            FieldRef::Count(times) => *times = decoder.read_varint_up_to(u64::from(MAX_CONCURRENT_WRITES)) as u16,
+            FieldRef::ResumeOrder(resume_order) => *resume_order = RESUME_ORDERS[decoder.read_varint_up_to(2) as usize],
+            FieldRef::Nodes(nodes) => *nodes = NodeSet::from_bits(decoder.read_varint_up_to(ALL_NODES_MASK) as u32),
+            FieldRef::Alternative(step, other) => {
+                if decoder.read_bool() {
                     *step = other;
                 }
             }
-            Slot::Setting(scope, key, value) => (*scope, *key, *value) = (read_scope(eye), eye.byte(), read_value(eye)),
+            FieldRef::Setting(scope, key, value) => {
+                (*scope, *key, *value) = (read_scope(decoder), decoder.read_u8(), read_value(decoder))
+            }
         }
     }
     fault
 }
 
-fn write_scope(scope: Scope, pen: &mut Pen) {
+fn write_scope(scope: SettingScope, encoder: &mut Encoder) {
     match scope {
-        Scope::Protocol => pen.byte(0),
-        Scope::Node(place) => {
-            pen.byte(1);
-            write_place(place, pen);
+        SettingScope::Protocol => encoder.write_u8(0),
+        SettingScope::Node(process) => {
+            encoder.write_u8(1);
+            write_process(process, encoder);
         }
-        Scope::Wires => pen.byte(2),
-        Scope::Pauses => pen.byte(3),
-        Scope::Work => pen.byte(4),
-        Scope::Store => pen.byte(5),
+        SettingScope::Network => encoder.write_u8(2),
+        SettingScope::Pauses => encoder.write_u8(3),
+        SettingScope::Workload => encoder.write_u8(4),
+        SettingScope::Store => encoder.write_u8(5),
     }
 }
 
-fn read_scope(eye: &mut Eye<'_>) -> Scope {
-    match eye.number_to(5) {
-        0 => Scope::Protocol,
-        1 => Scope::Node(read_place(eye)),
-        2 => Scope::Wires,
-        3 => Scope::Pauses,
-        4 => Scope::Work,
-        _ => Scope::Store,
+fn read_scope(decoder: &mut Decoder<'_>) -> SettingScope {
+    match decoder.read_varint_up_to(5) {
+        0 => SettingScope::Protocol,
+        1 => SettingScope::Node(read_process(decoder)),
+        2 => SettingScope::Network,
+        3 => SettingScope::Pauses,
+        4 => SettingScope::Workload,
+        _ => SettingScope::Store,
     }
 }
 
-pub fn write_optional<T>(value: Option<T>, write: impl Fn(T, &mut Pen), pen: &mut Pen) {
-    pen.flag(value.is_some());
+pub fn write_optional<T>(value: Option<T>, write: impl Fn(T, &mut Encoder), encoder: &mut Encoder) {
+    encoder.write_bool(value.is_some());
     if let Some(value) = value {
-        write(value, pen);
+        write(value, encoder);
     }
 }
 
-pub fn read_optional<T>(read: impl Fn(&mut Eye<'_>) -> T, eye: &mut Eye<'_>) -> Option<T> {
-    eye.flag().then(|| read(eye))
+pub fn read_optional<T>(read: impl Fn(&mut Decoder<'_>) -> T, decoder: &mut Decoder<'_>) -> Option<T> {
+    decoder.read_bool().then(|| read(decoder))
 }
 
-pub fn write_wires(wires: LinkWires, pen: &mut Pen) {
-    write_optional(wires.latency, write_range, pen);
-    write_optional(wires.loss, |loss, pen| pen.number(u64::from(loss)), pen);
+pub fn write_link_config(network: LinkConfig, encoder: &mut Encoder) {
+    write_optional(network.latency, write_range, encoder);
+    write_optional(network.loss, |loss, encoder| encoder.write_varint(u64::from(loss)), encoder);
 }
 
-pub fn read_wires(eye: &mut Eye<'_>) -> LinkWires {
-    let latency = read_optional(read_range, eye);
-    let loss = read_optional(|eye| eye.number_to(1_000_000) as u32, eye);
-    // What the sliders allow: no message takes no time.
+pub fn read_link_config(decoder: &mut Decoder<'_>) -> LinkConfig {
+    let latency = read_optional(read_range, decoder);
+    let loss = read_optional(|decoder| decoder.read_varint_up_to(1_000_000) as u32, decoder);
+    // Enforce the same bounds as the UI. In particular, latency can't be zero.
     if latency.is_some_and(|(low, high)| low == 0 || high > 60 * crate::sim::time::SECOND) {
-        eye.fail();
+        decoder.fail();
     }
-    LinkWires { latency, loss }
+    LinkConfig { latency, loss }
 }
 
-pub fn write_disk(disk: OwnDisk, pen: &mut Pen) {
-    write_optional(disk.time, write_range, pen);
-    pen.number(u64::from(disk.stall_chance));
-    write_optional(disk.stall_time, write_range, pen);
+pub fn write_disk(disk: DiskConfig, encoder: &mut Encoder) {
+    write_optional(disk.latency, write_range, encoder);
+    encoder.write_varint(u64::from(disk.stall_probability));
+    write_optional(disk.stall_latency, write_range, encoder);
 }
 
-pub fn read_disk(eye: &mut Eye<'_>) -> OwnDisk {
-    let time = |eye: &mut Eye<'_>| {
-        let (low, high) = read_range(eye);
-        if !WRITE_TIME.admits(Value::Range(low, high)) {
-            eye.fail();
+pub fn read_disk(decoder: &mut Decoder<'_>) -> DiskConfig {
+    let time = |decoder: &mut Decoder<'_>| {
+        let (low, high) = read_range(decoder);
+        if !DISK_LATENCY_RANGE.accepts(Value::Range(low, high)) {
+            decoder.fail();
         }
         (low, high)
     };
-    let usual = read_optional(time, eye);
-    OwnDisk { time: usual, stall_chance: eye.number_to(1_000_000) as u32, stall_time: read_optional(time, eye) }
-}
-
-pub fn write_name(name: MessageName, pen: &mut Pen) {
-    write_place(name.from, pen);
-    write_place(name.to, pen);
-    pen.number(u64::from(name.nth));
-}
-
-pub fn read_name(eye: &mut Eye<'_>) -> MessageName {
-    let (from, to) = (read_place(eye), read_place(eye));
-    MessageName { from, to, nth: eye.number_to(u64::from(u32::MAX)) as u32 }
-}
-
-fn write_which(which: Which, pen: &mut Pen) {
-    let (tag, kind, from, to) = match which {
-        Which::One(name) => {
-            pen.byte(0);
-            return write_name(name, pen);
-        }
-        Which::Like { kind, from, to } => (1, kind, from, to),
-        Which::Every { kind, from, to } => (2, kind, from, to),
-    };
-    pen.byte(tag);
-    write_optional(kind, |kind, pen| pen.byte(kind), pen);
-    write_optional(from, write_who, pen);
-    write_optional(to, write_who, pen);
-}
-
-fn read_which(eye: &mut Eye<'_>) -> Which {
-    let tag = eye.number_to(2);
-    if tag == 0 {
-        return Which::One(read_name(eye));
+    let normal_time = read_optional(time, decoder);
+    DiskConfig {
+        latency: normal_time,
+        stall_probability: decoder.read_varint_up_to(1_000_000) as u32,
+        stall_latency: read_optional(time, decoder),
     }
-    let kind = read_optional(|eye| eye.byte(), eye);
-    let (from, to) = (read_optional(read_who, eye), read_optional(read_who, eye));
-    if tag == 1 { Which::Like { kind, from, to } } else { Which::Every { kind, from, to } }
 }
 
-fn read_word(eye: &mut Eye<'_>) -> Word {
-    Word::new(eye.text(8)).unwrap_or_else(|| {
-        eye.fail();
-        Word::default()
+pub fn write_message_name(name: MessageId, encoder: &mut Encoder) {
+    write_process(name.from, encoder);
+    write_process(name.to, encoder);
+    encoder.write_varint(u64::from(name.nth));
+}
+
+pub fn read_message_name(decoder: &mut Decoder<'_>) -> MessageId {
+    let (from, to) = (read_process(decoder), read_process(decoder));
+    MessageId { from, to, nth: decoder.read_varint_up_to(u64::from(u32::MAX)) as u32 }
+}
+
+fn write_selector(selector: MessageSelector, encoder: &mut Encoder) {
+    let (tag, kind, from, to) = match selector {
+        MessageSelector::One(name) => {
+            encoder.write_u8(0);
+            return write_message_name(name, encoder);
+        }
+        MessageSelector::Matching { kind, from, to } => (1, kind, from, to),
+        MessageSelector::All { kind, from, to } => (2, kind, from, to),
+    };
+    encoder.write_u8(tag);
+    write_optional(kind, |kind, encoder| encoder.write_u8(kind), encoder);
+    write_optional(from, write_target, encoder);
+    write_optional(to, write_target, encoder);
+}
+
+fn read_selector(decoder: &mut Decoder<'_>) -> MessageSelector {
+    let tag = decoder.read_varint_up_to(2);
+    if tag == 0 {
+        return MessageSelector::One(read_message_name(decoder));
+    }
+    let kind = read_optional(|decoder| decoder.read_u8(), decoder);
+    let (from, to) = (read_optional(read_target, decoder), read_optional(read_target, decoder));
+    if tag == 1 { MessageSelector::Matching { kind, from, to } } else { MessageSelector::All { kind, from, to } }
+}
+
+fn read_short_text(decoder: &mut Decoder<'_>) -> ShortText {
+    ShortText::new(decoder.read_str(8)).unwrap_or_else(|| {
+        decoder.fail();
+        ShortText::default()
     })
 }

@@ -1,71 +1,69 @@
-//! Numbers and texts as bytes, in postcard's wire format: whole numbers as LEB128, signed ones zigzag, texts and lists
-//! with their length before them.
+//! Binary primitives in postcard's wire format: LEB128 varints, zigzag for signed integers, and length prefixes for
+//! strings and lists.
 
-/// Writes.
 #[derive(Default)]
-pub struct Pen {
-    pub out: Vec<u8>,
+pub struct Encoder {
+    pub bytes: Vec<u8>,
 }
 
-impl Pen {
-    pub fn byte(&mut self, byte: u8) {
-        self.out.push(byte);
+impl Encoder {
+    pub fn write_u8(&mut self, byte: u8) {
+        self.bytes.push(byte);
     }
 
-    pub fn flag(&mut self, flag: bool) {
-        self.byte(u8::from(flag));
+    pub fn write_bool(&mut self, flag: bool) {
+        self.write_u8(u8::from(flag));
     }
 
-    pub fn number(&mut self, mut number: u64) {
+    pub fn write_varint(&mut self, mut number: u64) {
         while number >= 0x80 {
-            self.byte(number as u8 | 0x80);
+            self.write_u8(number as u8 | 0x80);
             number >>= 7;
         }
-        self.byte(number as u8);
+        self.write_u8(number as u8);
     }
 
-    pub fn signed(&mut self, number: i32) {
-        self.number(u64::from((number << 1 ^ number >> 31) as u32));
+    pub fn write_signed(&mut self, number: i32) {
+        self.write_varint(u64::from((number << 1 ^ number >> 31) as u32));
     }
 
-    pub fn text(&mut self, text: &str) {
-        self.number(text.len() as u64);
-        self.out.extend_from_slice(text.as_bytes());
+    pub fn write_str(&mut self, text: &str) {
+        self.write_varint(text.len() as u64);
+        self.bytes.extend_from_slice(text.as_bytes());
     }
 
-    pub fn count(&mut self, length: usize) {
-        self.number(length as u64);
+    pub fn write_len(&mut self, length: usize) {
+        self.write_varint(length as u64);
     }
 }
 
-/// Reads. After the first thing that makes no sense it answers with zeros and [`Eye::is_good`] is false, so that a
-/// reader need not look after every step.
-pub struct Eye<'a> {
+/// Reads binary primitives. After the first error, every read returns zero and `is_valid` is false, so callers only
+/// need to check once at the end.
+pub struct Decoder<'a> {
     rest: &'a [u8],
-    good: bool,
+    valid: bool,
 }
 
-impl<'a> Eye<'a> {
-    pub fn new(bytes: &'a [u8]) -> Eye<'a> {
-        Eye { rest: bytes, good: true }
+impl<'a> Decoder<'a> {
+    pub fn new(bytes: &'a [u8]) -> Decoder<'a> {
+        Decoder { rest: bytes, valid: true }
     }
 
-    /// Whether everything made sense so far.
-    pub fn is_good(&self) -> bool {
-        self.good
+    pub fn is_valid(&self) -> bool {
+        self.valid
     }
 
     pub fn is_at_end(&self) -> bool {
         self.rest.is_empty()
     }
 
-    /// Something made no sense.
+    /// Marks the input as invalid and discards the rest of it.
     pub fn fail(&mut self) {
-        self.good = false;
+        self.valid = false;
         self.rest = &[];
     }
 
-    pub fn byte(&mut self) -> u8 {
+    pub fn read_u8(&mut self) -> u8 {
         match self.rest.split_first() {
             Some((&byte, rest)) => {
                 self.rest = rest;
@@ -78,8 +76,8 @@ impl<'a> Eye<'a> {
         }
     }
 
-    pub fn flag(&mut self) -> bool {
-        match self.byte() {
+    pub fn read_bool(&mut self) -> bool {
+        match self.read_u8() {
             0 => false,
             1 => true,
             _ => {
@@ -89,15 +87,15 @@ impl<'a> Eye<'a> {
         }
     }
 
-    pub fn number(&mut self) -> u64 {
+    pub fn read_varint(&mut self) -> u64 {
         let mut number = 0u64;
         for shift in (0..64).step_by(7) {
-            let byte = self.byte();
-            let part = u64::from(byte & 0x7f);
-            if shift == 63 && part > 1 {
+            let byte = self.read_u8();
+            let bits = u64::from(byte & 0x7f);
+            if shift == 63 && bits > 1 {
                 break;
             }
-            number |= part << shift;
+            number |= bits << shift;
             if byte & 0x80 == 0 {
                 return number;
             }
@@ -106,33 +104,33 @@ impl<'a> Eye<'a> {
         0
     }
 
-    /// A number that is at most this.
-    pub fn number_to(&mut self, most: u64) -> u64 {
-        let number = self.number();
-        if number > most {
+    /// Reads a varint, and fails if it exceeds `max`.
+    pub fn read_varint_up_to(&mut self, max: u64) -> u64 {
+        let number = self.read_varint();
+        if number > max {
             self.fail();
             return 0;
         }
         number
     }
 
-    pub fn signed(&mut self) -> i32 {
-        let number = self.number_to(u64::from(u32::MAX)) as u32;
+    pub fn read_signed(&mut self) -> i32 {
+        let number = self.read_varint_up_to(u64::from(u32::MAX)) as u32;
         (number >> 1) as i32 ^ -((number & 1) as i32)
     }
 
-    /// How many things follow: at most this many, and no more than there are bytes left.
-    pub fn count(&mut self, most: usize) -> usize {
-        let count = usize::try_from(self.number()).unwrap_or(usize::MAX);
-        if count > most || count > self.rest.len() {
+    /// Reads a length prefix, and fails if it exceeds `max` or the number of remaining bytes.
+    pub fn read_len(&mut self, max: usize) -> usize {
+        let count = usize::try_from(self.read_varint()).unwrap_or(usize::MAX);
+        if count > max || count > self.rest.len() {
             self.fail();
             return 0;
         }
         count
     }
 
-    pub fn text(&mut self, longest: usize) -> &'a str {
-        let length = self.count(longest);
+    pub fn read_str(&mut self, max_len: usize) -> &'a str {
+        let length = self.read_len(max_len);
         let (text, rest) = self.rest.split_at(length);
         self.rest = rest;
         std::str::from_utf8(text).unwrap_or_else(|_| {
@@ -147,45 +145,45 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_and_texts_read_as_they_were_written() {
+    fn integers_and_strings_round_trip() {
         let numbers = [0, 1, 127, 128, 300, 16_384, u64::from(u32::MAX), u64::MAX];
         let signed = [0, -1, 1, 200_000, -900_000, i32::MIN, i32::MAX];
-        let mut pen = Pen::default();
-        numbers.iter().for_each(|&number| pen.number(number));
-        signed.iter().for_each(|&number| pen.signed(number));
-        pen.text("grüß");
-        let mut eye = Eye::new(&pen.out);
-        assert_eq!(numbers.map(|_| eye.number()), numbers);
-        assert_eq!(signed.map(|_| eye.signed()), signed);
-        assert_eq!(eye.text(9), "grüß");
-        assert!(eye.is_good() && eye.is_at_end());
+        let mut encoder = Encoder::default();
+        numbers.iter().for_each(|&number| encoder.write_varint(number));
+        signed.iter().for_each(|&number| encoder.write_signed(number));
+        encoder.write_str("grüß");
+        let mut decoder = Decoder::new(&encoder.bytes);
+        assert_eq!(numbers.map(|_| decoder.read_varint()), numbers);
+        assert_eq!(signed.map(|_| decoder.read_signed()), signed);
+        assert_eq!(decoder.read_str(9), "grüß");
+        assert!(decoder.is_valid() && decoder.is_at_end());
     }
 
     #[test]
-    fn the_bytes_are_those_of_postcard() {
-        // The examples of postcard's own specification.
-        let written = |number| {
-            let mut pen = Pen::default();
-            pen.number(number);
-            pen.out
+    fn varints_match_postcard() {
+        // Examples from the postcard specification.
+        let encode = |number| {
+            let mut encoder = Encoder::default();
+            encoder.write_varint(number);
+            encoder.bytes
         };
-        assert_eq!(written(127), [0x7f]);
-        assert_eq!(written(128), [0x80, 0x01]);
-        assert_eq!(written(16_383), [0xff, 0x7f]);
-        assert_eq!(written(65_535), [0xff, 0xff, 0x03]);
+        assert_eq!(encode(127), [0x7f]);
+        assert_eq!(encode(128), [0x80, 0x01]);
+        assert_eq!(encode(16_383), [0xff, 0x7f]);
+        assert_eq!(encode(65_535), [0xff, 0xff, 0x03]);
     }
 
     #[test]
-    fn what_makes_no_sense_reads_as_zeros() {
+    fn invalid_input_reads_as_zeros() {
         for bytes in [&[][..], &[0x80], &[0xff; 11], &[5, 1]] {
-            let mut eye = Eye::new(bytes);
+            let mut decoder = Decoder::new(bytes);
             if bytes.first() == Some(&5) {
-                assert_eq!(eye.count(100), 0);
+                assert_eq!(decoder.read_len(100), 0);
             } else {
-                assert_eq!(eye.number(), 0);
+                assert_eq!(decoder.read_varint(), 0);
             }
-            assert!(!eye.is_good());
-            assert_eq!((eye.byte(), eye.text(5), eye.count(5)), (0, "", 0));
+            assert!(!decoder.is_valid());
+            assert_eq!((decoder.read_u8(), decoder.read_str(5), decoder.read_len(5)), (0, "", 0));
         }
     }
 }

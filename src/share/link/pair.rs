@@ -1,39 +1,39 @@
-//! Two runs that met the same acts, as one link: what a comparison shares.
+//! Combines the two runs of a comparison into one share link.
 
-use super::{Link, Shared};
+use super::{ShareLink, SharedRun};
 use crate::playback::player::Moment;
-use crate::playback::recording::Intervention;
-use crate::sim::fault::{Fault, Which};
+use crate::playback::recording::UserAction;
+use crate::sim::fault::{Fault, MessageSelector};
 
-impl Link {
-    /// Both sides at the moment of the left one. `is_whole` says that everything due then has been done on both, so that
-    /// whoever opens the link meets the same history.
-    pub fn of_pair(left: Link, right: Link, is_whole: bool) -> Option<Link> {
-        let (Shared::One(one), Shared::One(other)) = (left.shared, right.shared) else { return None };
-        let (acts, are_same) = merged(&one.interventions, &other.interventions);
-        let all_due = |at| Moment { at, done: u64::MAX };
-        let witnesses = left.witnesses.into_iter().chain(right.witnesses);
-        Some(Link {
-            shared: Shared::Pair(Box::new([one.scenario, other.scenario]), acts),
+impl ShareLink {
+    /// A link to both runs at the left run's time. `is_settled` means that both have processed every event due by then,
+    /// which the replay checks require.
+    pub fn from_pair(left: ShareLink, right: ShareLink, is_settled: bool) -> Option<ShareLink> {
+        let (SharedRun::Single(one), SharedRun::Single(other)) = (left.shared, right.shared) else { return None };
+        let (actions, are_identical) = merge_user_actions(&one.actions, &other.actions);
+        let all_due = |at| Moment { at, steps: u64::MAX };
+        let replay_checks = left.replay_checks.into_iter().chain(right.replay_checks);
+        Some(ShareLink {
+            shared: SharedRun::Pair(Box::new([one.scenario, other.scenario]), actions),
             moment: all_due(left.moment.at),
-            newest: all_due(left.newest.at.max(right.newest.at)),
-            chosen: left.chosen,
-            engine: left.engine,
-            witnesses: witnesses.filter(|_| are_same && is_whole).collect(),
+            furthest: all_due(left.furthest.at.max(right.furthest.at)),
+            selection: left.selection,
+            engine_revision: left.engine_revision,
+            replay_checks: replay_checks.filter(|_| are_identical && is_settled).collect(),
         })
     }
 }
 
-/// One list for both sides, and whether each did exactly this. What one side skipped comes to nothing there again; what
-/// was done to one message has no counterpart, and is left out.
-fn merged(left: &[Intervention], right: &[Intervention]) -> (Vec<Intervention>, bool) {
-    let (mut acts, mut are_same) = (Vec::new(), true);
+/// Merges both sides' actions into one list, and returns whether they were identical. An action that one side skipped
+/// has no effect there on replay. One-sided actions on a single message are dropped.
+fn merge_user_actions(left: &[UserAction], right: &[UserAction]) -> (Vec<UserAction>, bool) {
+    let (mut actions, mut are_identical) = (Vec::new(), true);
     let (mut a, mut b) = (left.iter().peekable(), right.iter().peekable());
     loop {
-        let act = match (a.peek(), b.peek()) {
-            (None, None) => return (acts, are_same),
+        let action = match (a.peek(), b.peek()) {
+            (None, None) => return (actions, are_identical),
             (Some(one), Some(other)) if one.at == other.at && one.fault == other.fault => {
-                acts.push(Intervention { after: one.after.max(other.after), ..(*one).clone() });
+                actions.push(UserAction { after_steps: one.after_steps.max(other.after_steps), ..(*one).clone() });
                 a.next();
                 b.next();
                 continue;
@@ -41,17 +41,17 @@ fn merged(left: &[Intervention], right: &[Intervention]) -> (Vec<Intervention>, 
             (Some(one), other) if other.is_none_or(|other| one.at <= other.at) => a.next(),
             _ => b.next(),
         };
-        are_same = false;
-        acts.extend(act.filter(|act| !is_about_one_message(&act.fault)).cloned());
+        are_identical = false;
+        actions.extend(action.filter(|action| !targets_single_message(&action.fault)).cloned());
     }
 }
 
-fn is_about_one_message(fault: &Fault) -> bool {
+fn targets_single_message(fault: &Fault) -> bool {
     matches!(
         fault,
-        Fault::Drop(Which::One(_))
-            | Fault::Duplicate(Which::One(_))
-            | Fault::Delay(Which::One(_), _)
-            | Fault::Deliver(Which::One(_))
+        Fault::Drop(MessageSelector::One(_))
+            | Fault::Duplicate(MessageSelector::One(_))
+            | Fault::Delay(MessageSelector::One(_), _)
+            | Fault::Deliver(MessageSelector::One(_))
     )
 }

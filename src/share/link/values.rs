@@ -1,218 +1,213 @@
-//! Values of settings, bundles of settings, places, and plain data.
+//! The binary encoding of settings, targets and untyped data.
 
-use super::bytes::{Eye, Pen};
-use crate::sim::datum::Datum;
-use crate::sim::fault::Who;
-use crate::sim::place::Place;
+use super::bytes::{Decoder, Encoder};
+use crate::sim::datum::DataValue;
+use crate::sim::fault::Target;
+use crate::sim::place::ProcessId;
 use crate::sim::settings::{Settings, Value};
 use crate::sim::time::{END_OF_TIME, Micros};
 
-/// As many settings of one bundle.
-const MOST_SETTINGS: usize = 64;
-/// How deep plain data may be nested.
-const DEEPEST: usize = 4;
-/// As many items as one list of plain data may have.
-const MOST_ITEMS: usize = 65_536;
+/// The limit applies to each group of settings.
+const MAX_SETTINGS: usize = 64;
+const MAX_DATA_DEPTH: usize = 4;
+const MAX_DATA_ITEMS: usize = 65_536;
 
-pub fn write_span(span: Micros, pen: &mut Pen) {
-    pen.number(span);
+pub fn write_duration(duration: Micros, encoder: &mut Encoder) {
+    encoder.write_varint(duration);
 }
 
-pub fn read_span(eye: &mut Eye<'_>) -> Micros {
-    eye.number_to(END_OF_TIME)
+pub fn read_duration(decoder: &mut Decoder<'_>) -> Micros {
+    decoder.read_varint_up_to(END_OF_TIME)
 }
 
-/// The lower bound, and how far the upper one lies above it.
-pub fn write_range((low, high): (Micros, Micros), pen: &mut Pen) {
-    pen.number(low);
-    pen.number(high.saturating_sub(low));
+/// Writes the lower bound and the width of the range.
+pub fn write_range((low, high): (Micros, Micros), encoder: &mut Encoder) {
+    encoder.write_varint(low);
+    encoder.write_varint(high.saturating_sub(low));
 }
 
-pub fn read_range(eye: &mut Eye<'_>) -> (Micros, Micros) {
-    let low = read_span(eye);
-    (low, (low + read_span(eye)).min(END_OF_TIME))
+pub fn read_range(decoder: &mut Decoder<'_>) -> (Micros, Micros) {
+    let low = read_duration(decoder);
+    (low, (low + read_duration(decoder)).min(END_OF_TIME))
 }
 
-pub fn write_value(value: Value, pen: &mut Pen) {
+pub fn write_value(value: Value, encoder: &mut Encoder) {
     match value {
-        Value::Switch(on) => {
-            pen.byte(0);
-            pen.flag(on);
+        Value::Bool(on) => {
+            encoder.write_u8(0);
+            encoder.write_bool(on);
         }
-        Value::Span(span) => {
-            pen.byte(1);
-            write_span(span, pen);
+        Value::Duration(duration) => {
+            encoder.write_u8(1);
+            write_duration(duration, encoder);
         }
         Value::Range(low, high) => {
-            pen.byte(2);
-            write_range((low, high), pen);
+            encoder.write_u8(2);
+            write_range((low, high), encoder);
         }
         Value::Count(count) => {
-            pen.byte(3);
-            pen.number(count);
+            encoder.write_u8(3);
+            encoder.write_varint(count);
         }
-        Value::Chance(chance) => {
-            pen.byte(4);
-            pen.number(u64::from(chance));
+        Value::Probability(probability) => {
+            encoder.write_u8(4);
+            encoder.write_varint(u64::from(probability));
         }
         Value::Choice(choice) => {
-            pen.byte(5);
-            pen.byte(choice);
+            encoder.write_u8(5);
+            encoder.write_u8(choice);
         }
     }
 }
 
-pub fn read_value(eye: &mut Eye<'_>) -> Value {
-    match eye.byte() {
-        0 => Value::Switch(eye.flag()),
-        1 => Value::Span(read_span(eye)),
+pub fn read_value(decoder: &mut Decoder<'_>) -> Value {
+    match decoder.read_u8() {
+        0 => Value::Bool(decoder.read_bool()),
+        1 => Value::Duration(read_duration(decoder)),
         2 => {
-            let (low, high) = read_range(eye);
+            let (low, high) = read_range(decoder);
             Value::Range(low, high)
         }
-        3 => Value::Count(eye.number()),
-        4 => Value::Chance(eye.number_to(1_000_000) as u32),
-        5 => Value::Choice(eye.byte()),
+        3 => Value::Count(decoder.read_varint()),
+        4 => Value::Probability(decoder.read_varint_up_to(1_000_000) as u32),
+        5 => Value::Choice(decoder.read_u8()),
         _ => {
-            eye.fail();
-            Value::Switch(false)
+            decoder.fail();
+            Value::Bool(false)
         }
     }
 }
 
-/// Settings by key.
-pub fn write_settings(settings: &[(u8, Value)], pen: &mut Pen) {
-    pen.count(settings.len());
+/// Writes a list of setting keys and values.
+pub fn write_settings(settings: &[(u8, Value)], encoder: &mut Encoder) {
+    encoder.write_len(settings.len());
     for &(key, value) in settings {
-        pen.byte(key);
-        write_value(value, pen);
+        encoder.write_u8(key);
+        write_value(value, encoder);
     }
 }
 
-pub fn read_settings(eye: &mut Eye<'_>) -> Vec<(u8, Value)> {
-    let count = eye.count(MOST_SETTINGS);
-    (0..count).map(|_| (eye.byte(), read_value(eye))).collect()
+pub fn read_settings(decoder: &mut Decoder<'_>) -> Vec<(u8, Value)> {
+    let count = decoder.read_len(MAX_SETTINGS);
+    (0..count).map(|_| (decoder.read_u8(), read_value(decoder))).collect()
 }
 
-/// What differs from the bundle's defaults.
-pub fn changes<S: Settings>(settings: &S) -> Vec<(u8, Value)> {
-    let usual = S::default();
+/// The settings that differ from their defaults.
+pub fn changed_settings<S: Settings>(settings: &S) -> Vec<(u8, Value)> {
+    let defaults = S::default();
     let all = S::FIELDS.iter().map(|field| (field.key, settings.value(field.key)));
-    all.filter(|&(key, value)| value != usual.value(key)).collect()
+    all.filter(|&(key, value)| value != defaults.value(key)).collect()
 }
 
-/// Puts changes into a bundle; false if one does not fit.
-pub fn apply<S: Settings>(settings: &mut S, changes: &[(u8, Value)]) -> bool {
+/// Applies `changes` to `settings`. Returns false if a key is unknown or a value is out of bounds.
+pub fn apply_settings<S: Settings>(settings: &mut S, changes: &[(u8, Value)]) -> bool {
     changes.iter().all(|&(key, value)| {
-        let fits = S::FIELDS.iter().any(|field| field.key == key && field.kind.admits(value));
-        if fits {
+        let is_valid = S::FIELDS.iter().any(|field| field.key == key && field.kind.accepts(value));
+        if is_valid {
             settings.set(key, value);
         }
-        fits
+        is_valid
     })
 }
 
-// ---- places ----------------------------------------------------------------------------------------------------
+/// Target codes start with the roles, then the store, then alternate between nodes and servers. Most fit in one byte.
+const ROLES: [Target; 5] =
+    [Target::Leader, Target::OldLeader, Target::Candidate, Target::Follower, Target::MostFollowed];
+const STORE_CODE: u64 = 5;
+const FIRST_NODE_CODE: u64 = 6;
 
-/// Roles, then the store, then nodes and servers in turn: nearly everybody is one byte.
-const ROLES: [Who; 5] = [Who::Leader, Who::OldLeader, Who::Candidate, Who::Follower, Who::Followed];
-const STORE: u64 = 5;
-const FIRST: u64 = 6;
-
-pub fn write_place(place: Place, pen: &mut Pen) {
-    pen.number(match place {
-        Place::Store => STORE,
-        Place::Node(n) => FIRST + 2 * (u64::from(n) - 1),
-        Place::Server(n) => FIRST + 1 + 2 * (u64::from(n) - 1),
+pub fn write_process(process: ProcessId, encoder: &mut Encoder) {
+    encoder.write_varint(match process {
+        ProcessId::Store => STORE_CODE,
+        ProcessId::Node(n) => FIRST_NODE_CODE + 2 * (u64::from(n) - 1),
+        ProcessId::Server(n) => FIRST_NODE_CODE + 1 + 2 * (u64::from(n) - 1),
     });
 }
 
-pub fn write_who(who: Who, pen: &mut Pen) {
-    match who {
-        Who::At(place) => write_place(place, pen),
-        role => pen.number(ROLES.iter().position(|&known| known == role).unwrap_or(0) as u64),
+pub fn write_target(target: Target, encoder: &mut Encoder) {
+    match target {
+        Target::Process(process) => write_process(process, encoder),
+        role => encoder.write_varint(ROLES.iter().position(|&known| known == role).unwrap_or(0) as u64),
     }
 }
 
-pub fn read_who(eye: &mut Eye<'_>) -> Who {
-    let code = eye.number_to(FIRST + 509);
+pub fn read_target(decoder: &mut Decoder<'_>) -> Target {
+    let code = decoder.read_varint_up_to(FIRST_NODE_CODE + 509);
     if let Some(&role) = ROLES.get(code as usize) {
         return role;
     }
     let number = |code: u64| (code / 2 + 1) as u8;
-    Who::At(match code.checked_sub(FIRST) {
-        None => Place::Store,
-        Some(node) if node % 2 == 0 => Place::Node(number(node)),
-        Some(server) => Place::Server(number(server)),
+    Target::Process(match code.checked_sub(FIRST_NODE_CODE) {
+        None => ProcessId::Store,
+        Some(node) if node % 2 == 0 => ProcessId::Node(number(node)),
+        Some(server) => ProcessId::Server(number(server)),
     })
 }
 
-pub fn read_place(eye: &mut Eye<'_>) -> Place {
-    match read_who(eye) {
-        Who::At(place) => place,
+pub fn read_process(decoder: &mut Decoder<'_>) -> ProcessId {
+    match read_target(decoder) {
+        Target::Process(process) => process,
         _ => {
-            eye.fail();
-            Place::Store
+            decoder.fail();
+            ProcessId::Store
         }
     }
 }
 
-// ---- plain data ------------------------------------------------------------------------------------------------
-
-pub fn write_datum(datum: &Datum, pen: &mut Pen) {
-    match datum {
-        Datum::Null => pen.byte(0),
-        Datum::Flag(flag) => {
-            pen.byte(1);
-            pen.flag(*flag);
+pub fn write_data_value(data: &DataValue, encoder: &mut Encoder) {
+    match data {
+        DataValue::Null => encoder.write_u8(0),
+        DataValue::Bool(flag) => {
+            encoder.write_u8(1);
+            encoder.write_bool(*flag);
         }
-        Datum::Number(number) => {
-            pen.byte(2);
-            pen.number(*number);
+        DataValue::Number(number) => {
+            encoder.write_u8(2);
+            encoder.write_varint(*number);
         }
-        Datum::Text(text) => {
-            pen.byte(3);
-            pen.text(text);
+        DataValue::Text(text) => {
+            encoder.write_u8(3);
+            encoder.write_str(text);
         }
-        Datum::List(items) => {
-            pen.byte(4);
-            pen.count(items.len());
-            items.iter().for_each(|item| write_datum(item, pen));
+        DataValue::List(items) => {
+            encoder.write_u8(4);
+            encoder.write_len(items.len());
+            items.iter().for_each(|item| write_data_value(item, encoder));
         }
-        Datum::Map(pairs) => {
-            pen.byte(5);
-            write_pairs(pairs, pen);
+        DataValue::Map(pairs) => {
+            encoder.write_u8(5);
+            write_pairs(pairs, encoder);
         }
     }
 }
 
-pub fn write_pairs(pairs: &[(String, Datum)], pen: &mut Pen) {
-    pen.count(pairs.len());
-    for (name, datum) in pairs {
-        pen.text(name);
-        write_datum(datum, pen);
+pub fn write_pairs(pairs: &[(String, DataValue)], encoder: &mut Encoder) {
+    encoder.write_len(pairs.len());
+    for (name, data) in pairs {
+        encoder.write_str(name);
+        write_data_value(data, encoder);
     }
 }
 
-fn read_datum(eye: &mut Eye<'_>, depth: usize) -> Datum {
-    match eye.byte() {
-        0 => Datum::Null,
-        1 => Datum::Flag(eye.flag()),
-        2 => Datum::Number(eye.number()),
-        3 => Datum::Text(eye.text(MOST_ITEMS).into()),
-        4 if depth < DEEPEST => {
-            let count = eye.count(MOST_ITEMS);
-            Datum::List((0..count).map(|_| read_datum(eye, depth + 1)).collect())
+fn read_data_value(decoder: &mut Decoder<'_>, depth: usize) -> DataValue {
+    match decoder.read_u8() {
+        0 => DataValue::Null,
+        1 => DataValue::Bool(decoder.read_bool()),
+        2 => DataValue::Number(decoder.read_varint()),
+        3 => DataValue::Text(decoder.read_str(MAX_DATA_ITEMS).into()),
+        4 if depth < MAX_DATA_DEPTH => {
+            let count = decoder.read_len(MAX_DATA_ITEMS);
+            DataValue::List((0..count).map(|_| read_data_value(decoder, depth + 1)).collect())
         }
-        5 if depth < DEEPEST => Datum::Map(read_pairs(eye, depth + 1)),
+        5 if depth < MAX_DATA_DEPTH => DataValue::Map(read_pairs(decoder, depth + 1)),
         _ => {
-            eye.fail();
-            Datum::Null
+            decoder.fail();
+            DataValue::Null
         }
     }
 }
 
-pub fn read_pairs(eye: &mut Eye<'_>, depth: usize) -> Vec<(String, Datum)> {
-    let count = eye.count(MOST_ITEMS);
-    (0..count).map(|_| (eye.text(64).to_owned(), read_datum(eye, depth))).collect()
+pub fn read_pairs(decoder: &mut Decoder<'_>, depth: usize) -> Vec<(String, DataValue)> {
+    let count = decoder.read_len(MAX_DATA_ITEMS);
+    (0..count).map(|_| (decoder.read_str(64).to_owned(), read_data_value(decoder, depth))).collect()
 }

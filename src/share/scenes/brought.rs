@@ -1,57 +1,58 @@
-//! Scenes out of whatever somebody brings: a list of them, a link to one, or any run, which becomes a scene.
+//! Imports scenes from a scenes file or a link. A scenario file or a link to a run becomes a single scene.
 
 use super::{Scene, Scenes};
-use crate::share::address::{Address, Page, Place};
-use crate::share::document::{Document, Problem, check, read_scenes};
-use crate::share::exercise::answer::{expect_ours, first_that_reads};
-use crate::share::link::Link;
-use crate::share::source::Source;
+use crate::share::address::{AppRoute, LearnPage, Page};
+use crate::share::document::{Document, DocumentError, parse_scenes, validate};
+use crate::share::exercise::answer::{check_app_url, parse_first_candidate};
+use crate::share::link::ShareLink;
+use crate::share::source::RunSource;
 use crate::share::url::Url;
 
 /// # Errors
-/// Why there is no scene in it, in a sentence.
-pub fn read(text: &str) -> Result<Scenes, String> {
-    // A document may name addresses; a letter around one is no document.
-    let is_document = !Url::is_like(text) && text.contains(':') && !text.trim_start().starts_with("http");
-    let problem = match is_document.then(|| check(text)) {
+/// The text contains neither scenes nor a single valid run.
+pub fn import_scenes(text: &str) -> Result<Scenes, String> {
+    // A file may contain URLs, and so may a message. If parsing as a file fails, look for a URL below.
+    let is_document = !Url::looks_like_url(text) && text.contains(':') && !text.trim_start().starts_with("http");
+    let file_error = match is_document.then(|| validate(text)) {
         Some(Ok((Document::Scenes(scenes), _))) => return Ok(*scenes),
-        Some(Ok((Document::Run(recording), _))) => return one(&Source::of_document(*recording)),
+        Some(Ok((Document::Scenario(recording), _))) => return single_scene(&RunSource::from_recording(*recording)),
         Some(Ok(_)) => return Err(t!("scenes-wrong-type").into()),
-        Some(Err(problems)) => Some(first(&problems)),
+        Some(Err(problems)) => Some(first_message(&problems)),
         None => None,
     };
-    first_that_reads(text, from_address).map_err(|other| problem.filter(|_| !text.contains("#/")).unwrap_or(other))
+    parse_first_candidate(text, from_url)
+        .map_err(|url_error| file_error.filter(|_| !text.contains("#/")).unwrap_or(url_error))
 }
 
-/// What an address holds between its signs.
+/// Parses the `e=` parameter of a scenes URL.
 ///
 /// # Errors
-/// It is damaged, or what it holds cannot be read.
-pub fn unsealed(sealed: &str) -> Result<Scenes, String> {
-    let text = Scenes::unsealed(sealed).map_err(|error| error.to_string())?;
-    read_scenes(&text).map_err(|problems| first(&problems))
+/// The payload is damaged or its content is invalid.
+pub fn parse_url_payload(payload: &str) -> Result<Scenes, String> {
+    let text = Scenes::decode_url_payload(payload).map_err(|error| error.to_string())?;
+    parse_scenes(&text).map_err(|problems| first_message(&problems))
 }
 
-fn from_address(text: &str) -> Result<Scenes, String> {
-    expect_ours(text)?;
-    if let Page::Learn { place: Place::Scenes(Some(sealed)) | Place::Handout(Some(sealed)), .. } =
-        Address::read(text).page
+fn from_url(text: &str) -> Result<Scenes, String> {
+    check_app_url(text)?;
+    if let Page::Learn { page: LearnPage::Scenes(Some(payload)) | LearnPage::Handout(Some(payload)), .. } =
+        AppRoute::parse(text).page
     {
-        return unsealed(&sealed);
+        return parse_url_payload(&payload);
     }
-    one(&Source::read(text).map_err(|problems| problems.join(" "))?)
+    single_scene(&RunSource::parse(text).map_err(|problems| problems.join(" "))?)
 }
 
-fn one(source: &Source) -> Result<Scenes, String> {
+fn single_scene(source: &RunSource) -> Result<Scenes, String> {
     let [recording] = source.recordings.as_slice() else { return Err(t!("scenes-two-runs").into()) };
     let link = match &source.link {
-        Some(link) if source.view.at.is_none() => link.clone(),
-        _ => Link::of(&source.shown(recording, None)?, None),
+        Some(link) if source.view.start.is_none() => link.clone(),
+        _ => ShareLink::from_player(&source.player_at(recording, None)?, None),
     };
     let caption = recording.scenario.title.clone();
     Ok(Scenes { title: String::new(), scenes: vec![Scene::new(link, caption)] })
 }
 
-fn first(problems: &[Problem]) -> String {
+fn first_message(problems: &[DocumentError]) -> String {
     problems.first().map(ToString::to_string).unwrap_or_default()
 }

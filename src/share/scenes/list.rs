@@ -1,27 +1,25 @@
-//! What a list of scenes holds.
+//! The `Scene` and `Scenes` types and their size limits.
 
-use crate::share::link::Link;
+use crate::share::link::ShareLink;
 
-/// More scenes are no lesson any more.
-pub const MOST: usize = 100;
-/// In letters.
-pub const LONGEST_TITLE: usize = 120;
-/// Of a caption or a question.
-pub const LONGEST_TEXT: usize = 600;
-/// Longer addresses do not arrive everywhere.
-pub const LONGEST_LINK: usize = 8_000;
+pub const MAX_SCENES: usize = 100;
+pub const MAX_TITLE_CHARS: usize = 120;
+/// Applies to a caption or a question.
+pub const MAX_TEXT_CHARS: usize = 600;
+/// Some clients and servers drop longer URLs.
+pub const MAX_URL_BYTES: usize = 8_000;
 
-/// A first line that is longer is no heading.
-const LONGEST_HEADING: usize = 70;
+/// A caption's first line is shown as a heading only up to this length.
+const MAX_HEADING_CHARS: usize = 70;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scene {
-    /// One run, and the moment at which it is held.
-    pub link: Link,
+    /// A single run and the moment at which it is paused.
+    pub link: ShareLink,
     pub caption: String,
     pub question: String,
-    /// Whoever looks at it may act at once.
-    pub is_free: bool,
+    /// The viewer can inject faults right away.
+    pub is_interactive: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -31,17 +29,17 @@ pub struct Scenes {
 }
 
 impl Scene {
-    /// The moment of the run that this link holds. How far it was played besides is nobody's business.
-    pub fn new(mut link: Link, caption: String) -> Scene {
-        link.newest = link.moment;
-        Scene { link, caption, question: String::new(), is_free: false }
+    /// Creates a scene at the link's current moment, discarding how far the run had been played beyond it.
+    pub fn new(mut link: ShareLink, caption: String) -> Scene {
+        link.furthest = link.moment;
+        Scene { link, caption, question: String::new(), is_interactive: false }
     }
 
-    /// The first line of the caption, to stand large, and the rest. A long first line is text like any other.
+    /// Splits the caption into a heading (its first line) and a body. The heading is empty if that line is too long.
     pub fn heading(&self) -> (&str, &str) {
         let caption = self.caption.trim();
         let (first, rest) = caption.split_once('\n').unwrap_or((caption, ""));
-        match first.chars().count() <= LONGEST_HEADING {
+        match first.chars().count() <= MAX_HEADING_CHARS {
             true => (first.trim(), rest.trim()),
             false => ("", caption),
         }

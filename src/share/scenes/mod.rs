@@ -1,11 +1,11 @@
-//! Scenes: moments of one or several runs in a row, each with a caption and a question, for a class. `docs/teaching.md`
-//! describes their files; [`super::document`] reads them.
+//! Scenes are slides for a class: a sequence of paused runs, each with a caption and a question. `docs/teaching.md`
+//! describes the file format.
 
 pub mod brought;
 mod list;
 mod paper;
 mod written;
 
-pub use list::{LONGEST_LINK, LONGEST_TEXT, LONGEST_TITLE, MOST, Scene, Scenes};
-pub use paper::Sheet;
-pub use written::{VERSION, with_one_more};
+pub use list::{MAX_SCENES, MAX_TEXT_CHARS, MAX_TITLE_CHARS, MAX_URL_BYTES, Scene, Scenes};
+pub use paper::HandoutImage;
+pub use written::{FORMAT_VERSION, append_scene};

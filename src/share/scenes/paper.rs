@@ -1,34 +1,37 @@
-//! Scenes on paper: a picture of each, with what is said and asked.
+//! Renders scenes as images for a printed handout.
 
 use super::Scene;
-use crate::playback::arrival::Arrival;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::Player;
-use crate::share::export::frame::Origin;
-use crate::share::export::sheet::Sheets;
-use crate::share::export::snapshot::wordless;
+use crate::share::export::frame::ExportContext;
+use crate::share::export::sheet::Stylesheets;
+use crate::share::export::snapshot::export_snapshot_without_headline;
 use crate::share::theme::Theme;
 use crate::words::headline::headline;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Sheet {
-    /// SVG. It says nothing about itself, so that it answers no question.
+pub struct HandoutImage {
+    /// SVG without the headline, which could give away the answer to the scene's question.
     pub picture: String,
-    /// What it shows, for whoever cannot see it.
-    pub told: String,
+    /// A description of the image for screen readers.
+    pub alt_text: String,
 }
 
 impl Scene {
     /// # Errors
-    /// The run cannot be opened, or the way to its moment is too long; a sentence.
-    pub fn on_paper(&self, sheets: Sheets<'_>, look: Theme) -> Result<Sheet, String> {
+    /// The scenario is invalid, or the scene's moment is too far into the run to seek to.
+    pub fn render_handout(&self, sheets: Stylesheets<'_>, theme: Theme) -> Result<HandoutImage, String> {
         let recording = self.link.recordings().swap_remove(0);
-        let origin = Origin::of(&recording, "", sheets, look);
-        let mut player = Player::new(recording).map_err(|error| cannot_open(&error))?;
-        if !player.arrive(Arrival::Moment(self.link.moment)) {
+        let origin = ExportContext::new(&recording, "", sheets, theme);
+        let mut player = Player::new(recording).map_err(|error| describe_scenario_error(&error))?;
+        if !player.seek_bounded(SeekTarget::Moment(self.link.moment)) {
             return Err(t!("url-seek-too-far").into());
         }
-        let said = headline(&origin.words, player.sim());
-        Ok(Sheet { picture: wordless(player.sim(), &origin), told: format!("{}. {}", said.title, said.why) })
+        let summary = headline(&origin.words, player.sim());
+        Ok(HandoutImage {
+            picture: export_snapshot_without_headline(player.sim(), &origin),
+            alt_text: format!("{}. {}", summary.title, summary.details),
+        })
     }
 }

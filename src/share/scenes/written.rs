@@ -1,78 +1,77 @@
-//! Scenes as a document: to be kept and saved, or to travel in an address.
+//! Serializes scenes to a file or a URL.
 
-use super::{LONGEST_LINK, Scene, Scenes};
-use crate::share::document::{SceneDocument, ScenesDocument, Words};
+use super::{MAX_URL_BYTES, Scene, Scenes};
+use crate::share::document::{BoundedText, SceneDocument, ScenesDocument};
 use crate::share::json::layout;
-use crate::share::json::line::line;
+use crate::share::json::line::to_json_line;
 use crate::share::link::LinkError;
 use crate::share::link::envelope;
 
-/// Of the document. Raised when a reader of today would misread it.
-pub const VERSION: u64 = 1;
+/// Increment this when existing releases would misread the new format.
+pub const FORMAT_VERSION: u64 = 1;
 
-/// What stands behind the last scene of a document.
-const END: &str = "\n  ]\n}\n";
-/// How the line of a scene begins.
-const LINE: &str = "\n    {";
+/// The text that follows the last scene in a file.
+const FILE_SUFFIX: &str = "\n  ]\n}\n";
+const SCENE_LINE_PREFIX: &str = "\n    {";
 
 impl Scene {
-    /// `in_address`: as short as it gets.
-    fn document(&self, in_address: bool) -> SceneDocument {
-        let payload = self.link.write();
+    /// With `for_url`, the run is written as a bare link payload to save space.
+    fn to_document(&self, for_url: bool) -> SceneDocument {
+        let payload = self.link.encode();
         SceneDocument {
-            run: if in_address { payload } else { format!("#/play?s={payload}") }.into(),
+            run: if for_url { payload } else { format!("#/play?s={payload}") }.into(),
             at: None,
-            caption: Words::of(&self.caption),
-            question: Words::of(&self.question),
-            free: self.is_free,
+            caption: BoundedText::new(&self.caption),
+            question: BoundedText::new(&self.question),
+            free: self.is_interactive,
         }
     }
 }
 
 impl Scenes {
-    /// With a line for each scene.
-    pub fn document(&self) -> String {
-        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.document(false)).collect();
-        let title = Some(Words::of(&self.title));
-        layout::scenes(&ScenesDocument { version: Some(VERSION), title, scenes })
+    /// The scenes file, with one line per scene.
+    pub fn to_json(&self) -> String {
+        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.to_document(false)).collect();
+        let title = Some(BoundedText::new(&self.title));
+        layout::format_scenes(&ScenesDocument { version: Some(FORMAT_VERSION), title, scenes })
     }
 
-    /// What is behind `e=` in an address.
-    pub fn sealed(&self) -> String {
-        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.document(true)).collect();
-        let title = (!self.title.is_empty()).then(|| Words::of(&self.title));
-        envelope::seal(line(&ScenesDocument { version: None, title, scenes }).as_bytes())
+    /// The value of the URL's `e=` parameter.
+    pub fn to_url_payload(&self) -> String {
+        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.to_document(true)).collect();
+        let title = (!self.title.is_empty()).then(|| BoundedText::new(&self.title));
+        envelope::encode_envelope(to_json_line(&ScenesDocument { version: None, title, scenes }).as_bytes())
     }
 
-    /// The document in a sealed text.
+    /// Decodes the output of `to_url_payload` into the text of a scenes file.
     ///
     /// # Errors
-    /// It was damaged on the way, or comes from a newer version.
-    pub fn unsealed(sealed: &str) -> Result<String, LinkError> {
-        let bytes = envelope::open_up_to(&envelope::alone(sealed), usize::MAX)?;
-        String::from_utf8(bytes).map_err(|_| LinkError::Damaged)
+    /// The payload is damaged or comes from a newer version.
+    pub fn decode_url_payload(payload: &str) -> Result<String, LinkError> {
+        let bytes = envelope::decode_envelope_with_limit(&envelope::trim_envelope(payload), usize::MAX)?;
+        String::from_utf8(bytes).map_err(|_| LinkError::Corrupted)
     }
 
-    /// The address that shows them where Conclave lives at `base`.
+    /// The URL that opens these scenes in the web app hosted at `base`.
     ///
     /// # Errors
-    /// It would have so many characters, which are too many.
-    pub fn address(&self, base: &str) -> Result<String, usize> {
-        let address = format!("{base}{}", self.fragment());
-        if address.len() > LONGEST_LINK { Err(address.len()) } else { Ok(address) }
+    /// Returns the URL's length if it exceeds `MAX_URL_BYTES`.
+    pub fn to_url(&self, base: &str) -> Result<String, usize> {
+        let url = format!("{base}{}", self.to_fragment());
+        if url.len() > MAX_URL_BYTES { Err(url.len()) } else { Ok(url) }
     }
 
-    /// The same however long it is: for a file, which holds its own address.
-    pub fn fragment(&self) -> String {
-        format!("#/learn/scenes/1?e={}", self.sealed())
+    /// The URL fragment, with no length limit. Exported files use it to embed their own URL.
+    pub fn to_fragment(&self) -> String {
+        format!("#/learn/scenes/1?e={}", self.to_url_payload())
     }
 }
 
-/// A document with one more scene at its end, and how many it has then. It is not read for that: the engines of the families
-/// in it may not be here. `None` if it is not as [`Scenes::document`] writes it.
-pub fn with_one_more(document: &str, scene: &Scene) -> Option<(String, usize)> {
-    let before = document.strip_suffix(END)?;
-    let count = before.matches(LINE).count();
+/// Appends a scene to a scenes file and returns the new text and scene count, or `None` if `Scenes::to_json` did not
+/// write the file. This edits the text without parsing it, because the protocols that the file uses may not be loaded.
+pub fn append_scene(text: &str, scene: &Scene) -> Option<(String, usize)> {
+    let head = text.strip_suffix(FILE_SUFFIX)?;
+    let count = head.matches(SCENE_LINE_PREFIX).count();
     let comma = if count > 0 { "," } else { "" };
-    Some((format!("{before}{comma}\n    {}{END}", line(&scene.document(false))), count + 1))
+    Some((format!("{head}{comma}\n    {}{FILE_SUFFIX}", to_json_line(&scene.to_document(false))), count + 1))
 }

@@ -1,235 +1,241 @@
-//! Messages: arrows where they can be told apart, else how many there were. Writes to the store as seals.
+//! Draws messages on the timeline as arrows, or as a histogram if there are too many. Also draws writes to the store.
 
-use super::bars::{bar_height, trace_in};
-use super::draw::Scene;
-use super::frame::{Frame, Lane};
-use super::picture::{Anchor, Ink, Pen, Picture, Text, Trace};
-use crate::playback::spacetime::messages::{Fate, NO_REIGN, Segment};
-use crate::sim::event::Loss;
-use crate::sim::leader_work::{STORE_KIND, is_refusal};
+use super::bars::{bar_height, path_for_color};
+use super::draw::TimelineScene;
+use super::frame::{Lane, TimelineLayout};
+use super::picture::{Anchor, Color, DisplayList, Paint, PathBuilder, Text};
+use crate::playback::spacetime::messages::{DeliveryState, NO_TERM, Segment};
+use crate::sim::event::LossReason;
+use crate::sim::leader_work::{FIRST_STORE_KIND, is_store_rejection};
 use crate::sim::message::Shape;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 
-/// More than these in the window are not drawn one by one.
-pub const MOST_ARROWS: usize = 420;
+/// The most messages in the window that are drawn as individual arrows.
+pub const MAX_ARROWS: usize = 420;
 
-/// The part of its way that a lost message is shown to go.
-const LOST_AT: f64 = 0.75;
+/// The fraction of its arrow at which a lost message ends.
+const LOSS_FRACTION: f64 = 0.75;
 
-/// Whether the messages of this window are drawn one by one.
-pub fn are_arrows(scene: &Scene<'_>) -> bool {
-    let (from, until) = scene.frame.ends();
-    !scene.frame.slim && scene.index.messages.sent_within(from, until) <= MOST_ARROWS
+/// Whether the messages in the window are drawn as individual arrows.
+pub fn shows_arrows(scene: &TimelineScene<'_>) -> bool {
+    let (from, until) = scene.layout.time_range();
+    !scene.layout.slim && scene.index.messages.sent_within(from, until) <= MAX_ARROWS
 }
 
-pub(super) fn arrows(scene: &Scene<'_>, picture: &mut Picture) {
-    let mut lines: Vec<(Ink, Trace)> = Vec::new();
-    let mut heads: Vec<(Ink, Trace)> = Vec::new();
-    let mut quiet = (Trace::default(), Trace::default());
-    let (mut crosses, mut refused) = (Trace::default(), Trace::default());
-    let (from, until) = scene.frame.ends();
+pub(super) fn draw_arrows(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let mut lines: Vec<(Color, PathBuilder)> = Vec::new();
+    let mut heads: Vec<(Color, PathBuilder)> = Vec::new();
+    let mut routine = (PathBuilder::default(), PathBuilder::default());
+    let (mut crosses, mut rejections) = (PathBuilder::default(), PathBuilder::default());
+    let (from, until) = scene.layout.time_range();
     for segment in scene.index.messages.within(from, until) {
-        let Some((tail, tip)) = way(scene, segment) else { continue };
-        let is_refused = segment.shape == Shape::Refuse;
+        let Some((tail, tip)) = arrow_endpoints(scene, segment) else { continue };
+        let is_rejection = segment.shape == Shape::Reject;
         let (line, head) = if segment.is_routine() {
-            (&mut quiet.0, &mut quiet.1)
+            (&mut routine.0, &mut routine.1)
         } else {
-            let ink = Ink::of_reign((segment.reign != NO_REIGN).then_some(segment.reign));
-            (trace_in(&mut lines, ink), trace_in(&mut heads, ink))
+            let color = Color::for_term((segment.term != NO_TERM).then_some(segment.term));
+            (path_for_color(&mut lines, color), path_for_color(&mut heads, color))
         };
         line.line(tail, tip);
-        match segment.fate {
-            Fate::Arrived | Fate::Waits => arrow_head(tail, tip, if segment.is_routine() { 5.0 } else { 6.5 }, head),
-            Fate::Lost(_) => cross(tip, 3.2, &mut crosses),
-            Fate::Flying => {}
+        match segment.state {
+            DeliveryState::Delivered | DeliveryState::Queued => {
+                add_arrowhead(tail, tip, if segment.is_routine() { 5.0 } else { 6.5 }, head)
+            }
+            DeliveryState::Lost(_) => add_cross(tip, 3.2, &mut crosses),
+            DeliveryState::InFlight => {}
         }
-        if is_refused {
-            cross(((tail.0 + tip.0) / 2.0, (tail.1 + tip.1) / 2.0), 3.2, &mut refused);
+        if is_rejection {
+            add_cross(((tail.0 + tip.0) / 2.0, (tail.1 + tip.1) / 2.0), 3.2, &mut rejections);
         }
     }
-    picture.path(Ink::Ink3, Pen::Stroke(1.0, (0.0, 0.0)), 80, quiet.0);
-    picture.path(Ink::Ink3, Pen::Fill, 100, quiet.1);
-    lines.into_iter().for_each(|(ink, trace)| picture.stroke(ink, 1.75, trace));
-    heads.into_iter().for_each(|(ink, trace)| picture.fill(ink, trace));
-    picture.stroke(Ink::Ink, 1.5, crosses);
-    picture.stroke(Ink::Alarm, 1.75, refused);
+    list.path(Color::Muted, Paint::Stroke(1.0, (0.0, 0.0)), 80, routine.0);
+    list.path(Color::Muted, Paint::Fill, 100, routine.1);
+    lines.into_iter().for_each(|(color, path)| list.stroke(color, 1.75, path));
+    heads.into_iter().for_each(|(color, path)| list.fill(color, path));
+    list.stroke(Color::Primary, 1.5, crosses);
+    list.stroke(Color::Alarm, 1.75, rejections);
 }
 
-/// From where to where a message is drawn: no further than the newest moment. `None` if it stays in its lane, or has
-/// no lane.
-pub(super) fn way(scene: &Scene<'_>, segment: &Segment) -> Option<((f64, f64), (f64, f64))> {
-    let frame = scene.frame;
-    let census = scene.sim.kernel().census;
-    let (from, to) = (frame.row(census, segment.from)?, frame.row(census, segment.to)?);
-    if from == to || segment.end == u64::MAX {
+/// The tail and tip of a message's arrow, clipped to the latest simulated time. `None` if the message stays within one
+/// lane or an endpoint has no lane.
+pub(super) fn arrow_endpoints(scene: &TimelineScene<'_>, segment: &Segment) -> Option<((f64, f64), (f64, f64))> {
+    let layout = scene.layout;
+    let topology = scene.sim.kernel().topology;
+    let (from, to) = (layout.row(topology, segment.from)?, layout.row(topology, segment.to)?);
+    if from == to || segment.end_at == u64::MAX {
         return None;
     }
-    let tail = (frame.x(segment.sent as f64), frame.y(from));
-    let mut tip = (frame.x(segment.end as f64), frame.y(to));
-    let mut part = 1.0_f64;
-    if matches!(segment.fate, Fate::Lost(why) if why != Loss::ReceiverDown) {
-        part = LOST_AT;
+    let tail = (layout.x(segment.sent_at as f64), layout.y(from));
+    let mut tip = (layout.x(segment.end_at as f64), layout.y(to));
+    let mut fraction = 1.0_f64;
+    if matches!(segment.state, DeliveryState::Lost(reason) if reason != LossReason::ReceiverDown) {
+        fraction = LOSS_FRACTION;
     }
-    let reach = tip.0 - tail.0;
-    if reach > 0.0 && tail.0 + reach * part > scene.known() {
-        part = ((scene.known() - tail.0) / reach).clamp(0.0, 1.0);
+    let dx = tip.0 - tail.0;
+    if dx > 0.0 && tail.0 + dx * fraction > scene.known_x() {
+        fraction = ((scene.known_x() - tail.0) / dx).clamp(0.0, 1.0);
     }
-    // Neither end lies on a bar: it touches its edge.
-    let drop = tip.1 - tail.1;
-    let edge = |slot: u8, at: u64| bar_at(scene, usize::from(slot), at) / drop.abs().max(1.0);
-    let begin = edge(segment.from, segment.sent).min(part);
-    if part >= 1.0 {
-        part = (1.0 - edge(segment.to, segment.end)).max(begin);
+    // Start and end at the edge of a leader's bar, not at its center.
+    let dy = tip.1 - tail.1;
+    let edge = |slot: u8, at: u64| bar_half_height(scene, usize::from(slot), at) / dy.abs().max(1.0);
+    let begin = edge(segment.from, segment.sent_at).min(fraction);
+    if fraction >= 1.0 {
+        fraction = (1.0 - edge(segment.to, segment.end_at)).max(begin);
     }
-    tip = (tail.0 + reach * part, tail.1 + drop * part);
-    Some(((tail.0 + reach * begin, tail.1 + drop * begin), tip))
+    tip = (tail.0 + dx * fraction, tail.1 + dy * fraction);
+    Some(((tail.0 + dx * begin, tail.1 + dy * begin), tip))
 }
 
-/// Half the height of the bar that a place has at this moment; 0 where it is a line.
-fn bar_at(scene: &Scene<'_>, slot: usize, at: u64) -> f64 {
-    let spans = scene.index.lanes.of(slot);
+/// Half the height of a process's leader bar at time `at`, or 0 if it is not the leader.
+fn bar_half_height(scene: &TimelineScene<'_>, slot: usize, at: u64) -> f64 {
+    let spans = scene.index.lanes.spans(slot);
     let index = spans.partition_point(|span| span.at < at);
-    let leads = index.checked_sub(1).is_some_and(|index| spans[index].role == Role::Leader);
-    if leads { bar_height(scene.frame) / 2.0 } else { 0.0 }
+    let is_leader = index.checked_sub(1).is_some_and(|index| spans[index].role == Role::Leader);
+    if is_leader { bar_height(scene.layout) / 2.0 } else { 0.0 }
 }
 
-fn arrow_head(tail: (f64, f64), tip: (f64, f64), size: f64, into: &mut Trace) {
+fn add_arrowhead(tail: (f64, f64), tip: (f64, f64), size: f64, path: &mut PathBuilder) {
     let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
     let length = (dx * dx + dy * dy).sqrt().max(1.0);
     let (ux, uy) = (dx / length, dy / length);
     let base = (tip.0 - ux * size, tip.1 - uy * size);
     let half = size * 0.42;
-    into.shape(&[tip, (base.0 - uy * half, base.1 + ux * half), (base.0 + uy * half, base.1 - ux * half)]);
+    path.polygon(&[tip, (base.0 - uy * half, base.1 + ux * half), (base.0 + uy * half, base.1 - ux * half)]);
 }
 
-pub(super) fn cross((x, y): (f64, f64), size: f64, into: &mut Trace) {
-    into.line((x - size, y - size), (x + size, y + size));
-    into.line((x - size, y + size), (x + size, y - size));
+pub(super) fn add_cross((x, y): (f64, f64), size: f64, path: &mut PathBuilder) {
+    path.line((x - size, y - size), (x + size, y + size));
+    path.line((x - size, y + size), (x + size, y - size));
 }
 
-// ---- where arrows would cover one another ---------------------------------------------------------------------
-
-/// Columns below each lane, as high as many messages were sent: routine in grey, others in ink.
-pub(super) fn density(scene: &Scene<'_>, picture: &mut Picture) {
-    let frame = scene.frame;
-    let census = scene.sim.kernel().census;
+/// Draws a histogram of the messages sent in each lane, with routine messages in gray.
+pub(super) fn draw_histogram(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let topology = scene.sim.kernel().topology;
     let bucket = scene.index.traffic.width() as f64;
-    // Columns of whole buckets, at least three pixels wide.
-    let per_column = (3.0 * frame.grain() / bucket).ceil().max(1.0);
-    let span = per_column * bucket;
-    let (mut quiet, mut loud) = (Trace::default(), Trace::default());
+    // Each column spans whole buckets and is at least three pixels wide.
+    let per_column = (3.0 * layout.micros_per_px() / bucket).ceil().max(1.0);
+    let column_span = per_column * bucket;
+    let (mut routine, mut notable) = (PathBuilder::default(), PathBuilder::default());
     let rows: Vec<(usize, Vec<usize>)> =
-        frame.lanes.iter().enumerate().map(|(row, lane)| (row, slots_of(census, *lane))).collect();
-    let first = (frame.window.from.max(0.0) / span).floor();
-    let columns = (frame.window.length / span).ceil() as usize + 1;
+        layout.lanes.iter().enumerate().map(|(row, lane)| (row, lane_slots(topology, *lane))).collect();
+    let first = (layout.window.from.max(0.0) / column_span).floor();
+    let columns = (layout.window.length / column_span).ceil() as usize + 1;
     let mut cells: Vec<(usize, f64, f64, [u32; 2])> = Vec::new();
-    let mut most = 4;
+    let mut max_count = 4;
     for (row, slots) in &rows {
         for column in 0..columns {
-            let from = (first + column as f64) * span;
-            let (x0, x1) = (frame.x(from).max(frame.gutter()), frame.x(from + span).min(scene.known()));
+            let from = (first + column as f64) * column_span;
+            let (x0, x1) = (layout.x(from).max(layout.gutter()), layout.x(from + column_span).min(scene.known_x()));
             if x1 <= x0 {
                 continue;
             }
             let mut counts = [0_u32; 2];
             for &slot in slots {
-                let [routine, other] = scene.index.traffic.sent(slot, from as u64, (from + span) as u64);
-                counts = [counts[0] + routine, counts[1] + other];
+                let [routine_sent, other_sent] =
+                    scene.index.traffic.sent(slot, from as u64, (from + column_span) as u64);
+                counts = [counts[0] + routine_sent, counts[1] + other_sent];
             }
-            most = most.max(counts[0]).max(counts[1]);
+            max_count = max_count.max(counts[0]).max(counts[1]);
             cells.push((*row, x0, x1, counts));
         }
     }
-    // Columns as high as their neighbour are one rectangle with it: steady traffic is a band, and quickly drawn.
-    let mut open: Option<(usize, f64, f64, [f64; 2])> = None;
+    // Merge adjacent columns of equal height, so that steady traffic is a single rectangle and draws quickly.
+    let mut pending: Option<(usize, f64, f64, [f64; 2])> = None;
     for (row, x0, x1, counts) in cells {
-        // Roots, so that few are seen beside many; in steps of half a pixel.
-        let height = |count: u32| (f64::from(count) / f64::from(most)).sqrt() * frame.lane_height() * 0.5;
+        // A square root scale keeps small counts visible. Heights are rounded to half a pixel.
+        let height = |count: u32| (f64::from(count) / f64::from(max_count)).sqrt() * layout.lane_height() * 0.5;
         let heights = counts.map(|count| ((height(count) * 2.0 + 0.5) as u32).max(count.min(1)) as f64 / 2.0);
-        match &mut open {
-            Some((of_row, _, until, before)) if *of_row == row && (x0 - *until).abs() < 0.01 && *before == heights => {
+        match &mut pending {
+            Some((pending_row, _, until, previous_heights))
+                if *pending_row == row && (x0 - *until).abs() < 0.01 && *previous_heights == heights =>
+            {
                 *until = x1
             }
             _ => {
-                columns_of(frame, open.replace((row, x0, x1, heights)), &mut quiet, &mut loud);
+                add_columns(layout, pending.replace((row, x0, x1, heights)), &mut routine, &mut notable);
             }
         }
     }
-    columns_of(frame, open, &mut quiet, &mut loud);
-    picture.path(Ink::Ink3, Pen::Fill, 45, quiet);
-    picture.path(Ink::Ink, Pen::Fill, 75, loud);
+    add_columns(layout, pending, &mut routine, &mut notable);
+    list.path(Color::Muted, Paint::Fill, 45, routine);
+    list.path(Color::Primary, Paint::Fill, 75, notable);
 }
 
-/// Columns of one height: how many routine messages there were, and others.
-fn columns_of(frame: &Frame, columns: Option<(usize, f64, f64, [f64; 2])>, quiet: &mut Trace, loud: &mut Trace) {
-    let Some((row, x0, x1, [grey, ink])) = columns else { return };
-    let base = frame.y(row) + frame.lane_height() * 0.46;
-    if grey > 0.0 {
-        quiet.rect(x0, base - grey, x1 - x0, grey);
+/// Adds the rectangles for a run of equal columns: one for routine messages and one for the rest.
+fn add_columns(
+    layout: &TimelineLayout,
+    columns: Option<(usize, f64, f64, [f64; 2])>,
+    routine: &mut PathBuilder,
+    notable: &mut PathBuilder,
+) {
+    let Some((row, x0, x1, [routine_height, notable_height])) = columns else { return };
+    let base = layout.y(row) + layout.lane_height() * 0.46;
+    if routine_height > 0.0 {
+        routine.rect(x0, base - routine_height, x1 - x0, routine_height);
     }
-    if ink > 0.0 {
-        loud.rect(x0, base - ink, (x1 - x0 - 0.5).max(1.0), ink);
+    if notable_height > 0.0 {
+        notable.rect(x0, base - notable_height, (x1 - x0 - 0.5).max(1.0), notable_height);
     }
 }
 
-fn slots_of(census: crate::sim::place::Census, lane: Lane) -> Vec<usize> {
+fn lane_slots(topology: crate::sim::place::Topology, lane: Lane) -> Vec<usize> {
     match lane {
-        Lane::Node(node) => vec![census.slot(Place::Node(node))],
-        Lane::Service => (1..=census.servers).map(|server| census.slot(Place::Server(server))).collect(),
-        Lane::Store => vec![census.slot(Place::Store)],
+        Lane::Node(node) => vec![topology.slot(ProcessId::Node(node))],
+        Lane::Service => (1..=topology.servers).map(|server| topology.slot(ProcessId::Server(server))).collect(),
+        Lane::Store => vec![topology.slot(ProcessId::Store)],
         Lane::Clients => Vec::new(),
     }
 }
 
-// ---- the store ------------------------------------------------------------------------------------------------
-
-/// A seal where a write reached the store, with its token; crossed red where one was refused.
-pub(super) fn seals(scene: &Scene<'_>, picture: &mut Picture) {
-    let frame = scene.frame;
-    let Some(row) = frame.lanes.iter().position(|lane| *lane == Lane::Store) else { return };
-    let store = scene.sim.kernel().census.slot(Place::Store) as u8;
-    let y = frame.y(row);
-    let radius = (frame.lane_height() * 0.42).min(0.6 * frame.rem);
-    let (from, until) = frame.ends();
+/// Draws a disc with the fencing token for each write that reached the store, and a red cross for each rejection.
+pub(super) fn draw_store_writes(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let Some(row) = layout.lanes.iter().position(|lane| *lane == Lane::Store) else { return };
+    let store = scene.sim.kernel().topology.slot(ProcessId::Store) as u8;
+    let y = layout.y(row);
+    let radius = (layout.lane_height() * 0.42).min(0.6 * layout.rem);
+    let (from, until) = layout.time_range();
     let mut free_from = f64::MIN;
-    let mut ticks: Vec<(Ink, Trace)> = Vec::new();
-    let mut discs: Vec<(Ink, Trace)> = Vec::new();
+    let mut ticks: Vec<(Color, PathBuilder)> = Vec::new();
+    let mut discs: Vec<(Color, PathBuilder)> = Vec::new();
     let mut numbers = Vec::new();
-    let mut crosses = Trace::default();
+    let mut crosses = PathBuilder::default();
     for segment in scene.index.messages.within(from, until) {
-        if segment.from == store && is_refusal(segment.kind) {
-            let x = frame.x(segment.sent as f64);
-            if x >= frame.gutter() && x <= scene.known() {
-                cross((x, y), radius * 0.85, &mut crosses);
+        if segment.from == store && is_store_rejection(segment.kind) {
+            let x = layout.x(segment.sent_at as f64);
+            if x >= layout.gutter() && x <= scene.known_x() {
+                add_cross((x, y), radius * 0.85, &mut crosses);
             }
         }
-        let writes = segment.kind == STORE_KIND + 2 || segment.kind == STORE_KIND + 1;
-        if segment.to != store || !writes || !matches!(segment.fate, Fate::Arrived) {
+        let is_write = segment.kind == FIRST_STORE_KIND + 2 || segment.kind == FIRST_STORE_KIND + 1;
+        if segment.to != store || !is_write || !matches!(segment.state, DeliveryState::Delivered) {
             continue;
         }
-        let x = frame.x(segment.end as f64);
-        if x < frame.gutter() || x > scene.known() {
+        let x = layout.x(segment.end_at as f64);
+        if x < layout.gutter() || x > scene.known_x() {
             continue;
         }
-        let number = (segment.reign != NO_REIGN).then_some(segment.reign);
-        let ink = Ink::of_reign(number);
+        let number = (segment.term != NO_TERM).then_some(segment.term);
+        let color = Color::for_term(number);
         if x - radius < free_from {
-            // Too close to the one before: a stroke says that there was another.
-            trace_in(&mut ticks, ink).line((x, y - radius * 0.8), (x, y + radius * 0.8));
+            // The disc would overlap the previous one, so draw a tick instead.
+            path_for_color(&mut ticks, color).line((x, y - radius * 0.8), (x, y + radius * 0.8));
             continue;
         }
         free_from = x + radius + 1.0;
-        trace_in(&mut discs, ink).circle((x, y), radius);
-        let size = 0.75 * frame.rem;
+        path_for_color(&mut discs, color).circle((x, y), radius);
+        let size = 0.75 * layout.rem;
         if let Some(number) = number.filter(|&number| number < 100 && radius * 2.0 >= size) {
             let at = (x, y + 0.36 * size);
             let text = number.to_string();
-            numbers.push(Text { text, at, anchor: Anchor::Middle, size, bold: true, ink: Ink::OnReign });
+            numbers.push(Text { text, at, anchor: Anchor::Middle, size, bold: true, color: Color::OnTerm });
         }
     }
-    ticks.into_iter().for_each(|(ink, trace)| picture.stroke(ink, 1.5, trace));
-    discs.into_iter().for_each(|(ink, trace)| picture.fill(ink, trace));
-    numbers.into_iter().for_each(|number| picture.text(number));
-    picture.stroke(Ink::Alarm, 2.0, crosses);
+    ticks.into_iter().for_each(|(color, path)| list.stroke(color, 1.5, path));
+    discs.into_iter().for_each(|(color, path)| list.fill(color, path));
+    numbers.into_iter().for_each(|number| list.text(number));
+    list.stroke(Color::Alarm, 2.0, crosses);
 }

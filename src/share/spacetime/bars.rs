@@ -1,236 +1,237 @@
-//! The lanes themselves: a thin line while a node follows, dashes of wax while it runs, a bar of wax while it leads,
-//! hatched while it is frozen, dots while it is down.
+//! Draws each process's state along its lane: a thin line for a follower, colored dashes for a candidate, a colored bar
+//! for a leader, hatching while paused, and dots while down.
 
-use super::chronicle::Chronicle;
-use super::draw::Scene;
-use super::frame::{Frame, Lane};
-use super::picture::{Anchor, Ink, Picture, Text, Trace};
-use super::requests::brought;
-use crate::playback::spacetime::lanes::{Life, Span};
-use crate::sim::place::Place;
+use super::chronicle::LaneSource;
+use super::draw::TimelineScene;
+use super::frame::{Lane, TimelineLayout};
+use super::picture::{Anchor, Color, DisplayList, PathBuilder, Text};
+use super::requests::client_lane_renderer;
+use crate::playback::spacetime::lanes::{LaneState, Span};
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::time::Micros;
 
-/// The strokes of all lanes, gathered by how they are drawn.
+/// The paths of all lanes, batched by style.
 #[derive(Default)]
-struct Strokes {
-    up: Trace,
-    down: Trace,
-    runs: Vec<(Ink, Trace)>,
-    leads: Vec<(Ink, Trace)>,
-    hatches: Trace,
-    frozen: Trace,
-    /// Along the bars of reigns whose wax comes again.
-    again: Trace,
+struct LanePaths {
+    up: PathBuilder,
+    down: PathBuilder,
+    candidate: Vec<(Color, PathBuilder)>,
+    leader: Vec<(Color, PathBuilder)>,
+    hatches: PathBuilder,
+    paused: PathBuilder,
+    /// Dashed edges that distinguish a term from an earlier term with the same color.
+    repeat_dashes: PathBuilder,
     labels: Vec<Text>,
 }
 
-impl Strokes {
-    /// Answers with the words on the bars, which go on top of what crosses them.
-    fn onto(self, picture: &mut Picture) -> Vec<Text> {
-        picture.stroke(Ink::Ink3, 1.5, self.up);
-        picture.dashed(Ink::Ink3, 1.5, (1.0, 5.0), self.down);
-        self.leads.into_iter().for_each(|(ink, trace)| picture.fill(ink, trace));
-        picture.dashed(Ink::OnReign, 1.5, (6.0, 4.0), self.again);
-        self.runs.into_iter().for_each(|(ink, trace)| {
-            picture.dashed(ink, 4.0, if ink.comes_again() { (2.5, 2.5) } else { (6.0, 3.5) }, trace)
+impl LanePaths {
+    /// Appends the paths to `list` and returns the bar labels, which the caller draws on top of the arrows.
+    fn flush(self, list: &mut DisplayList) -> Vec<Text> {
+        list.stroke(Color::Muted, 1.5, self.up);
+        list.dashed(Color::Muted, 1.5, (1.0, 5.0), self.down);
+        self.leader.into_iter().for_each(|(color, path)| list.fill(color, path));
+        list.dashed(Color::OnTerm, 1.5, (6.0, 4.0), self.repeat_dashes);
+        self.candidate.into_iter().for_each(|(color, path)| {
+            list.dashed(color, 4.0, if color.is_repeat() { (2.5, 2.5) } else { (6.0, 3.5) }, path)
         });
-        picture.stroke(Ink::Ink3, 1.0, self.frozen);
-        picture.stroke(Ink::Sheet, 2.0, self.hatches);
+        list.stroke(Color::Muted, 1.0, self.paused);
+        list.stroke(Color::Sheet, 2.0, self.hatches);
         self.labels
     }
 }
 
-/// How high the bar of a leader is.
-pub(super) fn bar_height(frame: &Frame) -> f64 {
-    let lane = frame.lane_height();
-    match frame.slim {
-        true if frame.is_band() => lane,
-        true => lane * 0.55,
-        // In a low lane as high as its words need.
-        false => (lane * 0.7).max((lane * 0.92).min(0.77 * frame.rem)).min(0.95 * frame.rem),
+/// The height of a leader's bar.
+pub(super) fn bar_height(layout: &TimelineLayout) -> f64 {
+    let lane_height = layout.lane_height();
+    match layout.slim {
+        true if layout.is_band() => lane_height,
+        true => lane_height * 0.55,
+        // In a short lane, grow the bar to fit its label.
+        false => (lane_height * 0.7).max((lane_height * 0.92).min(0.77 * layout.rem)).min(0.95 * layout.rem),
     }
 }
 
-/// The lanes of a run in which there is nobody else than who may lead. Answers as [`bars`].
-pub(super) fn lives(run: &dyn Chronicle, picture: &mut Picture) -> Vec<Text> {
-    let mut strokes = Strokes::default();
-    (0..run.frame().lanes.len()).for_each(|row| lane_of(run, row, &mut strokes));
-    strokes.onto(picture)
+/// Draws a timeline that has only node lanes. Returns the bar labels for the caller to draw last.
+pub(super) fn draw_node_lanes(source: &dyn LaneSource, list: &mut DisplayList) -> Vec<Text> {
+    let mut paths = LanePaths::default();
+    (0..source.layout().lanes.len()).for_each(|row| add_node_lane(source, row, &mut paths));
+    paths.flush(list)
 }
 
-/// Answers with the words on the bars, which go on top of what crosses them.
-pub(super) fn bars(scene: &Scene<'_>, picture: &mut Picture) -> Vec<Text> {
-    let mut strokes = Strokes::default();
-    let census = scene.sim.kernel().census;
-    for (row, &lane) in scene.frame.lanes.iter().enumerate() {
-        let y = scene.frame.y(row);
+/// Draws the node, service, store and client lanes. Returns the bar labels for the caller to draw on top of the arrows.
+pub(super) fn draw_all_lanes(scene: &TimelineScene<'_>, list: &mut DisplayList) -> Vec<Text> {
+    let mut paths = LanePaths::default();
+    let topology = scene.sim.kernel().topology;
+    for (row, &lane) in scene.layout.lanes.iter().enumerate() {
+        let y = scene.layout.y(row);
         match lane {
-            Lane::Node(_) => lane_of(scene, row, &mut strokes),
+            Lane::Node(_) => add_node_lane(scene, row, &mut paths),
             Lane::Service => {
-                // A thin line for every server, close together.
-                let apart = (scene.frame.lane_height() * 0.26).min(4.5);
-                for server in 1..=census.servers {
-                    let offset = (f64::from(server) - f64::from(census.servers + 1) / 2.0) * apart;
-                    server_of(scene, census.slot(Place::Server(server)), y + offset, &mut strokes);
+                // Draw one thin line per server, close together.
+                let spacing = (scene.layout.lane_height() * 0.26).min(4.5);
+                for server in 1..=topology.servers {
+                    let offset = (f64::from(server) - f64::from(topology.servers + 1) / 2.0) * spacing;
+                    add_server_line(scene, topology.slot(ProcessId::Server(server)), y + offset, &mut paths);
                 }
             }
             Lane::Store => {
-                let (left, right) = (scene.frame.gutter(), scene.known());
-                let mut band = Trace::default();
-                let height = scene.frame.lane_height() * 0.8;
+                let (left, right) = (scene.layout.gutter(), scene.known_x());
+                let mut band = PathBuilder::default();
+                let height = scene.layout.lane_height() * 0.8;
                 band.rect(left, y - height / 2.0, (right - left).max(0.0), height);
-                picture.fill(Ink::Paper, band);
-                server_of(scene, census.slot(Place::Store), y, &mut strokes);
+                list.fill(Color::Paper, band);
+                add_server_line(scene, topology.slot(ProcessId::Store), y, &mut paths);
             }
             Lane::Clients => {
-                if let Some(requests) = brought() {
-                    (requests.draw)(scene, y, picture);
+                if let Some(renderer) = client_lane_renderer() {
+                    (renderer.draw)(scene, y, list);
                 }
             }
         }
     }
-    strokes.onto(picture)
+    paths.flush(list)
 }
 
-fn lane_of(run: &dyn Chronicle, row: usize, strokes: &mut Strokes) {
-    let (frame, known) = (run.frame(), run.known());
-    let (left, y) = (frame.gutter(), frame.y(row));
-    let (from, until) = frame.ends();
-    let spans = run.lanes().within(row, from, until);
-    let first = spans.first().map_or(known, |span| frame.x(span.at as f64));
-    if first > left && !frame.slim && run.before() == Some(Life::Down) {
-        strokes.down.line((left, y), (first.min(known), y));
+fn add_node_lane(source: &dyn LaneSource, row: usize, paths: &mut LanePaths) {
+    let (layout, known_x) = (source.layout(), source.known_x());
+    let (left, y) = (layout.gutter(), layout.y(row));
+    let (from, until) = layout.time_range();
+    let spans = source.lanes().within(row, from, until);
+    let first = spans.first().map_or(known_x, |span| layout.x(span.at as f64));
+    if first > left && !layout.slim && source.initial_state() == Some(LaneState::Down) {
+        paths.down.line((left, y), (first.min(known_x), y));
     }
     for (index, span) in spans.iter().enumerate() {
-        let x0 = frame.x(span.at as f64).max(left);
-        let end = spans.get(index + 1).map_or(known, |next| frame.x(next.at as f64));
-        let x1 = end.min(known).min(frame.width);
+        let x0 = layout.x(span.at as f64).max(left);
+        let end = spans.get(index + 1).map_or(known_x, |next| layout.x(next.at as f64));
+        let x1 = end.min(known_x).min(layout.width);
         if x1 > x0 {
             let until = spans.get(index + 1).map_or(until, |next| next.at);
-            span_of(run, (row, span), (x0, x1), room_of(run, (row, span, until), y), strokes);
+            add_span(source, (row, span), (x0, x1), bar_extent(source, (row, span, until), y), paths);
         }
     }
 }
 
-fn leads(span: &Span) -> bool {
-    span.life == Life::Leads || span.life == Life::Paused && span.role == Role::Leader
+fn is_leader(span: &Span) -> bool {
+    span.state == LaneState::Leader || span.state == LaneState::Paused && span.role == Role::Leader
 }
 
-/// The middle and the height of a bar. On one line for all two leaders share the height: above the one who was first.
-fn room_of(run: &dyn Chronicle, (row, span, until): (usize, &Span, Micros), y: f64) -> (f64, f64) {
-    let frame = run.frame();
-    let bar = bar_height(frame);
-    let is_other = |other: &usize| frame.slim && *other != row && matches!(frame.lanes[*other], Lane::Node(_));
-    let others = (0..frame.lanes.len()).filter(is_other);
-    let mut meanwhile = others.flat_map(|other| run.lanes().within(other, span.at, until));
-    match meanwhile.find(|other| leads(other)) {
-        Some(other) if other.at < span.at => (y + bar / 4.0, bar / 2.0),
-        Some(_) => (y - bar / 4.0, bar / 2.0),
-        None => (y, bar),
+/// The center y and the height of a leader's bar. In the slim timeline, two concurrent leaders split the height, with
+/// the earlier one on top.
+fn bar_extent(source: &dyn LaneSource, (row, span, until): (usize, &Span, Micros), y: f64) -> (f64, f64) {
+    let layout = source.layout();
+    let height = bar_height(layout);
+    let is_other = |other: &usize| layout.slim && *other != row && matches!(layout.lanes[*other], Lane::Node(_));
+    let others = (0..layout.lanes.len()).filter(is_other);
+    let mut concurrent = others.flat_map(|other| source.lanes().within(other, span.at, until));
+    match concurrent.find(|other| is_leader(other)) {
+        Some(other) if other.at < span.at => (y + height / 4.0, height / 2.0),
+        Some(_) => (y - height / 4.0, height / 2.0),
+        None => (y, height),
     }
 }
 
-fn span_of(
-    run: &dyn Chronicle,
+fn add_span(
+    source: &dyn LaneSource,
     (row, span): (usize, &Span),
     (x0, x1): (f64, f64),
-    (y, bar): (f64, f64),
-    strokes: &mut Strokes,
+    (y, height): (f64, f64),
+    paths: &mut LanePaths,
 ) {
-    let frame = run.frame();
-    let ink = Ink::of_reign(span.reign.map(|reign| reign.number));
-    match span.life {
-        Life::Up if !frame.slim => strokes.up.line((x0, y), (x1, y)),
-        Life::Down if !frame.slim => strokes.down.line((x0, y), (x1, y)),
-        Life::Up | Life::Down => {}
-        Life::Runs if frame.slim => {}
-        Life::Runs => trace_in(&mut strokes.runs, ink).line((x0, y), (x1.max(x0 + 2.0), y)),
-        Life::Leads => {
-            lead(ink, (x0, x1), (y, bar), strokes);
-            label(run, (row, span), (x0, x1), (y, bar), strokes);
+    let layout = source.layout();
+    let color = Color::for_term(span.term.map(|term| term.number));
+    match span.state {
+        LaneState::Up if !layout.slim => paths.up.line((x0, y), (x1, y)),
+        LaneState::Down if !layout.slim => paths.down.line((x0, y), (x1, y)),
+        LaneState::Up | LaneState::Down => {}
+        LaneState::Candidate if layout.slim => {}
+        LaneState::Candidate => path_for_color(&mut paths.candidate, color).line((x0, y), (x1.max(x0 + 2.0), y)),
+        LaneState::Leader => {
+            add_leader_bar(color, (x0, x1), (y, height), paths);
+            add_bar_label(source, (row, span), (x0, x1), (y, height), paths);
         }
-        Life::Paused => {
+        LaneState::Paused => {
             if span.role == Role::Leader {
-                lead(ink, (x0, x1), (y, bar), strokes);
-                hatch((x0, x1), (y, bar), &mut strokes.hatches);
-            } else if !frame.slim {
-                strokes.frozen.rect(x0, y - bar / 3.0, (x1 - x0).max(1.5), bar * 2.0 / 3.0);
-                hatch((x0, x1), (y, bar * 2.0 / 3.0), &mut strokes.frozen);
+                add_leader_bar(color, (x0, x1), (y, height), paths);
+                add_hatching((x0, x1), (y, height), &mut paths.hatches);
+            } else if !layout.slim {
+                paths.paused.rect(x0, y - height / 3.0, (x1 - x0).max(1.5), height * 2.0 / 3.0);
+                add_hatching((x0, x1), (y, height * 2.0 / 3.0), &mut paths.paused);
             }
         }
     }
 }
 
-fn lead(ink: Ink, (x0, x1): (f64, f64), (y, bar): (f64, f64), strokes: &mut Strokes) {
-    trace_in(&mut strokes.leads, ink).rect(x0, y - bar / 2.0, (x1 - x0).max(1.5), bar);
-    if ink.comes_again() {
-        // They pass no words.
-        let edge = bar / 2.0 - 0.75;
-        strokes.again.line((x0 + 2.0, y - edge), (x1.max(x0 + 2.0), y - edge));
-        strokes.again.line((x0 + 2.0, y + edge), (x1.max(x0 + 2.0), y + edge));
+fn add_leader_bar(color: Color, (x0, x1): (f64, f64), (y, height): (f64, f64), paths: &mut LanePaths) {
+    path_for_color(&mut paths.leader, color).rect(x0, y - height / 2.0, (x1 - x0).max(1.5), height);
+    if color.is_repeat() {
+        // Keep the dashes at the edges, clear of the label.
+        let edge = height / 2.0 - 0.75;
+        paths.repeat_dashes.line((x0 + 2.0, y - edge), (x1.max(x0 + 2.0), y - edge));
+        paths.repeat_dashes.line((x0 + 2.0, y + edge), (x1.max(x0 + 2.0), y + edge));
     }
 }
 
-/// Slanted lines, not more than anybody can tell apart.
-fn hatch((x0, x1): (f64, f64), (y, bar): (f64, f64), into: &mut Trace) {
-    let apart = 6.0_f64.max((x1 - x0) / 160.0);
+/// Adds diagonal hatching, limited to about 160 lines.
+fn add_hatching((x0, x1): (f64, f64), (y, height): (f64, f64), path: &mut PathBuilder) {
+    let spacing = 6.0_f64.max((x1 - x0) / 160.0);
     let mut x = x0;
-    while x + bar / 2.0 <= x1 {
-        into.line((x, y + bar / 2.0), (x + bar / 2.0, y - bar / 2.0));
-        x += apart;
+    while x + height / 2.0 <= x1 {
+        path.line((x, y + height / 2.0), (x + height / 2.0, y - height / 2.0));
+        x += spacing;
     }
 }
 
-/// "leader, term 7" where it fits, else "term 7".
-fn label(
-    run: &dyn Chronicle,
+/// Labels a leader's bar with "leader, term 7" if that fits, or else "term 7".
+fn add_bar_label(
+    source: &dyn LaneSource,
     (row, span): (usize, &Span),
     (x0, x1): (f64, f64),
-    (y, bar): (f64, f64),
-    strokes: &mut Strokes,
+    (y, height): (f64, f64),
+    paths: &mut LanePaths,
 ) {
-    let frame = run.frame();
-    let size = 0.75 * frame.rem;
-    if frame.slim && !frame.is_band() || bar < 0.9 * size {
+    let layout = source.layout();
+    let size = 0.75 * layout.rem;
+    if layout.slim && !layout.is_band() || height < 0.9 * size {
         return;
     }
-    let room = (x1 - x0 - 0.8 * frame.rem) / (0.52 * size);
-    let fits = |text: &String| !text.is_empty() && (text.chars().count() as f64) < room;
-    if let Some(text) = run.on_bar(row, span).into_iter().find(fits) {
-        let at = (x0 + 0.4 * frame.rem, y + 0.36 * size);
-        strokes.labels.push(Text { text, at, anchor: Anchor::Start, size, bold: true, ink: Ink::OnReign });
+    let max_chars = (x1 - x0 - 0.8 * layout.rem) / (0.52 * size);
+    let fits = |text: &String| !text.is_empty() && (text.chars().count() as f64) < max_chars;
+    if let Some(text) = source.bar_labels(row, span).into_iter().find(fits) {
+        let at = (x0 + 0.4 * layout.rem, y + 0.36 * size);
+        paths.labels.push(Text { text, at, anchor: Anchor::Start, size, bold: true, color: Color::OnTerm });
     }
 }
 
-/// A server or the store: it runs, is frozen, or is down.
-fn server_of(scene: &Scene<'_>, slot: usize, y: f64, strokes: &mut Strokes) {
-    let frame = scene.frame;
-    let (from, until) = frame.ends();
+/// Adds the line of a server or the store, which is dotted while it is down or paused.
+fn add_server_line(scene: &TimelineScene<'_>, slot: usize, y: f64, paths: &mut LanePaths) {
+    let layout = scene.layout;
+    let (from, until) = layout.time_range();
     let spans = scene.index.lanes.within(slot, from, until);
-    let starts_up = slot == scene.sim.kernel().census.processes();
-    let mut x0 = frame.gutter();
-    let mut is_up = starts_up && spans.first().is_none_or(|span| span.at > from);
+    let is_store = slot == scene.sim.kernel().topology.process_count();
+    let mut x0 = layout.gutter();
+    let mut is_up = is_store && spans.first().is_none_or(|span| span.at > from);
     for span in spans {
-        let x1 = frame.x(span.at as f64).max(x0).min(scene.known());
-        let into = if is_up { &mut strokes.up } else { &mut strokes.down };
-        if x1 > x0 && !(is_up && starts_up) {
-            into.line((x0, y), (x1, y));
+        let x1 = layout.x(span.at as f64).max(x0).min(scene.known_x());
+        let path = if is_up { &mut paths.up } else { &mut paths.down };
+        if x1 > x0 && !(is_up && is_store) {
+            path.line((x0, y), (x1, y));
         }
-        is_up = !matches!(span.life, Life::Down | Life::Paused);
+        is_up = !matches!(span.state, LaneState::Down | LaneState::Paused);
         x0 = x1;
     }
-    let into = if is_up { &mut strokes.up } else { &mut strokes.down };
-    if scene.known() > x0 && !(is_up && starts_up) {
-        into.line((x0, y), (scene.known(), y));
+    let path = if is_up { &mut paths.up } else { &mut paths.down };
+    if scene.known_x() > x0 && !(is_up && is_store) {
+        path.line((x0, y), (scene.known_x(), y));
     }
 }
 
-/// The trace of this colour.
-pub(super) fn trace_in(list: &mut Vec<(Ink, Trace)>, ink: Ink) -> &mut Trace {
-    let index = list.iter().position(|(other, _)| *other == ink).unwrap_or_else(|| {
-        list.push((ink, Trace::default()));
-        list.len() - 1
+/// Finds or inserts the path for `color`.
+pub(super) fn path_for_color(paths: &mut Vec<(Color, PathBuilder)>, color: Color) -> &mut PathBuilder {
+    let index = paths.iter().position(|(other, _)| *other == color).unwrap_or_else(|| {
+        paths.push((color, PathBuilder::default()));
+        paths.len() - 1
     });
-    &mut list[index].1
+    &mut paths[index].1
 }

@@ -1,36 +1,35 @@
-//! What the lanes ask of a run, be it simulated or observed in the logs of a real cluster.
+//! The data needed to draw lanes, from either a simulation or the logs of a real cluster.
 
-use super::frame::Frame;
-use crate::playback::spacetime::lanes::{Lanes, Life, Span};
+use super::frame::TimelineLayout;
+use crate::playback::spacetime::lanes::{LaneState, Lanes, Span};
 use crate::sim::time::Micros;
 
-pub trait Chronicle {
-    fn frame(&self) -> &Frame;
+pub trait LaneSource {
+    fn layout(&self) -> &TimelineLayout;
 
-    /// Right of this nothing is known, in pixels.
-    fn known(&self) -> f64;
+    /// The x coordinate of the latest known time.
+    fn known_x(&self) -> f64;
 
     fn lanes(&self) -> &Lanes;
 
-    /// How everybody lived before the first span. None: nobody knows.
-    fn before(&self) -> Option<Life>;
+    /// The state of every process before its first span, or `None` if it is unknown.
+    fn initial_state(&self) -> Option<LaneState>;
 
-    /// Whose lane it is.
-    fn name(&self, row: usize) -> String;
+    fn lane_name(&self, row: usize) -> String;
 
-    /// Where names are higher than lanes, this one is among the first to have room.
-    fn stands_out(&self, _row: usize) -> bool {
+    /// Whether this lane is labeled first when the lanes are too short to label them all.
+    fn has_label_priority(&self, _row: usize) -> bool {
         false
     }
 
-    /// The words on the bar of a leader, and fewer where those do not fit.
-    fn on_bar(&self, row: usize, span: &Span) -> [String; 2];
+    /// The label for a leader's bar, and a shorter fallback.
+    fn bar_labels(&self, row: usize, span: &Span) -> [String; 2];
 
-    /// The time of the clock when it began: whole moments of the clock are read below the lanes.
-    fn began(&self) -> Micros {
+    /// The wall-clock time at the start of the run. Axis ticks fall on round wall-clock times.
+    fn clock_offset(&self) -> Micros {
         0
     }
 
-    /// What is read there, if the next one is so far away.
-    fn moment(&self, at: Micros, step: Micros) -> String;
+    /// Formats the axis label at `at`, for ticks that are `step` apart.
+    fn format_tick(&self, at: Micros, step: Micros) -> String;
 }

@@ -1,118 +1,121 @@
-//! What clients asked, as bars from the question to the answer. A read that cannot be right is marked.
+//! Draws client requests as bars from invocation to response, and highlights stale reads.
 
-use super::draw::Scene;
+use super::draw::TimelineScene;
 use super::hit::Hit;
-use super::picture::{Anchor, Ink, Picture, Text, Trace};
-use super::requests::Requests;
-use crate::sim::clients::{Asked, Outcome};
-use crate::sim::request::{RequestId, Word};
-use crate::words::event_line::event_line;
-use crate::words::reads::{found, stale_read};
+use super::picture::{Anchor, Color, DisplayList, PathBuilder, Text};
+use super::requests::ClientLaneRenderer;
+use crate::sim::clients::{ClientRequest, RequestOutcome};
+use crate::sim::request::{RequestId, ShortText};
+use crate::words::event_line::describe_event;
+use crate::words::reads::{describe_stale_read, read_value};
 
-/// As many stand above one another; more than these share the last line.
-const MOST_LINES: usize = 3;
-/// Less is hard to see, and to hit.
-const NARROWEST: f64 = 4.0;
+/// The most rows of overlapping requests. Any further requests share the last row.
+const MAX_ROWS: usize = 3;
+/// Narrower bars are hard to see and to click.
+const MIN_BAR_WIDTH_PX: f64 = 4.0;
 
-pub const REQUESTS: Requests = Requests { draw, hit, said };
+pub const CLIENT_LANE: ClientLaneRenderer = ClientLaneRenderer { draw, hit_test, describe };
 
-struct Bar<'a> {
+struct RequestBar<'a> {
     id: RequestId,
-    asked: &'a Asked,
-    /// In pixels.
+    request: &'a ClientRequest,
+    /// The x coordinate of the left edge.
     from: f64,
     until: f64,
-    /// Which of the lines, from above.
-    line: usize,
+    /// The row within the lane, counted from the top.
+    row: usize,
 }
 
-/// The bars of the window, and on how many lines they stand.
-fn bars<'a>(scene: &Scene<'a>) -> (Vec<Bar<'a>>, usize) {
-    let frame = scene.frame;
-    let mut ends: Vec<f64> = Vec::new();
+/// The bars in the visible window, and the number of rows that they use.
+fn layout_bars<'a>(scene: &TimelineScene<'a>) -> (Vec<RequestBar<'a>>, usize) {
+    let layout = scene.layout;
+    let mut row_ends: Vec<f64> = Vec::new();
     let mut bars = Vec::new();
-    for (id, asked) in scene.index.clients.all() {
-        let from = frame.x(asked.asked.0 as f64);
-        let end = asked.answered.map_or(scene.known(), |(at, _)| frame.x(at as f64));
-        let until = end.max(from + NARROWEST);
-        if until < frame.gutter() || from > frame.width {
+    for (id, request) in scene.index.clients.all() {
+        let from = layout.x(request.invoked.0 as f64);
+        let end = request.completed.map_or(scene.known_x(), |(at, _)| layout.x(at as f64));
+        let until = end.max(from + MIN_BAR_WIDTH_PX);
+        if until < layout.gutter() || from > layout.width {
             continue;
         }
-        let line = ends.iter().position(|&end| end <= from).unwrap_or(ends.len().min(MOST_LINES - 1));
-        match ends.get_mut(line) {
+        let row = row_ends.iter().position(|&end| end <= from).unwrap_or(row_ends.len().min(MAX_ROWS - 1));
+        match row_ends.get_mut(row) {
             Some(end) => *end = until,
-            None => ends.push(until),
+            None => row_ends.push(until),
         }
-        bars.push(Bar { id, asked, from: from.max(frame.gutter()), until, line });
+        bars.push(RequestBar { id, request, from: from.max(layout.gutter()), until, row });
     }
-    (bars, ends.len().max(1))
+    (bars, row_ends.len().max(1))
 }
 
-fn draw(scene: &Scene<'_>, y: f64, picture: &mut Picture) {
-    let frame = scene.frame;
-    let (bars, lines) = bars(scene);
+fn draw(scene: &TimelineScene<'_>, y: f64, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let (bars, rows) = layout_bars(scene);
     let stale = scene.index.stale_reads();
-    let room = frame.lane_height() * 0.9 / lines as f64;
-    let (height, size) = (room * 0.78, 0.7 * frame.rem);
-    let (mut writes, mut reads, mut open, mut refused, mut wrong) = <(Trace, Trace, Trace, Trace, Trace)>::default();
+    let row_height = layout.lane_height() * 0.9 / rows as f64;
+    let (height, size) = (row_height * 0.78, 0.7 * layout.rem);
+    let (mut writes, mut reads, mut unresolved, mut rejected, mut stale_bars) =
+        <(PathBuilder, PathBuilder, PathBuilder, PathBuilder, PathBuilder)>::default();
     let mut labels = Vec::new();
     for (index, bar) in bars.iter().enumerate() {
-        let middle = y + (bar.line as f64 + 0.5 - lines as f64 / 2.0) * room;
+        let middle = y + (bar.row as f64 + 0.5 - rows as f64 / 2.0) * row_height;
         let is_stale = stale.iter().any(|stale| stale.read == bar.id);
-        let into = match bar.asked.outcome {
-            _ if is_stale => &mut wrong,
-            Outcome::Written { .. } => &mut writes,
-            Outcome::Read { .. } => &mut reads,
-            Outcome::Refused => &mut refused,
-            Outcome::Waits | Outcome::Unanswered | Outcome::Unknown => &mut open,
+        let path = match bar.request.outcome {
+            _ if is_stale => &mut stale_bars,
+            RequestOutcome::Written { .. } => &mut writes,
+            RequestOutcome::Read { .. } => &mut reads,
+            RequestOutcome::Rejected => &mut rejected,
+            RequestOutcome::Pending | RequestOutcome::Unanswered | RequestOutcome::Unknown => &mut unresolved,
         };
-        into.rect(bar.from, middle - height / 2.0, bar.until - bar.from, height);
-        let next = bars[index + 1..].iter().find(|next| next.line == bar.line).map_or(frame.width, |next| next.from);
-        let text = value(bar.asked);
-        let ends = bar.until + 0.25 * frame.rem + text.chars().count() as f64 * 0.56 * size;
-        if room >= size && ends < next {
-            let (at, ink) =
-                ((bar.until + 0.25 * frame.rem, middle + 0.36 * size), if is_stale { Ink::Alarm } else { Ink::Ink2 });
-            labels.push(Text { text, at, anchor: Anchor::Start, size, bold: is_stale, ink });
+        path.rect(bar.from, middle - height / 2.0, bar.until - bar.from, height);
+        let next = bars[index + 1..].iter().find(|next| next.row == bar.row).map_or(layout.width, |next| next.from);
+        let text = request_label(bar.request);
+        let label_end = bar.until + 0.25 * layout.rem + text.chars().count() as f64 * 0.56 * size;
+        if row_height >= size && label_end < next {
+            let (at, color) = (
+                (bar.until + 0.25 * layout.rem, middle + 0.36 * size),
+                if is_stale { Color::Alarm } else { Color::Secondary },
+            );
+            labels.push(Text { text, at, anchor: Anchor::Start, size, bold: is_stale, color });
         }
     }
-    picture.fill(Ink::Ink2, writes);
-    picture.stroke(Ink::Ink2, 1.5, reads);
-    picture.dashed(Ink::Ink3, 1.0, (2.0, 2.0), open);
-    picture.fill(Ink::Line, refused);
-    picture.fill(Ink::Alarm, wrong);
-    labels.into_iter().for_each(|label| picture.text(label));
+    list.fill(Color::Secondary, writes);
+    list.stroke(Color::Secondary, 1.5, reads);
+    list.dashed(Color::Muted, 1.0, (2.0, 2.0), unresolved);
+    list.fill(Color::Line, rejected);
+    list.fill(Color::Alarm, stale_bars);
+    labels.into_iter().for_each(|label| list.text(label));
 }
 
-/// What was written, or found.
-fn value(asked: &Asked) -> String {
-    match asked.is_read {
+/// The value that a request wrote or read.
+fn request_label(request: &ClientRequest) -> String {
+    match request.is_read {
         true => {
-            found(asked).map_or_else(|| t!("timeline-read").into(), |found| t!("timeline-read-value", value = found))
+            read_value(request).map_or_else(|| t!("timeline-read").into(), |value| t!("timeline-read-value", value))
         }
-        false => Word::from_number(asked.value).to_string(),
+        false => ShortText::from_u64(request.value).to_string(),
     }
 }
 
-fn hit(scene: &Scene<'_>, x: f64) -> Option<Hit> {
-    let (bars, _) = bars(scene);
-    let near = bars.into_iter().filter(|bar| bar.from - 2.0 <= x && x <= bar.until + 2.0);
-    // A read that is wrong lies on top; then the shortest.
+fn hit_test(scene: &TimelineScene<'_>, x: f64) -> Option<Hit> {
+    let (bars, _) = layout_bars(scene);
+    let candidates = bars.into_iter().filter(|bar| bar.from - 2.0 <= x && x <= bar.until + 2.0);
+    // Prefer a stale read, and then the shortest bar.
     let stale = scene.index.stale_reads();
-    let first = |bar: &Bar<'_>| {
-        let is_fine = !stale.iter().any(|stale| stale.read == bar.id);
-        (is_fine, (bar.until - bar.from) as u64)
+    let priority = |bar: &RequestBar<'_>| {
+        let is_fresh = !stale.iter().any(|stale| stale.read == bar.id);
+        (is_fresh, (bar.until - bar.from) as u64)
     };
-    let bar = near.min_by_key(first)?;
-    Some(Hit { event: bar.asked.answered.unwrap_or(bar.asked.asked).1, message: None })
+    let bar = candidates.min_by_key(priority)?;
+    Some(Hit { event: bar.request.completed.unwrap_or(bar.request.invoked).1, message: None })
 }
 
-fn said(scene: &Scene<'_>, hit: &Hit) -> Option<String> {
+fn describe(scene: &TimelineScene<'_>, hit: &Hit) -> Option<String> {
     let clients = &scene.index.clients;
-    let is_meant = |asked: &Asked| asked.answered.unwrap_or(asked.asked).1 == hit.event;
-    let (id, _) = clients.all().find(|(_, asked)| is_meant(asked))?;
+    let is_hit = |request: &ClientRequest| request.completed.unwrap_or(request.invoked).1 == hit.event;
+    let (id, _) = clients.all().find(|(_, request)| is_hit(request))?;
     match scene.index.stale_reads().iter().find(|stale| stale.read == id) {
-        Some(stale) => Some(stale_read(clients, stale)),
-        None => scene.sim.history().event(hit.event).map(|event| event_line(scene.words, scene.sim, event).text),
+        Some(stale) => Some(describe_stale_read(clients, stale)),
+        None => scene.sim.history().event(hit.event).map(|event| describe_event(scene.words, scene.sim, event).text),
     }
 }

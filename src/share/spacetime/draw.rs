@@ -1,270 +1,273 @@
-//! Putting the diagram together.
+//! Assembles the timeline from its axis, lanes, messages, markers and playhead.
 
 use super::arrows;
 use super::bars;
-use super::chronicle::Chronicle;
+use super::chronicle::LaneSource;
 use super::flags;
-use super::frame::{Frame, Lane};
-use super::picture::{Anchor, Ink, Pen, Picture, Text, Trace};
+use super::frame::{Lane, TimelineLayout};
+use super::picture::{Anchor, Color, DisplayList, Paint, PathBuilder, Text};
 use crate::playback::milestones::Milestone;
-use crate::playback::spacetime::Spacetime;
-use crate::playback::spacetime::lanes::{Lanes, Life, Span};
-use crate::sim::place::Place;
-use crate::sim::reign::{Role, Standing};
+use crate::playback::spacetime::TimelineIndex;
+use crate::playback::spacetime::lanes::{LaneState, Lanes, Span};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, RoleState};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
-use crate::words::event_line::title;
+use crate::words::event_line::role_title;
 use crate::words::lookup::Words;
-use crate::words::numbers::{grouped, instant};
+use crate::words::numbers::{format_instant, format_number};
 
-/// Everything that is drawn from.
+/// The inputs for drawing the timeline of a simulation.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct TimelineScene<'a> {
     pub words: &'a Words,
     pub sim: &'a dyn Simulation,
-    pub index: &'a Spacetime,
-    /// In order of time.
-    pub marks: &'a [Milestone],
-    pub frame: &'a Frame,
-    /// Where the playhead stands.
+    pub index: &'a TimelineIndex,
+    /// Sorted by time.
+    pub milestones: &'a [Milestone],
+    pub layout: &'a TimelineLayout,
+    /// The time at the playhead.
     pub now: Micros,
-    /// What comes after has not been played.
-    pub newest: Micros,
-    pub chosen: Option<Place>,
+    /// The latest time that has been simulated.
+    pub latest: Micros,
+    pub selected: Option<ProcessId>,
 }
 
-impl Scene<'_> {
-    /// Right of this nothing is known, in pixels.
-    pub(super) fn known(&self) -> f64 {
-        self.frame.x(self.newest as f64).max(self.frame.gutter()).min(self.frame.width)
+impl TimelineScene<'_> {
+    /// The x coordinate of the latest simulated time.
+    pub(super) fn known_x(&self) -> f64 {
+        self.layout.x(self.latest as f64).max(self.layout.gutter()).min(self.layout.width)
     }
 }
 
-impl Chronicle for Scene<'_> {
-    fn frame(&self) -> &Frame {
-        self.frame
+impl LaneSource for TimelineScene<'_> {
+    fn layout(&self) -> &TimelineLayout {
+        self.layout
     }
 
-    fn known(&self) -> f64 {
-        Scene::known(self)
+    fn known_x(&self) -> f64 {
+        TimelineScene::known_x(self)
     }
 
     fn lanes(&self) -> &Lanes {
         &self.index.lanes
     }
 
-    fn before(&self) -> Option<Life> {
-        Some(Life::Down)
+    fn initial_state(&self) -> Option<LaneState> {
+        Some(LaneState::Down)
     }
 
-    fn name(&self, row: usize) -> String {
-        self.frame.lanes[row].name()
+    fn lane_name(&self, row: usize) -> String {
+        self.layout.lanes[row].name()
     }
 
-    /// Whoever leads or is chosen.
-    fn stands_out(&self, row: usize) -> bool {
+    /// The leader, the selected node and all non-node lanes have priority.
+    fn has_label_priority(&self, row: usize) -> bool {
         let kernel = self.sim.kernel();
-        match self.frame.lanes[row] {
-            Lane::Node(node) => self.chosen == Some(Place::Node(node)) || kernel.standings[row].role == Role::Leader,
+        match self.layout.lanes[row] {
+            Lane::Node(node) => {
+                self.selected == Some(ProcessId::Node(node)) || kernel.role_states[row].role == Role::Leader
+            }
             _ => true,
         }
     }
 
-    fn on_bar(&self, row: usize, span: &Span) -> [String; 2] {
-        let reign = span.reign.map_or_else(String::new, |reign| self.words.reign(reign));
-        // No lane beside it says whose bar it is.
-        if self.frame.is_band() {
-            return [self.words.leads(self.sim.kernel().census.place(row), span.reign), reign];
+    fn bar_labels(&self, row: usize, span: &Span) -> [String; 2] {
+        let term = span.term.map_or_else(String::new, |term| self.words.term(term));
+        // A band has no lane labels, so the bar must name the leader.
+        if self.layout.is_band() {
+            return [self.words.describe_leader(self.sim.kernel().topology.process_at(row), span.term), term];
         }
-        let title = title(self.words, &Standing { role: span.role, title: span.title, ..Standing::default() });
-        [if reign.is_empty() { title } else { format!("{title}, {reign}") }, reign]
+        let title =
+            role_title(self.words, &RoleState { role: span.role, label_id: span.title, ..RoleState::default() });
+        [if term.is_empty() { title } else { format!("{title}, {term}") }, term]
     }
 
-    fn moment(&self, at: Micros, step: Micros) -> String {
-        moment(at, step)
+    fn format_tick(&self, at: Micros, step: Micros) -> String {
+        format_sim_tick(at, step)
     }
 }
 
-/// The lanes of a run in which there is nobody else than who may lead, without messages.
-pub fn draw_lanes(run: &dyn Chronicle) -> Picture {
-    let mut picture = Picture::default();
-    axis(run, f64::MAX, &mut picture);
-    two_leaders(run, &mut picture);
-    let labels = bars::lives(run, &mut picture);
-    labels.into_iter().for_each(|label| picture.text(label));
-    names(run, &mut picture);
-    picture
+/// Draws a timeline with only node lanes and no messages, as for an observed cluster.
+pub fn draw_lanes_only(source: &dyn LaneSource) -> DisplayList {
+    let mut list = DisplayList::default();
+    draw_axis(source, f64::MAX, &mut list);
+    draw_leader_overlaps(source, &mut list);
+    let labels = bars::draw_node_lanes(source, &mut list);
+    labels.into_iter().for_each(|label| list.text(label));
+    draw_lane_labels(source, &mut list);
+    list
 }
 
-/// The whole diagram; the playhead comes last and can be left out.
-pub fn draw(scene: &Scene<'_>, with_playhead: bool) -> Picture {
-    let mut picture = Picture::default();
-    let frame = scene.frame;
-    if frame.width <= frame.gutter() + 20.0 || frame.window.length <= 0.0 {
-        return picture;
+/// Draws the complete timeline, optionally with the playhead on top.
+pub fn draw_timeline(scene: &TimelineScene<'_>, with_playhead: bool) -> DisplayList {
+    let mut list = DisplayList::default();
+    let layout = scene.layout;
+    if layout.width <= layout.gutter() + 20.0 || layout.window.length <= 0.0 {
+        return list;
     }
-    if frame.slim {
-        track(scene, &mut picture);
-        let labels = bars::bars(scene, &mut picture);
-        labels.into_iter().for_each(|label| picture.text(label));
+    if layout.slim {
+        draw_track(scene, &mut list);
+        let labels = bars::draw_all_lanes(scene, &mut list);
+        labels.into_iter().for_each(|label| list.text(label));
     } else {
-        axis(scene, frame.x(scene.now as f64), &mut picture);
-        two_leaders(scene, &mut picture);
-        let one_by_one = arrows::are_arrows(scene);
-        let labels = bars::bars(scene, &mut picture);
-        if one_by_one {
-            arrows::arrows(scene, &mut picture);
+        draw_axis(scene, layout.x(scene.now as f64), &mut list);
+        draw_leader_overlaps(scene, &mut list);
+        let use_arrows = arrows::shows_arrows(scene);
+        let labels = bars::draw_all_lanes(scene, &mut list);
+        if use_arrows {
+            arrows::draw_arrows(scene, &mut list);
         } else {
-            arrows::density(scene, &mut picture);
+            arrows::draw_histogram(scene, &mut list);
         }
-        labels.into_iter().for_each(|label| picture.text(label));
-        arrows::seals(scene, &mut picture);
-        unknown(scene, &mut picture);
-        // Whatever reaches to the left of the lanes.
-        let mut clean = Trace::default();
-        clean.rect(0.0, frame.top() - 2.0, frame.gutter(), frame.height - frame.top() + 2.0);
-        picture.fill(Ink::Sheet, clean);
-        names(scene, &mut picture);
+        labels.into_iter().for_each(|label| list.text(label));
+        arrows::draw_store_writes(scene, &mut list);
+        dim_future(scene, &mut list);
+        // Mask anything that extends into the label gutter.
+        let mut gutter_mask = PathBuilder::default();
+        gutter_mask.rect(0.0, layout.top() - 2.0, layout.gutter(), layout.height - layout.top() + 2.0);
+        list.fill(Color::Sheet, gutter_mask);
+        draw_lane_labels(scene, &mut list);
     }
-    flags::draw_flags(scene, &mut picture);
+    flags::draw_markers(scene, &mut list);
     if with_playhead {
-        playhead(scene, &mut picture);
+        draw_playhead(scene, &mut list);
     }
-    picture
+    list
 }
 
-/// The slim line: what has been played, and what could be.
-fn track(scene: &Scene<'_>, picture: &mut Picture) {
-    let frame = scene.frame;
-    let height = frame.lane_height() * if frame.is_band() { 1.0 } else { 0.3 };
-    let mut whole = Trace::default();
-    whole.rect(0.0, frame.y(0) - height / 2.0, frame.width, height);
-    picture.fill(Ink::Line, whole);
-    let mut known = Trace::default();
-    known.rect(0.0, frame.y(0) - height / 2.0, scene.known(), height);
-    picture.path(Ink::Ink3, Pen::Fill, if frame.is_band() { 30 } else { 60 }, known);
+/// Draws the track of the slim timeline, with the simulated part darker.
+fn draw_track(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let height = layout.lane_height() * if layout.is_band() { 1.0 } else { 0.3 };
+    let mut full = PathBuilder::default();
+    full.rect(0.0, layout.y(0) - height / 2.0, layout.width, height);
+    list.fill(Color::Line, full);
+    let mut played = PathBuilder::default();
+    played.rect(0.0, layout.y(0) - height / 2.0, scene.known_x(), height);
+    list.path(Color::Muted, Paint::Fill, if layout.is_band() { 30 } else { 60 }, played);
 }
 
-/// Moments close to the playhead are covered by its own words.
-fn axis(run: &dyn Chronicle, playhead: f64, picture: &mut Picture) {
-    let frame = run.frame();
-    let mut lines = Trace::default();
-    let size = 0.75 * frame.rem;
-    let ((from, until), step) = (frame.ends(), frame.step());
-    let ahead = run.began() % step;
-    let mut at = (from + ahead).div_ceil(step) * step - ahead;
+/// Draws the grid lines and tick labels, omitting labels that the playhead's label would cover.
+fn draw_axis(source: &dyn LaneSource, playhead_x: f64, list: &mut DisplayList) {
+    let layout = source.layout();
+    let mut lines = PathBuilder::default();
+    let size = 0.75 * layout.rem;
+    let ((from, until), step) = (layout.time_range(), layout.tick_step());
+    let phase = source.clock_offset() % step;
+    let mut at = (from + phase).div_ceil(step) * step - phase;
     while at <= until {
-        let x = frame.x(at as f64);
-        lines.line((x, frame.top()), (x, frame.bottom()));
-        let covered = (x - playhead).abs() < 5.0 * frame.rem;
-        if !covered && x > frame.gutter() + frame.rem && x < frame.width - 2.0 * frame.rem {
-            let place = (x, frame.bottom() + 0.95 * frame.rem);
-            let text = run.moment(at, step);
-            picture.text(Text { text, at: place, anchor: Anchor::Middle, size, bold: false, ink: Ink::Ink3 });
+        let x = layout.x(at as f64);
+        lines.line((x, layout.top()), (x, layout.bottom()));
+        let covered = (x - playhead_x).abs() < 5.0 * layout.rem;
+        if !covered && x > layout.gutter() + layout.rem && x < layout.width - 2.0 * layout.rem {
+            let position = (x, layout.bottom() + 0.95 * layout.rem);
+            let text = source.format_tick(at, step);
+            list.text(Text { text, at: position, anchor: Anchor::Middle, size, bold: false, color: Color::Muted });
         }
         at += step;
     }
-    picture.stroke(Ink::Line, 1.0, lines);
+    list.stroke(Color::Line, 1.0, lines);
 }
 
-/// `850`, `0.5 ms` apart: `850.5`; whole seconds and minutes with their unit.
-fn moment(at: Micros, step: Micros) -> String {
+/// Formats a tick as `850` (milliseconds), `850.5`, `3 s` or `2 min`, depending on `step`.
+fn format_sim_tick(at: Micros, step: Micros) -> String {
     if step >= MINUTE && at.is_multiple_of(MINUTE) {
         return format!("{} min", at / MINUTE);
     }
     if step >= SECOND {
-        return format!("{} s", grouped(at / SECOND));
+        return format!("{} s", format_number(at / SECOND));
     }
     if step < MILLISECOND {
-        return format!("{}{}{}", instant(at), t!("number-decimal-point"), at % MILLISECOND / 100);
+        return format!("{}{}{}", format_instant(at), t!("number-decimal-point"), at % MILLISECOND / 100);
     }
-    instant(at)
+    format_instant(at)
 }
 
-/// Where several nodes led at once.
-fn two_leaders(run: &dyn Chronicle, picture: &mut Picture) {
-    let (frame, known) = (run.frame(), run.known());
-    let (mut wash, mut edge) = (Trace::default(), Trace::default());
-    for (from, until) in run.lanes().several_led() {
-        let x0 = frame.x(from as f64).max(frame.gutter());
-        let x1 = until.map_or(known, |until| frame.x(until as f64)).min(known);
+/// Highlights the periods in which several nodes were leader at once.
+fn draw_leader_overlaps(source: &dyn LaneSource, list: &mut DisplayList) {
+    let (layout, known_x) = (source.layout(), source.known_x());
+    let (mut shading, mut edge) = (PathBuilder::default(), PathBuilder::default());
+    for (from, until) in source.lanes().multi_leader_intervals() {
+        let x0 = layout.x(from as f64).max(layout.gutter());
+        let x1 = until.map_or(known_x, |until| layout.x(until as f64)).min(known_x);
         if x1 > x0 {
-            wash.rect(x0, frame.top(), x1 - x0, frame.bottom() - frame.top());
-            edge.rect(x0, frame.top() - 3.0, x1 - x0, 3.0);
+            shading.rect(x0, layout.top(), x1 - x0, layout.bottom() - layout.top());
+            edge.rect(x0, layout.top() - 3.0, x1 - x0, 3.0);
         }
     }
-    picture.fill(Ink::AlarmWash, wash);
-    picture.fill(Ink::Alarm, edge);
+    list.fill(Color::AlarmWash, shading);
+    list.fill(Color::Alarm, edge);
 }
 
-/// Right of the newest moment nothing has been played; between the playhead and there lies what was seen before.
-fn unknown(scene: &Scene<'_>, picture: &mut Picture) {
-    let frame = scene.frame;
-    let known = scene.known();
-    let mut beyond = Trace::default();
-    if known < frame.width {
-        beyond.rect(known, frame.top(), frame.width - known, frame.bottom() - frame.top());
+/// Dims the part after the playhead: lightly where it has been simulated, and heavily beyond that.
+fn dim_future(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let known_x = scene.known_x();
+    let mut unplayed = PathBuilder::default();
+    if known_x < layout.width {
+        unplayed.rect(known_x, layout.top(), layout.width - known_x, layout.bottom() - layout.top());
     }
-    picture.path(Ink::Paper, Pen::Fill, 92, beyond);
-    let mut seen = Trace::default();
-    let head = frame.x(scene.now as f64).max(frame.gutter());
-    if head < known {
-        seen.rect(head, frame.top(), known - head, frame.bottom() - frame.top());
+    list.path(Color::Paper, Paint::Fill, 92, unplayed);
+    let mut played_ahead = PathBuilder::default();
+    let playhead_x = layout.x(scene.now as f64).max(layout.gutter());
+    if playhead_x < known_x {
+        played_ahead.rect(playhead_x, layout.top(), known_x - playhead_x, layout.bottom() - layout.top());
     }
-    picture.path(Ink::Paper, Pen::Fill, 45, seen);
+    list.path(Color::Paper, Paint::Fill, 45, played_ahead);
 }
 
-fn names(run: &dyn Chronicle, picture: &mut Picture) {
-    let frame = run.frame();
-    let size = 0.8 * frame.rem;
-    // Where lanes are lower than a name, some have their own, and of the others as many as fit.
-    let is_cramped = frame.lane_height() < size;
-    let rows = 0..frame.lanes.len();
-    let mut named: Vec<f64> = Vec::new();
-    for row in rows.clone().filter(|&row| is_cramped && run.stands_out(row)).chain(rows) {
-        let y = frame.y(row);
-        if is_cramped && named.iter().any(|other| (other - y).abs() < size) {
+fn draw_lane_labels(source: &dyn LaneSource, list: &mut DisplayList) {
+    let layout = source.layout();
+    let size = 0.8 * layout.rem;
+    // If the lanes are shorter than a label, label the priority lanes first and then as many others as fit.
+    let is_cramped = layout.lane_height() < size;
+    let rows = 0..layout.lanes.len();
+    let mut labeled: Vec<f64> = Vec::new();
+    for row in rows.clone().filter(|&row| is_cramped && source.has_label_priority(row)).chain(rows) {
+        let y = layout.y(row);
+        if is_cramped && labeled.iter().any(|other| (other - y).abs() < size) {
             continue;
         }
-        named.push(y);
-        let at = (frame.gutter() - 0.6 * frame.rem, y + 0.36 * size);
-        let bold = matches!(frame.lanes[row], Lane::Node(_));
-        picture.text(Text { text: run.name(row), at, anchor: Anchor::End, size, bold, ink: Ink::Ink2 });
+        labeled.push(y);
+        let at = (layout.gutter() - 0.6 * layout.rem, y + 0.36 * size);
+        let bold = matches!(layout.lanes[row], Lane::Node(_));
+        list.text(Text { text: source.lane_name(row), at, anchor: Anchor::End, size, bold, color: Color::Secondary });
     }
 }
 
-fn playhead(scene: &Scene<'_>, picture: &mut Picture) {
-    let frame = scene.frame;
-    let x = frame.x(scene.now as f64);
-    if x < frame.gutter() - 1.0 || x > frame.width + 1.0 {
+fn draw_playhead(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let x = layout.x(scene.now as f64);
+    if x < layout.gutter() - 1.0 || x > layout.width + 1.0 {
         return;
     }
-    let r = frame.rem;
-    if frame.slim {
-        let x = x.max(0.5 * r).min(frame.width - 0.5 * r);
-        let (mut ring, mut inside) = (Trace::default(), Trace::default());
-        ring.circle((x, frame.y(0)), 0.5 * r);
-        inside.circle((x, frame.y(0)), 0.3 * r);
-        picture.fill(Ink::Ink, ring);
-        picture.fill(Ink::Sheet, inside);
-        if !frame.is_band() {
+    let r = layout.rem;
+    if layout.slim {
+        let x = x.max(0.5 * r).min(layout.width - 0.5 * r);
+        let (mut ring, mut inside) = (PathBuilder::default(), PathBuilder::default());
+        ring.circle((x, layout.y(0)), 0.5 * r);
+        inside.circle((x, layout.y(0)), 0.3 * r);
+        list.fill(Color::Primary, ring);
+        list.fill(Color::Sheet, inside);
+        if !layout.is_band() {
             return;
         }
     }
-    let mut line = Trace::default();
-    line.line((x, frame.top() - 0.2 * r), (x, frame.bottom()));
-    picture.stroke(Ink::Ink, 1.75, line);
-    let mut handle = Trace::default();
-    // Just below the words of the flags.
-    handle.circle((x, frame.top() - 0.05 * r), 0.3 * r);
-    let text = format!("{} ms", instant(scene.now));
+    let mut line = PathBuilder::default();
+    line.line((x, layout.top() - 0.2 * r), (x, layout.bottom()));
+    list.stroke(Color::Primary, 1.75, line);
+    let mut handle = PathBuilder::default();
+    // Keep the handle just below the marker labels.
+    handle.circle((x, layout.top() - 0.05 * r), 0.3 * r);
+    let text = format!("{} ms", format_instant(scene.now));
     let width = (text.chars().count() as f64 * 0.47 + 0.9) * r;
-    let left = (x - width / 2.0).min(frame.width - width).max(frame.gutter());
-    let (y, height) = (frame.bottom() + 0.1 * r, 1.15 * r);
+    let left = (x - width / 2.0).min(layout.width - width).max(layout.gutter());
+    let (y, height) = (layout.bottom() + 0.1 * r, 1.15 * r);
     handle.circle((left + height / 2.0, y + height / 2.0), height / 2.0);
     handle.circle((left + width - height / 2.0, y + height / 2.0), height / 2.0);
     handle.rect(left + height / 2.0, y, width - height, height);
-    picture.fill(Ink::Ink, handle);
+    list.fill(Color::Primary, handle);
     let at = (left + width / 2.0, y + 0.85 * r);
-    picture.text(Text { text, at, anchor: Anchor::Middle, size: 0.78 * r, bold: true, ink: Ink::OnInk });
+    list.text(Text { text, at, anchor: Anchor::Middle, size: 0.78 * r, bold: true, color: Color::OnPrimary });
 }

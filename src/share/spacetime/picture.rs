@@ -1,79 +1,77 @@
-//! A picture as a list of paths and texts, first ones below. Colours are names of the page's tokens.
+//! A backend-independent list of paths and text, in painting order.
 
-/// A colour, by meaning.
+/// A semantic color, backed by a CSS custom property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ink {
-    Ink,
-    Ink2,
-    Ink3,
+pub enum Color {
+    Primary,
+    Secondary,
+    Muted,
     Line,
     Paper,
     Sheet,
     Alarm,
     AlarmWash,
-    OnReign,
-    OnInk,
-    /// The wax of a reign, 1 to 6, and 7 to 12 where the six come again; 0 where reigns have no number.
-    Wax(u8),
+    OnTerm,
+    OnPrimary,
+    /// A term color: 1 to 6, or 7 to 12 for the same colors on their second cycle. 0 is for unnumbered terms.
+    Term(u8),
 }
 
-impl Ink {
-    /// Every colour once, in the order of [`Ink::number`].
-    pub const ALL: [Ink; 17] = [
-        Ink::Ink,
-        Ink::Ink2,
-        Ink::Ink3,
-        Ink::Line,
-        Ink::Paper,
-        Ink::Sheet,
-        Ink::Alarm,
-        Ink::AlarmWash,
-        Ink::OnReign,
-        Ink::OnInk,
-        Ink::Wax(0),
-        Ink::Wax(1),
-        Ink::Wax(2),
-        Ink::Wax(3),
-        Ink::Wax(4),
-        Ink::Wax(5),
-        Ink::Wax(6),
+impl Color {
+    /// Every distinct color, in the order of `Color::index`.
+    pub const ALL: [Color; 17] = [
+        Color::Primary,
+        Color::Secondary,
+        Color::Muted,
+        Color::Line,
+        Color::Paper,
+        Color::Sheet,
+        Color::Alarm,
+        Color::AlarmWash,
+        Color::OnTerm,
+        Color::OnPrimary,
+        Color::Term(0),
+        Color::Term(1),
+        Color::Term(2),
+        Color::Term(3),
+        Color::Term(4),
+        Color::Term(5),
+        Color::Term(6),
     ];
 
-    /// The wax of a reign with this number.
-    pub fn of_reign(number: Option<u64>) -> Ink {
-        Ink::Wax(match number {
+    pub fn for_term(number: Option<u64>) -> Color {
+        Color::Term(match number {
             None => 0,
             Some(0) => 6,
             Some(number) => ((number - 1) % 12) as u8 + 1,
         })
     }
 
-    /// It looks like another that came before: its lines are dashed.
-    pub fn comes_again(self) -> bool {
-        matches!(self, Ink::Wax(7..))
+    /// Whether this is a term color on its second cycle, which is drawn with dashed lines.
+    pub fn is_repeat(self) -> bool {
+        matches!(self, Color::Term(7..))
     }
 
-    /// Its place in [`Ink::ALL`].
-    pub fn number(self) -> usize {
+    /// The position in `Color::ALL`.
+    pub fn index(self) -> usize {
         match self {
-            Ink::Wax(0) => 10,
-            Ink::Wax(wax) => 11 + usize::from((wax - 1) % 6),
-            Ink::Ink => 0,
-            Ink::Ink2 => 1,
-            Ink::Ink3 => 2,
-            Ink::Line => 3,
-            Ink::Paper => 4,
-            Ink::Sheet => 5,
-            Ink::Alarm => 6,
-            Ink::AlarmWash => 7,
-            Ink::OnReign => 8,
-            Ink::OnInk => 9,
+            Color::Term(0) => 10,
+            Color::Term(term) => 11 + usize::from((term - 1) % 6),
+            Color::Primary => 0,
+            Color::Secondary => 1,
+            Color::Muted => 2,
+            Color::Line => 3,
+            Color::Paper => 4,
+            Color::Sheet => 5,
+            Color::Alarm => 6,
+            Color::AlarmWash => 7,
+            Color::OnTerm => 8,
+            Color::OnPrimary => 9,
         }
     }
 
-    /// The token that holds it.
-    pub fn token(self) -> &'static str {
-        const TOKENS: [&str; 17] = [
+    pub fn css_variable(self) -> &'static str {
+        const VARIABLES: [&str; 17] = [
             "--ink",
             "--ink-2",
             "--ink-3",
@@ -92,24 +90,24 @@ impl Ink {
             "--reign-5",
             "--reign-6",
         ];
-        TOKENS[self.number()]
+        VARIABLES[self.index()]
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Pen {
+pub enum Paint {
     Fill,
-    /// Width, and lengths of dash and gap in pixels; a gap of 0 for a whole line.
+    /// Line width, and dash and gap lengths, in pixels. A gap of 0 gives a solid line.
     Stroke(f64, (f64, f64)),
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Path {
-    /// Path data as SVG and canvas read it.
+    /// SVG path data, which a canvas also accepts.
     pub data: String,
-    pub ink: Ink,
-    pub pen: Pen,
-    /// Per cent of opacity.
+    pub color: Color,
+    pub paint: Paint,
+    /// In percent.
     pub opacity: u8,
 }
 
@@ -123,13 +121,13 @@ pub enum Anchor {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Text {
     pub text: String,
-    /// Where its base line begins, ends, or has its middle, in pixels.
+    /// The anchor point on the baseline, in pixels.
     pub at: (f64, f64),
     pub anchor: Anchor,
-    /// In pixels.
+    /// Font size in pixels.
     pub size: f64,
     pub bold: bool,
-    pub ink: Ink,
+    pub color: Color,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -139,26 +137,26 @@ pub enum Shape {
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Picture {
+pub struct DisplayList {
     pub shapes: Vec<Shape>,
 }
 
-impl Picture {
-    pub fn fill(&mut self, ink: Ink, data: Trace) {
-        self.path(ink, Pen::Fill, 100, data);
+impl DisplayList {
+    pub fn fill(&mut self, color: Color, data: PathBuilder) {
+        self.path(color, Paint::Fill, 100, data);
     }
 
-    pub fn stroke(&mut self, ink: Ink, width: f64, data: Trace) {
-        self.path(ink, Pen::Stroke(width, if ink.comes_again() { (9.0, 4.0) } else { (0.0, 0.0) }), 100, data);
+    pub fn stroke(&mut self, color: Color, width: f64, data: PathBuilder) {
+        self.path(color, Paint::Stroke(width, if color.is_repeat() { (9.0, 4.0) } else { (0.0, 0.0) }), 100, data);
     }
 
-    pub fn dashed(&mut self, ink: Ink, width: f64, dash: (f64, f64), data: Trace) {
-        self.path(ink, Pen::Stroke(width, dash), 100, data);
+    pub fn dashed(&mut self, color: Color, width: f64, dash: (f64, f64), data: PathBuilder) {
+        self.path(color, Paint::Stroke(width, dash), 100, data);
     }
 
-    pub fn path(&mut self, ink: Ink, pen: Pen, opacity: u8, data: Trace) {
+    pub fn path(&mut self, color: Color, paint: Paint, opacity: u8, data: PathBuilder) {
         if !data.0.is_empty() {
-            self.shapes.push(Shape::Path(Path { data: data.0, ink, pen, opacity }));
+            self.shapes.push(Shape::Path(Path { data: data.0, color, paint, opacity }));
         }
     }
 
@@ -167,18 +165,18 @@ impl Picture {
     }
 }
 
-/// Path data in the making. Numbers are written in tenths of a pixel.
+/// Builds SVG path data, with coordinates rounded to a tenth of a pixel.
 #[derive(Default)]
-pub struct Trace(pub String);
+pub struct PathBuilder(pub String);
 
-impl Trace {
+impl PathBuilder {
     pub fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
-        self.to('M', from);
-        self.to('L', to);
+        self.push_command('M', from);
+        self.push_command('L', to);
     }
 
     pub fn rect(&mut self, x: f64, y: f64, width: f64, height: f64) {
-        self.to('M', (x, y));
+        self.push_command('M', (x, y));
         self.0.push('h');
         self.number(width);
         self.0.push('v');
@@ -188,15 +186,15 @@ impl Trace {
         self.0.push('z');
     }
 
-    pub fn shape(&mut self, corners: &[(f64, f64)]) {
+    pub fn polygon(&mut self, corners: &[(f64, f64)]) {
         for (index, &corner) in corners.iter().enumerate() {
-            self.to(if index == 0 { 'M' } else { 'L' }, corner);
+            self.push_command(if index == 0 { 'M' } else { 'L' }, corner);
         }
         self.0.push('z');
     }
 
     pub fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
-        self.to('M', (x - radius, y));
+        self.push_command('M', (x - radius, y));
         for width in [2.0 * radius, -2.0 * radius] {
             self.0.push('a');
             self.number(radius);
@@ -208,18 +206,18 @@ impl Trace {
         self.0.push('z');
     }
 
-    fn to(&mut self, letter: char, (x, y): (f64, f64)) {
-        self.0.push(letter);
+    fn push_command(&mut self, command: char, (x, y): (f64, f64)) {
+        self.0.push(command);
         self.number(x);
         self.number(y);
     }
 
-    /// Written by whole numbers: formatting fractions costs many bytes and much time.
+    /// Appends a number using integer arithmetic, because float formatting is slow and bloats the binary.
     fn number(&mut self, number: f64) {
         let tenths = (number * 10.0 + if number < 0.0 { -0.5 } else { 0.5 }) as i64;
         self.0.push(if tenths < 0 { '-' } else { ' ' });
         let tenths = tenths.unsigned_abs();
-        digits(&mut self.0, tenths / 10);
+        push_digits(&mut self.0, tenths / 10);
         if !tenths.is_multiple_of(10) {
             self.0.push('.');
             self.0.push(char::from(b'0' + (tenths % 10) as u8));
@@ -227,9 +225,9 @@ impl Trace {
     }
 }
 
-fn digits(out: &mut String, number: u64) {
+fn push_digits(out: &mut String, number: u64) {
     if number >= 10 {
-        digits(out, number / 10);
+        push_digits(out, number / 10);
     }
     out.push(char::from(b'0' + (number % 10) as u8));
 }

@@ -1,24 +1,24 @@
-//! Where what draws the requests of clients is kept, once it has arrived: the page fetches it when somebody asks something.
+//! Holds the client lane's renderer, which the web app loads as a separate chunk on the first client request.
 
-use super::draw::Scene;
+use super::draw::TimelineScene;
 use super::hit::Hit;
-use super::picture::Picture;
+use super::picture::DisplayList;
 use std::sync::OnceLock;
 
-/// What can be done about the lane of clients.
-pub struct Requests {
-    pub draw: fn(&Scene<'_>, f64, &mut Picture),
-    pub hit: fn(&Scene<'_>, f64) -> Option<Hit>,
-    /// What there is to say of a request, by the event of its answer.
-    pub said: fn(&Scene<'_>, &Hit) -> Option<String>,
+/// The entry points of the client lane.
+pub struct ClientLaneRenderer {
+    pub draw: fn(&TimelineScene<'_>, f64, &mut DisplayList),
+    pub hit_test: fn(&TimelineScene<'_>, f64) -> Option<Hit>,
+    /// Describes the request that a `Hit` refers to.
+    pub describe: fn(&TimelineScene<'_>, &Hit) -> Option<String>,
 }
 
-static BROUGHT: OnceLock<Requests> = OnceLock::new();
+static RENDERER: OnceLock<ClientLaneRenderer> = OnceLock::new();
 
-pub fn bring(requests: Requests) {
-    BROUGHT.get_or_init(|| requests);
+pub fn register_client_lane(renderer: ClientLaneRenderer) {
+    RENDERER.get_or_init(|| renderer);
 }
 
-pub fn brought() -> Option<&'static Requests> {
-    BROUGHT.get()
+pub fn client_lane_renderer() -> Option<&'static ClientLaneRenderer> {
+    RENDERER.get()
 }

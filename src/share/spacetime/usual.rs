@@ -1,54 +1,58 @@
-//! How much of a run is shown while nobody says otherwise: the last two elections, but never so much that messages
-//! cannot be told apart.
+//! Chooses the timeline's default zoom: wide enough for the last two elections, as long as individual messages stay
+//! legible.
 
-use super::arrows::MOST_ARROWS;
+use super::arrows::MAX_ARROWS;
 use crate::playback::milestones::{Milestone, MilestoneKind};
-use crate::playback::spacetime::Spacetime;
+use crate::playback::spacetime::TimelineIndex;
 use crate::sim::time::Micros;
 
-/// Room left of the older election, as a part of the window.
-const ROOM: f64 = 0.04;
-/// When more is needed, so much more is shown, that it lasts for a while.
-const AHEAD: f64 = 1.25;
-/// When this many times less would do, less is shown.
-const TOO_MUCH: f64 = 2.5;
+/// Space to the left of the older election, as a fraction of the window.
+const LEFT_PADDING: f64 = 0.04;
+/// Headroom added when the window is resized, so that it does not have to grow again right away.
+const GROWTH_FACTOR: f64 = 1.25;
+/// The window shrinks once it is this many times longer than needed.
+const SHRINK_THRESHOLD: f64 = 2.5;
 
-/// What a window must show that ends a little after now.
+/// Constraints on the length of a window that ends shortly after the playhead.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Need {
-    /// From this long ago on there were two elections; the whole run, if there were fewer.
-    pub elections: Micros,
-    /// At least this much is shown.
-    pub shortest: Micros,
-    /// In more than this there are too many messages to draw each.
-    pub legible: Micros,
+pub struct AutoZoom {
+    /// Time since the second-to-last election, or since the start if there were fewer than two.
+    pub election_span: Micros,
+    pub min_length: Micros,
+    /// The longest window in which messages can still be drawn as individual arrows.
+    pub max_legible: Micros,
 }
 
-impl Need {
-    pub fn at(now: Micros, marks: &[Milestone], index: &Spacetime, shortest: Micros) -> Need {
-        let before = marks.iter().rev().skip_while(|mark| mark.at > now);
-        let older = before.filter(|mark| mark.kind == MilestoneKind::Election).nth(1);
+impl AutoZoom {
+    pub fn new(now: Micros, milestones: &[Milestone], index: &TimelineIndex, min_length: Micros) -> AutoZoom {
+        let past = milestones.iter().rev().skip_while(|milestone| milestone.at > now);
+        let second_last = past.filter(|milestone| milestone.kind == MilestoneKind::Election).nth(1);
         let sent = index.messages.list();
-        let so_far = sent.partition_point(|message| message.sent <= now);
-        // A window reaches a little beyond now, where there will be messages too.
-        let first_legible = so_far.checked_sub(MOST_ARROWS * 3 / 4).map_or(0, |index| sent[index].sent);
-        let legible = if first_legible == 0 { Micros::MAX } else { now.saturating_sub(first_legible) };
-        Need { elections: now.saturating_sub(older.map_or(0, |mark| mark.at)), shortest, legible }
+        let sent_count = sent.partition_point(|message| message.sent_at <= now);
+        // Leave headroom for the messages in the part of the window after the playhead.
+        let first_legible = sent_count.checked_sub(MAX_ARROWS * 3 / 4).map_or(0, |index| sent[index].sent_at);
+        let max_legible = if first_legible == 0 { Micros::MAX } else { now.saturating_sub(first_legible) };
+        AutoZoom {
+            election_span: now.saturating_sub(second_last.map_or(0, |milestone| milestone.at)),
+            min_length,
+            max_legible,
+        }
     }
 
-    /// How long the window is to be, in microseconds, if `anchor` of it lies before now. It stays `as it is` as long as
-    /// it serves: a picture whose scale creeps cannot be read. 0 for a window that is still to be chosen.
-    pub fn length(self, as_it_is: f64, anchor: f64) -> f64 {
-        let shortest = self.shortest as f64;
-        let most = (self.legible as f64 / anchor).max(shortest);
-        let needed = (self.elections as f64 / (anchor - ROOM)).max(shortest).min(most);
-        let is_too_much = as_it_is > needed * TOO_MUCH || as_it_is > most * AHEAD;
-        // Where messages bound it, the bound moves with every burst of them.
-        let is_too_little = as_it_is < needed && (needed < most || as_it_is * AHEAD < needed);
-        match is_too_little || is_too_much {
-            true if as_it_is == 0.0 => needed,
-            true => (needed * AHEAD).min(most),
-            false => as_it_is,
+    /// The window length in microseconds, where `anchor` is the fraction of the window before the playhead. Keeps the
+    /// `current` length (0 if there is none yet) while it is adequate, because a constantly changing scale is hard to
+    /// read.
+    pub fn window_length(self, current: f64, anchor: f64) -> f64 {
+        let min_length = self.min_length as f64;
+        let max_length = (self.max_legible as f64 / anchor).max(min_length);
+        let needed = (self.election_span as f64 / (anchor - LEFT_PADDING)).max(min_length).min(max_length);
+        let is_too_long = current > needed * SHRINK_THRESHOLD || current > max_length * GROWTH_FACTOR;
+        // The legibility limit moves with every burst of messages, so tolerate some slack when it applies.
+        let is_too_short = current < needed && (needed < max_length || current * GROWTH_FACTOR < needed);
+        match is_too_short || is_too_long {
+            true if current == 0.0 => needed,
+            true => (needed * GROWTH_FACTOR).min(max_length),
+            false => current,
         }
     }
 }

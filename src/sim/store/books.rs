@@ -1,92 +1,98 @@
-//! What a write does to the work that the store holds, and whose work it destroys or doubles.
+//! Applies writes and detects conflicts between leaders: lost updates, duplicate jobs and diverged logs.
 
-use super::{Job, REMEMBERED, Store, Victim};
-use crate::sim::place::Place;
+use super::{Conflict, Job, MAX_RETAINED, Store};
+use crate::sim::place::ProcessId;
 use crate::sim::time::Micros;
 
-/// A piece of work, as the books remember it.
+/// A database update, job run or log record that the store has accepted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Run {
+pub(super) struct WorkItem {
     number: u64,
-    writer: Place,
+    writer: ProcessId,
     at: Micros,
     done: bool,
 }
 
-impl Run {
-    fn victim(self) -> Victim {
-        Victim { writer: self.writer, at: self.at, number: self.number }
+impl WorkItem {
+    fn to_conflict(self) -> Conflict {
+        Conflict { writer: self.writer, at: self.at, number: self.number }
     }
 }
 
 impl Store {
-    /// Applies the write to the books; returns whose work it destroyed or doubled.
-    pub(super) fn book(&mut self, now: Micros, from: Place, number: u64, finishes: bool) -> Option<Victim> {
+    /// Applies a write and returns the other leader's write that it overwrote or duplicated, if any.
+    pub(super) fn apply_write(
+        &mut self,
+        now: Micros,
+        from: ProcessId,
+        number: u64,
+        finishes: bool,
+    ) -> Option<Conflict> {
         match self.job {
             Job::None => None,
-            Job::Database => self.book_update(now, from, number),
-            Job::Scheduler => self.book_job(now, from, number, finishes),
-            Job::Partition => self.book_record(now, from, number),
+            Job::Database => self.apply_update(now, from, number),
+            Job::Scheduler => self.apply_job(now, from, number, finishes),
+            Job::Partition => self.apply_record(now, from, number),
         }
     }
 
-    /// `number` is the version that the writer had read: it makes the next one.
-    fn book_update(&mut self, now: Micros, from: Place, number: u64) -> Option<Victim> {
-        let lost = self.newest_of_another(number, from);
-        self.newest = self.newest.max(number + 1);
-        self.remember_run(Run { number, writer: from, at: now, done: true });
-        self.damage.lost_updates += u64::from(lost.is_some());
-        lost.map(Run::victim)
+    /// `number` is the version that the writer read. The update creates the next version.
+    fn apply_update(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
+        let lost = self.latest_by_other_writer(number, from);
+        self.latest = self.latest.max(number + 1);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        self.stats.lost_updates += u64::from(lost.is_some());
+        lost.map(WorkItem::to_conflict)
     }
 
-    fn book_job(&mut self, now: Micros, from: Place, number: u64, finishes: bool) -> Option<Victim> {
+    fn apply_job(&mut self, now: Micros, from: ProcessId, number: u64, finishes: bool) -> Option<Conflict> {
         if finishes {
-            if let Some(run) = self.runs.iter_mut().find(|run| run.number == number && run.writer == from) {
-                run.done = true;
+            if let Some(item) = self.recent_work.iter_mut().find(|item| item.number == number && item.writer == from) {
+                item.done = true;
             }
-            if let Some(index) = self.half_done.iter().position(|&half_done| half_done == number) {
-                // Late, but done.
-                self.half_done.remove(index);
-                self.damage.half_runs -= 1;
+            if let Some(index) = self.unfinished_jobs.iter().position(|&job| job == number) {
+                // The job finished after all.
+                self.unfinished_jobs.remove(index);
+                self.stats.unfinished_runs -= 1;
             }
             return None;
         }
-        let doubled = self.runs.iter().find(|run| run.number == number && run.writer != from).copied();
-        if number > self.newest + 1 {
-            self.damage.missed_runs += number - self.newest - 1;
+        let duplicated = self.recent_work.iter().find(|item| item.number == number && item.writer != from).copied();
+        if number > self.latest + 1 {
+            self.stats.missed_runs += number - self.latest - 1;
         }
-        if number > self.newest {
-            let abandoned = self.runs.iter().any(|run| run.number == self.newest && !run.done)
-                && !self.runs.iter().any(|run| run.number == self.newest && run.done);
+        if number > self.latest {
+            let abandoned = self.recent_work.iter().any(|item| item.number == self.latest && !item.done)
+                && !self.recent_work.iter().any(|item| item.number == self.latest && item.done);
             if abandoned {
-                self.half_done.push(self.newest);
-                self.damage.half_runs += 1;
+                self.unfinished_jobs.push(self.latest);
+                self.stats.unfinished_runs += 1;
             }
         }
-        self.newest = self.newest.max(number);
-        self.remember_run(Run { number, writer: from, at: now, done: false });
-        self.damage.double_runs += u64::from(doubled.is_some());
-        doubled.map(Run::victim)
+        self.latest = self.latest.max(number);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: false });
+        self.stats.duplicate_runs += u64::from(duplicated.is_some());
+        duplicated.map(WorkItem::to_conflict)
     }
 
-    /// `number` is the offset that the writer believes is next.
-    fn book_record(&mut self, now: Micros, from: Place, number: u64) -> Option<Victim> {
-        let diverged = self.newest_of_another(number, from);
-        self.newest = self.newest.max(number);
-        self.remember_run(Run { number, writer: from, at: now, done: true });
-        self.damage.diverged += u64::from(diverged.is_some());
-        diverged.map(Run::victim)
+    /// `number` is the offset that the writer expects to be next.
+    fn apply_record(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
+        let diverged = self.latest_by_other_writer(number, from);
+        self.latest = self.latest.max(number);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        self.stats.diverged += u64::from(diverged.is_some());
+        diverged.map(WorkItem::to_conflict)
     }
 
-    /// What stands under this number, if it is somebody else's.
-    fn newest_of_another(&self, number: u64, from: Place) -> Option<Run> {
-        self.runs.iter().rev().find(|run| run.number == number).filter(|run| run.writer != from).copied()
+    /// The latest work item with this number, if a different writer created it.
+    fn latest_by_other_writer(&self, number: u64, from: ProcessId) -> Option<WorkItem> {
+        self.recent_work.iter().rev().find(|item| item.number == number).filter(|item| item.writer != from).copied()
     }
 
-    fn remember_run(&mut self, run: Run) {
-        if self.runs.len() == REMEMBERED {
-            self.runs.pop_front();
+    fn remember_work(&mut self, item: WorkItem) {
+        if self.recent_work.len() == MAX_RETAINED {
+            self.recent_work.pop_front();
         }
-        self.runs.push_back(run);
+        self.recent_work.push_back(item);
     }
 }

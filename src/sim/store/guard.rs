@@ -1,77 +1,82 @@
-//! What the store is told: how it guards itself, and what leaders use it for.
+//! Store settings: the fencing mode and the kind of job that leaders run.
 
 use crate::sim::settings::{Field, FieldKind, Settings, Value};
 
-/// How the store guards itself. The last four are broken on purpose.
+/// How the store checks fencing tokens. The last four modes are deliberately buggy.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub enum Fencing {
+pub enum FencingMode {
     /// Every write is accepted.
     Off,
-    /// F-1 and F-2: a token older than the highest seen is refused.
+    /// F-1 and F-2: rejects a token lower than the highest seen.
     #[default]
     On,
-    /// The highest token is kept in memory only (`in_memory`).
+    /// Forgets the highest token in a crash.
     InMemory,
-    /// An equal token is refused too (`strict`).
+    /// Also rejects a token equal to the highest.
     Strict,
-    /// The store first checks, and applies the write later (`check_then_apply`).
+    /// Checks the token and applies the write in separate steps.
     CheckThenApply,
-    /// The fence is raised on one resource, the writes go to another, which never hears of it (`raised_elsewhere`).
+    /// The leader raises the fence on one resource but writes to another.
     RaisedElsewhere,
 }
 
-pub const FENCINGS: &[&str] = &["off", "on", "in_memory", "strict", "check_then_apply", "raised_elsewhere"];
-const FENCING_VALUES: &[Fencing] =
-    &[Fencing::Off, Fencing::On, Fencing::InMemory, Fencing::Strict, Fencing::CheckThenApply, Fencing::RaisedElsewhere];
+pub const FENCING_MODE_IDS: &[&str] = &["off", "on", "in_memory", "strict", "check_then_apply", "raised_elsewhere"];
+const FENCING_MODES: &[FencingMode] = &[
+    FencingMode::Off,
+    FencingMode::On,
+    FencingMode::InMemory,
+    FencingMode::Strict,
+    FencingMode::CheckThenApply,
+    FencingMode::RaisedElsewhere,
+];
 
-/// Settings of the store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Guard {
-    pub fencing: Fencing,
-    /// The store itself hands out tokens to whoever takes office: then storage is the real election.
+pub struct StoreConfig {
+    pub fencing: FencingMode,
+    /// The store issues tokens to new leaders, which makes it the real arbiter of leadership.
     pub grants_tokens: bool,
 }
 
-impl Settings for Guard {
+impl Settings for StoreConfig {
     const FIELDS: &'static [Field] = &[
-        Field { key: 0, id: "fencing", kind: FieldKind::Choice(FENCINGS) },
-        Field { key: 1, id: "grants_tokens", kind: FieldKind::Switch },
+        Field { key: 0, id: "fencing", kind: FieldKind::Choice(FENCING_MODE_IDS) },
+        Field { key: 1, id: "grants_tokens", kind: FieldKind::Bool },
     ];
-    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("fenced", Guard::default)];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("fenced", StoreConfig::default)];
 
     fn value(&self, key: u8) -> Value {
         match key {
             0 => Value::Choice(self.fencing as u8),
-            _ => Value::Switch(self.grants_tokens),
+            _ => Value::Bool(self.grants_tokens),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (0, Value::Choice(choice)) => self.fencing = FENCING_VALUES[usize::from(choice) % FENCING_VALUES.len()],
-            (1, Value::Switch(on)) => self.grants_tokens = on,
+            (0, Value::Choice(choice)) => self.fencing = FENCING_MODES[usize::from(choice) % FENCING_MODES.len()],
+            (1, Value::Bool(on)) => self.grants_tokens = on,
             _ => {}
         }
     }
 }
 
-/// What the work of a leader is about; the store keeps its books accordingly.
+/// The kind of work that leaders do, which determines how the store detects conflicts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub enum Job {
-    /// Leaders do nothing with their office.
+    /// Leaders don't write to the store.
     #[default]
     None,
-    /// The primary of a database: reads a row, changes it, writes it back.
+    /// A database primary that reads, modifies and writes back a row.
     Database,
-    /// The one scheduler: every job should run once.
+    /// A singleton scheduler that should run each job exactly once.
     Scheduler,
-    /// The leader of a log partition: appends at the next offset.
+    /// A log partition leader that appends at the next offset.
     Partition,
 }
 
 impl Job {
-    /// In the order of [`JOBS`].
+    /// In the same order as `JOB_IDS`.
     pub const ALL: [Job; 4] = [Job::None, Job::Database, Job::Scheduler, Job::Partition];
 }
 
-pub const JOBS: &[&str] = &["none", "database", "scheduler", "partition"];
+pub const JOB_IDS: &[&str] = &["none", "database", "scheduler", "partition"];

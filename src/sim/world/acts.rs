@@ -1,246 +1,255 @@
-//! How each act of the vocabulary is carried out.
+//! Applies each kind of `Fault` to the world.
 
 mod links;
 mod messages;
 mod tuning;
 
-use super::super::event::What;
-use super::super::fault::{By, Fault, Who};
-use super::super::history::Act;
+use super::super::event::EventKind;
+use super::super::fault::{Fault, Initiator, Target};
+use super::super::history::Action;
 use super::super::measures::Status;
-use super::super::members::Step;
+use super::super::members::MembershipChange;
 use super::super::node_set::NodeSet;
-use super::super::place::Place;
-use super::super::property::Promises;
+use super::super::place::ProcessId;
+use super::super::property::InvariantChecker;
 use super::super::protocol::Protocol;
-use super::super::request::{Order, Request, Word};
+use super::super::request::{AdminCommand, Request, ShortText};
 use super::super::rule::Reason;
 use super::World;
 
-/// Nobody fits the target.
-const NOBODY: Reason = Reason("nobody_fits");
+const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
 const ALREADY_DOWN: Reason = Reason("already_down");
 const ALREADY_UP: Reason = Reason("already_up");
 const NOT_RUNNING: Reason = Reason("not_running");
 const NOT_PAUSED: Reason = Reason("not_paused");
-const MEMBERS_STAY: Reason = Reason("members_stay");
+const FIXED_MEMBERSHIP: Reason = Reason("members_stay");
 
-type Acted = Result<(), Reason>;
+type ActionResult = Result<(), Reason>;
 
 impl<P: Protocol> World<P> {
-    pub(super) fn act(&mut self, by: By, fault: &Fault) {
-        let target = match *fault {
-            Fault::Restart(who) => self.kernel.resolve_stopped(who, Status::Down),
-            Fault::Resume(who, _) => self.kernel.resolve_stopped(who, Status::Paused),
-            Fault::Rejoin(who) => self.kernel.resolve_cut_off(who),
-            _ => fault.aimed_at().and_then(|who| self.kernel.resolve(who)),
+    pub(super) fn apply_action(&mut self, initiator: Initiator, fault: &Fault) {
+        let resolved = match *fault {
+            Fault::Restart(target) => self.kernel.resolve_stopped(target, Status::Down),
+            Fault::Resume(target, _) => self.kernel.resolve_stopped(target, Status::Paused),
+            Fault::Rejoin(target) => self.kernel.resolve_isolated(target),
+            _ => fault.target().and_then(|target| self.kernel.resolve(target)),
         };
-        let act = self.kernel.history.acts.len() as u32;
-        if self.kernel.history.is_kept() {
-            self.kernel.history.acts.push(Act { at: self.kernel.now, by, fault: fault.clone(), target });
+        let index = self.kernel.history.actions.len() as u32;
+        if self.kernel.history.is_enabled() {
+            self.kernel.history.actions.push(Action {
+                at: self.kernel.now,
+                initiator,
+                fault: fault.clone(),
+                target: resolved,
+            });
         }
-        self.kernel.begin_act(target.unwrap_or(Place::Store), What::Acted { act });
-        if let Err(reason) = self.carry_out_act(fault, target) {
-            self.kernel.record(target.unwrap_or(Place::Store), What::NotActed);
+        self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
+        if let Err(reason) = self.execute_action(fault, resolved) {
+            self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
             self.kernel.ignore(reason);
         }
-        if self.judging {
-            self.with_view(|promises, view, book, _| promises.acted(view, book));
+        if self.checks_enabled {
+            self.with_view(|checker, view, verdicts, _| checker.on_action(view, verdicts));
         }
     }
 
-    fn carry_out_act(&mut self, fault: &Fault, target: Option<Place>) -> Acted {
-        // The roles of those who are woken or joined again are found among the stopped and cut off.
-        let back = target.map(Who::At).ok_or(NOBODY);
+    fn execute_action(&mut self, fault: &Fault, resolved: Option<ProcessId>) -> ActionResult {
+        // For a restart, resume or rejoin, the role was resolved among the stopped or isolated processes.
+        let recovery_target = resolved.map(Target::Process).ok_or(NO_SUCH_TARGET);
         match *fault {
-            Fault::Crash(who) if self.place(who)? == Place::Store => self.crash_store(),
-            Fault::Restart(_) if back? == Who::At(Place::Store) => self.restart_store(),
-            Fault::Crash(who) => self.with_live(who, |world, slot| world.crash(slot)),
-            Fault::Wipe(who) => {
-                let slot = self.process_slot(who)?;
+            Fault::Crash(target) if self.resolve(target)? == ProcessId::Store => self.crash_store(),
+            Fault::Restart(_) if recovery_target? == Target::Process(ProcessId::Store) => self.restart_store(),
+            Fault::Crash(target) => self.with_live(target, |world, slot| world.crash(slot)),
+            Fault::Wipe(target) => {
+                let slot = self.process_slot(target)?;
                 if self.kernel.statuses[slot] != Status::Down {
                     self.crash(slot);
                 }
                 self.wipe(slot);
-                self.judge(slot);
+                self.after_event(slot);
                 Ok(())
             }
-            Fault::Restart(_) => self.restart_process(back?),
-            Fault::Pause(who) => self.with_running(who, |world, slot| world.pause(slot, false)),
-            Fault::Resume(_, waking) => {
-                let slot = self.process_slot(back?)?;
+            Fault::Restart(_) => self.restart_process(recovery_target?),
+            Fault::Pause(target) => self.with_running(target, |world, slot| world.pause(slot, false)),
+            Fault::Resume(_, order) => {
+                let slot = self.process_slot(recovery_target?)?;
                 if self.kernel.statuses[slot] != Status::Paused {
                     return Err(NOT_PAUSED);
                 }
-                self.resume(slot, waking);
+                self.resume(slot, order);
                 self.schedule_pause(slot);
-                self.judge(slot);
+                self.after_event(slot);
                 Ok(())
             }
-            Fault::Cut { from, to, both } => self.set_cut(from, to, both, true),
-            Fault::Mend { from, to, both } => self.set_cut(from, to, both, false),
-            Fault::Isolate(who) => self.set_all_cut(who, true),
-            Fault::Rejoin(_) => self.set_all_cut(back?, false),
+            Fault::CutLink { from, to, both } => self.set_cut(from, to, both, true),
+            Fault::HealLink { from, to, both } => self.set_cut(from, to, both, false),
+            Fault::Isolate(target) => self.set_isolated(target, true),
+            Fault::Rejoin(_) => self.set_isolated(recovery_target?, false),
             Fault::Partition(ref groups) => self.partition(groups),
             Fault::Heal => self.heal(),
-            Fault::Rewire { from, to, both, wires } => {
-                let (from, to) = (self.place(from)?, self.place(to)?);
-                self.kernel.network.link_mut(from, to).wires = wires;
+            Fault::ConfigureLink { from, to, both, config } => {
+                let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+                self.kernel.network.link_mut(from, to).overrides = config;
                 if both {
-                    self.kernel.network.link_mut(to, from).wires = wires;
+                    self.kernel.network.link_mut(to, from).overrides = config;
                 }
-                self.kernel.touched.network = true;
+                self.kernel.changes.network = true;
                 Ok(())
             }
-            Fault::Drop(which) => self.drop_messages(which),
-            Fault::Duplicate(which) => self.with_messages(which, |world, index| world.duplicate(index)),
-            Fault::Delay(which, span) => self.delay_messages(which, span),
-            Fault::Deliver(which) => self.with_messages(which, |world, index| world.arrive_at(index, world.kernel.now)),
-            Fault::Drift(who, parts_per_million) => {
-                let slot = self.process_slot(who)?;
-                self.kernel.set_drift(slot, parts_per_million);
-                self.kernel.touched.slots |= 1 << slot;
+            Fault::Drop(selector) => self.drop_messages(selector),
+            Fault::Duplicate(selector) => self.with_messages(selector, |world, index| world.duplicate(index)),
+            Fault::Delay(selector, duration) => self.delay_messages(selector, duration),
+            Fault::Deliver(selector) => {
+                self.with_messages(selector, |world, index| world.move_arrival(index, world.kernel.now))
+            }
+            Fault::Drift(target, drift_ppm) => {
+                let slot = self.process_slot(target)?;
+                self.kernel.set_drift(slot, drift_ppm);
+                self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }
-            Fault::SlowDisk(who, disk) => {
-                let slot = self.process_slot(who)?;
-                self.kernel.bodies[slot].disk = disk;
-                self.kernel.touched.slots |= 1 << slot;
+            Fault::SlowDisk(target, disk) => {
+                let slot = self.process_slot(target)?;
+                self.kernel.runtimes[slot].disk = disk;
+                self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }
-            Fault::Request(word, who) => self.ask(who, Request::Write(word)),
-            Fault::Requests(times, who) => {
-                let mut acted = Ok(());
-                for _ in 0..times {
-                    acted = self.write_another(who);
+            Fault::Write(text, target) => self.send_client_request(target, Request::Write(text)),
+            Fault::ConcurrentWrites(count, target) => {
+                let mut result = Ok(());
+                for _ in 0..count {
+                    result = self.write_unique_value(target);
                 }
-                acted
+                result
             }
-            Fault::Read(word, who) => self.ask(who, Request::Read(word)),
-            Fault::TimeOutNow(who) => self.order(who, Order::TimeOutNow),
+            Fault::Read(text, target) => self.send_client_request(target, Request::Read(text)),
+            Fault::TimeoutNow(target) => self.send_admin_command(target, AdminCommand::TimeoutNow),
             Fault::Transfer { from, to } => {
-                let to = to.map(|to| self.place(to)).transpose()?;
-                self.order(from, Order::Transfer(to))
+                let to = to.map(|to| self.resolve(to)).transpose()?;
+                self.send_admin_command(from, AdminCommand::Transfer(to))
             }
-            Fault::Resign(who) => self.order(who, Order::Resign),
-            Fault::ForgetLeader(who) => self.order(who, Order::ForgetLeader),
-            Fault::Member(step, who, by) => {
-                let node = self.place(who)?;
-                self.change_members(step, node.into(), by)
+            Fault::Resign(target) => self.send_admin_command(target, AdminCommand::Resign),
+            Fault::ForgetLeader(target) => self.send_admin_command(target, AdminCommand::ForgetLeader),
+            Fault::ChangeMember(change, target, via) => {
+                let node = self.resolve(target)?;
+                self.change_members(change, node.into(), via)
             }
-            Fault::Voters(step, nodes, by) => self.change_members(step, nodes, by),
-            Fault::Tune(scope, key, value) => self.tune(scope, key, value),
+            Fault::SetVoters(change, nodes, via) => self.change_members(change, nodes, via),
+            Fault::ChangeSetting(scope, key, value) => self.change_setting(scope, key, value),
         }
     }
 
-    // ---- whom -------------------------------------------------------------------------------------------
-
-    fn place(&self, who: Who) -> Result<Place, Reason> {
-        self.kernel.resolve(who).ok_or(NOBODY)
+    fn resolve(&self, target: Target) -> Result<ProcessId, Reason> {
+        self.kernel.resolve(target).ok_or(NO_SUCH_TARGET)
     }
 
-    fn process_slot(&self, who: Who) -> Result<usize, Reason> {
-        match self.place(who)? {
-            Place::Store => Err(NOBODY),
-            place => Ok(self.kernel.census.slot(place)),
+    fn process_slot(&self, target: Target) -> Result<usize, Reason> {
+        match self.resolve(target)? {
+            ProcessId::Store => Err(NO_SUCH_TARGET),
+            process => Ok(self.kernel.topology.slot(process)),
         }
     }
 
-    /// A process that is up or paused.
-    fn with_live(&mut self, who: Who, act: impl FnOnce(&mut Self, usize)) -> Acted {
-        let slot = self.process_slot(who)?;
+    /// Runs `action` on a target that is running or paused.
+    fn with_live(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
+        let slot = self.process_slot(target)?;
         if self.kernel.statuses[slot] == Status::Down {
             return Err(ALREADY_DOWN);
         }
-        act(self, slot);
-        self.judge(slot);
+        action(self, slot);
+        self.after_event(slot);
         Ok(())
     }
 
-    /// A process that runs, and is not paused.
-    fn with_running(&mut self, who: Who, act: impl FnOnce(&mut Self, usize)) -> Acted {
-        let slot = self.process_slot(who)?;
+    /// Runs `action` on a target that is running.
+    fn with_running(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
+        let slot = self.process_slot(target)?;
         if self.kernel.statuses[slot] != Status::Up {
             return Err(NOT_RUNNING);
         }
-        act(self, slot);
-        self.judge(slot);
+        action(self, slot);
+        self.after_event(slot);
         Ok(())
     }
 
-    /// The store goes down; what it kept only in memory is gone.
-    fn crash_store(&mut self) -> Acted {
-        let slot = self.kernel.census.processes();
+    fn crash_store(&mut self) -> ActionResult {
+        let slot = self.kernel.topology.process_count();
         if self.kernel.statuses[slot] == Status::Down {
             return Err(ALREADY_DOWN);
         }
-        self.kernel.record(Place::Store, What::Crashed);
+        self.kernel.record(ProcessId::Store, EventKind::Crashed);
         self.kernel.statuses[slot] = Status::Down;
         self.kernel.store.crash();
         Ok(())
     }
 
-    fn restart_store(&mut self) -> Acted {
-        let slot = self.kernel.census.processes();
+    fn restart_store(&mut self) -> ActionResult {
+        let slot = self.kernel.topology.process_count();
         if self.kernel.statuses[slot] != Status::Down {
             return Err(ALREADY_UP);
         }
-        self.kernel.bodies[slot].life += 1;
-        self.kernel.record(Place::Store, What::Booted { life: self.kernel.bodies[slot].life });
+        self.kernel.runtimes[slot].incarnation += 1;
+        self.kernel
+            .record(ProcessId::Store, EventKind::Started { incarnation: self.kernel.runtimes[slot].incarnation });
         self.kernel.statuses[slot] = Status::Up;
         Ok(())
     }
 
-    fn restart_process(&mut self, who: Who) -> Acted {
-        let slot = self.process_slot(who)?;
+    fn restart_process(&mut self, target: Target) -> ActionResult {
+        let slot = self.process_slot(target)?;
         if self.kernel.statuses[slot] != Status::Down {
             return Err(ALREADY_UP);
         }
         self.boot(slot);
-        self.judge(slot);
+        self.after_event(slot);
         Ok(())
     }
 
-    fn order(&mut self, who: Who, order: Order) -> Acted {
-        self.with_running(who, |world, slot| world.tell(slot, |process, fx| process.on_order(order, fx)))
+    fn send_admin_command(&mut self, target: Target, command: AdminCommand) -> ActionResult {
+        self.with_running(target, |world, slot| {
+            world.dispatch(slot, |instance, fx| instance.on_admin_command(command, fx))
+        })
     }
 
-    fn change_members(&mut self, step: Step, nodes: NodeSet, by: Who) -> Acted {
-        if !P::MEMBERS_CHANGE {
-            return Err(MEMBERS_STAY);
+    fn change_members(&mut self, change: MembershipChange, nodes: NodeSet, via: Target) -> ActionResult {
+        if !P::SUPPORTS_MEMBERSHIP_CHANGES {
+            return Err(FIXED_MEMBERSHIP);
         }
-        // A cluster may have shrunk since it was asked for.
-        if nodes.is_empty() || !(nodes - NodeSet::up_to(self.kernel.census.nodes)).is_empty() {
-            return Err(NOBODY);
+        // The cluster size may have been reduced since the action was created.
+        if nodes.is_empty() || !(nodes - NodeSet::up_to(self.kernel.topology.nodes)).is_empty() {
+            return Err(NO_SUCH_TARGET);
         }
-        self.with_running(by, |world, slot| world.tell(slot, |process, fx| process.on_change(step, nodes, fx)))
+        self.with_running(via, |world, slot| {
+            world.dispatch(slot, |instance, fx| instance.on_membership_change(change, nodes, fx))
+        })
     }
 
-    /// A word that nobody wrote before.
-    fn write_another(&mut self, who: Who) -> Acted {
-        let word = Word::new(&format!("w{}", self.kernel.clients.count() + 1)).unwrap_or_default();
-        self.ask(who, Request::Write(word))
+    /// Sends a client write whose value is derived from its request ID.
+    fn write_unique_value(&mut self, target: Target) -> ActionResult {
+        let text = ShortText::new(&format!("w{}", self.kernel.clients.count() + 1)).unwrap_or_default();
+        self.send_client_request(target, Request::Write(text))
     }
 
-    fn ask(&mut self, who: Who, request: Request) -> Acted {
-        let (read, value) = match request {
-            Request::Write(word) => (false, word.number()),
-            Request::Read(word) => (true, word.number()),
+    fn send_client_request(&mut self, target: Target, request: Request) -> ActionResult {
+        let (is_read, value) = match request {
+            Request::Write(text) => (false, text.to_u64()),
+            Request::Read(text) => (true, text.to_u64()),
         };
-        let running = self.process_slot(who).and_then(|slot| match self.kernel.statuses[slot] {
+        let running = self.process_slot(target).and_then(|slot| match self.kernel.statuses[slot] {
             Status::Up => Ok(slot),
             Status::Paused | Status::Down => Err(NOT_RUNNING),
         });
-        if running.is_err() && !read {
-            self.kernel.clients.find_nobody(self.kernel.now);
+        if running.is_err() && !is_read {
+            self.kernel.clients.record_unroutable_write(self.kernel.now);
         }
         let slot = running?;
-        let place = self.kernel.census.place(slot);
-        let id = self.kernel.clients.ask((self.kernel.now, self.kernel.events), place, read, value);
-        self.kernel.record(place, What::Asked { id, read, value });
-        self.with_view(|promises, view, book, _| promises.asked(view, place, id, request, book));
-        self.tell(slot, |process, fx| process.on_request(id, request, fx));
-        self.judge(slot);
+        let process = self.kernel.topology.process_at(slot);
+        let id =
+            self.kernel.clients.record_request((self.kernel.now, self.kernel.event_count), process, is_read, value);
+        self.kernel.record(process, EventKind::ClientRequest { id, is_read, value });
+        self.with_view(|checker, view, verdicts, _| checker.on_client_request(view, process, id, request, verdicts));
+        self.dispatch(slot, |instance, fx| instance.on_client_request(id, request, fx));
+        self.after_event(slot);
         Ok(())
     }
 }

@@ -1,276 +1,281 @@
-//! Births, deaths and sleeps of processes, and what they do to their connections.
+//! Starts, crashes, wipes, pauses and resumes processes, and updates their connections.
 
-use super::super::event::{Loss, What};
-use super::super::fault::Waking;
+use super::super::event::{EventKind, LossReason};
+use super::super::fault::ResumeOrder;
 use super::super::flights::FlightState;
 use super::super::measures::Status;
-use super::super::place::Place;
+use super::super::place::ProcessId;
 use super::super::protocol::{Protocol, Transport};
-use super::super::queue::Item;
+use super::super::queue::QueueItem;
 use super::super::time::Micros;
 use super::World;
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
-        let place = self.kernel.census.place(slot);
+        let process = self.kernel.topology.process_at(slot);
         let now = self.kernel.now;
-        self.lives[slot] += 1;
-        let body = &mut self.kernel.bodies[slot];
-        body.life += 1;
-        body.tickets = 0;
-        body.disk_free_at = now;
-        body.since = now;
-        let life = body.life;
-        // Nobody leads or follows who is only just up: measures stay as they are.
+        self.incarnations[slot] += 1;
+        let runtime = &mut self.kernel.runtimes[slot];
+        runtime.incarnation += 1;
+        runtime.write_count = 0;
+        runtime.disk_free_at = now;
+        runtime.status_since = now;
+        let incarnation = runtime.incarnation;
+        // A process that has just started is not leading or following, so the metrics need no update.
         self.kernel.statuses[slot] = Status::Up;
-        self.kernel.touched.standings = true;
-        self.kernel.touched.changes = true;
-        if life == 1 && now == 0 {
-            self.kernel.begin_act(place, What::Booted { life });
+        self.kernel.changes.role_states = true;
+        self.kernel.changes.leadership = true;
+        if incarnation == 1 && now == 0 {
+            self.kernel.begin_action(process, EventKind::Started { incarnation });
         } else {
-            self.kernel.record(place, What::Booted { life });
+            self.kernel.record(process, EventKind::Started { incarnation });
         }
-        let local = self.kernel.local_now(slot);
-        let body = &mut self.kernel.bodies[slot];
+        let local_now = self.kernel.local_now(slot);
+        let runtime = &mut self.kernel.runtimes[slot];
         let mut fx = super::Effects {
-            me: place,
-            census: self.kernel.census,
+            me: process,
+            topology: self.kernel.topology,
             settings: &self.settings[slot],
-            now: local,
-            chance: &mut body.choice,
-            running: self.kernel.timers.running(slot),
-            tickets: &mut body.tickets,
+            now: local_now,
+            rng: &mut runtime.protocol_rng,
+            running_timers: self.kernel.timers.running_mask_mut(slot),
+            write_count: &mut runtime.write_count,
             out: &mut self.effects,
         };
-        let process = P::boot(&self.disks[slot], &mut fx);
-        self.processes[slot] = Some(process);
-        self.carry_out(slot);
+        let instance = P::on_start(&self.disks[slot], &mut fx);
+        self.processes[slot] = Some(instance);
+        self.apply_effects(slot);
         self.schedule_pause(slot);
-        if life > 1 || now > 0 {
-            self.connections_up(slot);
+        if incarnation > 1 || now > 0 {
+            self.notify_links_up(slot);
         }
     }
 
     pub(super) fn crash(&mut self, slot: usize) {
-        let place = self.kernel.census.place(slot);
-        self.kernel.record(place, What::Crashed);
+        let process = self.kernel.topology.process_at(slot);
+        self.kernel.record(process, EventKind::Crashed);
         self.processes[slot] = None;
-        self.desks[slot].clear();
+        self.pending_io[slot].clear();
         self.kernel.timers.cancel_all(slot);
-        self.kernel.leave_work(slot);
-        let inbox = std::mem::take(&mut self.kernel.bodies[slot].inbox);
+        self.kernel.reset_worker(slot);
+        let inbox = std::mem::take(&mut self.kernel.runtimes[slot].inbox);
         for flight in inbox {
             let message = self.kernel.flights[flight as usize].message;
-            self.kernel.record(place, What::Lost { message, why: Loss::ReceiverDown });
-            self.lose(flight, Loss::ReceiverDown);
+            self.kernel.record(process, EventKind::Lost { message, reason: LossReason::ReceiverDown });
+            self.drop_flight(flight, LossReason::ReceiverDown);
         }
-        self.kernel.bodies[slot].unnoticed.clear();
-        self.kernel.bodies[slot].since = self.kernel.now;
+        self.kernel.runtimes[slot].pending_link_changes.clear();
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
         self.set_status(slot, Status::Down);
-        self.connections_broken(slot);
-        self.kernel.clients.crash(place);
-        self.look_for_lost_writes(place, None);
+        self.break_all_connections(slot);
+        self.kernel.clients.record_crash(process);
+        self.detect_lost_writes(process, None);
     }
 
     pub(super) fn wipe(&mut self, slot: usize) {
-        let place = self.kernel.census.place(slot);
-        let lost = std::mem::take(&mut self.disks[slot]);
-        self.kernel.bodies[slot].wiped = true;
-        self.kernel.record(place, What::Wiped);
-        // An empty disk is no loss: clients of a service never have another.
-        if lost != P::Disk::default() {
-            self.with_view(|_, _, book, _| book.disk_lost(place));
+        let process = self.kernel.topology.process_at(slot);
+        let old_disk = std::mem::take(&mut self.disks[slot]);
+        self.kernel.runtimes[slot].wiped = true;
+        self.kernel.record(process, EventKind::Wiped);
+        // Wiping an empty disk loses nothing. Clients of a coordination service always have empty disks.
+        if old_disk != P::Disk::default() {
+            self.with_view(|_, _, verdicts, _| verdicts.void_after_disk_loss(process));
         }
-        self.look_for_lost_writes(place, None);
+        self.detect_lost_writes(process, None);
     }
 
-    pub(super) fn pause(&mut self, slot: usize, by_chance: bool) {
-        self.kernel.bodies[slot].pauses += 1;
-        self.kernel.bodies[slot].since = self.kernel.now;
-        self.kernel.record(self.kernel.census.place(slot), What::Paused { by_chance });
+    pub(super) fn pause(&mut self, slot: usize, random: bool) {
+        self.kernel.runtimes[slot].pause_generation += 1;
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
+        self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Paused { random });
         self.set_status(slot, Status::Paused);
     }
 
-    /// An act wakes a paused process.
-    pub(super) fn resume(&mut self, slot: usize, waking: Waking) {
-        let timers_first = self.wakes_timers_first(slot, waking);
-        self.kernel.record(self.kernel.census.place(slot), What::Resumed { timers_first });
+    /// Resumes a paused process in response to an action.
+    pub(super) fn resume(&mut self, slot: usize, order: ResumeOrder) {
+        let timers_first = self.resumes_timers_first(slot, order);
+        self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Resumed { timers_first });
         self.wake(slot, timers_first);
     }
 
-    fn wakes_timers_first(&mut self, slot: usize, waking: Waking) -> bool {
-        match waking {
-            Waking::TimersFirst => true,
-            Waking::InboxFirst => false,
-            Waking::Either => self.kernel.bodies[slot].pause_chance.happens(500_000),
+    fn resumes_timers_first(&mut self, slot: usize, order: ResumeOrder) -> bool {
+        match order {
+            ResumeOrder::TimersFirst => true,
+            ResumeOrder::InboxFirst => false,
+            ResumeOrder::Random => self.kernel.runtimes[slot].pause_rng.bernoulli(500_000),
         }
     }
 
-    /// What fell due during the pause happens now, in the chosen order.
+    /// Schedules the timers and messages that came due during a pause, in the chosen order.
     fn wake(&mut self, slot: usize, timers_first: bool) {
-        self.kernel.bodies[slot].since = self.kernel.now;
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
         self.set_status(slot, Status::Up);
-        while let Some(ticket) = self.desks[slot].finished.pop_front() {
-            self.durable(slot, ticket);
+        while let Some(write_id) = self.pending_io[slot].completed_while_paused.pop_front() {
+            self.notify_persisted(slot, write_id);
         }
         let now = self.kernel.now;
         if timers_first {
-            self.kernel.wake_duty(slot);
-            self.kernel.timers.wake(slot, now, &mut self.kernel.queue);
+            self.kernel.resume_worker(slot);
+            self.kernel.timers.resume(slot, now, &mut self.kernel.queue);
         }
-        // In the order in which they came: what a peer says anew comes after the end of its last connection.
-        let inbox = std::mem::take(&mut self.kernel.bodies[slot].inbox);
+        // Keep the arrival order, so that a peer's new messages come after the close of its previous connection.
+        let inbox = std::mem::take(&mut self.kernel.runtimes[slot].inbox);
         for (index, flight) in inbox.into_iter().enumerate() {
-            self.notice_links(slot, index);
+            self.flush_link_changes(slot, index);
             let entry = &mut self.kernel.flights[flight as usize];
-            entry.state = FlightState::Flying;
+            entry.state = FlightState::InFlight;
             entry.arrives_at = now;
-            self.kernel.queue.push(now, Item::Arrival { flight });
+            self.kernel.queue.push(now, QueueItem::Arrival { flight });
         }
-        self.notice_links(slot, usize::MAX);
+        self.flush_link_changes(slot, usize::MAX);
         if !timers_first {
-            self.kernel.wake_duty(slot);
-            self.kernel.timers.wake(slot, now, &mut self.kernel.queue);
+            self.kernel.resume_worker(slot);
+            self.kernel.timers.resume(slot, now, &mut self.kernel.queue);
         }
     }
 
-    /// The changes of connections that came before this message of the inbox.
-    fn notice_links(&mut self, slot: usize, message: usize) {
+    /// Schedules the connection changes that occurred before the message at `inbox_index`.
+    fn flush_link_changes(&mut self, slot: usize, inbox_index: usize) {
         let now = self.kernel.now;
-        while let Some(&(after, peer, up)) = self.kernel.bodies[slot].unnoticed.front()
-            && after <= message
+        while let Some(&(after, peer, up)) = self.kernel.runtimes[slot].pending_link_changes.front()
+            && after <= inbox_index
         {
-            self.kernel.bodies[slot].unnoticed.pop_front();
-            self.kernel.queue.push(now, Item::LinkChanged { slot: slot as u8, peer, up });
+            self.kernel.runtimes[slot].pending_link_changes.pop_front();
+            self.kernel.queue.push(now, QueueItem::LinkChanged { slot: slot as u8, peer, up });
         }
     }
 
     fn set_status(&mut self, slot: usize, status: Status) {
         self.kernel.statuses[slot] = status;
         if status != Status::Up {
-            self.kernel.bodies[slot].stopped_as = self.kernel.standings[slot].role;
+            self.kernel.runtimes[slot].role_when_stopped = self.kernel.role_states[slot].role;
         }
-        self.kernel.touched.slots |= 1 << slot;
-        self.note_leaders(slot);
+        self.kernel.changes.slots |= 1 << slot;
+        self.update_metrics(slot);
     }
 
-    // ---- random pauses ----------------------------------------------------------------------------------
-
     pub(super) fn schedule_pauses(&mut self) {
-        for slot in 0..usize::from(self.kernel.census.nodes) {
+        for slot in 0..usize::from(self.kernel.topology.nodes) {
             self.schedule_pause(slot);
         }
     }
 
-    /// Draws the next random pause of a running node, in place of any drawn before. One that is down or paused
-    /// gets its next when it is up again.
+    /// Schedules a running node's next random pause, replacing any scheduled earlier. A crashed or paused node gets one
+    /// when it runs again.
     pub(super) fn schedule_pause(&mut self, slot: usize) {
-        let every = self.kernel.pauses.every;
-        let is_running_node = self.kernel.census.place(slot).is_node() && self.kernel.statuses[slot] == Status::Up;
-        if every > 0 && is_running_node {
-            let body = &mut self.kernel.bodies[slot];
-            body.pauses += 1;
-            let at: Micros = self.kernel.now + body.pause_chance.between(1, 2 * every);
-            self.kernel.queue.push(at, Item::PauseBegins { slot: slot as u8, nth: body.pauses });
+        let interval = self.kernel.pauses.interval;
+        let is_running_node =
+            self.kernel.topology.process_at(slot).is_node() && self.kernel.statuses[slot] == Status::Up;
+        if interval > 0 && is_running_node {
+            let runtime = &mut self.kernel.runtimes[slot];
+            runtime.pause_generation += 1;
+            let at: Micros = self.kernel.now + runtime.pause_rng.between(1, 2 * interval);
+            self.kernel
+                .queue
+                .push(at, QueueItem::PauseStart { slot: slot as u8, generation: runtime.pause_generation });
         }
     }
 
-    pub(super) fn random_pause(&mut self, slot: usize) {
-        self.kernel.begin(self.kernel.census.place(slot), What::Paused { by_chance: true }, None);
-        let (low, high) = self.kernel.pauses.length;
-        let body = &mut self.kernel.bodies[slot];
-        body.pauses += 1;
-        body.since = self.kernel.now;
-        let until = self.kernel.now + body.pause_chance.between(low, high);
-        self.kernel.queue.push(until, Item::PauseEnds { slot: slot as u8, nth: body.pauses });
+    pub(super) fn start_random_pause(&mut self, slot: usize) {
+        self.kernel.begin_step(self.kernel.topology.process_at(slot), EventKind::Paused { random: true }, None);
+        let (low, high) = self.kernel.pauses.duration;
+        let runtime = &mut self.kernel.runtimes[slot];
+        runtime.pause_generation += 1;
+        runtime.status_since = self.kernel.now;
+        let until = self.kernel.now + runtime.pause_rng.between(low, high);
+        self.kernel.queue.push(until, QueueItem::PauseEnd { slot: slot as u8, generation: runtime.pause_generation });
         self.set_status(slot, Status::Paused);
-        self.judge(slot);
+        self.after_event(slot);
     }
 
-    pub(super) fn random_pause_ends(&mut self, slot: usize) {
-        let place = self.kernel.census.place(slot);
-        let timers_first = self.wakes_timers_first(slot, Waking::Either);
-        self.kernel.begin(place, What::Resumed { timers_first }, None);
+    pub(super) fn end_random_pause(&mut self, slot: usize) {
+        let process = self.kernel.topology.process_at(slot);
+        let timers_first = self.resumes_timers_first(slot, ResumeOrder::Random);
+        self.kernel.begin_step(process, EventKind::Resumed { timers_first }, None);
         self.wake(slot, timers_first);
         self.schedule_pause(slot);
-        self.judge(slot);
+        self.after_event(slot);
     }
 
-    // ---- connections ------------------------------------------------------------------------------------
-
     fn connected_peers(&self, slot: usize) -> impl Iterator<Item = usize> + use<P> {
-        let census = self.kernel.census;
-        let place = census.place(slot);
-        let connected: Vec<usize> = (0..census.processes())
+        let topology = self.kernel.topology;
+        let process = topology.process_at(slot);
+        let connected: Vec<usize> = (0..topology.process_count())
             .filter(|&peer| {
-                peer != slot && P::transport(&self.settings[slot], place, census.place(peer)) == Transport::Connection
+                peer != slot
+                    && P::transport(&self.settings[slot], process, topology.process_at(peer)) == Transport::Connection
             })
             .collect();
         connected.into_iter()
     }
 
-    /// The process died: every peer connected to it sees its connection break.
-    fn connections_broken(&mut self, slot: usize) {
+    /// Breaks all of a crashed process's connections.
+    fn break_all_connections(&mut self, slot: usize) {
         for peer in self.connected_peers(slot) {
             self.break_connection(slot, peer, false);
         }
     }
 
-    /// Ends the connection between two places. What flies towards the end that closed it, or waits on it, is lost;
-    /// the other end learns of it after what was sent before, unless the link is cut.
-    pub(super) fn break_connection(&mut self, slot: usize, peer: usize, tell_me: bool) {
-        let census = self.kernel.census;
-        let (me, other) = (census.place(slot), census.place(peer));
+    /// Closes a connection from the `slot` end, dropping incoming and stalled messages. Unless the link is cut, the
+    /// peer is notified after the messages already sent to it.
+    pub(super) fn break_connection(&mut self, slot: usize, peer: usize, notify_self: bool) {
+        let topology = self.kernel.topology;
+        let (me, other) = (topology.process_at(slot), topology.process_at(peer));
         for index in 0..self.kernel.flights.len() as u32 {
             let flight = self.kernel.flights[index as usize];
             let (from, to) = (flight.message.from, flight.message.to);
-            let towards_me = flight.state == FlightState::Flying && from == other && to == me;
-            let waits =
+            let is_incoming = flight.state == FlightState::InFlight && from == other && to == me;
+            let is_stalled =
                 flight.state == FlightState::Stalled && (from == me && to == other || from == other && to == me);
-            if flight.transport == Transport::Connection && (towards_me || waits) {
-                self.kernel.record(to, What::Lost { message: flight.message, why: Loss::ConnectionBroke });
-                self.lose(index, Loss::ConnectionBroke);
+            if flight.transport == Transport::Connection && (is_incoming || is_stalled) {
+                self.kernel
+                    .record(to, EventKind::Lost { message: flight.message, reason: LossReason::ConnectionReset });
+                self.drop_flight(index, LossReason::ConnectionReset);
             }
         }
         if !self.kernel.network.is_cut(me, other) {
-            let at = self.kernel.network.news(me, other, self.kernel.now);
-            self.kernel.queue.push(at, Item::LinkChanged { slot: peer as u8, peer: slot as u8, up: false });
+            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: false });
         }
-        if tell_me {
+        if notify_self {
             self.kernel
                 .queue
-                .push(self.kernel.now, Item::LinkChanged { slot: slot as u8, peer: peer as u8, up: false });
+                .push(self.kernel.now, QueueItem::LinkChanged { slot: slot as u8, peer: peer as u8, up: false });
         }
     }
 
-    /// A message was taken off a connection, which cannot go on with a gap: both ends see it break.
-    pub(super) fn tear(&mut self, from: Place, to: Place, transport: Transport) {
-        let (sender, receiver) = (self.kernel.census.slot(from), self.kernel.census.slot(to));
+    /// Notifies both ends that a connection broke because one of its messages was dropped.
+    pub(super) fn reset_connection(&mut self, from: ProcessId, to: ProcessId, transport: Transport) {
+        let (sender, receiver) = (self.kernel.topology.slot(from), self.kernel.topology.slot(to));
         if transport == Transport::Connection {
-            self.refuse(sender, receiver);
-            self.refuse(receiver, sender);
+            self.notify_link_down(sender, receiver);
+            self.notify_link_down(receiver, sender);
         }
     }
 
-    /// Nobody lives there: whoever sent something over a connection learns that there is none.
-    pub(super) fn refuse(&mut self, slot: usize, sender: usize) {
-        let census = self.kernel.census;
-        let (me, other) = (census.place(slot), census.place(sender));
+    /// Tells `sender` that its connection to `slot` is down, unless the link is cut.
+    pub(super) fn notify_link_down(&mut self, slot: usize, sender: usize) {
+        let topology = self.kernel.topology;
+        let (me, other) = (topology.process_at(slot), topology.process_at(sender));
         if !self.kernel.network.is_cut(me, other) {
-            let at = self.kernel.network.news(me, other, self.kernel.now);
-            self.kernel.queue.push(at, Item::LinkChanged { slot: sender as u8, peer: slot as u8, up: false });
+            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: sender as u8, peer: slot as u8, up: false });
         }
     }
 
-    /// The process is back: it and its peers may connect again.
-    fn connections_up(&mut self, slot: usize) {
-        let census = self.kernel.census;
+    /// Tells the reachable peers of a restarted process that they can reconnect.
+    fn notify_links_up(&mut self, slot: usize) {
+        let topology = self.kernel.topology;
         for peer in self.connected_peers(slot) {
-            if self.kernel.network.is_cut(census.place(slot), census.place(peer)) {
+            if self.kernel.network.is_cut(topology.process_at(slot), topology.process_at(peer)) {
                 continue;
             }
-            let at = self.kernel.network.news(census.place(slot), census.place(peer), self.kernel.now);
-            self.kernel.queue.push(at, Item::LinkChanged { slot: peer as u8, peer: slot as u8, up: true });
+            let at = self.kernel.network.notification_time(
+                topology.process_at(slot),
+                topology.process_at(peer),
+                self.kernel.now,
+            );
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: true });
         }
     }
 }

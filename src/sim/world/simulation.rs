@@ -1,18 +1,18 @@
-//! The world as everybody else sees it, whatever its algorithm.
+//! Implements `Simulation` for `World`.
 
 use super::World;
-use crate::sim::fault::{By, Fault};
+use crate::sim::fault::{Fault, Initiator};
 use crate::sim::history::History;
-use crate::sim::inspection::{Inspection, Ring};
+use crate::sim::inspection::{Inspection, TimerProgress};
 use crate::sim::kernel::Kernel;
-use crate::sim::message::{Kind, Message};
-use crate::sim::place::Place;
-use crate::sim::property::Property;
+use crate::sim::message::{Message, MessageKind};
+use crate::sim::place::ProcessId;
+use crate::sim::property::InvariantStatus;
 use crate::sim::protocol::{Protocol, Timer};
-use crate::sim::settings::{Field, Removable, Settings, Value};
+use crate::sim::settings::{DisableableRule, Field, Settings, Value};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 
 impl<P: Protocol> Simulation for World<P> {
     fn kernel(&self) -> &Kernel {
@@ -23,67 +23,69 @@ impl<P: Protocol> Simulation for World<P> {
         self.kernel.queue.peek().map(|entry| entry.at)
     }
 
-    fn step(&mut self) -> Touched {
-        let Some(entry) = self.kernel.queue.pop() else { return Touched::default() };
-        self.kernel.move_to(entry.at);
+    fn step(&mut self) -> Changes {
+        let Some(entry) = self.kernel.queue.pop() else { return Changes::default() };
+        self.kernel.advance_to(entry.at);
         self.kernel.steps += 1;
-        self.kernel.steps_now += 1;
-        self.kernel.step_at = entry.at;
-        self.happen(entry.item);
-        self.finish()
+        self.kernel.steps_this_instant += 1;
+        self.kernel.last_step_at = entry.at;
+        self.handle_item(entry.item);
+        self.finish_step()
     }
 
-    fn run_until(&mut self, until: Micros) -> Touched {
-        let mut touched = Touched::default();
+    fn run_until(&mut self, until: Micros) -> Changes {
+        let mut changes = Changes::default();
         while self.next_event_at().is_some_and(|at| at <= until) {
-            touched.add(self.step());
+            changes.merge(self.step());
         }
-        self.wait_until(until);
-        touched
+        self.advance_to(until);
+        changes
     }
 
-    fn wait_until(&mut self, until: Micros) {
+    fn advance_to(&mut self, until: Micros) {
         debug_assert!(self.next_event_at().is_none_or(|at| at >= until), "an event would be passed over");
-        self.kernel.move_to(until.max(self.kernel.now));
-        self.kernel.measures.advance(self.kernel.now);
+        self.kernel.advance_to(until.max(self.kernel.now));
+        self.kernel.metrics.advance(self.kernel.now);
     }
 
-    fn inject(&mut self, by: By, fault: &Fault) -> Touched {
-        self.kernel.step_at = self.kernel.now;
-        if by == By::Script {
-            // Counted like a step, so that a visitor's act at this instant comes before or after it in a replay too.
-            self.kernel.steps_now += 1;
+    fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes {
+        self.kernel.last_step_at = self.kernel.now;
+        if initiator == Initiator::Script {
+            // Count it like a step, so that a replay orders it correctly against a user action at the same instant.
+            self.kernel.steps_this_instant += 1;
         }
-        self.act(by, fault);
-        self.finish()
+        self.apply_action(initiator, fault);
+        self.finish_step()
     }
 
-    fn inspect(&self, place: Place) -> Inspection {
-        let mut page = Inspection::default();
-        if place == Place::Store {
-            return page;
+    fn inspect(&self, process: ProcessId) -> Inspection {
+        let mut inspection = Inspection::default();
+        if process == ProcessId::Store {
+            return inspection;
         }
-        let slot = self.kernel.census.slot(place);
-        page.standing = self.kernel.standings[slot];
+        let slot = self.kernel.topology.slot(process);
+        inspection.role_state = self.kernel.role_states[slot];
         match &self.processes[slot] {
-            None => P::inspect_disk(&self.disks[slot], &mut page),
-            Some(process) => {
-                process.inspect(&self.disks[slot], &mut page);
-                let timer = page.ring_timer.and_then(|timer| Some((timer, self.kernel.timers.state(slot, timer)?)));
-                page.ring = timer.map(|(timer, state)| Ring { timer, set_at: state.set_at, due_at: state.due });
-                let lapses = process.lapses(&self.settings[slot.min(self.settings.len() - 1)]);
-                page.lapses =
-                    lapses.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
+            None => P::inspect_disk(&self.disks[slot], &mut inspection),
+            Some(instance) => {
+                instance.inspect(&self.disks[slot], &mut inspection);
+                let timer =
+                    inspection.displayed_timer.and_then(|timer| Some((timer, self.kernel.timers.state(slot, timer)?)));
+                inspection.timer_progress =
+                    timer.map(|(timer, state)| TimerProgress { timer, set_at: state.set_at, due_at: state.due });
+                let expiry = instance.leader_expiry(&self.settings[slot.min(self.settings.len() - 1)]);
+                inspection.leader_expiry =
+                    expiry.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
             }
         }
-        page
+        inspection
     }
 
-    fn properties(&self) -> &[Property] {
-        &self.book.properties
+    fn invariants(&self) -> &[InvariantStatus] {
+        &self.verdicts.statuses
     }
 
-    fn kinds(&self) -> &'static [Kind] {
+    fn message_kinds(&self) -> &'static [MessageKind] {
         P::Message::KINDS
     }
 
@@ -95,25 +97,25 @@ impl<P: Protocol> Simulation for World<P> {
         P::Timer::ROUTINE
     }
 
-    fn fields(&self) -> &'static [Field] {
+    fn setting_fields(&self) -> &'static [Field] {
         P::Settings::FIELDS
     }
 
-    fn switches(&self) -> &'static [Removable] {
+    fn switches(&self) -> &'static [DisableableRule] {
         P::Settings::SWITCHES
     }
 
-    fn setting(&self, place: Place, key: u8) -> Value {
-        let slot = self.kernel.census.slot(place).min(self.settings.len() - 1);
+    fn setting(&self, process: ProcessId, key: u8) -> Value {
+        let slot = self.kernel.topology.slot(process).min(self.settings.len() - 1);
         self.settings[slot].value(key)
     }
 
-    fn keep_history(&mut self, bound: usize) {
-        self.kernel.history = History::new(bound);
+    fn enable_history(&mut self, capacity: usize) {
+        self.kernel.history = History::new(capacity);
     }
 
-    fn judge_promises(&mut self, judge: bool) {
-        self.judging = judge;
+    fn set_invariant_checks(&mut self, enabled: bool) {
+        self.checks_enabled = enabled;
     }
 
     fn history_mut(&mut self) -> &mut History {
@@ -127,15 +129,15 @@ impl<P: Protocol> Simulation for World<P> {
         Box::new(copy)
     }
 
-    fn draw_anew(&mut self, seed: u64) {
+    fn reseed(&mut self, seed: u64) {
         if !P::Settings::SWITCHES.is_empty() {
-            self.kernel.draw_anew(seed);
+            self.kernel.reseed(seed);
         }
     }
 
     fn restart(&mut self, seed: u64) {
-        self.opening.seed = seed;
+        self.config.seed = seed;
         self.kernel.reset(seed);
-        self.open();
+        self.initialize();
     }
 }

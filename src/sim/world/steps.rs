@@ -1,170 +1,172 @@
-//! What happens in a step, and how what a process asked for is carried out.
+//! Runs one simulation step: dispatches the next event and applies the effects that the process requests.
 
 use super::super::effects::Effect;
-use super::super::event::{Loss, What};
+use super::super::event::{EventKind, LossReason};
 use super::super::flights::FlightState;
 use super::super::measures::Status;
 use super::super::message::Message;
-use super::super::place::Place;
-use super::super::property::Promises;
-use super::super::protocol::{Disk, LinkChange, Protocol, Ticket, Timer, Transport};
-use super::super::queue::Item;
-use super::super::reign::{Role, Standing};
-use super::super::request::Order;
+use super::super::place::ProcessId;
+use super::super::property::InvariantChecker;
+use super::super::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use super::super::queue::QueueItem;
+use super::super::reign::{Role, RoleState};
+use super::super::request::AdminCommand;
 use super::super::store::StoreMessage;
-use super::{Held, World};
+use super::{HeldMessage, World};
 
 impl<P: Protocol> World<P> {
-    /// One entry of the queue, known to be live.
-    pub(super) fn happen(&mut self, item: Item) {
+    /// Handles a queue item that has passed `is_live`.
+    pub(super) fn handle_item(&mut self, item: QueueItem) {
         match item {
-            Item::Arrival { flight } => self.arrive(flight),
-            Item::Timer { slot, timer } => self.time_out(usize::from(slot), timer),
-            Item::Saved { slot, .. } => self.saved(usize::from(slot)),
-            Item::PauseBegins { slot, .. } => self.random_pause(usize::from(slot)),
-            Item::PauseEnds { slot, .. } => self.random_pause_ends(usize::from(slot)),
-            Item::StoreApplies => {
-                self.kernel.store_applies();
-                self.judge_store();
+            QueueItem::Arrival { flight } => self.handle_arrival(flight),
+            QueueItem::Timer { slot, timer } => self.fire_timer(usize::from(slot), timer),
+            QueueItem::DiskWrite { slot, .. } => self.complete_disk_write(usize::from(slot)),
+            QueueItem::PauseStart { slot, .. } => self.start_random_pause(usize::from(slot)),
+            QueueItem::PauseEnd { slot, .. } => self.end_random_pause(usize::from(slot)),
+            QueueItem::StoreApply => {
+                self.kernel.apply_pending_store_write();
+                self.check_store_invariant();
             }
-            Item::Duty { slot, .. } => {
-                self.kernel.duty_due(usize::from(slot));
-                self.kernel.touched.slots |= 1 << slot;
+            QueueItem::Workload { slot, .. } => {
+                self.kernel.advance_worker(usize::from(slot));
+                self.kernel.changes.slots |= 1 << slot;
             }
-            Item::LinkChanged { slot, peer, up } => self.link_changed(usize::from(slot), usize::from(peer), up),
+            QueueItem::LinkChanged { slot, peer, up } => {
+                self.handle_link_change(usize::from(slot), usize::from(peer), up)
+            }
         }
     }
 
-    fn arrive(&mut self, index: u32) {
+    fn handle_arrival(&mut self, index: u32) {
         let flight = self.kernel.flights[index as usize];
-        let (place, message) = (flight.message.to, flight.message);
+        let (process, message) = (flight.message.to, flight.message);
         let cause = Some(flight.sent_event);
-        let slot = self.kernel.census.slot(place);
+        let slot = self.kernel.topology.slot(process);
         match self.kernel.statuses[slot] {
             Status::Down => {
-                self.kernel.begin(place, What::Lost { message, why: Loss::ReceiverDown }, cause);
-                self.lose(index, Loss::ReceiverDown);
+                self.kernel.begin_step(process, EventKind::Lost { message, reason: LossReason::ReceiverDown }, cause);
+                self.drop_flight(index, LossReason::ReceiverDown);
                 if flight.transport == Transport::Connection {
-                    self.refuse(slot, self.kernel.census.slot(message.from));
+                    self.notify_link_down(slot, self.kernel.topology.slot(message.from));
                 }
             }
             Status::Paused => {
-                self.kernel.begin(place, What::Waits { message }, cause);
+                self.kernel.begin_step(process, EventKind::Queued { message }, cause);
                 self.kernel.flights[index as usize].state = FlightState::InInbox;
-                self.kernel.bodies[slot].inbox.push_back(index);
-                self.kernel.touched.network = true;
+                self.kernel.runtimes[slot].inbox.push_back(index);
+                self.kernel.changes.network = true;
             }
             Status::Up => {
-                self.kernel.begin(place, What::Delivered { message }, cause);
-                // An act may have delayed it long ago, and what comes of that only begins now.
-                self.kernel.strain_by(&message, self.kernel.now - flight.sent_at);
-                self.kernel.tally(message.kind).delivered += 1;
-                self.kernel.land(index);
-                if let Some(errand) = self.kernel.take_errand(index) {
-                    self.errand_arrives(slot, message.from, errand);
+                self.kernel.begin_step(process, EventKind::Delivered { message }, cause);
+                // An action may have delayed the message long ago, but the delay only affects the receiver now.
+                self.kernel.note_latency(&message, self.kernel.now - flight.sent_at);
+                self.kernel.message_counts_mut(message.kind).delivered += 1;
+                self.kernel.free_flight(index);
+                if let Some(store_message) = self.kernel.take_store_payload(index) {
+                    self.deliver_store_message(slot, message.from, store_message);
                     return;
                 }
-                if let Some(content) = self.mail[index as usize].take() {
-                    self.tell(slot, |process, fx| process.on_message(message.from, content, fx));
+                if let Some(payload) = self.payloads[index as usize].take() {
+                    self.dispatch(slot, |instance, fx| instance.on_message(message.from, payload, fx));
                 }
-                self.judge(slot);
+                self.after_event(slot);
             }
         }
     }
 
-    /// Books a flight as lost and frees it.
-    pub(super) fn lose(&mut self, index: u32, why: Loss) {
+    /// Records a message as lost and frees its flight.
+    pub(super) fn drop_flight(&mut self, index: u32, reason: LossReason) {
         let flight = self.kernel.flights[index as usize];
-        self.kernel.tally(flight.message.kind).lost += 1;
-        self.kernel.remember_lost(flight, why);
-        self.kernel.land(index);
-        if self.kernel.take_errand(index).is_none() {
-            self.mail[index as usize] = None;
+        self.kernel.message_counts_mut(flight.message.kind).lost += 1;
+        self.kernel.record_lost(flight, reason);
+        self.kernel.free_flight(index);
+        if self.kernel.take_store_payload(index).is_none() {
+            self.payloads[index as usize] = None;
         }
     }
 
-    /// A message of the store's business arrives: at the store, or at a leader.
-    fn errand_arrives(&mut self, slot: usize, from: Place, errand: StoreMessage) {
-        if self.kernel.census.place(slot) == Place::Store {
-            self.kernel.store_receives(from, errand);
-            self.kernel.touched.slots |= 1 << slot;
-            self.judge_store();
+    /// Delivers a request to the store or a response to a leader.
+    fn deliver_store_message(&mut self, slot: usize, from: ProcessId, store_message: StoreMessage) {
+        if self.kernel.topology.process_at(slot) == ProcessId::Store {
+            self.kernel.deliver_to_store(from, store_message);
+            self.kernel.changes.slots |= 1 << slot;
+            self.check_store_invariant();
             return;
         }
-        if let Some(token) = self.kernel.answered(slot, errand) {
-            self.tell(slot, |process, fx| process.on_order(Order::Fenced(token), fx));
+        if let Some(token) = self.kernel.on_store_response(slot, store_message) {
+            self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::Fenced(token), fx));
         }
-        self.judge(slot);
+        self.after_event(slot);
     }
 
-    fn time_out(&mut self, slot: usize, timer: u8) {
-        let place = self.kernel.census.place(slot);
+    fn fire_timer(&mut self, slot: usize, timer: u8) {
+        let process = self.kernel.topology.process_at(slot);
         let cause = self.kernel.timers.state(slot, timer).map(|state| state.set_by);
-        self.kernel.begin(place, What::TimerFired { timer }, cause);
-        self.kernel.timers.fired(slot, timer);
-        self.tell(slot, |process, fx| process.on_timer(P::Timer::from_number(timer), fx));
-        self.judge(slot);
+        self.kernel.begin_step(process, EventKind::TimerFired { timer }, cause);
+        self.kernel.timers.mark_fired(slot, timer);
+        self.dispatch(slot, |instance, fx| instance.on_timer(P::Timer::from_number(timer), fx));
+        self.after_event(slot);
     }
 
-    /// The oldest unfinished write of this place is durable.
-    fn saved(&mut self, slot: usize) {
-        let Some((ticket, record, asked)) = self.desks[slot].writes.pop_front() else { return };
-        let place = self.kernel.census.place(slot);
-        self.kernel.begin(place, What::Saved { ticket: ticket.0 }, Some(asked));
-        self.apply(slot, &record);
-        self.durable(slot, ticket);
-        self.judge(slot);
+    /// Makes a process's oldest pending write durable.
+    fn complete_disk_write(&mut self, slot: usize) {
+        let Some((write_id, record, cause)) = self.pending_io[slot].writes.pop_front() else { return };
+        let process = self.kernel.topology.process_at(slot);
+        self.kernel.begin_step(process, EventKind::Persisted { write_id: write_id.0 }, Some(cause));
+        self.apply_record(slot, &record);
+        self.notify_persisted(slot, write_id);
+        self.after_event(slot);
     }
 
-    /// Releases what waited for a write, then tells the process.
-    pub(super) fn durable(&mut self, slot: usize, ticket: Ticket) {
+    /// Sends the messages that were waiting for a write, then calls `Protocol::on_persisted`.
+    pub(super) fn notify_persisted(&mut self, slot: usize, write_id: WriteId) {
         if self.kernel.statuses[slot] == Status::Paused {
-            // The disk finished, but the process does not know before it wakes.
-            self.desks[slot].finished.push_back(ticket);
+            // A paused process learns of the completed write only when it resumes.
+            self.pending_io[slot].completed_while_paused.push_back(write_id);
             return;
         }
-        while let Some(index) = self.desks[slot].held.iter().position(|held| held.ticket <= ticket) {
-            let held = self.desks[slot].held.remove(index);
+        while let Some(index) = self.pending_io[slot].held.iter().position(|held| held.write_id <= write_id) {
+            let held = self.pending_io[slot].held.remove(index);
             self.kernel.set_rule(held.rule);
             self.send(slot, held.to, held.message);
         }
         self.kernel.set_rule(None);
-        self.tell(slot, |process, fx| process.on_saved(ticket, fx));
+        self.dispatch(slot, |instance, fx| instance.on_persisted(write_id, fx));
     }
 
-    fn send(&mut self, slot: usize, to: Place, message: P::Message) {
-        let from = self.kernel.census.place(slot);
+    fn send(&mut self, slot: usize, to: ProcessId, message: P::Message) {
+        let from = self.kernel.topology.process_at(slot);
         let transport = P::transport(&self.settings[slot], from, to);
-        let (kind, facts) = (message.kind(), message.facts());
-        let flights = self.kernel.send(from, to, kind, message.shape(), message.reign(), facts, transport);
+        let (kind, values) = (message.kind(), message.field_values());
+        let flights = self.kernel.send(from, to, kind, message.shape(), message.term(), values, transport);
         if let Some(second) = flights[1] {
-            self.keep(second, message.clone());
+            self.put_payload(second, message.clone());
         }
         match flights[0] {
-            Some(first) => self.keep(first, message),
-            None => self.tear(from, to, transport),
+            Some(first) => self.put_payload(first, message),
+            None => self.reset_connection(from, to, transport),
         }
     }
 
-    pub(super) fn keep(&mut self, flight: u32, message: P::Message) {
+    pub(super) fn put_payload(&mut self, flight: u32, message: P::Message) {
         let index = flight as usize;
-        if self.mail.len() <= index {
-            self.mail.resize(index + 1, None);
+        if self.payloads.len() <= index {
+            self.payloads.resize(index + 1, None);
         }
-        self.mail[index] = Some(message);
+        self.payloads[index] = Some(message);
     }
 
-    /// Carries out what the process asked for, in order; then tells it of writes that took no time.
-    pub(super) fn carry_out(&mut self, slot: usize) {
-        self.carry_out_effects(slot);
-        // In turn, not one within the other: there may be thousands.
-        while let Some(ticket) = self.instant.pop_front() {
-            self.call(slot, |process, fx| process.on_saved(ticket, fx));
-            self.carry_out_effects(slot);
+    /// Applies the requested effects in order, then reports the disk writes that completed instantly.
+    pub(super) fn apply_effects(&mut self, slot: usize) {
+        self.drain_effects(slot);
+        // Loop instead of recursing, because there may be thousands of writes.
+        while let Some(write_id) = self.instant_writes.pop_front() {
+            self.call_handler(slot, |instance, fx| instance.on_persisted(write_id, fx));
+            self.drain_effects(slot);
         }
     }
 
-    fn carry_out_effects(&mut self, slot: usize) {
+    fn drain_effects(&mut self, slot: usize) {
         if self.effects.is_empty() {
             return;
         }
@@ -172,122 +174,129 @@ impl<P: Protocol> World<P> {
         for effect in effects.drain(..) {
             match effect {
                 Effect::Send { to, message, after: None } => self.send(slot, to, message),
-                Effect::Send { to, message, after: Some(ticket) } => self.send_once_durable(slot, ticket, to, message),
-                Effect::SetTimer { timer, span } => self.kernel.set_timer(slot, timer, span),
+                Effect::Send { to, message, after: Some(write_id) } => {
+                    self.send_once_durable(slot, write_id, to, message)
+                }
+                Effect::SetTimer { timer, duration } => self.kernel.set_timer(slot, timer, duration),
                 Effect::CancelTimer { timer } => self.kernel.timers.cancel(slot, timer),
-                Effect::Save { record, ticket } => self.write(slot, ticket, record),
+                Effect::Persist { record, write_id } => self.start_disk_write(slot, write_id, record),
                 Effect::Because(rule) => self.kernel.because(rule),
                 Effect::Ignore(reason) => self.kernel.ignore(reason),
-                Effect::Tell(note) => {
-                    self.kernel.record(self.kernel.census.place(slot), What::Told(note));
+                Effect::Note(note) => {
+                    self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Note(note));
                 }
-                Effect::Answer(id, answer) => {
-                    self.answer(slot, id, answer);
-                    if self.judging {
-                        let place = self.kernel.census.place(slot);
-                        self.with_view(|promises, view, book, _| promises.answered(view, place, id, answer, book));
+                Effect::Respond(id, response) => {
+                    self.record_response(slot, id, response);
+                    if self.checks_enabled {
+                        let process = self.kernel.topology.process_at(slot);
+                        self.with_view(|checker, view, verdicts, _| {
+                            checker.on_client_response(view, process, id, response, verdicts)
+                        });
                     }
                 }
-                Effect::Close(peer) => self.break_connection(slot, self.kernel.census.slot(peer), true),
+                Effect::Close(peer) => self.break_connection(slot, self.kernel.topology.slot(peer), true),
             }
         }
         self.effects = effects;
     }
 
-    fn send_once_durable(&mut self, slot: usize, ticket: Ticket, to: Place, message: P::Message) {
-        let waits = self.desks[slot].writes.back().is_some_and(|(newest, ..)| *newest >= ticket)
-            && self.desks[slot].writes.iter().any(|(pending, ..)| *pending == ticket);
-        if waits {
+    fn send_once_durable(&mut self, slot: usize, write_id: WriteId, to: ProcessId, message: P::Message) {
+        let is_pending = self.pending_io[slot].writes.back().is_some_and(|(newest, ..)| *newest >= write_id)
+            && self.pending_io[slot].writes.iter().any(|(pending, ..)| *pending == write_id);
+        if is_pending {
             let rule = self.kernel.rule();
-            self.desks[slot].held.push(Held { ticket, to, message, rule });
+            self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
         } else {
             self.send(slot, to, message);
         }
     }
 
-    fn write(&mut self, slot: usize, ticket: Ticket, record: <P::Disk as Disk>::Record) {
-        let usual = self.kernel.network.wires.disk;
-        let body = &mut self.kernel.bodies[slot];
-        let (low, high) = body.disk.next_write(usual, &mut body.disk_chance);
-        let idle = self.desks[slot].writes.is_empty() && self.desks[slot].finished.is_empty();
+    fn start_disk_write(&mut self, slot: usize, write_id: WriteId, record: <P::Disk as Disk>::Record) {
+        let default_latency = self.kernel.network.config.disk_latency;
+        let runtime = &mut self.kernel.runtimes[slot];
+        let (low, high) = runtime.disk.next_latency_range(default_latency, &mut runtime.disk_rng);
+        let idle = self.pending_io[slot].writes.is_empty() && self.pending_io[slot].completed_while_paused.is_empty();
         if high == 0 && idle {
-            self.apply(slot, &record);
-            self.instant.push_back(ticket);
+            self.apply_record(slot, &record);
+            self.instant_writes.push_back(write_id);
             return;
         }
         let now = self.kernel.now;
-        let body = &mut self.kernel.bodies[slot];
-        let latency = body.disk_chance.between(low, high);
-        body.disk_free_at = body.disk_free_at.max(now + latency);
-        self.kernel.queue.push(body.disk_free_at, Item::Saved { slot: slot as u8, life: body.life });
-        let asked = self.kernel.step_event();
-        self.desks[slot].writes.push_back((ticket, record, asked));
+        let runtime = &mut self.kernel.runtimes[slot];
+        let latency = runtime.disk_rng.between(low, high);
+        runtime.disk_free_at = runtime.disk_free_at.max(now + latency);
+        self.kernel
+            .queue
+            .push(runtime.disk_free_at, QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation });
+        let cause = self.kernel.step_event();
+        self.pending_io[slot].writes.push_back((write_id, record, cause));
     }
 
-    /// The record is on disk now.
-    fn apply(&mut self, slot: usize, record: &<P::Disk as Disk>::Record) {
+    /// Applies a record to the disk and notifies the invariant checker.
+    fn apply_record(&mut self, slot: usize, record: &<P::Disk as Disk>::Record) {
         self.disks[slot].apply(record);
-        if self.judging {
-            let place = self.kernel.census.place(slot);
-            self.with_view(|promises, view, book, _| promises.saved(view, place, record, book));
+        if self.checks_enabled {
+            let process = self.kernel.topology.process_at(slot);
+            self.with_view(|checker, view, verdicts, _| checker.on_persisted(view, process, record, verdicts));
         }
     }
 
-    fn link_changed(&mut self, slot: usize, peer: usize, up: bool) {
-        let (place, peer) = (self.kernel.census.place(slot), self.kernel.census.place(peer));
-        self.kernel.begin(place, What::LinkChanged { peer, up }, None);
+    fn handle_link_change(&mut self, slot: usize, peer: usize, up: bool) {
+        let (process, peer) = (self.kernel.topology.process_at(slot), self.kernel.topology.process_at(peer));
+        self.kernel.begin_step(process, EventKind::LinkChanged { peer, up }, None);
         let change = if up { LinkChange::Up } else { LinkChange::Down };
-        self.tell(slot, |process, fx| process.on_link(peer, change, fx));
-        self.judge(slot);
+        self.dispatch(slot, |instance, fx| instance.on_link_change(peer, change, fx));
+        self.after_event(slot);
     }
 
-    /// Writes down a change of standing.
-    pub(super) fn note_standing(&mut self, slot: usize) {
-        let standing = match &self.processes[slot] {
-            Some(process) => process.standing(),
-            None => Standing::default(),
+    /// Refreshes a process's cached role state and records any change.
+    pub(super) fn update_role_state(&mut self, slot: usize) {
+        let role_state = match &self.processes[slot] {
+            Some(instance) => instance.role_state(),
+            None => RoleState::default(),
         };
-        if self.kernel.standings[slot] == standing {
+        if self.kernel.role_states[slot] == role_state {
             return;
         }
-        let before = std::mem::replace(&mut self.kernel.standings[slot], standing);
-        self.kernel.start_or_stop_work(slot);
-        self.kernel.touched.standings = true;
-        let place = self.kernel.census.place(slot);
-        if before.role != standing.role
-            || before.title != standing.title
-            || before.reign != standing.reign
-            || before.follows != standing.follows
+        let previous = std::mem::replace(&mut self.kernel.role_states[slot], role_state);
+        self.kernel.sync_worker(slot);
+        self.kernel.changes.role_states = true;
+        let process = self.kernel.topology.process_at(slot);
+        if previous.role != role_state.role
+            || previous.label_id != role_state.label_id
+            || previous.term != role_state.term
+            || previous.leader != role_state.leader
         {
             if self.processes[slot].is_some() {
-                self.kernel.record(place, What::Became(standing));
+                self.kernel.record(process, EventKind::RoleChanged(role_state));
             }
-            self.note_leaders(slot);
-            if standing.role == Role::Leader {
-                self.look_for_lost_writes(place, None);
-                self.judge_lost_writes(slot);
+            self.update_metrics(slot);
+            if role_state.role == Role::Leader {
+                self.detect_lost_writes(process, None);
+                self.check_leader_for_lost_writes(slot);
             }
         }
     }
 
-    pub(super) fn note_leaders(&mut self, slot: usize) {
+    pub(super) fn update_metrics(&mut self, slot: usize) {
         let kernel = &mut self.kernel;
-        let (census, members) = (kernel.census, kernel.members);
-        kernel.measures.changed(kernel.now, slot, census, members, &kernel.standings, &kernel.statuses);
-        kernel.touched.standings = true;
-        kernel.touched.changes = true;
+        let (topology, members) = (kernel.topology, kernel.members);
+        kernel.metrics.update(kernel.now, slot, topology, members, &kernel.role_states, &kernel.statuses);
+        kernel.changes.role_states = true;
+        kernel.changes.leadership = true;
     }
 
-    /// Who counts is for the newest leader to say; before anybody has led, for whoever starts.
-    pub(super) fn note_members(&mut self, slot: usize) {
+    /// Adopts the membership of the latest leader or, before the first election, of any process.
+    pub(super) fn update_members(&mut self, slot: usize) {
         let Some(members) = self.processes[slot].as_ref().and_then(P::members) else { return };
-        let standing = self.kernel.standings[slot];
+        let role_state = self.kernel.role_states[slot];
         let kernel = &mut self.kernel;
-        let newest = kernel.measures.newest_reign;
-        let counts = newest.is_none() || standing.role == Role::Leader && standing.reign >= newest;
-        if counts && kernel.members != members {
+        let highest_term = kernel.metrics.highest_term;
+        let is_authoritative =
+            highest_term.is_none() || role_state.role == Role::Leader && role_state.term >= highest_term;
+        if is_authoritative && kernel.members != members {
             kernel.members = members;
-            self.note_leaders(slot);
+            self.update_metrics(slot);
         }
     }
 }

@@ -1,77 +1,84 @@
-//! Whether what clients were told is written is still there.
+//! The lost-write check: detects acknowledged writes that the cluster no longer has.
 
-use super::super::clients::Print;
-use super::super::event::What;
+use super::super::clients::WriteDigest;
+use super::super::event::EventKind;
 use super::super::measures::Status;
-use super::super::place::Place;
-use super::super::property::Promises;
+use super::super::place::ProcessId;
+use super::super::property::InvariantChecker;
 use super::super::protocol::Protocol;
 use super::super::reign::Role;
-use super::super::request::{Answer, RequestId, Word};
+use super::super::request::{RequestId, Response, ShortText};
 use super::World;
 
 impl<P: Protocol> World<P> {
-    /// Writes down what a client is told.
-    pub(super) fn answer(&mut self, slot: usize, id: RequestId, answer: Answer) {
-        let place = self.kernel.census.place(slot);
-        let event = self.kernel.record(place, What::Answered { id, answer });
-        let print = match answer {
-            Answer::Written { index } => self.processes[slot].as_ref().and_then(|process| process.written_at(index)),
-            Answer::Read { as_of } if P::KNOWS_WHAT_READS_FIND => self.found(slot, id, as_of),
+    /// Records a response to a client and checks a newly acknowledged write.
+    pub(super) fn record_response(&mut self, slot: usize, id: RequestId, response: Response) {
+        let process = self.kernel.topology.process_at(slot);
+        let event = self.kernel.record(process, EventKind::ClientResponse { id, response });
+        let digest = match response {
+            Response::Written { index } => self.processes[slot].as_ref().and_then(|instance| instance.digest_at(index)),
+            Response::Read { as_of } if P::RECORDS_READ_VALUES => self.read_result(slot, id, as_of),
             _ => None,
         };
-        if self.kernel.clients.answer((self.kernel.now, event), id, answer, print) {
-            self.look_for_lost_writes(place, Some(id));
+        if self.kernel.clients.record_response((self.kernel.now, event), id, response, digest) {
+            self.detect_lost_writes(process, Some(id));
         }
     }
 
-    /// What a read finds here after so many decided writes: the newest that it sees.
-    fn found(&self, slot: usize, id: RequestId, as_of: u64) -> Option<Print> {
-        let asked = Word::from_number(self.kernel.clients.request(id)?.value);
-        let process = self.processes[slot].as_ref()?;
-        let seen = |&(_, word): &Print| word != 0 && Word::from_number(word).is_seen_by(asked);
-        (1..=as_of).rev().filter_map(|nth| process.decided(nth)).find(seen).or(Some((0, 0)))
+    /// The latest of the first `as_of` committed writes that is visible to a read.
+    fn read_result(&self, slot: usize, id: RequestId, as_of: u64) -> Option<WriteDigest> {
+        let key = ShortText::from_u64(self.kernel.clients.request(id)?.value);
+        let instance = self.processes[slot].as_ref()?;
+        let is_visible = |&(_, text): &WriteDigest| text != 0 && ShortText::from_u64(text).is_visible_to(key);
+        (1..=as_of).rev().filter_map(|nth| instance.nth_committed(nth)).find(is_visible).or(Some((0, 0)))
     }
 
-    /// After a crash, a lost disk, and whenever somebody takes the lead. A write is lost once the newest leader leads
-    /// without it, since the others will follow; where nobody leads, once nobody has it any more. `answered` names the
-    /// one that was answered just now: nothing else has changed for the others.
-    pub(super) fn look_for_lost_writes(&mut self, place: Place, answered: Option<RequestId>) {
-        if !self.kernel.clients.has_written() {
+    /// Updates which writes are lost. Called after a crash, a wipe, an election or an acknowledgment.
+    ///
+    /// A write is lost if the latest leader lacks it, since followers will copy that leader. Without a leader, it is
+    /// lost once no node has it. If `just_acknowledged` is set, the other writes are unaffected and can be skipped.
+    pub(super) fn detect_lost_writes(&mut self, process: ProcessId, just_acknowledged: Option<RequestId>) {
+        if !self.kernel.clients.has_acknowledged_writes() {
             return;
         }
         let kernel = &self.kernel;
-        let slots = 0..usize::from(kernel.census.nodes);
-        let leads =
-            |&slot: &usize| kernel.statuses[slot] != Status::Down && kernel.standings[slot].role == Role::Leader;
-        let newest = slots.clone().filter(leads).max_by_key(|&slot| kernel.standings[slot].reign);
-        let newest = newest.filter(|&slot| kernel.standings[slot].reign >= kernel.measures.newest_reign);
-        let has = |slot: usize, index: u64, print: Print| {
-            let kept = match &self.processes[slot] {
-                Some(process) => process.written_at(index),
-                None => P::written_on(&self.disks[slot], index),
+        let slots = 0..usize::from(kernel.topology.nodes);
+        let is_leader =
+            |&slot: &usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
+        let latest_leader = slots.clone().filter(is_leader).max_by_key(|&slot| kernel.role_states[slot].term);
+        let latest_leader = latest_leader.filter(|&slot| kernel.role_states[slot].term >= kernel.metrics.highest_term);
+        let has_write = |slot: usize, index: u64, digest: WriteDigest| {
+            let stored = match &self.processes[slot] {
+                Some(instance) => instance.digest_at(index),
+                None => P::digest_on_disk(&self.disks[slot], index),
             };
-            kept == Some(print)
+            stored == Some(digest)
         };
-        let is_there = |index: u64, print: Print| match newest {
-            Some(leader) => Some(has(leader, index, print)),
-            None => (!slots.clone().any(|slot| has(slot, index, print))).then_some(false),
+        let is_present = |index: u64, digest: WriteDigest| match latest_leader {
+            Some(leader) => Some(has_write(leader, index, digest)),
+            None => (!slots.clone().any(|slot| has_write(slot, index, digest))).then_some(false),
         };
-        let (place, leads) = newest.map_or((place, false), |slot| (kernel.census.place(slot), true));
-        let only = answered.filter(|_| newest.is_some());
-        for (id, value, is_lost) in self.kernel.clients.look_for_lost(only, is_there) {
-            let what = if is_lost { What::WriteLost { id, value, leads } } else { What::WriteFound { id, value } };
-            self.kernel.record(place, what);
+        let (process, is_leader) =
+            latest_leader.map_or((process, false), |slot| (kernel.topology.process_at(slot), true));
+        let only = just_acknowledged.filter(|_| latest_leader.is_some());
+        for (id, value, is_lost) in self.kernel.clients.update_lost_writes(only, is_present) {
+            let kind = if is_lost {
+                EventKind::WriteLost { id, value, is_leader }
+            } else {
+                EventKind::WriteRecovered { id, value }
+            };
+            self.kernel.record(process, kind);
         }
     }
 
-    /// Somebody took the lead: does it lack one that is lost?
-    pub(super) fn judge_lost_writes(&mut self, slot: usize) {
-        let Some(process) = self.processes[slot].as_ref().filter(|_| self.judging) else { return };
-        let lacks = |&(_, index, print): &(RequestId, u64, Print)| process.written_at(index) != Some(print);
-        let Some((id, index, _)) = self.kernel.clients.lost().find(lacks) else { return };
-        self.with_view(|promises, view, book, census| {
-            promises.leads_without(view, census.place(slot), id, index, book);
+    /// Notifies the invariant checker if a new leader lacks a lost write.
+    pub(super) fn check_leader_for_lost_writes(&mut self, slot: usize) {
+        let Some(instance) = self.processes[slot].as_ref().filter(|_| self.checks_enabled) else { return };
+        let is_missing =
+            |&(_, index, digest): &(RequestId, u64, WriteDigest)| instance.digest_at(index) != Some(digest);
+        let Some((id, index, _)) = self.kernel.clients.lost_writes().find(is_missing) else { return };
+        self.with_view(|checker, view, verdicts, topology| {
+            checker.on_leader_missing_write(view, topology.process_at(slot), id, index, verdicts);
         });
     }
 }

@@ -1,8 +1,8 @@
-//! Keeps the address of a comparison true, so that it can be copied and loaded again: at a pause and after each act, at
-//! most once a second.
+//! Keeps the URL in sync with the comparison, so that it can be shared or reloaded. Updates on pause and after each
+//! action, at most once per second.
 
-use super::pair::Pair;
-use crate::share::link::LONG;
+use super::pair::SessionPair;
+use crate::share::link::LONG_LINK_CHARS;
 use crate::sim::time::Micros;
 use crate::ui::address;
 use crate::ui::fact::Fact;
@@ -13,59 +13,62 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
 
-/// Between two changes of the address, in milliseconds.
-const PAUSE: u32 = 1_000;
+/// Minimum time between URL updates.
+const MIN_UPDATE_INTERVAL_MS: u32 = 1_000;
 
-/// What opens the dialog of sharing, which knows one run, copies the address here.
-pub fn copy_at(overlay: Fact<bool>, pair: Pair) {
+/// Copies the URL whenever `overlay` is opened. This replaces the share dialog, which supports only a single run.
+pub fn copy_url_on_share(overlay: Fact<bool>, pair: SessionPair) {
     Effect::new(move |_| {
         if !overlay.get() {
             return;
         }
         overlay.set(false);
-        address::put(&pair.fragment());
-        let link = window().location().href().unwrap_or_default();
+        address::replace(&pair.url_fragment());
+        let url = window().location().href().unwrap_or_default();
         spawn_local(async move {
-            let is_copied = write_clipboard(&link).await.is_ok();
-            let said =
-                if is_copied { say::comparison_link_copied(link.len(), LONG) } else { t!("url-copy-blocked").into() };
-            pair.sides[0].remark(said);
+            let is_copied = write_clipboard(&url).await.is_ok();
+            let notice = if is_copied {
+                say::comparison_link_copied(url.len(), LONG_LINK_CHARS)
+            } else {
+                t!("url-copy-blocked").into()
+            };
+            pair.sides[0].show_notice(notice);
         });
     });
 }
 
-pub fn keep(pair: Pair) {
-    address::claim();
-    let leaving = Closure::<dyn FnMut()>::new(move || {
-        if pair.sides.iter().any(|side| side.acts() > 0) {
-            address::leave(&pair.fragment());
+pub fn sync_url(pair: SessionPair) {
+    address::claim_entry();
+    let on_page_hide = Closure::<dyn FnMut()>::new(move || {
+        if pair.sides.iter().any(|side| side.action_count() > 0) {
+            address::defer_state(&pair.url_fragment());
         }
     });
-    let _ = window().add_event_listener_with_callback("pagehide", leaving.as_ref().unchecked_ref());
-    leaving.forget();
-    let written = StoredValue::new(None::<([usize; 2], Option<Micros>)>);
+    let _ = window().add_event_listener_with_callback("pagehide", on_page_hide.as_ref().unchecked_ref());
+    on_page_hide.forget();
+    let last_state = StoredValue::new(None::<([usize; 2], Option<Micros>)>);
     let timer = StoredValue::new_local(None::<Timeout>);
     let [left, right] = pair.sides;
     Effect::new(move |_| {
-        left.pulse.track();
-        right.pulse.track();
+        left.panel_tick.track();
+        right.panel_tick.track();
         pair.comparison.track();
-        let still = (!left.playing.get()).then(|| left.now.get_untracked());
-        let state = ([left.acts(), right.acts()], still);
-        let before = written.get_value();
-        if before == Some(state) {
+        let paused_at = (!left.playing.get()).then(|| left.now.get_untracked());
+        let state = ([left.action_count(), right.action_count()], paused_at);
+        let previous = last_state.get_value();
+        if previous == Some(state) {
             return;
         }
-        written.set_value(Some(state));
-        // The first state is what the address says already.
-        if before.is_some() && timer.with_value(Option::is_none) {
+        last_state.set_value(Some(state));
+        // The URL already reflects the initial state.
+        if previous.is_some() && timer.with_value(Option::is_none) {
             let write = move || {
                 timer.set_value(None);
-                if !address::is_ahead() {
-                    address::put(&pair.fragment());
+                if !address::is_navigation_pending() {
+                    address::replace(&pair.url_fragment());
                 }
             };
-            timer.set_value(Some(Timeout::new(PAUSE, write)));
+            timer.set_value(Some(Timeout::new(MIN_UPDATE_INTERVAL_MS, write)));
         }
     });
 }

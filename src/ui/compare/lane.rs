@@ -1,74 +1,74 @@
-//! One side of a comparison: its algorithm, its state in a sentence, its stage with the ledger, its lanes.
+//! One side of a comparison: its algorithm picker, headline, stage and timeline.
 
-use super::acts::OneSided;
-use super::pair::Pair;
+use super::acts::SelectedMessageActions;
+use super::pair::SessionPair;
 use crate::scenarios::algorithm::Algorithm;
 use crate::ui::closer::Panel;
 use crate::ui::overlays::Overlays;
-use crate::ui::pages::stage_mount::{Leave, stage_mount};
-use crate::ui::panels::headline::on_stage;
+use crate::ui::pages::stage_mount::{StageMode, mount_stage};
+use crate::ui::panels::headline::headline_container;
 use crate::ui::piece::{Piece, html};
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::timeline;
-use crate::words::headline::Gravity;
+use crate::words::headline::Severity;
 use crate::words::lookup::Words;
 use leptos::prelude::*;
 
 #[component]
-pub fn Lane(pair: Pair, side: usize) -> impl IntoView {
+pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
     let session = pair.sides[side];
     let signals = StageSignals::new();
     let headline = session.headline;
-    let alarmed = move || headline.with(|headline| headline.gravity > Gravity::Calm);
-    let change = move |of: &dyn Fn(&mut (Algorithm, bool))| {
+    let has_warning = move || headline.with(|headline| headline.severity > Severity::Normal);
+    let update_side = move |edit: &dyn Fn(&mut (Algorithm, bool))| {
         let mut comparison = pair.comparison.get_untracked();
-        of(&mut comparison.sides[side]);
-        pair.begin(comparison);
+        edit(&mut comparison.sides[side]);
+        pair.restart(comparison);
     };
-    let family = move |event| {
+    let on_algorithm_change = move |event| {
         if let Some(algorithm) = Algorithm::by_id(&event_target_value(&event)) {
-            change(&|side| side.0 = algorithm);
+            update_side(&|side| side.0 = algorithm);
         }
     };
-    let fenced = move |event| {
+    let on_fencing_change = move |event| {
         let fenced = event_target_value(&event) == "on";
-        change(&|side| side.1 = fenced);
+        update_side(&|side| side.1 = fenced);
     };
-    // Without numbers to compare there is nothing to switch on.
-    let has_tokens = move || session.look_now_and_then(|sim| sim.kernel().has_tokens);
+    // Fencing cannot be enabled without tokens.
+    let has_tokens = move || session.with_sim_tracked(|sim| sim.kernel().has_fencing_tokens);
     let option = |algorithm: Algorithm| {
-        let name = Words::of(algorithm.id()).family_name(algorithm.id());
+        let name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
         view! { <option value=algorithm.id()>{name}</option> }
     };
-    let which = if side == 0 { "left" } else { "right" };
-    let at = if side == 0 { t!("compare-left") } else { t!("compare-right") };
+    let side_id = if side == 0 { "left" } else { "right" };
+    let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
     let note = pair.notes[side];
-    let panels = Overlays::here().panels;
-    let line = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
-    signals.words_from.set(0.0);
-    let words = on_stage(signals.layout)
+    let panels = Overlays::from_context().panels;
+    let timeline_label = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
+    signals.headline_min_width.set(0.0);
+    let headline_element = headline_container(signals.layout)
         .put(html("h2", "").says(move || headline.with(|headline| headline.title.clone())))
-        .put(html("p", "headline-why").says(move || headline.with(|headline| headline.why.clone())));
+        .put(html("p", "headline-why").says(move || headline.with(|headline| headline.details.clone())));
     view! {
-        <section class="lane" class:alarmed=alarmed aria-label=t!("compare-side", side = at) data-side=which>
+        <section class="lane" class:alarmed=has_warning aria-label=t!("compare-side", side = side_label) data-side=side_id>
             <header class="lane-head">
                 <div class="lane-picks">
                     <select
                         class="pick"
                         data-act="Family"
-                        aria-label=t!("compare-side-algorithm", side = at)
+                        aria-label=t!("compare-side-algorithm", side = side_label)
                         prop:value=move || pair.comparison.with(|comparison| comparison.sides[side].0.id())
-                        on:change=family
+                        on:change=on_algorithm_change
                     >
                         {Algorithm::all().map(option).collect_view()}
                     </select>
                     <select
                         class="pick"
                         data-act="Fenced"
-                        aria-label=t!("compare-side-fencing", side = at)
+                        aria-label=t!("compare-side-fencing", side = side_label)
                         hidden=move || !has_tokens()
                         prop:value=move || pair.comparison.with(|comparison| if comparison.sides[side].1 { "on" } else { "off" })
-                        on:change=fenced
+                        on:change=on_fencing_change
                     >
                         <option value="on">{t!("compare-fencing-on")}</option>
                         <option value="off">{t!("compare-fencing-off")}</option>
@@ -76,12 +76,12 @@ pub fn Lane(pair: Pair, side: usize) -> impl IntoView {
                 </div>
             </header>
             <div class="lane-stage">
-                {words.view()}
-                {stage_mount(session, signals, Leave::Look, if side == 0 { "stage" } else { "stage-right" }).map(Piece::view)}
+                {headline_element.view()}
+                {mount_stage(session, signals, StageMode::ReadOnly, if side == 0 { "stage" } else { "stage-right" }).map(Piece::view)}
             </div>
             <p class="lane-note" role="status">{move || note.get()}</p>
-            <OneSided session/>
-            {move || panels.shows(Panel::Messages).then(|| timeline(session, line, true).view())}
+            <SelectedMessageActions session/>
+            {move || panels.is_open(Panel::Messages).then(|| timeline(session, timeline_label, true).view())}
         </section>
     }
 }

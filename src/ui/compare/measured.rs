@@ -1,37 +1,38 @@
-//! What was measured of both runs so far, and what to say about it.
+//! A table that compares the metrics of both runs so far, with a written summary.
 
-use super::pair::Pair;
-use crate::words::compare::{Measured, Side, one_minute};
+use super::pair::SessionPair;
+use crate::words::compare::{ComparisonStats, Side, summarize_comparison};
 use crate::words::lookup::Words;
-use crate::words::messages::compare::lines;
+use crate::words::messages::compare::table_rows;
 use leptos::prelude::*;
 
 #[component]
-pub fn MeasuredTable(pair: Pair) -> impl IntoView {
-    let measured = Memo::new(move |_| pair.sides.map(|session| session.look_now_and_then(Measured::of)));
-    let names = Memo::new(move |_| [pair.name(0), pair.name(1)]);
+pub fn ResultsTable(pair: SessionPair) -> impl IntoView {
+    let stats =
+        Memo::new(move |_| pair.sides.map(|session| session.with_sim_tracked(ComparisonStats::from_simulation)));
+    let names = Memo::new(move |_| [pair.side_name(0), pair.side_name(1)]);
     let rows = move || {
-        let [left, right] = measured.get().map(|side| lines(&side));
+        let [left, right] = stats.get().map(|side| table_rows(&side));
         let row = |((title, left, a), (_, right, b)): ((&'static str, String, u64), (_, String, u64))| {
-            let most = a.max(b).max(1);
-            let is_harm = title == t!("compare-metric-conflicting");
+            let max_value = a.max(b).max(1);
+            let is_corruption = title == t!("compare-metric-conflicting");
             let cell = move |text: String, number: u64| {
-                let width = format!("width:{}%", number * 100 / most);
-                let bar =
-                    (number > 0).then(|| view! { <span class="bar"><i class:harm=is_harm style=width></i></span> });
-                view! { <td class:harm={is_harm && number > 0}>{bar}<span>{text}</span></td> }
+                let width = format!("width:{}%", number * 100 / max_value);
+                let bar = (number > 0)
+                    .then(|| view! { <span class="bar"><i class:harm=is_corruption style=width></i></span> });
+                view! { <td class:harm={is_corruption && number > 0}>{bar}<span>{text}</span></td> }
             };
             view! { <tr><th scope="row">{title}</th>{cell(left, a)}{cell(right, b)}</tr> }
         };
         left.into_iter().zip(right).map(row).collect_view()
     };
-    let said = move || {
+    let summary = move || {
         let [a, b] = names.get();
-        let [left, right] = measured.get();
-        let words = |side: usize| pair.comparison.with(|comparison| Words::of(comparison.sides[side].0.id()));
-        let sides =
-            [Side { name: &a, words: words(0), measured: left }, Side { name: &b, words: words(1), measured: right }];
-        one_minute(&sides[0], &sides[1]).into_iter().map(|line| view! { <p>{line}</p> }).collect_view()
+        let [left, right] = stats.get();
+        let words =
+            |side: usize| pair.comparison.with(|comparison| Words::for_algorithm(comparison.sides[side].0.id()));
+        let sides = [Side { name: &a, words: words(0), stats: left }, Side { name: &b, words: words(1), stats: right }];
+        summarize_comparison(&sides[0], &sides[1]).into_iter().map(|line| view! { <p>{line}</p> }).collect_view()
     };
     let is_same = move || pair.comparison.with(|comparison| comparison.sides[0] == comparison.sides[1]);
     view! {
@@ -49,7 +50,7 @@ pub fn MeasuredTable(pair: Pair) -> impl IntoView {
             <div class="one-minute">
                 <h2>{t!("compare-summary")}</h2>
                 {move || is_same().then(|| view! { <p>{t!("compare-same-algorithm")}</p> })}
-                {said}
+                {summary}
             </div>
         </section>
     }

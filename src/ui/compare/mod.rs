@@ -1,5 +1,4 @@
-//! Two runs side by side under one clock: the [`pair`], what can be [`done`](acts) to both, a [`lane`] each, and what was
-//! [`measured`]. Nothing outside this folder needs it but the page that shows it.
+//! Components of the Compare page, which plays two runs side by side on a shared clock.
 
 pub mod acts;
 pub mod bookmark;

@@ -1,74 +1,76 @@
-//! Two sessions under one clock: whatever moves the time of one moves the other's.
+//! Two sessions on a shared clock: advancing or seeking one also moves the other.
 
-use crate::playback::arrival::Arrival;
-use crate::share::address::{Address, Comparison, Page, View};
-use crate::share::link::Link;
-use crate::sim::fault::{Fault, Who};
+use crate::playback::arrival::SeekTarget;
+use crate::share::address::{AppRoute, Comparison, Page, ViewOptions};
+use crate::share::link::ShareLink;
+use crate::sim::fault::{Fault, Target};
 use crate::sim::simulation::Simulation;
 use crate::sim::time::{MILLISECOND, Micros};
 use crate::ui::session::Session;
 use crate::ui::{address, navigation};
 use crate::words::lookup::Words;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 
-/// Where the page stands if nothing may move: the faults have begun to tell.
-const STILL: Micros = 3_600 * MILLISECOND;
+/// Start time when playback begins paused (reduced motion), late enough for the faults to have had an effect.
+const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
 
-/// What the address asks for.
+/// The comparison that a URL requests.
 #[derive(Clone)]
-pub struct Asked {
+pub struct CompareRequest {
     pub comparison: Comparison,
-    /// Both runs with what was done in them, in place of new ones.
-    pub link: Option<Link>,
-    pub view: View,
+    /// Recordings of both runs, including user actions, to open instead of new runs.
+    pub link: Option<ShareLink>,
+    pub view: ViewOptions,
 }
 
 #[derive(Clone, Copy)]
-pub struct Pair {
+pub struct SessionPair {
     pub sides: [Session; 2],
-    /// What the last act came to on each side, where it came to nothing.
+    /// For each side, the reason that the last action had no effect, or an empty string.
     pub notes: [RwSignal<String>; 2],
     pub comparison: RwSignal<Comparison>,
 }
 
-impl Pair {
-    /// The right side is made here; the left one the page has already. Answers with what there is to say of the link.
-    pub fn of(left: Session, asked: Asked) -> (Pair, Vec<String>) {
-        let comparison = asked.comparison;
-        let right = Session::open(comparison.setup(1), false);
-        left.begin(comparison.setup(0));
-        right.begin(comparison.setup(1));
-        let pair = Pair {
+impl SessionPair {
+    /// Pairs the page's session (`left`) with a new one. Also returns any notices about the URL.
+    pub fn new(left: Session, request: CompareRequest) -> (SessionPair, Vec<String>) {
+        let comparison = request.comparison;
+        let right = Session::new(comparison.setup(1), false);
+        left.start_run(comparison.setup(0));
+        right.start_run(comparison.setup(1));
+        let pair = SessionPair {
             sides: [left, right],
             notes: [RwSignal::new(String::new()), RwSignal::new(String::new())],
             comparison: RwSignal::new(comparison),
         };
-        let mut remarks = Vec::new();
-        let at = asked.view.at;
-        if let Some(link) = &asked.link {
+        let mut notices = Vec::new();
+        let at = request.view.start;
+        if let Some(link) = &request.link {
             for (side, session) in pair.sides.iter().enumerate() {
-                remarks.extend(session.open_side(link, side, at).unwrap_or_else(|error| vec![cannot_open(&error)]));
+                notices.extend(
+                    session.open_side(link, side, at).unwrap_or_else(|error| vec![describe_scenario_error(&error)]),
+                );
             }
             right.select(None);
-            remarks.dedup();
+            notices.dedup();
         } else if let Some(at) = at {
-            if !left.arrive(at) {
-                remarks.push(t!("url-seek-too-far").into());
+            if !left.seek_bounded(at) {
+                notices.push(t!("url-seek-too-far").into());
             }
         } else if !left.playing.get_untracked() {
-            left.seek(STILL);
+            left.seek(PAUSED_START_TIME);
         }
-        if let Some(speed) = asked.view.speed {
-            left.set_speed_near(speed);
+        if let Some(speed) = request.view.speed {
+            left.set_nearest_speed(speed);
         }
-        if let Some(stop) = asked.view.stop {
+        if let Some(stop) = request.view.stop {
             navigation::pause_at(left, stop);
         }
-        right.follow(left.now.get_untracked());
-        left.watch(move |sim, _| right.follow(sim.now()));
-        right.watch(move |sim, _| left.follow(sim.now()));
-        // Both are told now and then only while they play.
+        right.sync_to(left.now.get_untracked());
+        left.subscribe(move |sim, _| right.sync_to(sim.now()));
+        right.subscribe(move |sim, _| left.sync_to(sim.now()));
+        // A session throttles its updates only while playing, so mirror the playing state.
         Effect::new(move |_| {
             let playing = left.playing.get();
             if right.playing.get_untracked() != playing {
@@ -79,48 +81,48 @@ impl Pair {
             let speed = left.speed.get();
             right.set_speed(speed);
         });
-        (pair, remarks)
+        (pair, notices)
     }
 
-    /// A side as the page calls it: the family, and what tells it from the other where that is the same.
-    pub fn name(&self, side: usize) -> String {
+    /// A side's display name: the algorithm, plus the fencing setting if both sides run the same algorithm.
+    pub fn side_name(&self, side: usize) -> String {
         self.comparison.with(|comparison| {
             let (algorithm, fenced) = comparison.sides[side];
-            let family = Words::of(algorithm.id()).family_name(algorithm.id());
+            let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
             match comparison.sides[0].0 == comparison.sides[1].0 {
-                true => t!("compare-side-name", algorithm = family, fenced),
-                false => family,
+                true => t!("compare-side-name", algorithm = algorithm_name, fenced),
+                false => algorithm_name,
             }
         })
     }
 
-    /// Begins anew with another comparison.
-    pub fn begin(&self, comparison: Comparison) {
-        address::put(&Address::of(Page::Compare(comparison, None)).to_string());
+    /// Restarts both runs with a new comparison.
+    pub fn restart(&self, comparison: Comparison) {
+        address::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());
         self.comparison.set(comparison);
         for (side, session) in self.sides.iter().enumerate() {
-            session.begin(comparison.setup(side));
+            session.start_run(comparison.setup(side));
             self.notes[side].set(String::new());
         }
     }
 
-    /// The same fault on both sides. `whom` finds its target there; where there is none, that side says so.
-    pub fn act(&self, missing: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
+    /// Injects a fault into both runs. A side on which `fault` finds no target shows `no_target_note` instead.
+    pub fn inject(&self, no_target_note: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
         for (session, note) in self.sides.iter().zip(self.notes) {
-            let found = session.look(|sim| fault(sim).filter(|fault| has_target(sim, fault)));
-            match found {
+            let applicable = session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault)));
+            match applicable {
                 Some(fault) => {
                     note.set(String::new());
-                    session.act(fault);
+                    session.apply_action(fault);
                 }
-                None => note.set(missing.to_owned()),
+                None => note.set(no_target_note.to_owned()),
             }
         }
     }
 
-    /// Takes back the last act, on the sides that had it.
+    /// Undoes the latest action on each side that it applied to.
     pub fn undo(&self) {
-        let last = self.sides.map(|session| session.recording().interventions.last().map(|act| act.at));
+        let last = self.sides.map(|session| session.recording().actions.last().map(|action| action.at));
         let latest = last.into_iter().max().flatten();
         for (session, last) in self.sides.iter().zip(last) {
             if last.is_some() && last == latest {
@@ -129,31 +131,36 @@ impl Pair {
         }
     }
 
-    /// `#/compare/raft+bully/minority?fencing=on,on&t=2300`, or with both runs: `#/compare/raft+bully/minority?s=1...`.
-    pub fn fragment(&self) -> String {
+    /// The URL fragment for the current state: `#/compare/raft+bully/minority?fencing=on,on&t=2300`, or
+    /// `#/compare/raft+bully/minority?s=1...` with both recordings.
+    pub fn url_fragment(&self) -> String {
         let comparison = self.comparison.get_untracked();
         let [left, right] = self.sides;
         let at = left.now.get_untracked();
-        let is_whole =
-            self.sides.iter().all(|session| session.look(|sim| sim.next_event_at().is_none_or(|next| next > at)));
-        let is_plain = comparison.ordeal.is_some() && self.sides.iter().all(|session| session.acts() == 0);
-        let address = match Link::of_pair(left.link(), right.link(), is_whole) {
-            Some(link) if !(is_plain && at.is_multiple_of(MILLISECOND) && is_whole) => {
-                Address::of(Page::Compare(comparison, Some(link)))
+        let is_instant_complete =
+            self.sides.iter().all(|session| session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at)));
+        let is_unmodified =
+            comparison.schedule.is_some() && self.sides.iter().all(|session| session.action_count() == 0);
+        let route = match ShareLink::from_pair(left.link(), right.link(), is_instant_complete) {
+            Some(link) if !(is_unmodified && at.is_multiple_of(MILLISECOND) && is_instant_complete) => {
+                AppRoute::new(Page::Compare(comparison, Some(link)))
             }
             _ => {
-                let view = View { at: Some(Arrival::At(at / MILLISECOND * MILLISECOND)), ..View::default() };
-                Address { view, ..Address::of(Page::Compare(comparison, None)) }
+                let view = ViewOptions {
+                    start: Some(SeekTarget::At(at / MILLISECOND * MILLISECOND)),
+                    ..ViewOptions::default()
+                };
+                AppRoute { view, ..AppRoute::new(Page::Compare(comparison, None)) }
             }
         };
-        address.to_string()
+        route.to_string()
     }
 }
 
 fn has_target(sim: &dyn Simulation, fault: &Fault) -> bool {
-    let named: Vec<Who> = match fault {
+    let targets: Vec<Target> = match fault {
         Fault::Partition(groups) => groups.iter().flatten().copied().collect(),
-        fault => fault.aimed_at().into_iter().collect(),
+        fault => fault.target().into_iter().collect(),
     };
-    named.into_iter().all(|who| sim.kernel().resolve(who).is_some())
+    targets.into_iter().all(|target| sim.kernel().resolve(target).is_some())
 }

@@ -1,62 +1,62 @@
-//! The clock: the simulated time, and a way to go to another by typing it.
+//! Displays the simulated time. Clicking it opens an input for seeking to a specific time.
 
 use crate::sim::time::MILLISECOND;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::widgets::button::button;
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
 
 pub fn clock(session: Session) -> Piece {
-    let typing = Fact::new(false);
-    let open = move || {
+    let is_editing = Fact::new(false);
+    let start_editing = move || {
         session.pause();
-        typing.set(true);
+        is_editing.set(true);
     };
-    // A name that changes all the time keeps a screen reader from everything else.
-    let spoken = move || match session.playing.get() {
+    // Omit the time during playback, because a constantly changing name would flood a screen reader.
+    let accessible_name = move || match session.playing.get() {
         true => t!("playback-simulated-time").into(),
-        false => t!("playback-simulated-time-value", ms = instant(session.tenths.get())),
+        false => t!("playback-simulated-time-value", ms = format_instant(session.coarse_now.get())),
     };
     html("span", "held").holds(move || {
-        if typing.get() {
-            return vec![field(session, typing)];
+        if is_editing.get() {
+            return vec![seek_input(session, is_editing)];
         }
-        let face = button("clock", "Clock", open)
+        let display = button("clock", "Clock", start_editing)
             .with("title", t!("playback-seek"))
-            .put(html("span", "sr").says(spoken))
-            .put(html("b", "").with("aria-hidden", "true").says(move || instant(session.tenths.get())))
+            .put(html("span", "sr").says(accessible_name))
+            .put(html("b", "").with("aria-hidden", "true").says(move || format_instant(session.coarse_now.get())))
             .put(html("small", "").with("aria-hidden", "true").text(t!("playback-ms-suffix")));
-        vec![face]
+        vec![display]
     })
 }
 
-/// What the time is typed into; it has the focus as soon as it is on the page.
-fn field(session: Session, typing: Fact<bool>) -> Piece {
-    let piece = html("input", "clock-field")
+/// The input for a time in milliseconds. Takes focus when mounted.
+fn seek_input(session: Session, is_editing: Fact<bool>) -> Piece {
+    let element = html("input", "clock-field")
         .with("inputmode", "numeric")
         .with("aria-label", t!("playback-seek-input"))
         .with("value", &(session.now.get_untracked() / MILLISECOND).to_string());
-    let field: HtmlInputElement = piece.element().clone().unchecked_into();
-    let typed = field.clone();
-    let go = move || {
-        let digits: String = typed.value().chars().filter(char::is_ascii_digit).collect();
-        typing.set(false);
-        if let Ok(at) = digits.parse::<u64>() {
-            session.seek(at.min(3_600_000) * MILLISECOND);
+    let input: HtmlInputElement = element.element().clone().unchecked_into();
+    let input_ref = input.clone();
+    let submit = move || {
+        let digits: String = input_ref.value().chars().filter(char::is_ascii_digit).collect();
+        is_editing.set(false);
+        if let Ok(time_ms) = digits.parse::<u64>() {
+            session.seek(time_ms.min(3_600_000) * MILLISECOND);
         }
     };
     queue_microtask(move || {
-        let _ = field.focus();
-        field.select();
+        let _ = input.focus();
+        input.select();
     });
     let on_key = move |event: KeyboardEvent| match event.key().as_str() {
-        "Enter" => go(),
-        "Escape" => typing.set(false),
+        "Enter" => submit(),
+        "Escape" => is_editing.set(false),
         _ => {}
     };
-    piece.on("keydown", on_key).on("blur", move |_: web_sys::Event| typing.set(false))
+    element.on("keydown", on_key).on("blur", move |_: web_sys::Event| is_editing.set(false))
 }

@@ -1,80 +1,86 @@
-//! Nobody waits for quiet time: after a fault it passes faster, and the page says so, until shortly before something happens;
-//! and again, until somebody leads.
+//! Fast-forwards through idle time after a fault, until shortly before the next role change. Repeats until a new leader
+//! is elected.
 
-use crate::playback::news::{AFTERMATH, Haste, passes};
+use crate::playback::news::{FastForward, NORMAL_SPEED_HOLD, to_sim_time};
 use crate::sim::time::Micros;
 use crate::ui::piece::{Piece, html, keep};
 use crate::ui::session::{SPEEDS, Session};
 use leptos::prelude::*;
 
-/// The sessions go by one clock, that of the first. Something is seen to happen in each of them.
-pub fn haste(sessions: Vec<Session>) -> Piece {
+/// Runs the fast-forward logic and returns its indicator. All sessions follow the first one's clock, and no role change
+/// in any of them is skipped.
+pub fn fast_forward(sessions: Vec<Session>) -> Piece {
     let session = sessions[0];
-    let faults = StoredValue::new(0);
-    // In which of them nobody was seen to take over since the last fault.
-    let silent = StoredValue::new(Vec::<Session>::new());
-    // When it is found out what comes; from when to when time is hurried.
-    let due = StoredValue::new(None::<Micros>);
-    let quiet = StoredValue::new(0..0);
-    // Whoever chooses a speed wants to see everything at that speed.
-    let usual = StoredValue::new(0);
+    let seen_faults = StoredValue::new(0);
+    // Sessions that have not elected a new leader since the last fault.
+    let awaiting_leader = StoredValue::new(Vec::<Session>::new());
+    // When to look ahead next, and the time range being fast-forwarded.
+    let next_check = StoredValue::new(None::<Micros>);
+    let idle_range = StoredValue::new(0..0);
+    // Fast-forward only at the run's initial speed. A user who picks another wants to watch at that speed.
+    let default_speed = StoredValue::new(0);
     keep(move || {
-        session.run.track();
-        usual.set_value(session.speed.get_untracked());
-        due.set_value(None);
+        session.generation.track();
+        default_speed.set_value(session.speed.get_untracked());
+        next_check.set_value(None);
     });
     keep(move || {
-        session.pulse.track();
+        session.panel_tick.track();
         let (now, speed) = (session.now.get_untracked(), session.speed.get_untracked());
-        let count = sessions.iter().map(faults_of).sum();
-        if faults.get_value() != count {
-            faults.set_value(count);
-            quiet.set_value(0..0);
-            silent.set_value(sessions.clone());
-            due.set_value(Some(now + passes(AFTERMATH, SPEEDS[speed])));
+        let count = sessions.iter().map(fault_count).sum();
+        if seen_faults.get_value() != count {
+            seen_faults.set_value(count);
+            idle_range.set_value(0..0);
+            awaiting_leader.set_value(sessions.clone());
+            next_check.set_value(Some(now + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
         }
-        let is_due = due.get_value().is_some_and(|due| now >= due) && session.playing.get_untracked();
+        let is_due =
+            next_check.get_value().is_some_and(|next_check| now >= next_check) && session.playing.get_untracked();
         if !is_due {
             return;
         }
-        due.set_value(None);
-        let news = silent.try_update_value(first_news).flatten().filter(|_| speed == usual.get_value());
-        let Some(news) = news else { return };
-        if let Some(haste) = Haste::until(now, news, SPEEDS[speed]) {
-            quiet.set_value(now..haste.until);
-            session.haste.renew(haste.times);
+        next_check.set_value(None);
+        let change =
+            awaiting_leader.try_update_value(next_role_change).flatten().filter(|_| speed == default_speed.get_value());
+        let Some(change) = change else { return };
+        if let Some(plan) = FastForward::plan(now, change, SPEEDS[speed]) {
+            idle_range.set_value(now..plan.until);
+            session.fast_forward.renew(plan.factor);
         }
-        // Then it is the turn of the others.
-        due.set_value(Some(news + passes(AFTERMATH, SPEEDS[speed])));
+        // Look ahead again after this role change.
+        next_check.set_value(Some(change + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
     });
     keep(move || {
-        // Frames in which nothing is hurried cost nothing here.
-        if session.haste.get() == 1 {
+        // Return before reading `now`, so that this effect does not run on normal frames.
+        if session.fast_forward.get() == 1 {
             return;
         }
         let now = session.now.get();
-        let goes_on = session.playing.get() && session.speed.get() == usual.get_value();
-        if !goes_on || !quiet.with_value(|quiet| quiet.contains(&now)) {
-            session.haste.renew(1);
+        let is_uninterrupted = session.playing.get() && session.speed.get() == default_speed.get_value();
+        if !is_uninterrupted || !idle_range.with_value(|idle_range| idle_range.contains(&now)) {
+            session.fast_forward.renew(1);
         }
     });
-    on_cleanup(move || session.haste.renew(1));
+    on_cleanup(move || session.fast_forward.renew(1));
     html("p", "haste")
-        .only_while("hidden", move || session.haste.get() == 1)
-        .says(move || t!("playback-fast-forward", factor = session.haste.get()))
+        .only_while("hidden", move || session.fast_forward.get() == 1)
+        .says(move || t!("playback-fast-forward", factor = session.fast_forward.get()))
 }
 
-/// What befell a run so far, by its script or by hand. What clients ask is no fault.
-fn faults_of(session: &Session) -> usize {
-    session.look(|sim| sim.history().acts.iter().filter(|act| !act.fault.is_asked()).count())
+/// Number of scripted and user-injected faults so far, excluding client requests.
+fn fault_count(session: &Session) -> usize {
+    session.with_sim(|sim| sim.history().actions.iter().filter(|action| !action.fault.is_client_request()).count())
 }
 
-/// Of what comes next in each the first. Once another leads there, nobody waits for that one.
-fn first_news(silent: &mut Vec<Session>) -> Option<Micros> {
-    let news = silent.iter().enumerate().filter_map(|(index, session)| Some((session.next_news()?, index)));
-    let (news, index) = news.min()?;
-    if news.settles {
-        silent.remove(index);
+/// Time of the earliest upcoming role change in any session. Removes that session if the change gives it a new leader.
+fn next_role_change(awaiting_leader: &mut Vec<Session>) -> Option<Micros> {
+    let changes = awaiting_leader
+        .iter()
+        .enumerate()
+        .filter_map(|(index, session)| Some((session.next_leadership_event()?, index)));
+    let (change, index) = changes.min()?;
+    if change.has_new_leader {
+        awaiting_leader.remove(index);
     }
-    Some(news.at)
+    Some(change.at)
 }

@@ -1,4 +1,4 @@
-//! The list of keys.
+//! The keyboard shortcuts dialog.
 
 use crate::ui::overlays::Overlays;
 use crate::ui::preferences::Preferences;
@@ -7,27 +7,27 @@ use crate::words::messages::keys as say;
 use leptos::prelude::*;
 
 #[component]
-pub fn KeysDialog() -> impl IntoView {
-    let overlays = Overlays::here();
-    let preferences = Preferences::here();
-    let row = |(key, what): &(&'static str, &'static str)| {
-        view! { <div class="key-row"><dt><kbd>{*key}</kbd></dt><dd>{*what}</dd></div> }
+pub fn ShortcutsDialog() -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let preferences = Preferences::from_context();
+    let row = |(key, description): &(&'static str, &'static str)| {
+        view! { <div class="key-row"><dt><kbd>{*key}</kbd></dt><dd>{*description}</dd></div> }
     };
-    // Beside each other two runs have no dialogs and no acts of their own.
-    let is_compared = document().query_selector(".compare").ok().flatten().is_some();
-    let works = move |(key, _): &&(&str, &str)| !is_compared || say::compared().contains(key);
+    // The Compare page has no dialogs or per-run actions, so it supports fewer shortcuts.
+    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
+    let is_available = move |(key, _): &&(&str, &str)| !is_compare_page || say::compare_page_keys().contains(key);
     view! {
-        <Dialog open=overlays.keys title=t!("menu-keyboard-shortcuts") class="narrow">
+        <Dialog open=overlays.shortcuts title=t!("menu-keyboard-shortcuts") class="narrow">
             <label class="switch-row">
                 <input
                     type="checkbox"
                     role="switch"
-                    prop:checked=move || preferences.letters.get()
-                    on:change=move |event| preferences.use_letters(event_target_checked(&event))
+                    prop:checked=move || preferences.single_key_shortcuts.get()
+                    on:change=move |event| preferences.set_single_key_shortcuts(event_target_checked(&event))
                 />
                 {t!("keys-enable-letters")}
             </label>
-            <dl class="keys">{say::keys().iter().filter(works).map(row).collect_view()}</dl>
+            <dl class="keys">{say::shortcuts().iter().filter(is_available).map(row).collect_view()}</dl>
         </Dialog>
     }
 }

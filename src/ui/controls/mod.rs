@@ -1,4 +1,4 @@
-//! The bars around the stage: what runs, and when.
+//! The controls around the stage: header, menus, cluster settings and playback.
 
 pub mod clock;
 pub mod haste;

@@ -1,24 +1,24 @@
-//! The pages, in the header of each.
+//! The navigation links in every page's header.
 
-use crate::share::address::PageName;
+use crate::share::address::PageKind;
 use crate::ui::piece::{Piece, html};
 use crate::ui::router;
 
-/// Page, name and address.
-fn links() -> [(PageName, &'static str, &'static str); 4] {
+/// The ID, label and URL of each top-level page.
+fn links() -> [(PageKind, &'static str, &'static str); 4] {
     [
-        (PageName::Play, t!("nav-play"), "#/play/raft"),
-        (PageName::Compare, t!("nav-compare"), "#/compare/raft+bully/minority"),
-        (PageName::Learn, t!("nav-learn"), "#/learn"),
-        (PageName::Lab, t!("nav-lab"), "#/lab"),
+        (PageKind::Play, t!("nav-play"), "#/play/raft"),
+        (PageKind::Compare, t!("nav-compare"), "#/compare/raft+bully/minority"),
+        (PageKind::Learn, t!("nav-learn"), "#/learn"),
+        (PageKind::Lab, t!("nav-lab"), "#/lab"),
     ]
 }
 
-pub fn pages() -> Piece {
-    let here = router::open();
-    let page = |(id, name, address): (PageName, &'static str, &'static str)| {
-        let link = html("a", "").with("href", address).text(name);
-        if here == id { link.with("aria-current", "page") } else { link }
+pub fn page_nav() -> Piece {
+    let current = router::current_page();
+    let nav_link = |(id, label, url): (PageKind, &'static str, &'static str)| {
+        let link = html("a", "").with("href", url).text(label);
+        if current == id { link.with("aria-current", "page") } else { link }
     };
-    html("nav", "pages").with("aria-label", t!("nav-pages")).put_all(links().into_iter().map(page))
+    html("nav", "pages").with("aria-label", t!("nav-pages")).put_all(links().into_iter().map(nav_link))
 }

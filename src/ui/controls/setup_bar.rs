@@ -1,68 +1,70 @@
-//! What runs: the algorithm, how many nodes, which timing, which rules, which story, which seed.
+//! The cluster setup controls: algorithm, node count, timing preset, scenario and seed.
 
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::catalogue::{FENCING, MEMBERS_AND_READS, STORIES, Story};
+use crate::scenarios::catalogue::{
+    BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS, MEMBERSHIP_AND_READ_SCENARIOS,
+};
 use crate::scenarios::scenario::Scenario;
-use crate::share::setup::{SIZES, Setup};
-use crate::sim::order::put_in_order;
-use crate::sim::place::Place;
+use crate::share::setup::{CLUSTER_SIZES, Setup};
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::place::ProcessId;
 use crate::sim::settings::{FieldKind, Value};
 use crate::ui::bookmark;
 use crate::ui::closer::Panel;
 use crate::ui::overlays::Overlays;
-use crate::ui::parts::{part, with_engine, with_family};
+use crate::ui::parts::{part, with_engine, with_protocol};
 use crate::ui::piece::{Piece, html};
 use crate::ui::preferences::is_narrow;
 use crate::ui::session::Session;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::choices::{changing_choices, choice, choices, field};
+use crate::ui::widgets::choices::{control, select_box, select_option, with_dynamic_options};
 use crate::ui::widgets::icon::{Glyph, icon};
-use crate::ui::widgets::roving::rove;
+use crate::ui::widgets::roving::move_roving_focus;
 use crate::words::lookup::Words;
-use crate::words::stories::told;
+use crate::words::stories::localized_scenario;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, KeyboardEvent};
 
-/// A new run; the browser's Back leads to the one before.
-pub fn begin(session: Session, change: impl FnOnce(Setup) -> Setup + 'static) {
+/// Starts a new run with a modified setup. The browser's Back button returns to the previous run.
+pub fn start_run(session: Session, change: impl FnOnce(Setup) -> Setup + 'static) {
     spawn_local(async move {
-        if start(session, Box::new(change)).await.is_err() {
-            session.remark(t!("notice-load-failed").into());
+        if apply_setup_change(session, Box::new(change)).await.is_err() {
+            session.show_notice(t!("notice-load-failed").into());
         }
     });
 }
 
 part! { keeping:
-    /// Changes the set-up as it is by then: another change may have been on its way.
-    fn start(session: Session, change: Box<dyn FnOnce(Setup) -> Setup>) -> () {
+    /// Reads the setup only after the chunk has loaded, because another change may have been pending.
+    fn apply_setup_change(session: Session, change: Box<dyn FnOnce(Setup) -> Setup>) -> () {
         let setup = change(session.setup.get_untracked());
-        bookmark::turn(session, || session.begin(setup));
+        bookmark::with_history_entry(session, || session.start_run(setup));
     }
 }
 
-/// What runs, in words above the headline; they open the set-up.
-pub fn what_runs(session: Session) -> Piece {
-    let overlays = Overlays::here();
+/// A button above the headline that summarizes the cluster and opens the setup panel.
+pub fn setup_summary(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
     let panels = overlays.panels;
-    // Where there are no margins it opens as a dialog.
-    let open = move || if is_narrow() { overlays.setup.set(true) } else { panels.toggle(Panel::Setup) };
-    let said = move || {
+    // Narrow screens have no space for the panel, so they use a dialog.
+    let open = move || if is_narrow() { overlays.setup.set(true) } else { panels.toggle(Panel::Settings) };
+    let summary = move || {
         let words = session.words();
         session.setup.with(|setup| {
             t!(
                 "settings-cluster-summary",
-                algorithm = words.family_name(setup.algorithm().id()),
+                algorithm = words.algorithm_name(setup.algorithm().id()),
                 nodes = setup.scenario.nodes
             )
         })
     };
-    let words = button("what-runs", "WhatRuns", open)
-        .flag("aria-expanded", move || panels.shows(Panel::Setup))
+    let summary_button = button("what-runs", "WhatRuns", open)
+        .flag("aria-expanded", move || panels.is_open(Panel::Settings))
         .with("title", t!("menu-settings"))
-        .put(html("span", "").says(said))
-        .put(icon(Glyph::Down));
-    html("div", "setup").put(words)
+        .put(html("span", "").says(summary))
+        .put(icon(Glyph::ChevronDown));
+    html("div", "setup").put(summary_button)
 }
 
 pub fn setup_panel(session: Session) -> Piece {
@@ -70,93 +72,99 @@ pub fn setup_panel(session: Session) -> Piece {
         .with("data-panel", "setup")
         .with("aria-label", t!("menu-settings"))
         .put(html("header", "").put(html("h2", "").text(t!("menu-settings"))))
-        .put(algorithms(session))
-        .put(nodes(session))
-        .put(timing(session))
-        .put(rules_button(session))
-        .put(stories(session))
-        .put(seed(session))
+        .put(algorithm_picker(session))
+        .put(node_count_select(session))
+        .put(timing_select(session))
+        .put(advanced_settings_button(session))
+        .put(scenario_select(session))
+        .put(seed_controls(session))
 }
 
-pub fn algorithms(session: Session) -> Piece {
+pub fn algorithm_picker(session: Session) -> Piece {
     let radio = |algorithm: Algorithm| {
-        let chosen = move || session.setup.with(|setup| setup.algorithm() == algorithm);
-        let choose = move || {
+        let is_selected = move || session.setup.with(|setup| setup.algorithm() == algorithm);
+        let on_click = move || {
             if session.setup.with_untracked(|setup| setup.algorithm() != algorithm) {
-                with_family(session, algorithm, move || begin(session, move |setup| setup.with_algorithm(algorithm)));
+                with_protocol(session, algorithm, move || {
+                    start_run(session, move |setup| setup.with_algorithm(algorithm))
+                });
             }
         };
-        let words = Words::of(algorithm.id());
-        let known = words.find(&format!("algorithm.{}.known", algorithm.id())).unwrap_or_default();
+        let words = Words::for_algorithm(algorithm.id());
+        let tagline = words.find(&format!("algorithm.{}.known", algorithm.id())).unwrap_or_default();
         html("button", "")
             .with("role", "radio")
             .with("data-algorithm", algorithm.id())
-            .flag("aria-checked", chosen)
-            .tab_stop(chosen)
-            .text(&words.family_name(algorithm.id()))
-            .put(html("small", "").text(known))
-            .on_click(choose)
+            .flag("aria-checked", is_selected)
+            .tab_stop(is_selected)
+            .text(&words.algorithm_name(algorithm.id()))
+            .put(html("small", "").text(tagline))
+            .on_click(on_click)
     };
     html("div", "seg")
         .with("role", "radiogroup")
         .with("aria-label", t!("settings-algorithm"))
         .put_all(Algorithm::all().map(radio))
-        .on("keydown", |event: KeyboardEvent| rove(&event, "[role=radio]", true))
+        .on("keydown", |event: KeyboardEvent| move_roving_focus(&event, "[role=radio]", true))
 }
 
-pub fn nodes(session: Session) -> Piece {
-    let chosen = move |size: String| {
+pub fn node_count_select(session: Session) -> Piece {
+    let on_change = move |size: String| {
         if let Ok(nodes) = size.parse() {
-            begin(session, move |setup| {
+            start_run(session, move |setup| {
                 let setup = setup.with_nodes(nodes);
-                session.remark(setup.size_remark());
+                session.show_notice(setup.fault_tolerance_note());
                 setup
             });
         }
     };
-    let offer = move || {
-        let present = session.setup.with(|setup| setup.scenario.nodes);
-        let mut sizes = SIZES.to_vec();
-        // A recording may have been opened with any number of nodes.
-        if !sizes.contains(&present) {
-            sizes.push(present);
-            put_in_order(&mut sizes, |&size| size);
+    let options = move || {
+        let current = session.setup.with(|setup| setup.scenario.nodes);
+        let mut sizes = CLUSTER_SIZES.to_vec();
+        // An imported recording can have any number of nodes.
+        if !sizes.contains(&current) {
+            sizes.push(current);
+            insertion_sort_by_key(&mut sizes, |&size| size);
         }
-        let size = |size: u8| choice(&size.to_string(), &size.to_string());
-        (sizes.into_iter().map(size).collect(), present.to_string())
+        let size = |size: u8| select_option(&size.to_string(), &size.to_string());
+        (sizes.into_iter().map(size).collect(), current.to_string())
     };
-    field("field", t!("settings-nodes"), changing_choices(choices("pick", "Nodes", chosen), offer))
-        .keep("title", move || session.setup.with(Setup::size_remark))
+    control("field", t!("settings-nodes"), with_dynamic_options(select_box("pick", "Nodes", on_change), options))
+        .keep("title", move || session.setup.with(Setup::fault_tolerance_note))
 }
 
-pub fn timing(session: Session) -> Piece {
-    let chosen = move |name: String| {
+pub fn timing_select(session: Session) -> Piece {
+    let on_change = move |name: String| {
         let presets = session.setup.with_untracked(|setup| setup.algorithm().presets());
         if let Some(preset) = presets.into_iter().find(|preset| *preset == name) {
-            begin(session, move |setup| setup.with_preset(preset));
+            start_run(session, move |setup| setup.with_preset(preset));
         }
     };
-    let offer = move || {
+    let options = move || {
         let (algorithm, preset) = session.setup.with(|setup| (setup.algorithm(), setup.scenario.preset));
         let words = session.words();
-        let option = |preset: &'static str| choice(preset, &words.name("preset", preset));
+        let option = |preset: &'static str| select_option(preset, &words.name("preset", preset));
         (algorithm.presets().into_iter().map(option).collect(), preset.into())
     };
-    field("field timing", t!("settings-timing"), changing_choices(choices("pick", "Timing", chosen), offer))
+    control(
+        "field timing",
+        t!("settings-timing"),
+        with_dynamic_options(select_box("pick", "Timing", on_change), options),
+    )
 }
 
-/// Its title says which of the first two switches are on.
-pub fn rules_button(session: Session) -> Piece {
-    let overlays = Overlays::here();
+/// Opens the advanced settings. Its tooltip shows the state of the protocol's first two switches.
+pub fn advanced_settings_button(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
     let title = move || {
         let words = session.words();
-        let switches = session.look_now_and_then(|sim| {
-            let switches = sim.fields().iter().filter(|field| field.kind == FieldKind::Switch).take(2);
-            let told = switches.map(|field| {
-                let on = sim.setting(Place::Node(1), field.key) == Value::Switch(true);
+        let switches = session.with_sim_tracked(|sim| {
+            let switches = sim.setting_fields().iter().filter(|field| field.kind == FieldKind::Bool).take(2);
+            let states = switches.map(|field| {
+                let on = sim.setting(ProcessId::Node(1), field.key) == Value::Bool(true);
                 t!("settings-switch-state", setting = words.name("setting", field.id), on)
             });
-            told.collect::<Vec<_>>().join(" \u{b7} ")
+            states.collect::<Vec<_>>().join(" \u{b7} ")
         });
         if switches.is_empty() { t!("settings-advanced-tooltip").into() } else { switches }
     };
@@ -167,67 +175,69 @@ pub fn rules_button(session: Session) -> Piece {
         .put(html("span", "rules-text").text(t!("settings-advanced-button")))
 }
 
-/// The catalogue's stories of this algorithm.
-pub fn stories(session: Session) -> Piece {
-    let chosen = move |id: String| match Story::by_id(&id) {
-        Some(story) => with_engine(session, &story.scenario(), move || {
-            begin(session, move |_| Setup::of_story(story));
-            session.announcer.say(&told(story).about);
+/// A drop-down list of the current algorithm's built-in scenarios.
+pub fn scenario_select(session: Session) -> Piece {
+    let on_change = move |id: String| match BuiltinScenario::by_id(&id) {
+        Some(builtin) => with_engine(session, &builtin.scenario(), move || {
+            start_run(session, move |_| Setup::from_builtin(builtin));
+            session.announcer.announce(&localized_scenario(builtin).description);
         }),
-        None => begin(session, move |setup| Setup::opening(setup.algorithm()).with_nodes(setup.scenario.nodes)),
+        None => start_run(session, move |setup| Setup::default_for(setup.algorithm()).with_nodes(setup.scenario.nodes)),
     };
-    let offer = move || {
-        session.setup.with(|Setup { scenario, story }| {
-            let shelf = |name: &str, stories: &'static [Story]| {
-                let scenarios = stories.iter().map(|story| (story.id, told(story)));
-                let ours = scenarios.filter(|(_, it)| it.algorithm == scenario.algorithm);
-                let option = |(id, it): (&str, Scenario)| choice(id, &it.title).with("title", &it.about);
-                html("optgroup", "").with("label", name).put_all(ours.map(option))
+    let options = move || {
+        session.setup.with(|Setup { scenario, builtin }| {
+            let option_group = |name: &str, builtins: &'static [BuiltinScenario]| {
+                let scenarios = builtins.iter().map(|builtin| (builtin.id, localized_scenario(builtin)));
+                let matching = scenarios.filter(|(_, candidate)| candidate.algorithm == scenario.algorithm);
+                let option = |(id, candidate): (&str, Scenario)| {
+                    select_option(id, &candidate.title).with("title", &candidate.description)
+                };
+                html("optgroup", "").with("label", name).put_all(matching.map(option))
             };
-            let mut choices = vec![choice("", t!("settings-no-scenario"))];
-            // What came from a file or a link has a script that is in no catalogue.
-            let is_told = !scenario.script.is_empty() || !scenario.initial.is_empty() || !scenario.title.is_empty();
-            let is_opened = story.is_none() && is_told;
-            if is_opened {
+            let mut items = vec![select_option("", t!("settings-no-scenario"))];
+            // A scenario from a file or link is not built in, so it gets its own option.
+            let has_content = !scenario.script.is_empty() || !scenario.initial.is_empty() || !scenario.title.is_empty();
+            let is_imported = builtin.is_none() && has_content;
+            if is_imported {
                 let title = if scenario.title.is_empty() { t!("settings-untitled-scenario") } else { &scenario.title };
-                choices.push(choice("opened", title));
+                items.push(select_option("opened", title));
             }
-            let shelves = [
-                (t!("playback-filter-elections"), STORIES),
-                (t!("settings-scenarios-membership"), MEMBERS_AND_READS),
-                (t!("settings-scenarios-fencing"), FENCING),
+            let groups = [
+                (t!("playback-filter-elections"), ELECTION_SCENARIOS),
+                (t!("settings-scenarios-membership"), MEMBERSHIP_AND_READ_SCENARIOS),
+                (t!("settings-scenarios-fencing"), FENCING_SCENARIOS),
             ];
-            let ours = |(_, stories): &(&str, &[Story])| {
-                stories.iter().any(|story| story.scenario().algorithm == scenario.algorithm)
+            let has_matching = |(_, builtins): &(&str, &[BuiltinScenario])| {
+                builtins.iter().any(|builtin| builtin.scenario().algorithm == scenario.algorithm)
             };
-            choices.extend(shelves.into_iter().filter(ours).map(|(name, stories)| shelf(name, stories)));
-            (choices, story.unwrap_or(if is_opened { "opened" } else { "" }).into())
+            items.extend(groups.into_iter().filter(has_matching).map(|(name, builtins)| option_group(name, builtins)));
+            (items, builtin.unwrap_or(if is_imported { "opened" } else { "" }).into())
         })
     };
-    let list = changing_choices(choices("pick", "Stories", chosen), offer);
+    let list = with_dynamic_options(select_box("pick", "Stories", on_change), options);
     html("label", "field stories").put(html("span", "field-name sr").text(t!("settings-scenario"))).put(list)
 }
 
-pub fn seed(session: Session) -> Piece {
-    let typed = move |event: Event| {
+pub fn seed_controls(session: Session) -> Piece {
+    let on_change = move |event: Event| {
         let field = event.target().map(|field| field.unchecked_into::<HtmlInputElement>().value());
         if let Some(seed) = field.and_then(|text| text.trim().parse::<u64>().ok()) {
-            begin(session, move |setup| setup.with_seed(seed));
+            start_run(session, move |setup| setup.with_seed(seed));
         }
     };
-    let another = move || {
-        begin(session, move |setup| {
+    let use_next_seed = move || {
+        start_run(session, move |setup| {
             let next = setup.scenario.seed.wrapping_add(1);
             setup.with_seed(next)
         });
     };
-    let number = html("input", "pick seed-field")
+    let input = html("input", "pick seed-field")
         .with("data-act", "Seed")
         .with("inputmode", "numeric")
         .with("maxlength", "20")
         .keep_value(move || session.setup.with(|setup| setup.scenario.seed.to_string()))
-        .on("change", typed);
-    let next = button("btn", "NextSeed", another)
+        .on("change", on_change);
+    let next = button("btn", "NextSeed", use_next_seed)
         .with("aria-label", t!("settings-next-seed"))
         .with("title", t!("settings-next-seed"))
         .text("+1");
@@ -235,5 +245,5 @@ pub fn seed(session: Session) -> Piece {
         .with("title", t!("settings-reset-tooltip"))
         .put(icon(Glyph::Restart))
         .text(t!("settings-reset"));
-    html("span", "field seed").put(field("field", t!("settings-seed"), number)).put(next).put(reset)
+    html("span", "field seed").put(control("field", t!("settings-seed"), input)).put(next).put(reset)
 }

@@ -1,56 +1,56 @@
-//! The set-up on a narrow screen, with what the header has no room for.
+//! The setup dialog for narrow screens. It also holds the menu items that do not fit in the header.
 
-use super::nav::pages;
-use super::setup_bar::{algorithms, nodes, seed, stories, timing};
+use super::nav::page_nav;
+use super::setup_bar::{algorithm_picker, node_count_select, scenario_select, seed_controls, timing_select};
 use super::transport::speed_select;
 use crate::share::setup::Setup;
 use crate::ui::fact::Fact;
 use crate::ui::languages;
 use crate::ui::learn::scenes::keeping;
 use crate::ui::overlays::Overlays;
-use crate::ui::search::doors::{RulesDoor, SearchDoor};
+use crate::ui::search::doors::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
-use crate::ui::store::work::WorkField;
+use crate::ui::store::work::WorkloadSelect;
 use crate::ui::widgets::dialog::Dialog;
 use leptos::prelude::*;
 
 #[component]
 pub fn SetupDialog(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    let go = move |overlay: Fact<bool>| {
+    let overlays = Overlays::from_context();
+    let switch_to = move |overlay: Fact<bool>| {
         move |_| {
             overlays.setup.set(false);
             overlay.set(true);
         }
     };
-    let add = move |_| {
+    let add_scene = move |_| {
         overlays.setup.set(false);
-        keeping::add(session);
+        keeping::add_current_moment(session);
     };
     view! {
         <Dialog open=overlays.setup title=t!("menu-settings") class="narrow">
             <div class="setup-stack">
-                {pages().view()}
-                {algorithms(session).view()}
-                {nodes(session).view()}
-                <p class="hint">{move || session.setup.with(Setup::size_remark)}</p>
-                {timing(session).view()}
-                <WorkField session/>
-                {stories(session).view()}
-                {seed(session).view()}
+                {page_nav().view()}
+                {algorithm_picker(session).view()}
+                {node_count_select(session).view()}
+                <p class="hint">{move || session.setup.with(Setup::fault_tolerance_note)}</p>
+                {timing_select(session).view()}
+                <WorkloadSelect session/>
+                {scenario_select(session).view()}
+                {seed_controls(session).view()}
                 {speed_select(session).view()}
-                <button class="btn" on:click=go(overlays.rules)>{t!("settings-advanced")}</button>
-                {RulesDoor::here().map(|door| view! { <button class="btn" data-act="TakeOutNarrow" on:click=go(door.0)>{t!("search-disable-rule")}</button> })}
-                {SearchDoor::here().map(|door| view! { <button class="btn" data-act="FindNarrow" on:click=go(door.open)>{t!("search-title")}</button> })}
-                <button class="btn" on:click=go(overlays.partition)>{t!("faults-partition")}</button>
-                <button class="btn" on:click=go(overlays.wires)>{t!("menu-links-and-messages")}</button>
-                <button class="btn" on:click=go(overlays.log)>{t!("menu-event-log")}</button>
-                <button class="btn" on:click=go(overlays.table)>{t!("menu-node-table")}</button>
-                <button class="btn" data-act="FilesNarrow" on:click=go(overlays.files)>{t!("menu-import-export")}</button>
-                <button class="btn" data-act="TextNarrow" on:click=go(overlays.text)>{t!("menu-edit-as-text")}</button>
-                <button class="btn" data-act="AddSceneNarrow" on:click=add>{t!("scenes-add-moment")}</button>
-                <button class="btn" on:click=go(overlays.keys)>{t!("menu-keyboard-shortcuts")}</button>
-                {languages::others().into_iter().map(|language| {
+                <button class="btn" on:click=switch_to(overlays.rules)>{t!("settings-advanced")}</button>
+                {RulesDialogState::from_context().map(|door| view! { <button class="btn" data-act="TakeOutNarrow" on:click=switch_to(door.0)>{t!("search-disable-rule")}</button> })}
+                {SearchDialogState::from_context().map(|door| view! { <button class="btn" data-act="FindNarrow" on:click=switch_to(door.open)>{t!("search-title")}</button> })}
+                <button class="btn" on:click=switch_to(overlays.partition)>{t!("faults-partition")}</button>
+                <button class="btn" on:click=switch_to(overlays.network)>{t!("menu-links-and-messages")}</button>
+                <button class="btn" on:click=switch_to(overlays.event_log)>{t!("menu-event-log")}</button>
+                <button class="btn" on:click=switch_to(overlays.node_table)>{t!("menu-node-table")}</button>
+                <button class="btn" data-act="FilesNarrow" on:click=switch_to(overlays.files)>{t!("menu-import-export")}</button>
+                <button class="btn" data-act="TextNarrow" on:click=switch_to(overlays.editor)>{t!("menu-edit-as-text")}</button>
+                <button class="btn" data-act="AddSceneNarrow" on:click=add_scene>{t!("scenes-add-moment")}</button>
+                <button class="btn" on:click=switch_to(overlays.shortcuts)>{t!("menu-keyboard-shortcuts")}</button>
+                {languages::alternatives().into_iter().map(|language| {
                     let (code, name) = (language.code.clone(), language.name.clone());
                     view! { <button class="btn" lang=code on:click=move |_| languages::switch_to(&language, session)>{name}</button> }
                 }).collect_view()}

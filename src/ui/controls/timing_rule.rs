@@ -1,58 +1,62 @@
-//! Whether the settings keep the timing rule: broadcast time much shorter than the election timeout.
+//! Checks the settings against the timing requirement: broadcast time must be much shorter than the election timeout.
 
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::settings::Value;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::words::numbers::span;
+use crate::words::numbers::format_duration;
 
-/// The sentence below the sliders, and whether it is a warning.
+/// The result of the timing check, shown in the advanced settings dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Judgement {
+pub struct TimingCheck {
     pub text: String,
-    pub warns: bool,
+    pub is_warning: bool,
 }
 
-/// `None` where a family has no such rule.
-pub fn judge(sim: &dyn Simulation) -> Option<Judgement> {
-    let patience = match value(sim, "election_timeout")? {
+/// Checks the current settings. Returns `None` if the protocol has no election timeout.
+pub fn check_timing(sim: &dyn Simulation) -> Option<TimingCheck> {
+    let timeout = match setting_value(sim, "election_timeout")? {
         Value::Range(low, _) => low,
-        Value::Span(span) => span,
+        Value::Duration(duration) => duration,
         _ => return None,
     };
-    let beat = match value(sim, "heartbeat") {
-        Some(Value::Span(span)) => span,
+    let heartbeat = match setting_value(sim, "heartbeat") {
+        Some(Value::Duration(duration)) => duration,
         _ => 0,
     };
-    let wires = sim.kernel().network.wires;
-    let (fast, slow) = wires.latency;
-    // The longest silence a follower sees while its leader is well: one beat left late, the next came slow.
-    let silence = beat + slow - fast;
-    let round_trip = 2 * slow + 2 * wires.disk.1;
-    Some(sentence(patience, silence, round_trip, wires.loss))
+    let network = sim.kernel().network.config;
+    let (min_latency, max_latency) = network.latency;
+    // The longest gap between heartbeats from a healthy leader: a fast delivery followed by a slow one.
+    let heartbeat_gap = heartbeat + max_latency - min_latency;
+    let round_trip = 2 * max_latency + 2 * network.disk_latency.1;
+    Some(evaluate(timeout, heartbeat_gap, round_trip, network.loss))
 }
 
-fn sentence(patience: Micros, silence: Micros, round_trip: Micros, loss: u32) -> Judgement {
-    let warn = |text: String| Judgement { text, warns: true };
-    let (p, s, r) = (span(patience), span(silence), span(round_trip));
-    if silence >= patience {
-        return warn(t!("settings-timing-heartbeat-too-slow", gap = s, timeout = p));
+fn evaluate(timeout: Micros, heartbeat_gap: Micros, round_trip: Micros, loss: u32) -> TimingCheck {
+    let warn = |text: String| TimingCheck { text, is_warning: true };
+    let (timeout_text, gap_text, round_trip_text) =
+        (format_duration(timeout), format_duration(heartbeat_gap), format_duration(round_trip));
+    if heartbeat_gap >= timeout {
+        return warn(t!("settings-timing-heartbeat-too-slow", gap = gap_text, timeout = timeout_text));
     }
-    if round_trip >= patience {
-        return warn(t!("settings-timing-votes-too-slow", round_trip = r, timeout = p));
+    if round_trip >= timeout {
+        return warn(t!("settings-timing-votes-too-slow", round_trip = round_trip_text, timeout = timeout_text));
     }
-    if round_trip * 3 > patience {
-        return warn(t!("settings-timing-split-votes", round_trip = r, timeout = p));
+    if round_trip * 3 > timeout {
+        return warn(t!("settings-timing-split-votes", round_trip = round_trip_text, timeout = timeout_text));
     }
-    if loss > 0 && silence * 2 > patience {
-        return warn(t!("settings-timing-lost-heartbeat", timeout = p));
+    if loss > 0 && heartbeat_gap * 2 > timeout {
+        return warn(t!("settings-timing-lost-heartbeat", timeout = timeout_text));
     }
-    Judgement { text: t!("settings-timing-ok", round_trip = r, timeout = p), warns: false }
+    TimingCheck {
+        text: t!("settings-timing-ok", round_trip = round_trip_text, timeout = timeout_text),
+        is_warning: false,
+    }
 }
 
-fn value(sim: &dyn Simulation, id: &str) -> Option<Value> {
-    let field = sim.fields().iter().find(|field| field.id == id)?;
-    Some(sim.setting(Place::Node(1), field.key))
+fn setting_value(sim: &dyn Simulation, id: &str) -> Option<Value> {
+    let field = sim.setting_fields().iter().find(|field| field.id == id)?;
+    Some(sim.setting(ProcessId::Node(1), field.key))
 }
 
 #[cfg(test)]
@@ -60,18 +64,18 @@ mod tests {
     use super::*;
     use crate::sim::time::MILLISECOND;
 
-    fn text(patience: u64, silence: u64, round_trip: u64, loss: u32) -> (bool, String) {
-        let ms = |span| span * MILLISECOND;
-        let found = sentence(ms(patience), ms(silence), ms(round_trip), loss);
-        (found.warns, found.text)
+    fn check_ms(timeout: u64, heartbeat_gap: u64, round_trip: u64, loss: u32) -> (bool, String) {
+        let ms = |millis| millis * MILLISECOND;
+        let check = evaluate(ms(timeout), ms(heartbeat_gap), ms(round_trip), loss);
+        (check.is_warning, check.text)
     }
 
     #[test]
-    fn it_warns_exactly_while_the_rule_is_broken() {
-        assert!(!text(150, 85, 40, 0).0);
-        assert!(text(150, 150, 40, 0).1.starts_with("Too short: up to 150 ms"));
-        assert!(text(150, 85, 150, 0).1.starts_with("Too short: asking"));
-        assert!(text(150, 85, 60, 0).1.starts_with("Tight: a round"));
-        assert!(text(150, 85, 40, 1).1.starts_with("Tight: one lost"));
+    fn warns_only_when_timing_requirement_is_violated() {
+        assert!(!check_ms(150, 85, 40, 0).0);
+        assert!(check_ms(150, 150, 40, 0).1.starts_with("Too short: up to 150 ms"));
+        assert!(check_ms(150, 85, 150, 0).1.starts_with("Too short: asking"));
+        assert!(check_ms(150, 85, 60, 0).1.starts_with("Tight: a round"));
+        assert!(check_ms(150, 85, 40, 1).1.starts_with("Tight: one lost"));
     }
 }

@@ -1,103 +1,104 @@
-//! Time: back, on, faster, slower.
+//! Playback controls: play and pause, stepping, milestone navigation and speed.
 
 use super::clock::clock;
-use super::walk_menu::walk_menu;
+use super::walk_menu::milestone_filter_select;
 use crate::ui::closer::Panel;
 use crate::ui::overlays::Overlays;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::{SPEEDS, Session};
 use crate::ui::widgets::button::{button, icon_button};
-use crate::ui::widgets::choices::{choice, choices, field};
-use crate::ui::widgets::icon::{Glyph, changing_icon, icon};
+use crate::ui::widgets::choices::{control, select_box, select_option};
+use crate::ui::widgets::icon::{Glyph, dynamic_icon, icon};
 
 pub fn play_button(session: Session) -> Piece {
-    let plays = move || session.playing.get();
-    let name = move || if plays() { t!("playback-pause") } else { t!("playback-play") };
-    let title = move || if plays() { t!("playback-pause-tooltip") } else { t!("playback-play-tooltip") };
-    button("btn play-button", "Play", move || session.toggle())
+    let is_playing = move || session.playing.get();
+    let name = move || if is_playing() { t!("playback-pause") } else { t!("playback-play") };
+    let title = move || if is_playing() { t!("playback-pause-tooltip") } else { t!("playback-play-tooltip") };
+    button("btn play-button", "Play", move || session.toggle_playback())
         .keep("aria-label", move || name().into())
         .keep("title", move || title().into())
         .with("aria-keyshortcuts", "Space")
-        .put(changing_icon(move || if plays() { Glyph::Bars } else { Glyph::Play }))
+        .put(dynamic_icon(move || if is_playing() { Glyph::PauseBars } else { Glyph::Play }))
         .put(html("span", "play-text").says(move || name().into()))
 }
 
 pub fn speed_select(session: Session) -> Piece {
-    let speed = |(index, (over, under)): (usize, (u32, u32))| {
-        let text = match (over, under) {
+    let option = |(index, (numerator, denominator)): (usize, (u32, u32))| {
+        let text = match (numerator, denominator) {
             (1, 1) => "1".into(),
-            (over, 1) => format!("{over}\u{d7}"),
-            (_, under) => format!("1/{under}"),
+            (numerator, 1) => format!("{numerator}\u{d7}"),
+            (_, denominator) => format!("1/{denominator}"),
         };
-        choice(&index.to_string(), &text)
+        select_option(&index.to_string(), &text)
     };
-    let chosen = move |value: String| {
+    let on_change = move |value: String| {
         if let Ok(index) = value.parse() {
             session.set_speed(index);
         }
     };
-    let speeds = choices("pick", "Speed", chosen)
-        .put_all(SPEEDS.into_iter().enumerate().map(speed))
+    let speeds = select_box("pick", "Speed", on_change)
+        .put_all(SPEEDS.into_iter().enumerate().map(option))
         .keep_value(move || session.speed.get().to_string());
-    field("field speed", t!("playback-speed"), speeds).with("title", t!("playback-speed-tooltip"))
+    control("field speed", t!("playback-speed"), speeds).with("title", t!("playback-speed-tooltip"))
 }
 
-pub fn transport(session: Session) -> Piece {
-    let panels = Overlays::here().panels;
-    let go = |name, icon, key, act, press: fn(&Session)| {
-        icon_button("btn icon quiet", act, name, icon, move || press(&session)).with("aria-keyshortcuts", key)
+pub fn playback_controls(session: Session) -> Piece {
+    let panels = Overlays::from_context().panels;
+    let jump_button = |name, glyph, key, action_id, on_click: fn(&Session)| {
+        icon_button("btn icon quiet", action_id, name, glyph, move || on_click(&session)).with("aria-keyshortcuts", key)
     };
-    let step = |act, key, name: &'static str, press: fn(&Session)| {
-        button("btn", act, move || press(&session)).with("title", name).with("aria-keyshortcuts", key)
+    let step_button = |action_id, key, name: &'static str, on_click: fn(&Session)| {
+        button("btn", action_id, move || on_click(&session)).with("title", name).with("aria-keyshortcuts", key)
     };
-    let behind = move || session.tenths.get() < session.newest.get();
-    let live = button("btn live", "Live", move || session.go_live())
+    let is_behind_live = move || session.coarse_now.get() < session.latest_time.get();
+    let live = button("btn live", "Live", move || session.seek_to_latest())
         .with("title", t!("playback-go-live-tooltip"))
         .with("aria-label", t!("playback-go-live"))
-        .flag("aria-hidden", move || !behind())
-        .tab_stop(behind)
-        .class_while("away", move || !behind())
+        .flag("aria-hidden", move || !is_behind_live())
+        .tab_stop(is_behind_live)
+        .class_while("away", move || !is_behind_live())
         .text(t!("playback-live"));
-    let shows_lanes = move || panels.shows(Panel::Messages);
-    let lanes = button("btn quiet", "Messages", move || panels.toggle(Panel::Messages))
-        .flag("aria-expanded", shows_lanes)
+    let shows_timeline = move || panels.is_open(Panel::Messages);
+    let timeline_toggle = button("btn quiet", "Messages", move || panels.toggle(Panel::Messages))
+        .flag("aria-expanded", shows_timeline)
         .text(t!("menu-messages"))
-        .put(changing_icon(move || if shows_lanes() { Glyph::Down } else { Glyph::Up }));
+        .put(dynamic_icon(move || if shows_timeline() { Glyph::ChevronDown } else { Glyph::ChevronUp }));
     let main = html("div", "time-main")
         .put(
-            step("StepBack", "ArrowLeft", t!("playback-step-back"), Session::step_back)
+            step_button("StepBack", "ArrowLeft", t!("playback-step-back"), Session::step_back)
                 .put(icon(Glyph::StepBack))
                 .text(t!("playback-back")),
         )
         .put(play_button(session))
         .put(
-            step("Step", "ArrowRight", t!("playback-step-forward"), Session::step)
+            step_button("Step", "ArrowRight", t!("playback-step-forward"), Session::step)
                 .text(t!("playback-next"))
                 .put(icon(Glyph::StepForward)),
         );
-    let walk = html("div", "time-walk")
-        .class_while("closed", move || !shows_lanes())
-        .put(go(t!("playback-to-start"), Glyph::ToStart, "Home", "Start", |session| session.seek(0)))
-        .put(go(
+    let milestone_group = html("div", "time-walk")
+        .class_while("closed", move || !shows_timeline())
+        .put(jump_button(t!("playback-to-start"), Glyph::ToStart, "Home", "Start", |session| session.seek(0)))
+        .put(jump_button(
             t!("playback-previous-milestone"),
             Glyph::PreviousMilestone,
             "Shift+ArrowLeft",
             "PreviousMilestone",
             Session::previous_milestone,
         ))
-        .put(walk_menu(session))
-        .put(go(
+        .put(milestone_filter_select(session))
+        .put(jump_button(
             t!("playback-next-milestone"),
             Glyph::NextMilestone,
             "Shift+ArrowRight",
             "Milestone",
             Session::next_milestone,
         ));
-    let more = html("div", "time-more").put(speed_select(session)).put(clock(session)).put(live).put(lanes);
+    let secondary_group =
+        html("div", "time-more").put(speed_select(session)).put(clock(session)).put(live).put(timeline_toggle);
     html("div", "transport")
         .with("role", "group")
         .with("aria-label", t!("playback-controls"))
         .put(main)
-        .put(more)
-        .put(walk)
+        .put(secondary_group)
+        .put(milestone_group)
 }

@@ -1,8 +1,5 @@
-//! The page inside somebody else's page: what its address asks for, and how the two talk.
-//!
-//! [`protocol`] is every message that may be exchanged, checked field by field; [`news`]
-//! tells what is worth a message; [`size`] how much room a frame wants. These are pure and tested without a browser.
-//! `post` listens and posts; the page itself is `pages/embed.rs`. `docs/embedding.md` describes all of it for authors.
+//! Support for running in an iframe: `postMessage` handling and the controls that only embeds have. The page itself is
+//! `pages::embed`. `docs/embedding.md` is the guide for authors.
 
 pub mod news;
 pub mod protocol;

@@ -1,66 +1,69 @@
-//! What of a run is worth telling the page around the frame: who leads, that two do, that the store refused.
+//! Detects the events that an embed reports to its host page: new leaders, split brain and rejected writes.
 
 use super::protocol::Event;
-use crate::share::account::{Account, Leader, Refusal};
+use crate::share::account::{Leader, RejectedWrite, RunStatus};
 
-/// What was told last.
+/// Remembers the last reported state, so that each event is reported once.
 #[derive(Default)]
-pub struct News {
+pub struct EventTracker {
     leaders: Vec<Leader>,
-    refused: u64,
-    is_split: bool,
+    rejected_writes: u64,
+    is_split_brain: bool,
 }
 
-impl News {
-    /// What is new since the last call; after a jump in time, what is the case there.
-    pub fn take(&mut self, run: &(impl Account + ?Sized)) -> Vec<Event> {
+impl EventTracker {
+    /// Returns the events since the last call. After a seek, these describe the state at the new position.
+    pub fn poll(&mut self, run: &(impl RunStatus + ?Sized)) -> Vec<Event> {
         let at = run.now();
-        let mut news = Vec::new();
+        let mut events = Vec::new();
         let leaders = run.leaders().unwrap_or_default();
-        for Leader { name, reign } in leaders.iter().filter(|leader| !self.leaders.contains(leader)) {
-            news.push(Event::Leader { node: name.clone(), reign: reign.clone(), at });
+        for Leader { name, term } in leaders.iter().filter(|leader| !self.leaders.contains(leader)) {
+            events.push(Event::Leader { node: name.clone(), term: term.clone(), at });
         }
-        let is_split = leaders.len() > 1 && run.only_one_may_lead();
-        if is_split && !self.is_split {
+        let is_split_brain = leaders.len() > 1 && run.expects_single_leader();
+        if is_split_brain && !self.is_split_brain {
             let leaders = leaders.iter().map(|leader| leader.name.clone()).collect();
-            news.push(Event::SplitBrain { leaders, at });
+            events.push(Event::SplitBrain { leaders, at });
         }
-        self.is_split = is_split;
+        self.is_split_brain = is_split_brain;
         self.leaders = leaders;
-        let refusal = run.refusal();
-        let count = refusal.as_ref().map_or(0, |refusal| refusal.count);
-        if let Some(Refusal { writer, token, seen, at, .. }) = refusal.filter(|_| count > self.refused) {
-            news.push(Event::Refused { node: writer, token, seen, at });
+        let rejected = run.last_rejected_write();
+        let count = rejected.as_ref().map_or(0, |rejected| rejected.count);
+        if let Some(RejectedWrite { writer, token, highest_token, at, .. }) =
+            rejected.filter(|_| count > self.rejected_writes)
+        {
+            events.push(Event::WriteRejected { node: writer, token, highest_token, at });
         }
-        self.refused = count;
-        news
+        self.rejected_writes = count;
+        events
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::playback::director::Director;
+    use crate::playback::director::Scheduler;
     use crate::playback::recording::Recording;
     use crate::playback::runner;
-    use crate::scenarios::catalogue::Story;
+    use crate::scenarios::catalogue::BuiltinScenario;
     use crate::sim::time::SECOND;
 
     #[test]
-    fn a_story_of_two_leaders_is_told_once() {
-        let recording = Recording::new(Story::by_id("raft-stale-leader").expect("a story").scenario());
+    fn reports_each_leader_and_split_brain_once() {
+        let recording =
+            Recording::new(BuiltinScenario::by_id("raft-stale-leader").expect("built-in scenario exists").scenario());
         let mut sim = recording.scenario.open().expect("opens");
-        let mut director = Director::new(&recording);
-        let mut news = News::default();
-        let mut told = Vec::new();
-        runner::run(sim.as_mut(), &mut director, &[], 4 * SECOND, |sim| {
-            told.extend(news.take(sim));
+        let mut scheduler = Scheduler::new(&recording);
+        let mut tracker = EventTracker::default();
+        let mut events = Vec::new();
+        runner::run(sim.as_mut(), &mut scheduler, &[], 4 * SECOND, |sim| {
+            events.extend(tracker.poll(sim));
             true
         });
         assert!(
-            matches!(&told[..], [Event::Leader { .. }, Event::Leader { .. }, Event::SplitBrain { .. }]),
-            "{told:?}"
+            matches!(&events[..], [Event::Leader { .. }, Event::Leader { .. }, Event::SplitBrain { .. }]),
+            "{events:?}"
         );
-        assert!(matches!(&told[2], Event::SplitBrain { leaders, .. } if leaders.len() == 2));
+        assert!(matches!(&events[2], Event::SplitBrain { leaders, .. } if leaders.len() == 2));
     }
 }

@@ -1,24 +1,26 @@
-//! Listens to the page around the frame, and tells it what happens. Only the direct parent is listened to, and only
-//! what [`super::protocol`] knows is obeyed.
+//! Handles `postMessage` commands from the host page and posts events back to it. Only valid commands from the direct
+//! parent window are accepted.
 
-use super::news::News;
-use super::protocol::{Command, Event, FIELDS, LATEST, MOST_A_SECOND, Message, NAMESPACE, VERSION};
-use super::seeking::{Goal, seek, set_out, stay};
-use super::size::wanted_height;
-use crate::playback::arrival::Arrival;
+use super::news::EventTracker;
+use super::protocol::{
+    Command, CommandMessage, Event, FIELDS, MAX_COMMANDS_PER_SECOND, MAX_SEEK_TIME, NAMESPACE, VERSION,
+};
+use super::seeking::{SeekGoal, advance_pending_seek, cancel_seek, seek};
+use super::size::preferred_height;
+use crate::playback::arrival::SeekTarget;
 use crate::scenarios::algorithm::Algorithm;
-use crate::scenarios::catalogue::Story;
-use crate::share::address::{Address, Controls, Page, Problem, Run};
-use crate::share::document::{self, check_run};
+use crate::scenarios::catalogue::BuiltinScenario;
+use crate::share::address::{AppRoute, Controls, Page, RouteError, RunSpec};
+use crate::share::document::{self, validate_scenario};
 use crate::share::setup::Setup;
 use crate::share::theme::Theme;
-use crate::ui::address::{self, Lacking};
-use crate::ui::clock::wall_clock;
+use crate::ui::address::{self, MissingEngine};
+use crate::ui::clock::wall_clock_ms;
 use crate::ui::navigation;
 use crate::ui::parts::{self, part};
 use crate::ui::preferences::Preferences;
 use crate::ui::session::{SPEEDS, Session};
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use js_sys::{Array, JSON, Object, Reflect};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -26,128 +28,130 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Window};
 
-/// The window of the page around, if there is one.
-pub fn host() -> Option<Window> {
+/// The parent window, if the app is running in an iframe.
+pub fn host_window() -> Option<Window> {
     let parent = window().parent().ok().flatten()?;
     (!Object::is(&parent, &window())).then_some(parent)
 }
 
-/// For the life of the page. `title` is what the frame is called.
+/// Connects the session to the host page for the lifetime of the iframe. `title` is sent in the `ready` event.
 pub fn connect(session: Session, preferences: Preferences, controls: Controls, title: Memo<String>) {
-    let Some(host) = host() else { return };
-    hear(host, move |command, at_once| obey(command, session, preferences, at_once));
+    let Some(host) = host_window() else { return };
+    listen_for_commands(host, move |command, immediate| execute(command, session, preferences, immediate));
     Effect::new(move |_| {
-        session.run.track();
-        tell(&Event::Ready { title: title.get(), at: session.now.get_untracked() });
+        session.generation.track();
+        post_event(&Event::Ready { title: title.get(), at: session.now.get_untracked() });
     });
     Effect::new(move |_| {
         let (playing, speed) = (session.playing.get(), SPEEDS[session.speed.get()]);
-        tell(&Event::StateChange { playing, at: session.now.get_untracked(), speed: Some(speed) });
+        post_event(&Event::StateChange { playing, at: session.now.get_untracked(), speed: Some(speed) });
     });
-    Effect::new(move |before: Option<u64>| {
-        let at = session.pulse.get();
-        if before != Some(at) {
-            tell(&Event::Time { at });
+    Effect::new(move |previous: Option<u64>| {
+        let at = session.panel_tick.get();
+        if previous != Some(at) {
+            post_event(&Event::Time { at });
         }
         at
     });
-    let news = RefCell::new(News::default());
-    session.watch(move |sim, touched| {
-        if touched.standings || touched.slots == u64::MAX || touched.network {
-            news.borrow_mut().take(sim).iter().for_each(tell);
+    let tracker = RefCell::new(EventTracker::default());
+    session.subscribe(move |sim, changes| {
+        if changes.role_states || changes.slots == u64::MAX || changes.network {
+            tracker.borrow_mut().poll(sim).iter().for_each(post_event);
         }
     });
-    let told = Cell::new(0);
-    let measure = move || {
+    let last_height = Cell::new(0);
+    let report_height = move || {
         let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(0.0);
-        let height = wanted_height(width, controls);
-        if width > 0.0 && told.replace(height) != height {
-            tell(&Event::Resize { height });
-            tell_lti(height);
+        let height = preferred_height(width, controls);
+        if width > 0.0 && last_height.replace(height) != height {
+            post_event(&Event::Resize { height });
+            post_lti_resize(height);
         }
     };
-    measure();
-    let resized = Closure::<dyn FnMut()>::new(measure);
-    let _ = window().add_event_listener_with_callback("resize", resized.as_ref().unchecked_ref());
-    resized.forget();
+    report_height();
+    let on_resize = Closure::<dyn FnMut()>::new(report_height);
+    let _ = window().add_event_listener_with_callback("resize", on_resize.as_ref().unchecked_ref());
+    on_resize.forget();
 }
 
-/// Obeys the commands of the page around, told whether there are few enough of them to obey each at once.
-pub fn hear(host: Window, obey: impl Fn(Command, bool) -> Result<(), String> + 'static) {
-    // When it began, how many commands and places to go to came since, and whether the one before was as full.
-    let second = Cell::new((0.0, [0_u32; 2], false));
-    let heard = Closure::<dyn FnMut(MessageEvent)>::new(move |message: MessageEvent| {
-        let is_hosts = message.source().is_some_and(|source| Object::is(&source, &host));
+/// Passes each command from the host to `handler`, with a flag that says whether it is within the rate limit. Over the
+/// limit, only seeks are passed on.
+pub fn listen_for_commands(host: Window, handler: impl Fn(Command, bool) -> Result<(), String> + 'static) {
+    // The start of the one-second window, its counts of other commands and of seeks, and whether the previous window
+    // exceeded the limit.
+    let rate_window = Cell::new((0.0, [0_u32; 2], false));
+    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |message: MessageEvent| {
+        let is_from_host = message.source().is_some_and(|source| Object::is(&source, &host));
         let data = message.data();
-        if !is_hosts || !data.is_object() || field(&data, NAMESPACE).as_f64() != Some(f64::from(VERSION)) {
+        if !is_from_host || !data.is_object() || field(&data, NAMESPACE).as_f64() != Some(f64::from(VERSION)) {
             return;
         }
-        let (mut began, mut counts, mut was_full) = second.get();
-        let now = wall_clock();
-        if now - began > 1_000.0 {
-            was_full = counts.iter().any(|&count| count > MOST_A_SECOND);
-            (began, counts) = (now, [0; 2]);
+        let (mut window_start, mut counts, mut was_limited) = rate_window.get();
+        let now = wall_clock_ms();
+        if now - window_start > 1_000.0 {
+            was_limited = counts.iter().any(|&count| count > MAX_COMMANDS_PER_SECOND);
+            (window_start, counts) = (now, [0; 2]);
         }
         let name = field(&data, "command").as_string().unwrap_or_default();
-        // Of many places to go to only the last one counts, and costs nothing before: whoever drags a slider can still play then.
+        // Seeks are counted separately and coalesced, so that dragging a slider doesn't block other commands.
         let is_seek = name == "seek";
         let count = &mut counts[usize::from(is_seek)];
         *count += 1;
         let count = *count;
-        second.set((began, counts, was_full));
-        if count > MOST_A_SECOND && !is_seek {
+        rate_window.set((window_start, counts, was_limited));
+        if count > MAX_COMMANDS_PER_SECOND && !is_seek {
             return;
         }
         let command = match field(&data, "trace").as_string().filter(|_| name == "load") {
             Some(trace) => Ok(Command::LoadTrace(trace)),
-            None => Command::read(&fields_of(&data)),
+            None => Command::parse(&parse_message(&data)),
         };
-        let outcome = command.and_then(|command| obey(command, count <= MOST_A_SECOND));
-        // A flood is answered at its beginning only.
+        let outcome = command.and_then(|command| handler(command, count <= MAX_COMMANDS_PER_SECOND));
+        // During a flood, report errors only at its start.
         if let Err(message) = outcome
-            && count <= MOST_A_SECOND
-            && !was_full
+            && count <= MAX_COMMANDS_PER_SECOND
+            && !was_limited
         {
-            tell(&Event::Error { message });
+            post_event(&Event::Error { message });
         }
     });
-    let _ = window().add_event_listener_with_callback("message", heard.as_ref().unchecked_ref());
-    heard.forget();
+    let _ = window().add_event_listener_with_callback("message", on_message.as_ref().unchecked_ref());
+    on_message.forget();
 }
 
 fn field(data: &JsValue, key: &str) -> JsValue {
     Reflect::get(data, &JsValue::from_str(key)).unwrap_or(JsValue::UNDEFINED)
 }
 
-/// What cannot be written down has no fields.
-fn fields_of(data: &JsValue) -> Message {
-    let known: Array = FIELDS.iter().map(|name| JsValue::from_str(name)).collect();
-    let text = JSON::stringify_with_replacer(data, &known).ok().and_then(|text| text.as_string());
+/// Extracts the protocol's fields. Data that can't be serialized as JSON yields an empty message.
+fn parse_message(data: &JsValue) -> CommandMessage {
+    let allowed: Array = FIELDS.iter().map(|name| JsValue::from_str(name)).collect();
+    let text = JSON::stringify_with_replacer(data, &allowed).ok().and_then(|text| text.as_string());
     text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
 }
 
-fn obey(command: Command, session: Session, preferences: Preferences, at_once: bool) -> Result<(), String> {
+fn execute(command: Command, session: Session, preferences: Preferences, immediate: bool) -> Result<(), String> {
     if !matches!(command, Command::Seek(_) | Command::SeekEvent(_)) {
-        set_out(session);
+        advance_pending_seek(session);
     }
     match command {
         Command::Play => session.play(),
         Command::Pause => session.pause(),
         Command::StepForward => session.step(),
         Command::StepBackward => session.step_back(),
-        Command::Seek(to) if to > LATEST => return Err(t!("embed-seek-invalid").into()),
-        Command::Seek(to) => seek(session, Goal::At(to), at_once),
-        Command::SeekEvent(event) => seek(session, Goal::Event(event), at_once),
+        Command::Seek(to) if to > MAX_SEEK_TIME => return Err(t!("embed-seek-invalid").into()),
+        Command::Seek(to) => seek(session, SeekGoal::Time(to), immediate),
+        Command::SeekEvent(event) => seek(session, SeekGoal::Event(event), immediate),
         Command::LoadScenario(id) => {
-            let story = Story::by_id(&id).ok_or_else(|| t!("embed-load-unknown-scenario", name = id))?;
-            load(format!("/play/?scene={}", story.id), session);
+            let builtin = BuiltinScenario::by_id(&id).ok_or_else(|| t!("embed-load-unknown-scenario", name = id))?;
+            load_url(format!("/play/?scene={}", builtin.id), session);
         }
-        Command::LoadLink(fragment) => load(fragment, session),
+        Command::LoadLink(fragment) => load_url(fragment, session),
         Command::LoadDocument(text) => load_document(text, session),
         Command::LoadTrace(_) => return Err(t!("embed-load-needs-trace-element").into()),
-        Command::SetSpeed((over, under)) => {
-            let is_it = |&(a, b): &(u32, u32)| over * u64::from(b) == under * u64::from(a);
-            let index = SPEEDS.iter().position(is_it);
+        Command::SetSpeed((numerator, denominator)) => {
+            let is_match = |&(a, b): &(u32, u32)| numerator * u64::from(b) == denominator * u64::from(a);
+            let index = SPEEDS.iter().position(is_match);
             session.set_speed(index.ok_or_else(|| t!("embed-speed-unsupported").to_owned())?);
         }
         Command::SetTheme(name) => {
@@ -159,30 +163,32 @@ fn obey(command: Command, session: Session, preferences: Preferences, at_once: b
     Ok(())
 }
 
-/// Nothing is loaded from an address with a mistake in it.
-fn load(fragment: String, session: Session) {
-    stay();
+/// Loads the run that a URL fragment names. If the URL has any error, nothing is loaded.
+fn load_url(fragment: String, session: Session) {
+    cancel_seek();
     spawn_local(async move {
-        while let Some(lacking) = Lacking::of(&Address::read(&fragment)) {
-            if lacking.fetch().await.is_err() {
-                return tell(&Event::Error { message: t!("embed-load-failed", reason = t!("notice-load-failed")) });
+        while let Some(missing) = MissingEngine::for_route(&AppRoute::parse(&fragment)) {
+            if missing.load().await.is_err() {
+                return post_event(&Event::Error {
+                    message: t!("embed-load-failed", reason = t!("notice-load-failed")),
+                });
             }
         }
-        if let Err(message) = open(&fragment, session) {
-            tell(&Event::Error { message: t!("embed-load-failed", reason = message) });
+        if let Err(message) = open_url(&fragment, session) {
+            post_event(&Event::Error { message: t!("embed-load-failed", reason = message) });
         }
     });
 }
 
 fn load_document(text: String, session: Session) {
-    stay();
+    cancel_seek();
     spawn_local(async move {
-        // Those that it may name.
+        // Load every protocol that the text mentions.
         let mut outcome = Ok(Ok(()));
-        for family in Algorithm::all().filter(|family| text.contains(family.id())) {
-            outcome = outcome.and(parts::family(family).await.map(Ok));
+        for protocol in Algorithm::all().filter(|protocol| text.contains(protocol.id())) {
+            outcome = outcome.and(parts::family(protocol).await.map(Ok));
         }
-        // It may take rules out of the first one, or change its members.
+        // The scenario may disable rules or change membership, which needs the default protocol's full engine.
         if text.contains(Algorithm::first().id()) {
             outcome = outcome.and(parts::rules().await.map(Ok));
         }
@@ -190,54 +196,54 @@ fn load_document(text: String, session: Session) {
             outcome = open_document(session, text).await;
         }
         let Err(message) = outcome.unwrap_or_else(|_| Err(t!("notice-load-failed").into())) else { return };
-        session.remark(message.clone());
-        tell(&Event::Error { message: t!("embed-load-failed", reason = message) });
+        session.show_notice(message.clone());
+        post_event(&Event::Error { message: t!("embed-load-failed", reason = message) });
     });
 }
 
 part! { text:
-    /// Opens a document where the address of the frame says, else at a telling moment.
+    /// Opens a scenario file at the time given in the iframe's URL, or else at a representative moment.
     fn open_document(session: Session, text: String) -> Result<(), String> {
-        let first = |problems: Vec<document::Problem>| problems.first().map(ToString::to_string).unwrap_or_default();
-        check_run(&text).map_err(first).and_then(|(recording, _)| {
+        let first_error = |errors: Vec<document::DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();
+        validate_scenario(&text).map_err(first_error).and_then(|(recording, _)| {
             let playing = session.playing.get_untracked();
-            let at = address::read().view.at;
-            let at = at.unwrap_or_else(|| Arrival::At(Setup::of_scenario(recording.scenario.clone()).telling_moment()));
-            let arrived = session.open_recording(recording, at).map_err(|error| cannot_open(&error))?;
+            let at = address::current_route().view.start;
+            let at = at.unwrap_or_else(|| SeekTarget::At(Setup::from_scenario(recording.scenario.clone()).preview_time()));
+            let arrived = session.open_recording(recording, at).map_err(|error| describe_scenario_error(&error))?;
             session.playing.set(playing);
             if arrived { Ok(()) } else { Err(t!("url-seek-too-far").into()) }
         })
     }
 }
 
-fn open(fragment: &str, session: Session) -> Result<(), String> {
-    let address = Address::read(fragment);
-    if let Some(problem) = address.problems.first() {
-        return Err(match problem {
-            Problem::Link(error) => error.to_string(),
-            problem => problem.with_remedy(),
+fn open_url(fragment: &str, session: Session) -> Result<(), String> {
+    let route = AppRoute::parse(fragment);
+    if let Some(error) = route.errors.first() {
+        return Err(match error {
+            RouteError::Link(error) => error.to_string(),
+            error => error.message_with_fallback(),
         });
     }
-    match &address.page {
-        Page::Play(Run::New(setup)) | Page::Embed(Run::New(setup)) => session.begin(setup.clone()),
-        Page::Play(Run::Shared(_)) | Page::Embed(Run::Shared(_)) => {}
+    match &route.page {
+        Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => session.start_run(setup.clone()),
+        Page::Play(RunSpec::Shared(_)) | Page::Embed(RunSpec::Shared(_)) => {}
         _ => return Err(t!("embed-link-not-a-run").into()),
     }
     session.playing.set(false);
-    navigation::open(session, &address).into_iter().next().map_or(Ok(()), Err)
+    navigation::apply_route(session, &route).into_iter().next().map_or(Ok(()), Err)
 }
 
-/// Posts an event to the page around. Whoever that is: nothing in it is secret.
-pub fn tell(event: &Event) {
-    let Some(host) = host() else { return };
-    if let Ok(message) = JSON::parse(&event.message()) {
+/// Posts an event to the host page. Events contain nothing secret, so any origin may receive them.
+pub fn post_event(event: &Event) {
+    let Some(host) = host_window() else { return };
+    if let Ok(message) = JSON::parse(&event.to_json()) {
         let _ = host.post_message(&message, "*");
     }
 }
 
-/// What a learning platform understands.
-fn tell_lti(height: u32) {
-    let Some(host) = host() else { return };
+/// Posts the LTI resize message that learning management systems understand.
+fn post_lti_resize(height: u32) {
+    let Some(host) = host_window() else { return };
     let message = Object::new();
     let _ = Reflect::set(&message, &"subject".into(), &"lti.frameResize".into());
     let _ = Reflect::set(&message, &"height".into(), &JsValue::from(height));

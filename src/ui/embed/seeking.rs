@@ -1,97 +1,98 @@
-//! Going where the page around the frame asks, in strides: between them the frame draws and listens. Whoever asks again
-//! before it is there goes on to the new place.
+//! Runs the host page's seeks in batches, so that the embed can render and receive messages in between. A new seek
+//! replaces the one in progress.
 
-use super::post::tell;
-use super::protocol::{Event, LATEST};
-use crate::playback::arrival::Arrival;
+use super::post::post_event;
+use super::protocol::{Event, MAX_SEEK_TIME};
+use crate::playback::arrival::SeekTarget;
 use crate::sim::event::EventId;
 use crate::sim::time::{Micros, SECOND};
 use crate::ui::session::Session;
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 
-/// In one go the run is played so much further, in simulated time and in events.
-const STRIDE: Micros = 10 * SECOND;
-const EVENTS: EventId = 20_000;
+/// How far one batch of a seek by time advances.
+const BATCH_DURATION: Micros = 10 * SECOND;
+/// How far one batch of a seek by event advances.
+const BATCH_EVENTS: EventId = 20_000;
 
-/// So many strides are made to one place.
-const MOST: u32 = 400;
+/// A seek fails after this many batches.
+const MAX_BATCHES: u32 = 400;
 
 #[derive(Clone, Copy)]
-pub enum Goal {
-    At(Micros),
+pub enum SeekGoal {
+    Time(Micros),
     Event(EventId),
 }
 
 thread_local! {
-    static GOAL: Cell<Option<Goal>> = const { Cell::new(None) };
-    static IS_GOING: Cell<bool> = const { Cell::new(false) };
-    static STRIDES: Cell<u32> = const { Cell::new(0) };
-    /// Where it set out, and goes back to from a way that leads nowhere.
-    static FROM: Cell<Micros> = const { Cell::new(0) };
+    static GOAL: Cell<Option<SeekGoal>> = const { Cell::new(None) };
+    static IS_SCHEDULED: Cell<bool> = const { Cell::new(false) };
+    static BATCH_COUNT: Cell<u32> = const { Cell::new(0) };
+    /// The time to return to if the seek fails.
+    static START_TIME: Cell<Micros> = const { Cell::new(0) };
 }
 
-/// Goes there, the first stride `at_once`: what is asked next is asked of that moment.
-pub fn seek(session: Session, goal: Goal, at_once: bool) {
-    if matches!(goal, Goal::Event(event) if event > u64::from(MOST) * EVENTS) {
-        return tell(&Event::Error { message: t!("url-seek-too-far").into() });
+/// Starts a seek. If `immediate`, runs the first batch now, so that the next command applies at the new position.
+pub fn seek(session: Session, goal: SeekGoal, immediate: bool) {
+    if matches!(goal, SeekGoal::Event(event) if event > u64::from(MAX_BATCHES) * BATCH_EVENTS) {
+        return post_event(&Event::Error { message: t!("url-seek-too-far").into() });
     }
     if GOAL.replace(Some(goal)).is_none() {
-        FROM.set(session.now.get_untracked());
+        START_TIME.set(session.now.get_untracked());
     }
-    STRIDES.set(0);
-    if at_once && !IS_GOING.get() {
-        stride(session);
+    BATCH_COUNT.set(0);
+    if immediate && !IS_SCHEDULED.get() {
+        run_batch(session);
     }
-    if GOAL.get().is_some() && !IS_GOING.replace(true) {
-        go_on(session);
+    if GOAL.get().is_some() && !IS_SCHEDULED.replace(true) {
+        schedule_batch(session);
     }
 }
 
-/// Something else is asked for: of the place that was asked for before it, where that is near.
-pub fn set_out(session: Session) {
+/// Runs one batch of any pending seek before another command, so that a short seek finishes first.
+pub fn advance_pending_seek(session: Session) {
     if GOAL.get().is_some() {
-        stride(session);
+        run_batch(session);
     }
 }
 
-/// Another run takes the place of this one.
-pub fn stay() {
+/// Cancels the pending seek, because the run is being replaced.
+pub fn cancel_seek() {
     GOAL.set(None);
 }
 
-fn go_on(session: Session) {
+fn schedule_batch(session: Session) {
     Timeout::new(0, move || {
-        stride(session);
-        if GOAL.get().is_some() { go_on(session) } else { IS_GOING.set(false) }
+        run_batch(session);
+        if GOAL.get().is_some() { schedule_batch(session) } else { IS_SCHEDULED.set(false) }
     })
     .forget();
 }
 
-/// Forgets the goal when it is there, or when it gives up.
-fn stride(session: Session) {
+/// Advances toward the goal, and clears it on arrival or failure.
+fn run_batch(session: Session) {
     let Some(goal) = GOAL.take() else { return };
-    let (is_there, is_in_vain) = match goal {
-        Goal::At(to) => {
-            let next = to.min(session.now.get_untracked() + STRIDE);
+    let (arrived, is_unreachable) = match goal {
+        SeekGoal::Time(to) => {
+            let next = to.min(session.now.get_untracked() + BATCH_DURATION);
             session.seek(next);
             (next == to, false)
         }
-        Goal::Event(event) => {
-            let before = session.look(|sim| sim.events());
-            let next = event.min(before + EVENTS);
-            let has_happened = session.arrive(Arrival::Event(next));
-            // Where nothing happens any more, no event comes.
-            let is_over = session.look(|sim| sim.events() == before || sim.now() > LATEST);
-            (has_happened && next == event, is_over)
+        SeekGoal::Event(event) => {
+            let before = session.with_sim(|sim| sim.event_count());
+            let next = event.min(before + BATCH_EVENTS);
+            let reached = session.seek_bounded(SeekTarget::Event(next));
+            // An idle simulation will never reach the event.
+            let is_exhausted = session.with_sim(|sim| sim.event_count() == before || sim.now() > MAX_SEEK_TIME);
+            (reached && next == event, is_exhausted)
         }
     };
-    STRIDES.set(STRIDES.get() + 1);
-    match is_there {
+    BATCH_COUNT.set(BATCH_COUNT.get() + 1);
+    match arrived {
         true => {}
-        false if is_in_vain || STRIDES.get() > MOST => {
-            session.seek(FROM.get());
-            tell(&Event::Error { message: t!("url-seek-too-far").into() });
+        false if is_unreachable || BATCH_COUNT.get() > MAX_BATCHES => {
+            session.seek(START_TIME.get());
+            post_event(&Event::Error { message: t!("url-seek-too-far").into() });
         }
         false => GOAL.set(Some(goal)),
     }

@@ -1,19 +1,19 @@
-//! How much room a frame wants: everything complete and legible, nothing wasted.
+//! Computes the iframe height that fits an embed legibly without wasting space.
 
 use crate::share::address::Controls;
 
-/// Below this width the ledger is a strip and the words break.
-pub const NARROW: f64 = 480.0;
+/// Below this width, the store's write log collapses to a strip and text wraps.
+pub const NARROW_WIDTH_PX: f64 = 480.0;
 
-/// The height for a width, both in CSS pixels: 640 wants 400, 320 wants 480.
-pub fn wanted_height(width: f64, controls: Controls) -> u32 {
+/// The preferred height for a width, both in CSS pixels. For example, 640 gives 400 and 320 gives 480.
+pub fn preferred_height(width: f64, controls: Controls) -> u32 {
     let width = width.clamp(200.0, 2_000.0);
-    let height = match width < NARROW {
+    let height = match width < NARROW_WIDTH_PX {
         true => (width * 0.8 + 224.0).min(560.0),
         false => (width * 0.42 + 131.2).clamp(360.0, 640.0),
     };
-    let bar = if controls == Controls::None { 48.0 } else { 0.0 };
-    (height - bar) as u32
+    let hidden_bar_height = if controls == Controls::None { 48.0 } else { 0.0 };
+    (height - hidden_bar_height) as u32
 }
 
 #[cfg(test)]
@@ -21,11 +21,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_two_usual_frames_are_asked_for() {
-        assert_eq!((wanted_height(640.0, Controls::Full), wanted_height(320.0, Controls::Full)), (400, 480));
-        assert_eq!(wanted_height(320.0, Controls::None), 432);
-        let heights: Vec<u32> = (100..3_000).map(|width| wanted_height(f64::from(width), Controls::Full)).collect();
+    fn preferred_height_matches_standard_sizes_and_stays_in_range() {
+        assert_eq!((preferred_height(640.0, Controls::Full), preferred_height(320.0, Controls::Full)), (400, 480));
+        assert_eq!(preferred_height(320.0, Controls::None), 432);
+        let heights: Vec<u32> = (100..3_000).map(|width| preferred_height(f64::from(width), Controls::Full)).collect();
         assert!(heights.iter().all(|height| (300..=640).contains(height)));
-        assert_eq!(wanted_height(f64::NAN, Controls::Full), 0, "no room is asked for where there is no width");
+        assert_eq!(preferred_height(f64::NAN, Controls::Full), 0, "an invalid width gives zero height");
     }
 }

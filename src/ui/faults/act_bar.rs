@@ -1,90 +1,93 @@
-//! The row of buttons that act on the chosen node, else on the leader.
+//! The toolbar of fault buttons, plus undo and redo. Buttons target the selected node, or else the leader.
 
-use super::acts::{Act, Label};
-use crate::sim::place::Place;
+use super::acts::{ButtonAction, ButtonLabel};
+use crate::sim::place::ProcessId;
 use crate::ui::overlays::Overlays;
 use crate::ui::parts::part;
 use crate::ui::piece::{Piece, html};
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::ui::widgets::button::{button, icon_button, key_cap};
-use crate::ui::widgets::icon::{Glyph, changing_icon, icon};
-use crate::words::act_line::deed;
+use crate::ui::widgets::icon::{Glyph, dynamic_icon, icon};
+use crate::words::act_line::describe_fault;
 use leptos::task::spawn_local;
 
-/// Whom a button acts on.
+/// The process that an action button applies to.
 #[derive(Clone, Copy)]
-pub enum Target {
-    /// The chosen node, else the leader, as of the last pulse.
-    ChosenOrLeader,
-    This(Place),
+pub enum ButtonTarget {
+    /// The selected node, or else the leader, as of the last panel refresh.
+    SelectedOrLeader,
+    Process(ProcessId),
 }
 
-impl Target {
-    fn now(self, session: Session, act: Act) -> Option<Place> {
+impl ButtonTarget {
+    fn resolve(self, session: Session, action: ButtonAction) -> Option<ProcessId> {
         match self {
-            Target::This(place) => Some(place),
-            Target::ChosenOrLeader => act.target(session),
+            ButtonTarget::Process(process) => Some(process),
+            ButtonTarget::SelectedOrLeader => action.target(session),
         }
     }
 
-    fn is_this_or_usual(self, session: Session, act: Act) -> bool {
-        matches!(self, Target::This(_)) || act.target(session) == session.target()
+    fn is_implied(self, session: Session, action: ButtonAction) -> bool {
+        matches!(self, ButtonTarget::Process(_)) || action.target(session) == session.target()
     }
 }
 
-/// How much a button says. The accessible name always says whom it hits.
+/// How much text an action button shows. Its accessible name always includes the target.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Says {
+pub enum LabelStyle {
     Icon,
-    /// What it does: `Crash`.
+    /// The verb only: `Crash`.
     Verb,
-    /// And to whom, where that may change: `Crash leader`.
-    Whole,
+    /// The verb and its target: `Crash leader`.
+    Full,
 }
 
-/// One act as a button.
-pub fn act_button(session: Session, act: Act, target: Target, says: Says) -> Piece {
+/// A button that performs `action`. Its label follows the target's state.
+pub fn action_button(session: Session, action: ButtonAction, target: ButtonTarget, style: LabelStyle) -> Piece {
     let label = move || {
         session.selected.track();
         let words = session.words();
-        let label = session.look_now_and_then(|sim| act.label(&words, sim, target.now(session, act)));
-        Label { possible: label.possible && act.why_not(&words).is_none(), ..label }
+        let label = session.with_sim_tracked(|sim| action.label(&words, sim, target.resolve(session, action)));
+        ButtonLabel { enabled: label.enabled && action.unsupported_reason(&words).is_none(), ..label }
     };
-    let on_leader = move || {
-        let nobody_chosen = session.selected.with(|selected| !matches!(selected, Some(Selection::Place(_))));
-        // Of two leaders it says which.
-        let one_leads = || !session.look_now_and_then(|sim| sim.kernel().measures.several_lead());
-        nobody_chosen && says != Says::Verb && matches!(act, Act::CrashOrRestart | Act::PauseOrResume) && one_leads()
+    let names_leader = move || {
+        let no_node_selected = session.selected.with(|selected| !matches!(selected, Some(Selection::Process(_))));
+        // With several leaders, "leader" is ambiguous, so the label names the node.
+        let has_single_leader = || !session.with_sim_tracked(|sim| sim.kernel().metrics.has_multiple_leaders());
+        no_node_selected
+            && style != LabelStyle::Verb
+            && matches!(action, ButtonAction::CrashOrRestart | ButtonAction::PauseOrResume)
+            && has_single_leader()
     };
     let text = move || {
-        let Label { verb, full, .. } = label();
-        match act {
-            _ if on_leader() => t!("faults-on-leader", verb),
-            Act::Write | Act::Heal => verb,
-            // Beside one node it names another that it hits.
-            _ if says == Says::Verb && target.is_this_or_usual(session, act) => verb,
+        let ButtonLabel { verb, full, .. } = label();
+        match action {
+            _ if names_leader() => t!("faults-on-leader", verb),
+            ButtonAction::Write | ButtonAction::Heal => verb,
+            // Name the target if it differs from the node that the button is next to.
+            _ if style == LabelStyle::Verb && target.is_implied(session, action) => verb,
             _ => full,
         }
     };
-    // The name begins with what the button says.
-    let full = move || match target.now(session, act) {
-        _ if !on_leader() => label().full,
-        Some(place) => format!("{} {place}", text()),
+    // The accessible name must start with the visible text.
+    let accessible_name = move || match target.resolve(session, action) {
+        _ if !names_leader() => label().full,
+        Some(process) => format!("{} {process}", text()),
         None => text(),
     };
-    let class = if says == Says::Icon { "btn icon" } else { "btn" };
-    let piece = button(class, act.0, move || act.carry_out(session, target.now(session, act)))
-        .keep_named(full)
-        .flag("aria-disabled", move || !label().possible)
-        .put(changing_icon(move || label().icon));
-    if says == Says::Icon { piece } else { piece.put(html("span", "act-text").says(text)) }
+    let class = if style == LabelStyle::Icon { "btn icon" } else { "btn" };
+    let element = button(class, action.0, move || action.perform(session, target.resolve(session, action)))
+        .keep_named(accessible_name)
+        .flag("aria-disabled", move || !label().enabled)
+        .put(dynamic_icon(move || label().icon));
+    if style == LabelStyle::Icon { element } else { element.put(html("span", "act-text").says(text)) }
 }
 
-pub fn act_bar(session: Session) -> Piece {
-    let overlays = Overlays::here();
-    let act = |act, says| act_button(session, act, Target::ChosenOrLeader, says);
-    let with_key = |piece: Piece, key| piece.with("aria-keyshortcuts", key).put(key_cap(key));
+pub fn action_bar(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
+    let make_button = |make_button, style| action_button(session, make_button, ButtonTarget::SelectedOrLeader, style);
+    let with_shortcut = |element: Piece, key| element.with("aria-keyshortcuts", key).put(key_cap(key));
     let partition = button("btn", "Partition", move || overlays.partition.set(true))
         .named(t!("faults-partition-title"))
         .put(icon(Glyph::Partition))
@@ -92,35 +95,39 @@ pub fn act_bar(session: Session) -> Piece {
     html("div", "act-bar")
         .with("role", "group")
         .with("aria-label", t!("faults-toolbar"))
-        .put(with_key(act(Act::CrashOrRestart, Says::Whole), "K"))
-        .put(with_key(act(Act::PauseOrResume, Says::Whole), "P"))
-        .put(act(Act::CutOffOrRejoin, Says::Icon))
-        .put(act(Act::TimeOutNow, Says::Icon))
-        .put(with_key(partition, "X"))
-        .put(with_key(act(Act::Heal, Says::Whole), "H"))
-        .put(with_key(act(Act::Write, Says::Whole), "W"))
-        .put_all(undo_and_redo(session))
+        .put(with_shortcut(make_button(ButtonAction::CrashOrRestart, LabelStyle::Full), "K"))
+        .put(with_shortcut(make_button(ButtonAction::PauseOrResume, LabelStyle::Full), "P"))
+        .put(make_button(ButtonAction::IsolateOrRejoin, LabelStyle::Icon))
+        .put(make_button(ButtonAction::TimeOutNow, LabelStyle::Icon))
+        .put(with_shortcut(partition, "X"))
+        .put(with_shortcut(make_button(ButtonAction::Heal, LabelStyle::Full), "H"))
+        .put(with_shortcut(make_button(ButtonAction::Write, LabelStyle::Full), "W"))
+        .put_all(undo_redo_buttons(session))
 }
 
 part! { controls:
-    /// Takes back the last act, or does the one taken back again: there is none before somebody has acted.
-    fn take_back(session: Session, again: bool) -> () { if again { session.redo() } else { session.undo() } }
+    /// Undoes or redoes the last action. Loaded lazily, because a new run has nothing to undo.
+    fn undo_or_redo(session: Session, redo: bool) -> () { if redo { session.redo() } else { session.undo() } }
 }
 
-pub fn undo_and_redo(session: Session) -> [Piece; 2] {
-    let undo_name = move || match session.undoable.get() {
-        _ if session.turns.get()[0].is_some() => t!("faults-undo-text-edit").into(),
-        Some(fault) => session.look(|sim| t!("faults-undo", action = deed(&session.words(), sim, &fault, None))),
+pub fn undo_redo_buttons(session: Session) -> [Piece; 2] {
+    let undo_label = move || match session.undoable_action.get() {
+        _ if session.undo_hooks.get()[0].is_some() => t!("faults-undo-text-edit").into(),
+        Some(fault) => {
+            session.with_sim(|sim| t!("faults-undo", action = describe_fault(&session.words(), sim, &fault, None)))
+        }
         None => t!("faults-nothing-to-undo").into(),
     };
-    let take = |again| move || spawn_local(async move { drop(take_back(session, again).await) });
-    let undo = button("btn icon quiet", "Undo", take(false))
-        .keep_named(undo_name)
+    let handler = |redo| move || spawn_local(async move { drop(undo_or_redo(session, redo).await) });
+    let undo = button("btn icon quiet", "Undo", handler(false))
+        .keep_named(undo_label)
         .with("aria-keyshortcuts", "Control+Z")
-        .flag("aria-disabled", move || session.undoable.with(Option::is_none) && session.turns.get()[0].is_none())
+        .flag("aria-disabled", move || {
+            session.undoable_action.with(Option::is_none) && session.undo_hooks.get()[0].is_none()
+        })
         .put(icon(Glyph::Undo));
-    let redo = icon_button("btn icon quiet", "Redo", t!("controls-redo"), Glyph::Redo, take(true))
+    let redo = icon_button("btn icon quiet", "Redo", t!("controls-redo"), Glyph::Redo, handler(true))
         .with("aria-keyshortcuts", "Control+Shift+Z")
-        .flag("aria-disabled", move || !session.redoable.get() && session.turns.get()[1].is_none());
+        .flag("aria-disabled", move || !session.can_redo.get() && session.undo_hooks.get()[1].is_none());
     [undo, redo]
 }

@@ -1,172 +1,182 @@
-//! What a button does to a node, and what it is called at this moment.
+//! Maps each action button to its fault, label and icon, based on the target node's state.
 
-use crate::lessons::trial::seen_at_the_store;
-use crate::sim::acts::{self, ACTS, When};
-use crate::sim::disk::OwnDisk;
-use crate::sim::fault::{Fault, Who};
+use crate::lessons::trial::adapt_for_store;
+use crate::sim::acts::{self, ACTIONS, ButtonCondition};
+use crate::sim::disk::DiskConfig;
+use crate::sim::fault::{Fault, Target};
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::request::Word;
+use crate::sim::place::ProcessId;
+use crate::sim::request::ShortText;
 use crate::sim::simulation::Simulation;
 use crate::sim::store::Job;
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::Glyph;
-use crate::words::lookup::{Words, fill};
+use crate::words::lookup::{Words, fill_template};
 
-/// A button by its name in [`ACTS`]: what it does depends on how the node stands.
+/// An action button, identified by its name in `ACTIONS`. Its effect depends on the node's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Act(pub &'static str);
+pub struct ButtonAction(pub &'static str);
 
-/// Those that have a place of their own; the menu of a node has them all.
+/// Actions that have a dedicated button. The rest appear only in the node's context menu.
 #[allow(non_upper_case_globals)]
-impl Act {
-    pub const CrashOrRestart: Act = Act("CrashOrRestart");
-    pub const PauseOrResume: Act = Act("PauseOrResume");
-    pub const CutOffOrRejoin: Act = Act("CutOffOrRejoin");
-    pub const TimeOutNow: Act = Act("TimeOutNow");
-    pub const Write: Act = Act("Write");
-    pub const Read: Act = Act("Read");
-    pub const Heal: Act = Act("Heal");
+impl ButtonAction {
+    pub const CrashOrRestart: ButtonAction = ButtonAction("CrashOrRestart");
+    pub const PauseOrResume: ButtonAction = ButtonAction("PauseOrResume");
+    pub const IsolateOrRejoin: ButtonAction = ButtonAction("CutOffOrRejoin");
+    pub const TimeOutNow: ButtonAction = ButtonAction("TimeOutNow");
+    pub const Write: ButtonAction = ButtonAction("Write");
+    pub const Read: ButtonAction = ButtonAction("Read");
+    pub const Heal: ButtonAction = ButtonAction("Heal");
 }
 
-/// A button as it should look now.
+/// The current appearance of an action button.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Label {
+pub struct ButtonLabel {
     pub icon: Glyph,
-    /// Without its target: `Crash`.
+    /// Text without the target: `Crash`.
     pub verb: String,
-    /// With it: `Crash N3`.
+    /// Text with the target: `Crash N3`.
     pub full: String,
-    pub possible: bool,
+    pub enabled: bool,
 }
 
-impl Act {
-    /// Every button that does something to one node, in the order of menus.
-    pub fn of_a_node() -> Vec<Act> {
-        let mut acts: Vec<Act> = Vec::new();
-        for known in ACTS.iter().filter(|known| known.fault.aimed_at().is_some()) {
-            let act = known.button.map(|button| Act(button.name));
-            acts.extend(act.filter(|act| !acts.contains(act)));
+impl ButtonAction {
+    /// All actions that target a single node, in menu order.
+    pub fn node_actions() -> Vec<ButtonAction> {
+        let mut actions: Vec<ButtonAction> = Vec::new();
+        for description in ACTIONS.iter().filter(|description| description.fault.target().is_some()) {
+            let action = description.button.map(|button| ButtonAction(button.name));
+            actions.extend(action.filter(|action| !actions.contains(action)));
         }
-        acts
+        actions
     }
 
-    /// Of what the button does in turn, the first that has something to do now, else the first; and whether it has.
-    fn turn(self, sim: &dyn Simulation, target: Option<Place>) -> Option<(&'static Fault, &'static str, bool)> {
-        let has_to_do = |fault: &Fault, when: When| match target {
-            Some(place) => stands(sim, place, when),
-            None => fault.aimed_at().is_none(),
+    /// Picks the first of the button's faults that applies now, or else its first fault. Returns the fault, its label
+    /// ID and whether it applies.
+    fn current_variant(
+        self,
+        sim: &dyn Simulation,
+        target: Option<ProcessId>,
+    ) -> Option<(&'static Fault, &'static str, bool)> {
+        let applies = |fault: &Fault, condition: ButtonCondition| match target {
+            Some(process) => meets_condition(sim, process, condition),
+            None => fault.target().is_none(),
         };
-        let own = |known: &'static acts::Act| {
-            known.button.filter(|button| button.name == self.0).map(|button| (&known.fault, button))
+        let if_this_button = |description: &'static acts::ActionTemplate| {
+            description.button.filter(|button| button.name == self.0).map(|button| (&description.fault, button))
         };
-        let in_turn = ACTS.iter().filter_map(own);
-        let all = in_turn.map(|(fault, button)| (fault, button.says, has_to_do(fault, button.when)));
-        all.min_by_key(|&(.., possible)| !possible)
+        let variants = ACTIONS.iter().filter_map(if_this_button);
+        let candidates = variants.map(|(fault, button)| (fault, button.label_id, applies(fault, button.condition)));
+        candidates.min_by_key(|&(.., enabled)| !enabled)
     }
 
-    /// `target` is whom it would hit; without one, most acts have nothing to do.
-    pub fn label(self, words: &Words, sim: &dyn Simulation, target: Option<Place>) -> Label {
-        let (_, says, possible) = self.turn(sim, target).unwrap_or((&Fault::Heal, "", false));
-        let verb = words.name("button", says);
-        let who = |_: &str| target.map(|place| place.to_string());
-        let full = match (words.find(&format!("button.{says}.whom")), target) {
-            (Some(template), _) => fill(template, who).trim_end_matches([':', ' ']).to_owned(),
-            (None, Some(place)) => format!("{verb}: {place}"),
+    /// The button's label for `target`. Most actions are disabled without a target.
+    pub fn label(self, words: &Words, sim: &dyn Simulation, target: Option<ProcessId>) -> ButtonLabel {
+        let (_, label_id, enabled) = self.current_variant(sim, target).unwrap_or((&Fault::Heal, "", false));
+        let verb = words.name("button", label_id);
+        let target_name = |_: &str| target.map(|process| process.to_string());
+        let full = match (words.find(&format!("button.{label_id}.whom")), target) {
+            (Some(template), _) => fill_template(template, target_name).trim_end_matches([':', ' ']).to_owned(),
+            (None, Some(process)) => format!("{verb}: {process}"),
             (None, None) => verb.clone(),
         };
-        Label { icon: glyph(says), verb, full, possible }
+        ButtonLabel { icon: glyph_for(label_id), verb, full, enabled }
     }
 
-    /// Whom it hits: the chosen node, else the leader. With nothing chosen a leader that was paused is resumed first,
-    /// whoever leads by now.
-    pub fn target(self, session: Session) -> Option<Place> {
-        let is_chosen = matches!(session.selected.get_untracked(), Some(Selection::Place(_)));
-        let old = (self == Act::PauseOrResume && !is_chosen).then(|| session.look(paused_leader)).flatten();
-        old.or_else(|| session.target())
+    /// The selected node, or else the leader. With no node selected, pause/resume prefers a paused stale leader.
+    pub fn target(self, session: Session) -> Option<ProcessId> {
+        let is_selected = matches!(session.selected.get_untracked(), Some(Selection::Process(_)));
+        let stale_leader = (self == ButtonAction::PauseOrResume && !is_selected)
+            .then(|| session.with_sim(paused_stale_leader))
+            .flatten();
+        stale_leader.or_else(|| session.target())
     }
 
-    /// Why the family has no use for it: it only elects, and keeps nothing to write or read.
-    pub fn why_not(self, words: &Words) -> Option<&'static str> {
-        if matches!(self, Act::Write | Act::Read) { words.only_elects() } else { None }
+    /// Explains why the protocol lacks this action: election-only protocols have no reads or writes.
+    pub fn unsupported_reason(self, words: &Words) -> Option<&'static str> {
+        if matches!(self, ButtonAction::Write | ButtonAction::Read) { words.election_only_reason() } else { None }
     }
 
-    pub fn carry_out(self, session: Session, target: Option<Place>) {
-        if let Some(why) = self.why_not(&session.words()) {
-            session.remark(t!("notice-no-effect", reason = why));
+    pub fn perform(self, session: Session, target: Option<ProcessId>) {
+        if let Some(reason) = self.unsupported_reason(&session.words()) {
+            session.show_notice(t!("notice-no-effect", reason));
             return;
         }
-        if target.is_none() && self != Act::Heal {
-            session.remark(t!("faults-select-node-first").into());
+        if target.is_none() && self != ButtonAction::Heal {
+            session.show_notice(t!("faults-select-node-first").into());
             return;
         }
-        let fault = session.look(|sim| self.fault(sim, target));
-        session.act(fault);
+        let fault = session.with_sim(|sim| self.fault(sim, target));
+        session.apply_action(fault);
     }
 
-    fn fault(self, sim: &dyn Simulation, target: Option<Place>) -> Fault {
-        let fault = self.turn(sim, target).map_or(&Fault::Heal, |(fault, ..)| fault);
-        match target.map_or(fault.clone(), |place| fault.at(Who::At(place))) {
-            Fault::Request(_, who) => Fault::Request(next_word(sim), who),
-            Fault::Read(_, who) => Fault::Read(Word::new("x").unwrap_or_default(), who),
-            fault if sim.kernel().work.job != Job::None => seen_at_the_store(fault),
+    fn fault(self, sim: &dyn Simulation, target: Option<ProcessId>) -> Fault {
+        let fault = self.current_variant(sim, target).map_or(&Fault::Heal, |(fault, ..)| fault);
+        match target.map_or(fault.clone(), |process| fault.with_target(Target::Process(process))) {
+            Fault::Write(_, via) => Fault::Write(next_write_value(sim), via),
+            Fault::Read(_, via) => Fault::Read(ShortText::new("x").unwrap_or_default(), via),
+            fault if sim.kernel().workload.job != Job::None => adapt_for_store(fault),
             fault => fault,
         }
     }
 }
 
-fn stands(sim: &dyn Simulation, place: Place, when: When) -> bool {
-    // A button may be about to go with its node.
-    if !sim.kernel().census.contains(place) {
+fn meets_condition(sim: &dyn Simulation, process: ProcessId, condition: ButtonCondition) -> bool {
+    // A button can briefly outlive its node.
+    if !sim.kernel().topology.contains(process) {
         return false;
     }
-    let status = sim.kernel().statuses[sim.kernel().census.slot(place)];
-    match when {
-        When::Always => true,
-        When::Up => status == Status::Up,
-        When::Paused => status == Status::Paused,
-        When::Down => status == Status::Down,
-        When::Alive => status != Status::Down,
-        When::OwnDisk => sim.kernel().bodies[sim.kernel().census.slot(place)].disk != OwnDisk::default(),
-        When::CutOff => is_cut_off(sim, place),
+    let status = sim.kernel().statuses[sim.kernel().topology.slot(process)];
+    match condition {
+        ButtonCondition::Always => true,
+        ButtonCondition::Up => status == Status::Up,
+        ButtonCondition::Paused => status == Status::Paused,
+        ButtonCondition::Down => status == Status::Down,
+        ButtonCondition::Alive => status != Status::Down,
+        ButtonCondition::CustomDisk => {
+            sim.kernel().runtimes[sim.kernel().topology.slot(process)].disk != DiskConfig::default()
+        }
+        ButtonCondition::Isolated => is_isolated(sim, process),
     }
 }
 
-fn glyph(says: &str) -> Glyph {
-    match says {
+fn glyph_for(label_id: &str) -> Glyph {
+    match label_id {
         "restart" => Glyph::Restart,
         "crash" => Glyph::Crash,
         "resume" => Glyph::Play,
         "pause" => Glyph::Pause,
         "rejoin" | "heal" => Glyph::Heal,
-        "isolate" => Glyph::CutOff,
+        "isolate" => Glyph::Isolate,
         "request" => Glyph::Write,
         "read" => Glyph::Read,
-        "transfer" => Glyph::HandOver,
-        "resign" => Glyph::Down,
-        "forget_leader" => Glyph::NotPromised,
+        "transfer" => Glyph::Transfer,
+        "resign" => Glyph::ChevronDown,
+        "forget_leader" => Glyph::DashedCircle,
         "slow_disk" | "disk_right" => Glyph::Slow,
         "wipe" => Glyph::Wipe,
         _ => Glyph::Clock,
     }
 }
 
-/// One that another has replaced, and that does not know it.
-fn paused_leader(sim: &dyn Simulation) -> Option<Place> {
+/// A paused leader that has been replaced without knowing it.
+fn paused_stale_leader(sim: &dyn Simulation) -> Option<ProcessId> {
     let kernel = sim.kernel();
-    kernel.resolve(Who::OldLeader).filter(|&old| kernel.statuses[kernel.census.slot(old)] == Status::Paused)
+    kernel
+        .resolve(Target::OldLeader)
+        .filter(|&stale_leader| kernel.statuses[kernel.topology.slot(stale_leader)] == Status::Paused)
 }
 
-/// Every link of it is cut, both ways.
-pub fn is_cut_off(sim: &dyn Simulation, place: Place) -> bool {
+/// Whether the links between `process` and all other nodes are cut in both directions.
+pub fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
     let network = &sim.kernel().network;
-    let mut others = sim.kernel().census.nodes().filter(|&other| other != place).peekable();
-    others.peek().is_some() && others.all(|other| network.is_cut(place, other) && network.is_cut(other, place))
+    let mut others = sim.kernel().topology.nodes().filter(|&other| other != process).peekable();
+    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
 }
 
-/// Each write says something else: `x1`, `x2` ...
-fn next_word(sim: &dyn Simulation) -> Word {
+/// A distinct value for each write: `x1`, `x2` and so on.
+fn next_write_value(sim: &dyn Simulation) -> ShortText {
     let number = sim.kernel().clients.count() + 1;
-    Word::new(&format!("x{number}")).unwrap_or_default()
+    ShortText::new(&format!("x{number}")).unwrap_or_default()
 }

@@ -1,19 +1,20 @@
-//! What can be done to a link, and how it stands.
+//! Faults that apply to one network link, and a description of the link's state.
 
-use crate::sim::fault::{Fault, LinkWires, Who};
-use crate::sim::place::Place;
+use crate::sim::fault::{Fault, LinkConfig, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::MILLISECOND;
 
-/// A slow link takes this long, one way, in microseconds.
-const SLOW: u64 = 120 * MILLISECOND;
-/// A lossy link loses this many of a million.
-const LOSSY: u32 = 300_000;
+/// One-way latency of a slow link, in microseconds.
+const SLOW_LATENCY_US: u64 = 120 * MILLISECOND;
+/// Loss rate of a lossy link, in parts per million.
+const LOSSY_RATE_PPM: u32 = 300_000;
 
+/// An action on the link between `a` and `b`. Variant names appear in the `data-link-act` attribute.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum LinkAct {
+pub enum LinkAction {
     CutBoth,
-    /// From the first to the second.
+    /// Cuts only the direction from `a` to `b`.
     CutThere,
     CutBack,
     Slow,
@@ -21,45 +22,55 @@ pub enum LinkAct {
     Restore,
 }
 
-impl LinkAct {
-    pub const ALL: [LinkAct; 6] =
-        [LinkAct::CutBoth, LinkAct::CutThere, LinkAct::CutBack, LinkAct::Slow, LinkAct::Lossy, LinkAct::Restore];
+impl LinkAction {
+    pub const ALL: [LinkAction; 6] = [
+        LinkAction::CutBoth,
+        LinkAction::CutThere,
+        LinkAction::CutBack,
+        LinkAction::Slow,
+        LinkAction::Lossy,
+        LinkAction::Restore,
+    ];
 
-    pub fn label(self, a: Place, b: Place) -> String {
+    pub fn label(self, a: ProcessId, b: ProcessId) -> String {
         match self {
-            LinkAct::CutBoth => t!("faults-link-cut-both").into(),
-            LinkAct::CutThere => t!("faults-link-cut-one-way", from = a, to = b),
-            LinkAct::CutBack => t!("faults-link-cut-one-way", from = b, to = a),
-            LinkAct::Slow => t!("faults-link-slow").into(),
-            LinkAct::Lossy => t!("faults-link-lossy").into(),
-            LinkAct::Restore => t!("faults-link-restore").into(),
+            LinkAction::CutBoth => t!("faults-link-cut-both").into(),
+            LinkAction::CutThere => t!("faults-link-cut-one-way", from = a, to = b),
+            LinkAction::CutBack => t!("faults-link-cut-one-way", from = b, to = a),
+            LinkAction::Slow => t!("faults-link-slow").into(),
+            LinkAction::Lossy => t!("faults-link-lossy").into(),
+            LinkAction::Restore => t!("faults-link-restore").into(),
         }
     }
 
-    /// The acts that bring it about.
-    pub fn faults(self, a: Place, b: Place) -> Vec<Fault> {
-        let (from, to) = (Who::At(a), Who::At(b));
-        let rewire = |wires| Fault::Rewire { from, to, both: true, wires };
+    /// The faults that implement this action.
+    pub fn faults(self, a: ProcessId, b: ProcessId) -> Vec<Fault> {
+        let (from, to) = (Target::Process(a), Target::Process(b));
+        let reconfigure = |config| Fault::ConfigureLink { from, to, both: true, config };
         match self {
-            LinkAct::CutBoth => vec![Fault::Cut { from, to, both: true }],
-            LinkAct::CutThere => vec![Fault::Cut { from, to, both: false }],
-            LinkAct::CutBack => vec![Fault::Cut { from: to, to: from, both: false }],
-            LinkAct::Slow => vec![rewire(LinkWires { latency: Some((SLOW, SLOW)), loss: None })],
-            LinkAct::Lossy => vec![rewire(LinkWires { latency: None, loss: Some(LOSSY) })],
-            LinkAct::Restore => vec![Fault::Mend { from, to, both: true }, rewire(LinkWires::default())],
+            LinkAction::CutBoth => vec![Fault::CutLink { from, to, both: true }],
+            LinkAction::CutThere => vec![Fault::CutLink { from, to, both: false }],
+            LinkAction::CutBack => vec![Fault::CutLink { from: to, to: from, both: false }],
+            LinkAction::Slow => {
+                vec![reconfigure(LinkConfig { latency: Some((SLOW_LATENCY_US, SLOW_LATENCY_US)), loss: None })]
+            }
+            LinkAction::Lossy => vec![reconfigure(LinkConfig { latency: None, loss: Some(LOSSY_RATE_PPM) })],
+            LinkAction::Restore => vec![Fault::HealLink { from, to, both: true }, reconfigure(LinkConfig::default())],
         }
     }
 }
 
-/// Every link between processes and to the store, the lower place first.
-pub fn all_links(sim: &dyn Simulation) -> Vec<(Place, Place)> {
-    let places: Vec<Place> = sim.kernel().census.all().filter(|place| *place != Place::Store).collect();
-    let pairs = places.iter().enumerate().flat_map(|(index, &a)| places[index + 1..].iter().map(move |&b| (a, b)));
+/// Every pair of processes, excluding the store, with the lower ID first.
+pub fn all_links(sim: &dyn Simulation) -> Vec<(ProcessId, ProcessId)> {
+    let processes: Vec<ProcessId> =
+        sim.kernel().topology.all().filter(|process| *process != ProcessId::Store).collect();
+    let pairs =
+        processes.iter().enumerate().flat_map(|(index, &a)| processes[index + 1..].iter().map(move |&b| (a, b)));
     pairs.collect()
 }
 
-/// `cut both ways`, `slow, 120 ms` ... `open`.
-pub fn link_state(sim: &dyn Simulation, a: Place, b: Place) -> String {
+/// Describes a link as cut, slow, lossy or healthy.
+pub fn describe_link(sim: &dyn Simulation, a: ProcessId, b: ProcessId) -> String {
     let network = &sim.kernel().network;
     let mut states = Vec::new();
     match (network.is_cut(a, b), network.is_cut(b, a)) {
@@ -68,11 +79,11 @@ pub fn link_state(sim: &dyn Simulation, a: Place, b: Place) -> String {
         (false, true) => states.push(t!("faults-link-state-one-way", from = b, to = a)),
         _ => {}
     }
-    let wires = network.link(a, b).wires;
-    if wires.latency.is_some() {
+    let config = network.link(a, b).overrides;
+    if config.latency.is_some() {
         states.push(t!("faults-link-state-slow").into());
     }
-    if wires.loss.is_some() {
+    if config.loss.is_some() {
         states.push(t!("faults-link-state-lossy").into());
     }
     if states.is_empty() { t!("faults-link-state-healthy").into() } else { states.join(", ") }

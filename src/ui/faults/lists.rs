@@ -1,112 +1,114 @@
-//! Links and messages as rows, for fingers, keyboards and screen readers.
+//! A dialog that lists links and in-flight messages, for touch, keyboard and screen reader users.
 
-use super::links::{LinkAct, all_links, link_state};
-use super::messages::{MessageAct, name_of, under_way};
-use crate::sim::fault::MessageName;
+use super::links::{LinkAction, all_links, describe_link};
+use super::messages::{MessageAction, message_id, pending_messages};
+use crate::sim::fault::MessageId;
 use crate::sim::flights::FlightState;
-use crate::sim::order::put_in_order;
-use crate::sim::place::Place;
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::ui::overlays::Overlays;
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::words::event_line::kind_of;
+use crate::words::event_line::message_kind;
 use crate::words::lookup::{Words, sentence_case};
-use crate::words::numbers::span;
+use crate::words::numbers::format_duration;
 use leptos::prelude::*;
 
-/// More rows than this nobody reads.
-const MOST_MESSAGES: usize = 40;
+const MAX_MESSAGE_ROWS: usize = 40;
 
 #[component]
-pub fn WiresDialog(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
+pub fn NetworkDialog(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
     view! {
-        <Dialog open=overlays.wires title=t!("menu-links-and-messages") class="wide">
+        <Dialog open=overlays.network title=t!("menu-links-and-messages") class="wide">
             <section aria-labelledby="messages-title">
                 <h3 id="messages-title">{t!("faults-messages-title")}</h3>
                 <MessageRows session/>
             </section>
             <section aria-labelledby="links-title">
-                <h3 id="links-title">{move || t!("faults-link-count", count = links(session).len())}</h3>
-                <ul class="rows">{links(session).into_iter().map(|(a, b)| view! { <LinkRow session a b/> }).collect_view()}</ul>
+                <h3 id="links-title">{move || t!("faults-link-count", count = sorted_links(session).len())}</h3>
+                <ul class="rows">{sorted_links(session).into_iter().map(|(a, b)| view! { <LinkRow session a b/> }).collect_view()}</ul>
             </section>
         </Dialog>
     }
 }
 
-/// Those of the chosen node first.
-fn links(session: Session) -> Vec<(Place, Place)> {
-    let mut links = session.look(all_links);
-    if let Some(Selection::Place(chosen)) = session.selected.get_untracked() {
-        put_in_order(&mut links, |&(a, b)| a != chosen && b != chosen);
+/// All links, starting with those of the selected node.
+fn sorted_links(session: Session) -> Vec<(ProcessId, ProcessId)> {
+    let mut links = session.with_sim(all_links);
+    if let Some(Selection::Process(selected)) = session.selected.get_untracked() {
+        insertion_sort_by_key(&mut links, |&(a, b)| a != selected && b != selected);
     }
     links
 }
 
 #[component]
-fn LinkRow(session: Session, a: Place, b: Place) -> impl IntoView {
-    let state = move || session.look_now_and_then(|sim| link_state(sim, a, b));
-    let button = move |act: LinkAct| {
-        let act_now = move |_| act.faults(a, b).into_iter().for_each(|fault| session.act(fault));
-        let label = act.label(a, b);
+fn LinkRow(session: Session, a: ProcessId, b: ProcessId) -> impl IntoView {
+    let state = move || session.with_sim_tracked(|sim| describe_link(sim, a, b));
+    let button = move |action: LinkAction| {
+        let on_click = move |_| action.faults(a, b).into_iter().for_each(|fault| session.apply_action(fault));
+        let label = action.label(a, b);
         let name = t!("faults-link-action", action = label, from = a, to = b);
-        view! { <button class="btn" data-link-act=format!("{act:?}") aria-label=name on:click=act_now>{label}</button> }
+        view! { <button class="btn" data-link-act=format!("{action:?}") aria-label=name on:click=on_click>{label}</button> }
     };
     view! {
         <li class="row" data-link-row=format!("{a}-{b}")>
             <span class="row-name">{format!("{a} \u{2013} {b}")}</span>
             <span class="row-state">{state}</span>
-            <span class="row-acts">{LinkAct::ALL.map(button).collect_view()}</span>
+            <span class="row-acts">{LinkAction::ALL.map(button).collect_view()}</span>
         </li>
     }
 }
 
-/// What a row says of a message.
+/// The text shown for one message.
 #[derive(Clone, PartialEq, Eq)]
-struct Row {
-    name: MessageName,
+struct MessageRow {
+    name: MessageId,
     title: String,
     route: String,
-    due: String,
+    arrival: String,
 }
 
-fn rows(words: &Words, sim: &dyn Simulation) -> Vec<Row> {
+fn message_rows(words: &Words, sim: &dyn Simulation) -> Vec<MessageRow> {
     let now = sim.now();
     let row = |flight: &crate::sim::flights::Flight| {
-        let kind = kind_of(sim, flight.message.kind).map_or_else(String::new, |kind| words.name("message", kind.id));
-        let due = match flight.state {
-            FlightState::Flying => t!("faults-message-arrives-in", time = span(flight.arrives_at.saturating_sub(now))),
+        let kind =
+            message_kind(sim, flight.message.kind).map_or_else(String::new, |kind| words.name("message", kind.id));
+        let arrival = match flight.state {
+            FlightState::InFlight => {
+                t!("faults-message-arrives-in", time = format_duration(flight.arrives_at.saturating_sub(now)))
+            }
             FlightState::Stalled => t!("faults-message-stalled").into(),
             _ => t!("faults-message-queued").into(),
         };
-        Row {
-            name: name_of(flight),
+        MessageRow {
+            name: message_id(flight),
             title: sentence_case(&kind),
             route: t!("panel-message-route", from = flight.message.from, to = flight.message.to),
-            due,
+            arrival,
         }
     };
-    under_way(sim).iter().take(MOST_MESSAGES).map(row).collect()
+    pending_messages(sim).iter().take(MAX_MESSAGE_ROWS).map(row).collect()
 }
 
-/// The messages under way; while the run plays they come and go.
+/// A live list of in-flight messages, each with its action buttons.
 #[component]
 pub fn MessageRows(session: Session) -> impl IntoView {
-    let list = Memo::new(move |_| session.look_now_and_then(|sim| rows(&session.words(), sim)));
-    let row = move |row: Row| {
+    let list = Memo::new(move |_| session.with_sim_tracked(|sim| message_rows(&session.words(), sim)));
+    let row = move |row: MessageRow| {
         let name = row.name;
-        let button = move |act: MessageAct| {
-            let full = t!("faults-message-action", action = act.label(), from = name.from, to = name.to);
-            let act_now = move |_| session.act(act.fault(name));
-            view! { <button class="btn" data-message-act=format!("{act:?}") aria-label=full on:click=act_now>{act.label()}</button> }
+        let button = move |action: MessageAction| {
+            let accessible_name = t!("faults-message-action", action = action.label(), from = name.from, to = name.to);
+            let on_click = move |_| session.apply_action(action.fault(name));
+            view! { <button class="btn" data-message-act=format!("{action:?}") aria-label=accessible_name on:click=on_click>{action.label()}</button> }
         };
         view! {
             <li class="row">
                 <span class="row-name">{row.route}</span>
-                <span class="row-state">{row.title}", "{row.due}</span>
-                <span class="row-acts">{MessageAct::ALL.map(button).collect_view()}</span>
+                <span class="row-state">{row.title}", "{row.arrival}</span>
+                <span class="row-acts">{MessageAction::ALL.map(button).collect_view()}</span>
             </li>
         }
     };
@@ -118,7 +120,7 @@ pub fn MessageRows(session: Session) -> impl IntoView {
             {t!("faults-messages-pause-hint")}
         </p>
         <ul class="rows">
-            <For each=move || list.get() key=|row| (row.name, row.due.clone()) children=row/>
+            <For each=move || list.get() key=|row| (row.name, row.arrival.clone()) children=row/>
         </ul>
     }
 }

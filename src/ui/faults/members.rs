@@ -1,82 +1,91 @@
-//! Members come and go by the menu of a node.
+//! Membership changes offered in a node's context menu.
 
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::measures::Status;
-use crate::sim::members::Step;
+use crate::sim::members::MembershipChange;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
-use crate::ui::parts::{Missing, rules};
-use crate::ui::search::doors::RulesDoor;
+use crate::ui::parts::{ChunkLoadError, rules};
+use crate::ui::search::doors::RulesDialogState;
 use crate::ui::session::Session;
 use crate::words::messages::faults as say;
 use leptos::task::spawn_local;
 
-/// What can be made of this node, each with what it is called: nothing where all nodes are members for ever.
-pub fn changes(session: Session, place: Place) -> Vec<(String, Fault)> {
-    let family = session.setup.with_untracked(|setup| setup.algorithm());
-    // An engine without rules to take out leaves members out too: the whole one is fetched.
-    let may_change = family.members_change() || family.switches().is_empty();
-    match place {
-        Place::Node(_) if RulesDoor::here().is_some() && may_change => {
-            session.look(|sim| changes_of(sim, place, family.members_leave()))
+/// The membership changes available for a node, with their labels. Empty if the protocol has static membership.
+pub fn membership_changes(session: Session, process: ProcessId) -> Vec<(String, Fault)> {
+    let protocol = session.setup.with_untracked(|setup| setup.algorithm());
+    // The minimal engine has no disableable rules and no membership changes, so offer them and load the full engine on
+    // use.
+    let may_change = protocol.supports_membership_changes() || protocol.switches().is_empty();
+    match process {
+        ProcessId::Node(_) if RulesDialogState::from_context().is_some() && may_change => {
+            session.with_sim(|sim| available_changes(sim, process, protocol.supports_removal()))
         }
         _ => Vec::new(),
     }
 }
 
-/// `may_leave`: nodes leave altogether, and the rest can overrule a majority that is gone.
-fn changes_of(sim: &dyn Simulation, place: Place, may_leave: bool) -> Vec<(String, Fault)> {
+/// With `may_leave`, nodes can be removed entirely, and survivors can force a reconfiguration after losing quorum.
+fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) -> Vec<(String, Fault)> {
     let kernel = sim.kernel();
     let members = kernel.members;
-    let is_up = |node: &Place| kernel.statuses[kernel.census.slot(*node)] == Status::Up;
-    let steps: &[Step] = match place {
-        _ if members.may_vote(place) => &[Step::Remove],
-        _ if members.learners.contains(place) && may_leave => &[Step::Promote, Step::Remove],
-        _ if members.learners.contains(place) => &[Step::Promote],
-        _ => &[Step::Add, Step::Learn],
+    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let steps: &[MembershipChange] = match process {
+        _ if members.may_vote(process) => &[MembershipChange::Remove],
+        _ if members.learners.contains(process) && may_leave => &[MembershipChange::Promote, MembershipChange::Remove],
+        _ if members.learners.contains(process) => &[MembershipChange::Promote],
+        _ => &[MembershipChange::Add, MembershipChange::AddLearner],
     };
-    let name = |step: Step| {
-        if step == Step::Remove && !may_leave { t!("faults-demote") } else { say::membership_change(step) }
+    let label = |step: MembershipChange| {
+        if step == MembershipChange::Remove && !may_leave { t!("faults-demote") } else { say::membership_change(step) }
     };
-    let step = |&step: &Step| (name(step).into(), Fault::Member(step, Who::At(place), Who::Leader));
-    let mut changes: Vec<(String, Fault)> = steps.iter().map(step).collect();
-    // By way of both majorities: for whoever is down, else for the last that does not lead.
-    let leader = kernel.resolve(Who::Leader);
+    let to_change = |&to_change: &MembershipChange| {
+        (label(to_change).into(), Fault::ChangeMember(to_change, Target::Process(process), Target::Leader))
+    };
+    let mut changes: Vec<(String, Fault)> = steps.iter().map(to_change).collect();
+    // Offer to replace a voter through joint consensus: one that is not up, or else the last non-leader.
+    let leader = kernel.resolve(Target::Leader);
     let others = || members.voters.nodes().filter(|&node| Some(node) != leader);
-    if !members.may_vote(place)
-        && let Some(gone) = others().find(|node| !is_up(node)).or_else(|| others().last())
+    if !members.may_vote(process)
+        && let Some(replaced) = others().find(|node| !is_up(node)).or_else(|| others().last())
     {
-        let voters = (members.voters - gone.into()) | place.into();
-        changes.push((t!("faults-replace-member", node = gone), Fault::Voters(Step::Replace, voters, Who::Leader)));
+        let voters = (members.voters - replaced.into()) | process.into();
+        changes.push((
+            t!("faults-replace-member", node = replaced),
+            Fault::SetVoters(MembershipChange::Replace, voters, Target::Leader),
+        ));
     }
-    let left: NodeSet = members.voters.nodes().filter(is_up).collect();
-    if may_leave && !members.is_majority(left) && left.contains(place) {
-        changes.push((t!("faults-force-reconfigure").into(), Fault::Voters(Step::Force, left, Who::At(place))));
+    let survivors: NodeSet = members.voters.nodes().filter(is_up).collect();
+    if may_leave && !members.is_majority(survivors) && survivors.contains(process) {
+        changes.push((
+            t!("faults-force-reconfigure").into(),
+            Fault::SetVoters(MembershipChange::ForceReplace, survivors, Target::Process(process)),
+        ));
     }
     changes
 }
 
-/// What reads find only a whole engine knows.
-pub fn learn_what_is_found(session: Session) {
-    if session.look(|sim| sim.switches().is_empty()) {
+/// Switches to the full engine, because the minimal one does not record the results of reads.
+pub fn enable_read_results(session: Session) {
+    if session.with_sim(|sim| sim.switches().is_empty()) {
         spawn_local(async move {
             if rules().await.is_ok() {
-                session.let_rules_go();
+                session.switch_to_full_engine();
             }
         });
     }
 }
 
-/// The engine that can do it may have to come first.
-pub fn change(session: Session, fault: Fault) {
+/// Loads the full engine if necessary, then applies the membership change.
+pub fn apply_membership_change(session: Session, fault: Fault) {
     spawn_local(async move {
         match rules().await {
             Ok(()) => {
-                session.let_rules_go();
-                session.act(fault);
+                session.switch_to_full_engine();
+                session.apply_action(fault);
             }
-            Err(Missing) => session.remark(t!("notice-load-failed").into()),
+            Err(ChunkLoadError) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
 }

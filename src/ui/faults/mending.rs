@@ -1,54 +1,54 @@
-//! What brings a node back hangs at the node: Restart at one that is down, Resume at one that is paused.
+//! A Restart button beside each crashed node and a Resume button beside each paused one.
 
-use super::act_bar::{Says, Target, act_button};
-use super::acts::Act;
-use super::trial::{Trial, next_trial};
-use crate::picture::placing::mending_room;
+use super::act_bar::{ButtonTarget, LabelStyle, action_button};
+use super::acts::ButtonAction;
+use super::trial::{Suggestion, next_suggestion};
+use crate::picture::placing::recovery_button_rect;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::ui::piece::{Piece, html};
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
-use crate::ui::stage::{StageSignals, in_room};
+use crate::ui::stage::{StageSignals, position_at};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use web_sys::{Event, SvgElement};
 
-pub fn mending(session: Session, signals: StageSignals) -> Piece {
-    let count = move || signals.layout.with(|layout| usize::from(layout.view.nodes));
-    html("div", "held").rows(count, move |slot| mends(session, signals, slot))
+pub fn recovery_buttons(session: Session, signals: StageSignals) -> Piece {
+    let count = move || signals.layout.with(|layout| usize::from(layout.config.nodes));
+    html("div", "held").rows(count, move |slot| node_recovery_button(session, signals, slot))
 }
 
-fn mends(session: Session, signals: StageSignals, slot: usize) -> Piece {
-    let place = Place::Node(slot as u8 + 1);
-    let status = move || session.look_now_and_then(|sim| sim.kernel().statuses.get(slot).copied().unwrap_or_default());
-    // The hand of the chosen one says the same.
-    let is_chosen = move || session.selected.get() == Some(Selection::Place(place));
-    let room = move || {
-        let is_wanted = status() != Status::Up && !is_chosen();
-        signals.layout.with(|layout| mending_room(layout, slot)).filter(|_| is_wanted)
+fn node_recovery_button(session: Session, signals: StageSignals, slot: usize) -> Piece {
+    let node = ProcessId::Node(slot as u8 + 1);
+    let status = move || session.with_sim_tracked(|sim| sim.kernel().statuses.get(slot).copied().unwrap_or_default());
+    // The selected node's toolbar already has these buttons.
+    let is_selected = move || session.selected.get() == Some(Selection::Process(node));
+    let rect = move || {
+        let is_needed = status() != Status::Up && !is_selected();
+        signals.layout.with(|layout| recovery_button_rect(layout, slot)).filter(|_| is_needed)
     };
-    let button = move |act, wanted: Status| {
-        act_button(session, act, Target::This(place), Says::Verb)
+    let button = move |action, shown_for: Status| {
+        action_button(session, action, ButtonTarget::Process(node), LabelStyle::Verb)
             .with("data-act", "Mend")
-            .only_while("hidden", move || status() != wanted)
-            .class_while("primary", move || match next_trial(session) {
-                Trial::Restart => true,
-                Trial::Resume => wanted == Status::Paused,
+            .only_while("hidden", move || status() != shown_for)
+            .class_while("primary", move || match next_suggestion(session) {
+                Suggestion::Restart => true,
+                Suggestion::Resume => shown_for == Status::Paused,
                 _ => false,
             })
     };
-    // The button goes with its press: the focus stays at the node.
-    let keep_focus = move |_: Event| {
-        let node = document().query_selector(&format!("#stage [data-slot=\"{slot}\"]")).ok().flatten();
-        if let Some(node) = node {
-            let _ = node.unchecked_ref::<SvgElement>().focus();
+    // The button disappears when clicked, so move focus to the node.
+    let focus_node = move |_: Event| {
+        let element = document().query_selector(&format!("#stage [data-slot=\"{slot}\"]")).ok().flatten();
+        if let Some(element) = element {
+            let _ = element.unchecked_ref::<SvgElement>().focus();
         }
     };
-    let both = html("div", "mends")
-        .with("data-of", &place.to_string())
-        .put(button(Act::CrashOrRestart, Status::Down))
-        .put(button(Act::PauseOrResume, Status::Paused))
-        .on("click", keep_focus);
-    in_room(both, room)
+    let buttons = html("div", "mends")
+        .with("data-of", &node.to_string())
+        .put(button(ButtonAction::CrashOrRestart, Status::Down))
+        .put(button(ButtonAction::PauseOrResume, Status::Paused))
+        .on("click", focus_node);
+    position_at(buttons, rect)
 }

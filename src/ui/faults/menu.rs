@@ -1,71 +1,77 @@
-//! The menu beside a node or a link, opened where it was clicked.
+//! The context menu of a node or link.
 
-use super::act_bar::{Says, Target, act_button};
-use super::acts::Act;
-use super::links::LinkAct;
-use super::members::{change, changes, learn_what_is_found};
-use crate::sim::fault::{Fault, Who};
-use crate::sim::place::Place;
+use super::act_bar::{ButtonTarget, LabelStyle, action_button};
+use super::acts::ButtonAction;
+use super::links::LinkAction;
+use super::members::{apply_membership_change, enable_read_results, membership_changes};
+use crate::sim::fault::{Fault, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
 use crate::ui::overlays::Overlays;
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::ui::widgets::roving::rove;
+use crate::ui::widgets::roving::move_roving_focus;
 use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-/// What only a leader can do.
-const LEADING: [Act; 2] = [Act("HandOver"), Act("Resign")];
-const FIRST: [Act; 5] = [Act::CrashOrRestart, Act::PauseOrResume, Act::CutOffOrRejoin, Act::TimeOutNow, Act::Write];
+/// Actions that only a leader can perform.
+const LEADER_ONLY_ACTIONS: [ButtonAction; 2] = [ButtonAction("HandOver"), ButtonAction("Resign")];
+const PRIMARY_ACTIONS: [ButtonAction; 5] = [
+    ButtonAction::CrashOrRestart,
+    ButtonAction::PauseOrResume,
+    ButtonAction::IsolateOrRejoin,
+    ButtonAction::TimeOutNow,
+    ButtonAction::Write,
+];
 #[component]
-pub fn Menu(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
+pub fn ContextMenu(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
     move || {
-        let open = overlays.menu.get();
-        open.map(|(selection, at)| view! { <OpenMenu session selection at=at.unwrap_or((40, 80))/> })
+        let open = overlays.context_menu.get();
+        open.map(|(selection, position)| view! { <MenuPopup session selection position=position.unwrap_or((40, 80))/> })
     }
 }
 
 #[component]
-fn OpenMenu(session: Session, selection: Selection, at: (i32, i32)) -> impl IntoView {
-    let overlays = Overlays::here();
-    let node: NodeRef<html::Div> = NodeRef::new();
+fn MenuPopup(session: Session, selection: Selection, position: (i32, i32)) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let menu_ref: NodeRef<html::Div> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
-    let say_open = move |is_open: &str| {
+    let set_aria_expanded = move |is_open: &str| {
         opener.try_with_value(|opener| {
             opener.as_ref().map(|opener| opener.set_attribute("aria-expanded", is_open));
         });
     };
-    say_open("true");
-    on_cleanup(move || say_open("false"));
-    let more = RwSignal::new(false);
+    set_aria_expanded("true");
+    on_cleanup(move || set_aria_expanded("false"));
+    let expanded = RwSignal::new(false);
     Effect::new(move |_| {
-        let (is_longer, Some(menu)) = (more.get(), node.get()) else { return };
-        let settle = move || {
-            place_beside(&menu, at);
+        let (is_expanded, Some(menu)) = (expanded.get(), menu_ref.get()) else { return };
+        let position_and_focus = move || {
+            position_menu(&menu, position);
             if let Ok(Some(first)) = menu.query_selector("button") {
                 let _ = first.unchecked_ref::<HtmlElement>().focus();
             }
         };
-        // The rest of the list comes after this.
-        if is_longer { request_animation_frame(settle) } else { settle() }
+        // The expanded list renders after this effect, so wait one frame.
+        if is_expanded { request_animation_frame(position_and_focus) } else { position_and_focus() }
     });
-    // Once another is chosen, what it offers would befall the wrong one.
-    Effect::new(move |before: Option<Option<Selection>>| {
-        let chosen = session.selected.get();
-        if before.is_some_and(|before| before != chosen) {
-            overlays.menu.set(None);
+    // Close when the selection changes, or the actions would apply to the wrong target.
+    Effect::new(move |previous: Option<Option<Selection>>| {
+        let selected = session.selected.get();
+        if previous.is_some_and(|previous| previous != selected) {
+            overlays.context_menu.set(None);
         }
-        chosen
+        selected
     });
     let close = move || {
-        overlays.menu.set(None);
+        overlays.context_menu.set(None);
         opener.with_value(|opener| {
-            // A node of the stage is no HTML element, but it takes the focus too.
+            // Stage nodes are SVG elements, but they also have `focus`.
             if let Some(opener) = opener {
                 let _ = opener.unchecked_ref::<HtmlElement>().focus();
             }
@@ -77,65 +83,65 @@ fn OpenMenu(session: Session, selection: Selection, at: (i32, i32)) -> impl Into
             event.stop_propagation();
             close();
         }
-        // On from what opened it.
+        // Restore focus first, so that Tab continues from the opener.
         "Tab" => close(),
-        _ => rove(&event, "button", false),
+        _ => move_roving_focus(&event, "button", false),
     };
     let (name, items) = match selection {
-        Selection::Place(place) => (place.to_string(), node_items(session, place, more, close).into_any()),
+        Selection::Process(process) => (process.to_string(), node_items(session, process, expanded, close).into_any()),
         Selection::Link(a, b) => {
             (t!("faults-link-name", from = a, to = b), link_items(session, a, b, close).into_any())
         }
         Selection::Message(_) => return ().into_any(),
     };
     view! {
-        <div class="menu-back" on:pointerdown=move |_| overlays.menu.set(None)></div>
-        <div node_ref=node class="menu" role="group" aria-label=t!("faults-menu", target = name) on:keydown=on_key>
+        <div class="menu-back" on:pointerdown=move |_| overlays.context_menu.set(None)></div>
+        <div node_ref=menu_ref class="menu" role="group" aria-label=t!("faults-menu", target = name) on:keydown=on_key>
             {items}
         </div>
     }
     .into_any()
 }
 
-/// `close` gives the focus back.
+/// The menu items for a node. `close` closes the menu and restores focus.
 fn node_items(
     session: Session,
-    place: Place,
-    more: RwSignal<bool>,
+    process: ProcessId,
+    expanded: RwSignal<bool>,
     close: impl Fn() + Copy + Send + Sync + 'static,
 ) -> impl IntoView {
-    let overlays = Overlays::here();
-    let item = move |act: Act| {
-        let button = act_button(session, act, Target::This(place), Says::Verb).view();
-        let chosen = move |_| {
+    let overlays = Overlays::from_context();
+    let item = move |action: ButtonAction| {
+        let button = action_button(session, action, ButtonTarget::Process(process), LabelStyle::Verb).view();
+        let on_click = move |_| {
             close();
-            if act == Act::Read {
-                learn_what_is_found(session);
+            if action == ButtonAction::Read {
+                enable_read_results(session);
             }
         };
-        view! { <div class="menu-item" on:click=chosen>{button}</div> }
+        view! { <div class="menu-item" on:click=on_click>{button}</div> }
     };
-    let links = move |_| {
-        overlays.menu.set(None);
-        overlays.wires.set(true);
+    let open_network_dialog = move |_| {
+        overlays.context_menu.set(None);
+        overlays.network.set(true);
     };
-    let is_led = place.is_node() && session.look(|sim| !leads(sim, place));
-    let may_lead = session.look(|sim| sim.kernel().members.may_vote(place));
+    let is_non_leader = process.is_node() && session.with_sim(|sim| !is_leader(sim, process));
+    let may_lead = session.with_sim(|sim| sim.kernel().members.may_vote(process));
     move || {
-        if more.get() {
+        if expanded.get() {
             view! {
-                <div class="menu-item"><button class="btn" on:click=links>{t!("faults-links")}</button></div>
-                {changes(session, place).into_iter().map(|(name, fault)| member_item(session, name, fault, close)).collect_view()}
-                {(is_led && may_lead).then(|| successor_item(session, place, close))}
-                {Act::of_a_node().into_iter().filter(|act| !(FIRST.contains(act) || is_led && LEADING.contains(act))).map(item).collect_view()}
+                <div class="menu-item"><button class="btn" on:click=open_network_dialog>{t!("faults-links")}</button></div>
+                {membership_changes(session, process).into_iter().map(|(name, fault)| membership_item(session, name, fault, close)).collect_view()}
+                {(is_non_leader && may_lead).then(|| transfer_item(session, process, close))}
+                {ButtonAction::node_actions().into_iter().filter(|action| !(PRIMARY_ACTIONS.contains(action) || is_non_leader && LEADER_ONLY_ACTIONS.contains(action))).map(item).collect_view()}
                 <p class="menu-note">{t!("faults-wipe-warning")}</p>
             }
             .into_any()
         } else {
             view! {
-                {FIRST.map(item).collect_view()}
+                {PRIMARY_ACTIONS.map(item).collect_view()}
                 <div class="menu-item">
-                    <button class="btn" on:click=move |_| more.set(true)>{t!("faults-more")}</button>
+                    <button class="btn" on:click=move |_| expanded.set(true)>{t!("faults-more")}</button>
                 </div>
             }
             .into_any()
@@ -143,65 +149,70 @@ fn node_items(
     }
 }
 
-fn leads(sim: &dyn Simulation, place: Place) -> bool {
-    sim.kernel().standings[sim.kernel().census.slot(place)].role == Role::Leader
+fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
+    sim.kernel().role_states[sim.kernel().topology.slot(process)].role == Role::Leader
 }
 
-/// The leader hands over to this node.
-fn successor_item(session: Session, place: Place, close: impl Fn() + 'static) -> impl IntoView {
-    let act_now = move |_| {
+/// A menu item that transfers leadership to `process`.
+fn transfer_item(session: Session, process: ProcessId, close: impl Fn() + 'static) -> impl IntoView {
+    let on_click = move |_| {
         close();
-        session.act(Fault::Transfer { from: Who::Leader, to: Some(Who::At(place)) });
+        session.apply_action(Fault::Transfer { from: Target::Leader, to: Some(Target::Process(process)) });
     };
     view! {
         <div class="menu-item">
-            <button class="btn" data-act="HandTo" on:click=act_now>
-                <Icon glyph=Glyph::HandOver/>
-                <span class="act-text">{t!("faults-transfer-leadership", node = place)}</span>
+            <button class="btn" data-act="HandTo" on:click=on_click>
+                <Icon glyph=Glyph::Transfer/>
+                <span class="act-text">{t!("faults-transfer-leadership", node = process)}</span>
             </button>
         </div>
     }
 }
 
-/// A change of members that this node takes part in.
-fn member_item(session: Session, name: String, fault: Fault, close: impl Fn() + 'static) -> impl IntoView {
-    let (Fault::Member(step, ..) | Fault::Voters(step, ..)) = fault else { return ().into_any() };
-    let act_now = move |_| {
+/// A menu item that applies a membership change.
+fn membership_item(session: Session, name: String, fault: Fault, close: impl Fn() + 'static) -> impl IntoView {
+    let (Fault::ChangeMember(step, ..) | Fault::SetVoters(step, ..)) = fault else { return ().into_any() };
+    let on_click = move |_| {
         close();
-        change(session, fault.clone());
+        apply_membership_change(session, fault.clone());
     };
     view! {
         <div class="menu-item">
-            <button class="btn" data-member-act=format!("{step:?}") on:click=act_now>{name}</button>
+            <button class="btn" data-member-act=format!("{step:?}") on:click=on_click>{name}</button>
         </div>
     }
     .into_any()
 }
 
-fn link_items(session: Session, a: Place, b: Place, close: impl Fn() + Copy + Send + Sync + 'static) -> impl IntoView {
-    let item = move |act: LinkAct| {
-        let act_now = move |_| {
+fn link_items(
+    session: Session,
+    a: ProcessId,
+    b: ProcessId,
+    close: impl Fn() + Copy + Send + Sync + 'static,
+) -> impl IntoView {
+    let item = move |action: LinkAction| {
+        let on_click = move |_| {
             close();
-            act.faults(a, b).into_iter().for_each(|fault| session.act(fault));
+            action.faults(a, b).into_iter().for_each(|fault| session.apply_action(fault));
         };
         view! {
             <div class="menu-item">
-                <button class="btn" data-link-act=format!("{act:?}") on:click=act_now>{act.label(a, b)}</button>
+                <button class="btn" data-link-act=format!("{action:?}") on:click=on_click>{action.label(a, b)}</button>
             </div>
         }
     };
-    LinkAct::ALL.map(item).collect_view()
+    LinkAction::ALL.map(item).collect_view()
 }
 
-/// Where it was opened, but never outside the window.
-fn place_beside(menu: &HtmlElement, at: (i32, i32)) {
-    const EDGE: f64 = 8.0;
-    let own = menu.get_bounding_client_rect();
+/// Moves the menu to `position`, clamped to the viewport.
+fn position_menu(menu: &HtmlElement, position: (i32, i32)) {
+    const MARGIN_PX: f64 = 8.0;
+    let bounds = menu.get_bounding_client_rect();
     let size =
         |length: Result<wasm_bindgen::JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or(800.0);
     let (width, height) = (size(window().inner_width()), size(window().inner_height()));
-    let left = f64::from(at.0).min(width - own.width() - EDGE).max(EDGE);
-    let top = f64::from(at.1).min(height - own.height() - EDGE).max(EDGE);
+    let left = f64::from(position.0).min(width - bounds.width() - MARGIN_PX).max(MARGIN_PX);
+    let top = f64::from(position.1).min(height - bounds.height() - MARGIN_PX).max(MARGIN_PX);
     let style = HtmlElement::style(menu);
     let _ = style.set_property("left", &format!("{left:.0}px"));
     let _ = style.set_property("top", &format!("{top:.0}px"));

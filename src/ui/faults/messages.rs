@@ -1,72 +1,75 @@
-//! What can be done to one message under way.
+//! Faults that apply to one in-flight message.
 
-use crate::sim::fault::{Fault, MessageName, Which};
+use crate::sim::fault::{Fault, MessageId, MessageSelector};
 use crate::sim::flights::{Flight, FlightState};
-use crate::sim::order::put_in_order;
+use crate::sim::order::insertion_sort_by_key;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::MILLISECOND;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 
-/// How much later a delayed message arrives.
-const DELAY: u64 = 100 * MILLISECOND;
+/// Latency that the Delay action adds, in microseconds.
+const DELAY_US: u64 = 100 * MILLISECOND;
 
+/// An action on one message. Variant names appear in the `data-message-act` attribute.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MessageAct {
+pub enum MessageAction {
     Drop,
     Delay,
     Duplicate,
     Deliver,
 }
 
-impl MessageAct {
-    pub const ALL: [MessageAct; 4] = [MessageAct::Drop, MessageAct::Delay, MessageAct::Duplicate, MessageAct::Deliver];
+impl MessageAction {
+    pub const ALL: [MessageAction; 4] =
+        [MessageAction::Drop, MessageAction::Delay, MessageAction::Duplicate, MessageAction::Deliver];
 
     pub fn label(self) -> &'static str {
         match self {
-            MessageAct::Drop => t!("faults-message-drop"),
-            MessageAct::Delay => t!("faults-message-delay"),
-            MessageAct::Duplicate => t!("faults-message-duplicate"),
-            MessageAct::Deliver => t!("faults-message-deliver"),
+            MessageAction::Drop => t!("faults-message-drop"),
+            MessageAction::Delay => t!("faults-message-delay"),
+            MessageAction::Duplicate => t!("faults-message-duplicate"),
+            MessageAction::Deliver => t!("faults-message-deliver"),
         }
     }
 
-    pub fn fault(self, name: MessageName) -> Fault {
-        let which = Which::One(name);
+    pub fn fault(self, id: MessageId) -> Fault {
+        let selector = MessageSelector::One(id);
         match self {
-            MessageAct::Drop => Fault::Drop(which),
-            MessageAct::Delay => Fault::Delay(which, DELAY),
-            MessageAct::Duplicate => Fault::Duplicate(which),
-            MessageAct::Deliver => Fault::Deliver(which),
+            MessageAction::Drop => Fault::Drop(selector),
+            MessageAction::Delay => Fault::Delay(selector, DELAY_US),
+            MessageAction::Duplicate => Fault::Duplicate(selector),
+            MessageAction::Deliver => Fault::Deliver(selector),
         }
     }
 }
 
-pub fn name_of(flight: &Flight) -> MessageName {
-    MessageName { from: flight.message.from, to: flight.message.to, nth: flight.message.nth }
+pub fn message_id(flight: &Flight) -> MessageId {
+    MessageId { from: flight.message.from, to: flight.message.to, nth: flight.message.nth }
 }
 
-/// Under way or waiting, in the order in which they arrive.
-pub fn under_way(sim: &dyn Simulation) -> Vec<Flight> {
-    let is_there =
-        |flight: &&Flight| matches!(flight.state, FlightState::Flying | FlightState::Stalled | FlightState::InInbox);
-    let mut flights: Vec<Flight> = sim.kernel().flights.iter().filter(is_there).copied().collect();
-    put_in_order(&mut flights, |flight| (flight.arrives_at, flight.sent_event));
+/// Messages that are in flight, stalled or queued, in order of arrival.
+pub fn pending_messages(sim: &dyn Simulation) -> Vec<Flight> {
+    let is_pending =
+        |flight: &&Flight| matches!(flight.state, FlightState::InFlight | FlightState::Stalled | FlightState::InInbox);
+    let mut flights: Vec<Flight> = sim.kernel().flights.iter().filter(is_pending).copied().collect();
+    insertion_sort_by_key(&mut flights, |flight| (flight.arrives_at, flight.sent_event));
     flights
 }
 
-/// This message, under way or lost not long ago.
-pub fn find(sim: &dyn Simulation, name: MessageName) -> Option<Flight> {
+/// Looks up a message that is pending or was recently lost.
+pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
     let kernel = sim.kernel();
-    let all = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).chain(kernel.lost.iter());
-    all.into_iter().find(|flight| name_of(flight) == name).copied()
+    let all =
+        kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).chain(kernel.recently_lost.iter());
+    all.into_iter().find(|flight| message_id(flight) == id).copied()
 }
 
-/// The four buttons.
-pub fn message_buttons(session: Session, name: MessageName) -> Piece {
-    let button = |act: MessageAct| {
-        let press = move || session.act(act.fault(name));
-        html("button", "btn").with("data-message-act", &format!("{act:?}")).text(act.label()).on_click(press)
+/// One button for each `MessageAction`.
+pub fn message_buttons(session: Session, id: MessageId) -> Piece {
+    let button = |action: MessageAction| {
+        let on_click = move || session.apply_action(action.fault(id));
+        html("button", "btn").with("data-message-act", &format!("{action:?}")).text(action.label()).on_click(on_click)
     };
-    html("div", "acts").put_all(MessageAct::ALL.map(button))
+    html("div", "acts").put_all(MessageAction::ALL.map(button))
 }

@@ -1,8 +1,4 @@
-//! Everything a visitor can do to a cluster.
-//!
-//! [`acts`] says what a button does and what it is called now; [`act_bar`] is the row of buttons, [`menu`] the menu
-//! beside a node or a link, [`links`] what can be done to a link, [`partition`] and [`lists`] are dialogs. On Play [`hand`] and
-//! [`mending`] hang at nodes and [`network`] stands below the picture; [`trial`] finds the next thing worth trying.
+//! Fault injection UI: the toolbars, menus and dialogs for acting on nodes, links and messages.
 
 pub mod act_bar;
 pub mod acts;

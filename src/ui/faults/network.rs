@@ -1,68 +1,68 @@
-//! What can be done to the network and to an election, below the picture.
+//! The toolbar below the stage: partition, heal, split vote, undo and redo.
 
-use super::act_bar::{Says, Target, act_button, undo_and_redo};
-use super::acts::Act;
-use super::hand::hand;
-use super::mending::mending;
-use super::trial::{Trial, next_trial};
-use crate::sim::fault::{Fault, Who};
+use super::act_bar::{ButtonTarget, LabelStyle, action_button, undo_redo_buttons};
+use super::acts::ButtonAction;
+use super::hand::node_toolbar;
+use super::mending::recovery_buttons;
+use super::trial::{Suggestion, next_suggestion};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::measures::Status;
 use crate::sim::reign::Role;
 use crate::ui::overlays::Overlays;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::store::work::later_offer_line;
+use crate::ui::store::work::lazy_workload_prompt;
 use crate::ui::widgets::button::{button, key_cap};
 use crate::ui::widgets::icon::{Glyph, icon};
 use leptos::prelude::document;
 
-pub fn network_row(session: Session, signals: StageSignals) -> Piece {
-    let overlays = Overlays::here();
-    let to_try = move |trial| move || next_trial(session) == trial;
+pub fn network_toolbar(session: Session, signals: StageSignals) -> Piece {
+    let overlays = Overlays::from_context();
+    let is_suggested = move |suggestion| move || next_suggestion(session) == suggestion;
     let partition = button("btn", "Partition", move || overlays.partition.set(true))
         .named(t!("faults-partition-title"))
         .with("aria-keyshortcuts", "X")
-        .class_while("primary", to_try(Trial::Partition))
+        .class_while("primary", is_suggested(Suggestion::Partition))
         .put(icon(Glyph::Partition))
         .text(t!("faults-partition"))
         .put(key_cap("X"));
-    let heal = act_button(session, Act::Heal, Target::ChosenOrLeader, Says::Whole)
+    let heal = action_button(session, ButtonAction::Heal, ButtonTarget::SelectedOrLeader, LabelStyle::Full)
         .with("aria-keyshortcuts", "H")
-        .class_while("primary", to_try(Trial::Heal))
+        .class_while("primary", is_suggested(Suggestion::Heal))
         .put(key_cap("H"));
-    let split = button("btn", "SplitVote", move || split_the_vote(session))
+    let split = button("btn", "SplitVote", move || force_split_vote(session))
         .with("aria-keyshortcuts", "B")
-        .class_while("primary", to_try(Trial::SplitVote))
+        .class_while("primary", is_suggested(Suggestion::SplitVote))
         .only_while("hidden", move || {
-            session.run.track();
-            !session.words().majority_counts()
+            session.generation.track();
+            !session.words().requires_majority()
         })
         .put(icon(Glyph::Clock))
         .text(t!("faults-split-vote"))
         .put(key_cap("B"));
     let row = html("div", "network-row").with("role", "group").with("aria-label", t!("controls-network"));
-    let row = row.put(partition).put(heal).put(split).put_all(undo_and_redo(session));
-    // On the picture itself, wherever that stands.
-    if let Ok(Some(picture)) = document().query_selector("#stage .stage") {
-        let _ = picture.append_child(mending(session, signals).element());
+    let row = row.put(partition).put(heal).put(split).put_all(undo_redo_buttons(session));
+    // The recovery buttons belong inside the stage, which is elsewhere in the DOM.
+    if let Ok(Some(stage)) = document().query_selector("#stage .stage") {
+        let _ = stage.append_child(recovery_buttons(session, signals).element());
     }
-    html("div", "network").put(later_offer_line(session, signals)).put(hand(session, signals)).put(row)
+    html("div", "network").put(lazy_workload_prompt(session, signals)).put(node_toolbar(session, signals)).put(row)
 }
 
-/// Everybody who does not lead loses patience at this very moment, and votes for itself.
-pub fn split_the_vote(session: Session) {
-    let all = session.look(|sim| {
+/// Expires the election timeout of every running non-leader voter at once, so that each votes for itself.
+pub fn force_split_vote(session: Session) {
+    let candidates = session.with_sim(|sim| {
         let kernel = sim.kernel();
-        let runs = |place| {
-            let slot = kernel.census.slot(place);
-            let may_run = kernel.statuses[slot] == Status::Up && kernel.members.may_vote(place);
-            may_run && kernel.standings[slot].role != Role::Leader
+        let can_campaign = |process| {
+            let slot = kernel.topology.slot(process);
+            let is_live_voter = kernel.statuses[slot] == Status::Up && kernel.members.may_vote(process);
+            is_live_voter && kernel.role_states[slot].role != Role::Leader
         };
-        kernel.census.nodes().filter(|&place| runs(place)).collect::<Vec<_>>()
+        kernel.topology.nodes().filter(|&process| can_campaign(process)).collect::<Vec<_>>()
     });
-    if all.is_empty() {
-        return session.remark(t!("faults-no-candidates").into());
+    if candidates.is_empty() {
+        return session.show_notice(t!("faults-no-candidates").into());
     }
-    all.into_iter().for_each(|place| session.act(Fault::TimeOutNow(Who::At(place))));
+    candidates.into_iter().for_each(|process| session.apply_action(Fault::TimeoutNow(Target::Process(process))));
 }

@@ -1,30 +1,30 @@
-//! What is worth trying next: its button is the black one, and the hint says why.
+//! The suggested next step for the user. Its button is highlighted, and the hint explains it.
 
-pub use crate::lessons::trial::Trial;
-use crate::lessons::trial::{self, AtTheStore};
+pub use crate::lessons::trial::Suggestion;
+use crate::lessons::trial::{self, StoreSuggester};
 use crate::ui::session::Session;
 use crate::words::lookup::Words;
 use std::cell::Cell;
 
-/// What there is to try at the store, and how the hint puts it. It comes with the store.
-type Guide = (AtTheStore, fn(&Words, Trial) -> &'static str);
+/// Functions that suggest a step involving the store and supply its hint. Registered when the store chunk loads.
+type StoreGuide = (StoreSuggester, fn(&Words, Suggestion) -> &'static str);
 
 thread_local! {
-    static GUIDE: Cell<Guide> = const { Cell::new((|_, _| Some(Trial::Watch), |_, _| "")) };
+    static STORE_GUIDE: Cell<StoreGuide> = const { Cell::new((|_, _| Some(Suggestion::Watch), |_, _| "")) };
 }
 
-pub fn bring(session: Session, guide: Guide) {
-    GUIDE.set(guide);
-    session.pulse.update(|_| ());
+pub fn register_store_guide(session: Session, guide: StoreGuide) {
+    STORE_GUIDE.set(guide);
+    session.panel_tick.update(|_| ());
 }
 
-/// As of the last pulse.
-pub fn next_trial(session: Session) -> Trial {
+/// The current suggestion, updated at the panel refresh rate.
+pub fn next_suggestion(session: Session) -> Suggestion {
     let words = session.words();
-    let next = session.look_now_and_then(|sim| trial::next_trial(&words, sim, GUIDE.get().0));
-    if session.will_act() { Trial::Watch } else { next }
+    let next = session.with_sim_tracked(|sim| trial::suggest_next(&words, sim, STORE_GUIDE.get().0));
+    if session.has_future_actions() { Suggestion::Watch } else { next }
 }
 
-pub fn hint_at_the_store(session: Session, trial: Trial) -> &'static str {
-    GUIDE.get().1(&session.words(), trial)
+pub fn store_hint(session: Session, suggestion: Suggestion) -> &'static str {
+    STORE_GUIDE.get().1(&session.words(), suggestion)
 }

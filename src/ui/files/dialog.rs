@@ -1,11 +1,11 @@
-//! The dialog of files and runs.
+//! The import and export dialog.
 
-use super::reading::{Brought, open};
-use super::runs::Runs;
-use super::saving::{Form, save_history, save_run};
+use super::reading::{ImportSource, import};
+use super::runs::RunList;
+use super::saving::{HistoryFormat, export_history, export_run};
 use super::text;
-use crate::share::link::LONG;
-use crate::ui::navigation::Complaints;
+use crate::share::link::LONG_LINK_CHARS;
+use crate::ui::navigation::Alerts;
 use crate::ui::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
@@ -15,65 +15,65 @@ use leptos::prelude::*;
 
 #[component]
 pub fn FilesDialog(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
+    let overlays = Overlays::from_context();
     view! {
         <Dialog open=overlays.files title=t!("menu-import-export")>
-            <Content session/>
+            <FilesDialogBody session/>
         </Dialog>
     }
 }
 
 #[component]
-fn Content(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    let complaints = Complaints::here();
+fn FilesDialogBody(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let alerts = Alerts::from_context();
     let input: NodeRef<html::Input> = NodeRef::new();
-    let ask = move |_| {
+    let open_picker = move |_| {
         if let Some(input) = input.get_untracked() {
             input.click();
         }
     };
-    let chosen = move |_| {
+    let on_file_chosen = move |_| {
         let Some(input) = input.get_untracked() else { return };
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            open(session, overlays, complaints, Brought::File(file));
+            import(session, overlays, alerts, ImportSource::File(file));
         }
-        // The same file can be chosen again.
+        // Reset the input, so that the same file can be chosen again.
         input.set_value("");
     };
-    let as_text = move |_| {
-        // What could not be opened can be put right there.
-        let has_broken = complaints.file.with_untracked(|lines| !lines.is_empty());
+    let open_editor = move |_| {
+        // Open a file that failed to import, so that the user can fix it.
+        let import_failed = alerts.file_dialog.with_untracked(|lines| !lines.is_empty());
         overlays.files.set(false);
-        if has_broken { text::show_broken(overlays) } else { text::show(overlays, None) }
+        if import_failed { text::show_failed_import(overlays) } else { text::show(overlays, None) }
     };
-    complaints.file.set(Vec::new());
-    let wrong = move || complaints.file.with(|lines| lines.join("\n"));
+    alerts.file_dialog.set(Vec::new());
+    let error_text = move || alerts.file_dialog.with(|lines| lines.join("\n"));
     view! {
         <section>
             <h3>{t!("files-heading")}</h3>
             <div class="file-acts">
-                <button class="btn primary" data-act="SaveRun" on:click=move |_| save_run(session)>{t!("files-export")}</button>
-                <button class="btn" data-act="OpenRun" on:click=ask>{t!("files-import")}</button>
-                <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" accept=".json,.yaml,.yml,.txt,application/json,text/plain" on:change=chosen/>
-                <button class="btn" data-act="AsText" on:click=as_text>{t!("menu-edit-as-text")}</button>
+                <button class="btn primary" data-act="SaveRun" on:click=move |_| export_run(session)>{t!("files-export")}</button>
+                <button class="btn" data-act="OpenRun" on:click=open_picker>{t!("files-import")}</button>
+                <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" accept=".json,.yaml,.yml,.txt,application/json,text/plain" on:change=on_file_chosen/>
+                <button class="btn" data-act="AsText" on:click=open_editor>{t!("menu-edit-as-text")}</button>
             </div>
             <p class="hint">{t!("files-hint")}</p>
-            <p class="hint">{say::link_length(session.link().write().len(), LONG)}</p>
-            <p class="file-wrong" role="alert">{wrong}</p>
+            <p class="hint">{say::link_length(session.link().encode().len(), LONG_LINK_CHARS)}</p>
+            <p class="file-wrong" role="alert">{error_text}</p>
         </section>
         <section>
             <h3>{t!("files-history-heading")}</h3>
             <div class="file-acts">
-                <button class="btn" data-act="SaveLines" on:click=move |_| save_history(session, Form::JsonLines)>{t!("files-export-json-lines")}</button>
-                <button class="btn" data-act="SaveShiViz" on:click=move |_| save_history(session, Form::ShiViz)>{t!("files-export-shiviz")}</button>
+                <button class="btn" data-act="SaveLines" on:click=move |_| export_history(session, HistoryFormat::JsonLines)>{t!("files-export-json-lines")}</button>
+                <button class="btn" data-act="SaveShiViz" on:click=move |_| export_history(session, HistoryFormat::ShiViz)>{t!("files-export-shiviz")}</button>
             </div>
             <p class="hint">{t!("files-history-hint")}</p>
         </section>
         <section>
             <h3>{t!("files-runs-heading")}</h3>
             <p class="hint">{t!("files-runs-hint")}</p>
-            <Runs session/>
+            <RunList session/>
         </section>
     }
 }

@@ -1,72 +1,77 @@
-//! Logs among what is brought: another page shows them.
+//! Recognizes log files among imported files and forwards them to the Logs page.
 
 use super::dropping;
-use crate::ui::logs::bringing::{go, go_with, list};
-use crate::ui::navigation::Complaints;
+use crate::ui::logs::bringing::{file_list_to_vec, open_logs_page, open_logs_page_if_logs};
+use crate::ui::navigation::Alerts;
 use crate::ui::session::Session;
 use js_sys::{Array, Uint8Array};
 use leptos::task::spawn_local;
 use web_sys::{DataTransfer, DragEvent, File};
 
-/// So many lines tell whether a text is a log, and so many bytes have them.
-const ENOUGH: usize = 20;
-const BEGINNING: usize = 16 << 10;
-/// No document is larger.
-const LARGEST: f64 = 4.0 * 1_048_576.0;
+/// How many lines `looks_like_log` examines, taken from the first `SAMPLE_BYTES` of a file.
+const SAMPLE_LINES: usize = 20;
+const SAMPLE_BYTES: usize = 16 << 10;
+/// A larger file can't be a scenario file, so it is treated as a log.
+const MAX_DOCUMENT_BYTES: f64 = 4.0 * 1_048_576.0;
 
-/// Whether these are logs. Then they are on their way.
-pub fn take(session: Session, complaints: Complaints, carried: &DataTransfer) -> bool {
-    let files = carried.files().map_or_else(Vec::new, |files| list(&files));
-    let is_log = files.len() > 1 || files.iter().any(|file| file.size() > LARGEST || is_called_log(&file.name()));
+/// Starts importing the dropped files if their number, size or names suggest logs. Returns whether it did.
+pub fn try_import_logs(session: Session, alerts: Alerts, transfer: &DataTransfer) -> bool {
+    let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+    let is_log =
+        files.len() > 1 || files.iter().any(|file| file.size() > MAX_DOCUMENT_BYTES || is_log_file_name(&file.name()));
     if is_log {
-        bring(session, complaints, files);
+        import_logs(session, alerts, files);
     }
     is_log
 }
 
-pub fn bring(session: Session, complaints: Complaints, files: Vec<File>) {
+pub fn import_logs(session: Session, alerts: Alerts, files: Vec<File>) {
     spawn_local(async move {
-        let refused = Box::new(move |why: String| complaints.page.set(vec![why]));
-        if go_with(session, files, refused).await.is_err() {
-            session.remark(t!("notice-load-failed").into());
+        let on_error = Box::new(move |message: String| alerts.page.set(vec![message]));
+        if open_logs_page(session, files, on_error).await.is_err() {
+            session.show_notice(t!("notice-load-failed").into());
         }
     });
 }
 
-pub fn is_called_log(name: &str) -> bool {
+pub fn is_log_file_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    name.contains(".log") || [".gz", ".jsonl", ".ndjson", ".out", ".journal"].iter().any(|end| name.ends_with(end))
+    name.contains(".log")
+        || [".gz", ".jsonl", ".ndjson", ".out", ".journal"].iter().any(|extension| name.ends_with(extension))
 }
 
-/// On a page that opens no files, logs are shown on theirs; other files are let fall, lest the browser leave the page for them.
-pub fn hear() {
-    dropping::hear("dragover", |event: DragEvent| event.prevent_default());
-    dropping::hear("drop", |event: DragEvent| {
+/// Handles drops on pages that don't import files. Logs open on the Logs page. Other files are ignored, which keeps the
+/// browser from navigating to them.
+pub fn listen_for_dropped_logs() {
+    dropping::add_document_listener("dragover", |event: DragEvent| event.prevent_default());
+    dropping::add_document_listener("drop", |event: DragEvent| {
         event.prevent_default();
-        let files =
-            event.data_transfer().and_then(|carried| carried.files()).map_or_else(Vec::new, |files| list(&files));
+        let files = event
+            .data_transfer()
+            .and_then(|transfer| transfer.files())
+            .map_or_else(Vec::new, |files| file_list_to_vec(&files));
         if !files.is_empty() {
-            spawn_local(async move { drop(go(files).await) });
+            spawn_local(async move { drop(open_logs_page_if_logs(files).await) });
         }
     });
 }
 
-/// Most lines of a log say when they were written, which no document does.
-pub fn is_log(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(&bytes[..bytes.len().min(BEGINNING)]);
-    let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).take(ENOUGH).collect();
-    let is_clock = |word: &[u8]| {
-        word.iter().enumerate().all(|(place, byte)| match place {
+/// Whether most of the first lines have timestamps, which distinguishes logs from scenario files.
+pub fn looks_like_log(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
+    let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES).collect();
+    let is_timestamp = |candidate: &[u8]| {
+        candidate.iter().enumerate().all(|(index, byte)| match index {
             2 | 5 => *byte == b':',
             _ => byte.is_ascii_digit(),
         })
     };
-    let has_time = |line: &&&str| line.contains("\"at_us\":") || line.as_bytes().windows(8).take(200).any(is_clock);
+    let has_time = |line: &&&str| line.contains("\"at_us\":") || line.as_bytes().windows(8).take(200).any(is_timestamp);
     lines.len() > 1 && 2 * lines.iter().filter(has_time).count() > lines.len()
 }
 
-/// What was read already, as the other page takes it.
-pub fn file_of(name: &str, bytes: &[u8]) -> Vec<File> {
+/// Wraps bytes that were already read in a one-element file list, as the Logs page expects.
+pub fn bytes_to_files(name: &str, bytes: &[u8]) -> Vec<File> {
     let parts = Array::of1(&Uint8Array::from(bytes));
     File::new_with_u8_array_sequence(&parts, name).into_iter().collect()
 }

@@ -1,4 +1,4 @@
-//! Runs as files and as text: saving, opening, dropping, pasting, changing; and the runs of this session.
+//! Importing and exporting runs, editing them as text, and switching between the session's runs.
 
 pub mod complaints;
 pub mod dialog;
@@ -11,7 +11,7 @@ mod sheet;
 pub mod text;
 mod turns;
 
-pub use complaints::complaints_bar;
+pub use complaints::alert_bar;
 pub use dialog::FilesDialog;
-pub use dropping::drop_veil;
-pub use text::TextDialog;
+pub use dropping::drop_overlay;
+pub use text::EditorDialog;

@@ -1,158 +1,159 @@
-//! Opening what the visitor brings: a document, or a link, in a file or pasted.
+//! Imports a scenario file or a link, from a file or from pasted text.
 
 use super::{logs, text};
-use crate::playback::arrival::Arrival;
-use crate::share::address::{Address, Page, Run};
-use crate::share::document::{Document, check, check_run};
-use crate::share::link::Link;
-use crate::share::saved::{self, something_else};
+use crate::playback::arrival::SeekTarget;
+use crate::share::address::{AppRoute, Page, RunSpec};
+use crate::share::document::{Document, validate, validate_scenario};
+use crate::share::link::ShareLink;
+use crate::share::saved::{self, detect_text_format};
 use crate::share::url::Url;
 use crate::ui::bookmark;
-use crate::ui::navigation::Complaints;
+use crate::ui::navigation::Alerts;
 use crate::ui::overlays::Overlays;
 use crate::ui::parts::{self, part};
-use crate::ui::preferences::wants_less_motion;
+use crate::ui::preferences::prefers_reduced_motion;
 use crate::ui::session::Session;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
 use web_sys::File;
 
-/// Larger files are not read.
-const LARGEST: f64 = 4.0 * 1_048_576.0;
+const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
 
-/// What the visitor brings.
-pub enum Brought {
+pub enum ImportSource {
     File(File),
     Pasted(String),
 }
 
 part! { text:
-    fn take(session: Session, overlays: Overlays, complaints: Complaints, brought: Brought) -> () {
-        match brought {
-            Brought::File(file) => read(session, overlays, complaints, &file),
-            Brought::Pasted(text) => open_bytes(session, overlays, complaints, t!("files-pasted-text").into(), text.into_bytes()),
+    fn start_import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) -> () {
+        match source {
+            ImportSource::File(file) => read_file(session, overlays, alerts, &file),
+            ImportSource::Pasted(text) => import_bytes(session, overlays, alerts, t!("files-pasted-text").into(), text.into_bytes()),
         }
     }
 }
 
-/// Opens what is in it. Whatever is wrong is said where it was handed over.
-pub fn open(session: Session, overlays: Overlays, complaints: Complaints, brought: Brought) {
+/// Imports a file or pasted text. Errors appear in the dialog if it is open, and otherwise in the alert bar.
+pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) {
     spawn_local(async move {
-        if take(session, overlays, complaints, brought).await.is_err() {
-            session.remark(t!("notice-load-failed").into());
+        if start_import(session, overlays, alerts, source).await.is_err() {
+            session.show_notice(t!("notice-load-failed").into());
         }
     });
 }
 
-fn read(session: Session, overlays: Overlays, complaints: Complaints, file: &File) {
+fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) {
     let name = file.name();
-    let wrong = if overlays.files.get_untracked() { complaints.file } else { complaints.page };
-    if file.size() > LARGEST {
-        wrong.set(vec![t!("files-too-large", name)]);
+    let error_list = if overlays.files.get_untracked() { alerts.file_dialog } else { alerts.page };
+    if file.size() > MAX_FILE_BYTES {
+        error_list.set(vec![t!("files-too-large", name)]);
         return;
     }
-    let other = name.clone();
-    let done = Closure::once_into_js(move |bytes: JsValue| {
-        open_bytes(session, overlays, complaints, name, js_sys::Uint8Array::new(&bytes).to_vec());
+    let name_for_error = name.clone();
+    let on_loaded = Closure::once_into_js(move |bytes: JsValue| {
+        import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec());
     });
-    let failed = Closure::once_into_js(move |_: JsValue| wrong.set(vec![t!("files-unreadable", name = other)]));
+    let on_error =
+        Closure::once_into_js(move |_: JsValue| error_list.set(vec![t!("files-unreadable", name = name_for_error)]));
     let bytes = file.array_buffer();
     if let Ok(then) = js_sys::Reflect::get(&bytes, &"then".into()) {
-        let _ = then.unchecked_into::<js_sys::Function>().call2(&bytes, &done, &failed);
+        let _ = then.unchecked_into::<js_sys::Function>().call2(&bytes, &on_loaded, &on_error);
     }
 }
 
-/// Whatever was brought, and however, is recognised here.
-fn open_bytes(session: Session, overlays: Overlays, complaints: Complaints, name: String, bytes: Vec<u8>) {
-    let is_chosen = overlays.files.get_untracked();
-    let wrong = if is_chosen { complaints.file } else { complaints.page };
-    if logs::is_log(&bytes) {
-        return logs::bring(session, complaints, logs::file_of(&name, &bytes));
+/// Detects the type of the content and opens it. Every import goes through this function.
+fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: String, bytes: Vec<u8>) {
+    let from_dialog = overlays.files.get_untracked();
+    let error_list = if from_dialog { alerts.file_dialog } else { alerts.page };
+    if logs::looks_like_log(&bytes) {
+        return logs::import_logs(session, alerts, logs::bytes_to_files(&name, &bytes));
     }
     spawn_local(async move {
-        let text = saved::text(bytes);
-        let come = parts::all_engines().await;
-        let problems = match (&text, come) {
-            (Ok(text), Ok(())) => bookmark::turn(session, || open_text(session, text)).err().unwrap_or_default(),
-            (Ok(_), Err(parts::Missing)) => vec![t!("notice-load-failed").into()],
-            (Err(problem), _) => vec![problem.to_string()],
+        let text = saved::decode_text(bytes);
+        let loaded = parts::load_all_engines().await;
+        let errors = match (&text, loaded) {
+            (Ok(text), Ok(())) => {
+                bookmark::with_history_entry(session, || import_text(session, text)).err().unwrap_or_default()
+            }
+            (Ok(_), Err(parts::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
+            (Err(error), _) => vec![error.to_string()],
         };
-        if problems.is_empty() {
+        if errors.is_empty() {
             overlays.files.set(false);
-            wrong.set(Vec::new());
-            session.remark(t!("files-imported", name));
-            if overlays.text.get_untracked() {
+            error_list.set(Vec::new());
+            session.show_notice(t!("files-imported", name));
+            if overlays.editor.get_untracked() {
                 text::show(overlays, None);
             }
             return;
         }
-        wrong.set(problems.iter().map(|problem| format!("{name}: {problem}")).collect());
-        // Where it stands in lines, it can be put right.
+        error_list.set(errors.iter().map(|error| format!("{name}: {error}")).collect());
+        // Offer an invalid scenario file in the editor, where errors appear next to their lines.
         if let Ok(text) = text
-            && check_run(&text).is_err()
-            && !Url::is_like(&text)
-            && something_else(&text).is_none()
+            && validate_scenario(&text).is_err()
+            && !Url::looks_like_url(&text)
+            && detect_text_format(&text).is_none()
             && text.contains([':', '{'])
         {
-            text::keep_broken(text);
-            if !is_chosen {
-                text::show_broken(overlays);
+            text::remember_failed_import(text);
+            if !from_dialog {
+                text::show_failed_import(overlays);
             }
         }
     });
 }
 
-/// Opens a document, or a link, in place of the run on the page.
-fn open_text(session: Session, text: &str) -> Result<(), Vec<String>> {
-    let go = |fragment: &str| {
+/// Replaces the current run with the scenario or link in `text`.
+fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
+    let navigate = |fragment: &str| {
         let _ = window().location().set_hash(fragment);
         Ok(())
     };
-    // Beside each other no run takes the place of another: Play opens it.
-    let is_compared = document().query_selector(".compare").ok().flatten().is_some();
-    if Url::is_like(text) {
-        let address = Address::read(text);
-        let problems: Vec<String> = address.problems.iter().map(ToString::to_string).collect();
-        return match &address.page {
-            _ if !problems.is_empty() => Err(problems),
-            Page::Play(Run::Shared(link)) if !is_compared => match session.open_link(link, address.view.at) {
-                Ok(remarks) if remarks.is_empty() => Ok(()),
-                Ok(remarks) => Err(remarks),
-                Err(error) => Err(vec![cannot_open(&error)]),
+    // The Compare page can't replace one of its runs, so it navigates to Play instead.
+    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
+    if Url::looks_like_url(text) {
+        let route = AppRoute::parse(text);
+        let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
+        return match &route.page {
+            _ if !errors.is_empty() => Err(errors),
+            Page::Play(RunSpec::Shared(link)) if !is_compare_page => match session.open_link(link, route.view.start) {
+                Ok(warnings) if warnings.is_empty() => Ok(()),
+                Ok(warnings) => Err(warnings),
+                Err(error) => Err(vec![describe_scenario_error(&error)]),
             },
-            _ => go(&address.to_string()),
+            _ => navigate(&route.to_string()),
         };
     }
-    // Whatever is for a class has its own page.
-    if let Ok((Document::Scenes(scenes), _)) = check(text) {
-        return go(&scenes.fragment());
+    // Scenes for teaching open on their own page.
+    if let Ok((Document::Scenes(scenes), _)) = validate(text) {
+        return navigate(&scenes.to_fragment());
     }
-    let read = check_run(text);
-    // A document says what runs; a letter may bring an address.
-    if read.is_err()
+    let parsed = validate_scenario(text);
+    // Text that names no algorithm isn't a scenario, but it may be a message that contains a link.
+    if parsed.is_err()
         && !text.contains("algorithm")
-        && let Some(address) = Url::within(text)
+        && let Some(url) = Url::find_in_text(text)
     {
-        return open_text(session, &address);
+        return import_text(session, &url);
     }
-    let (recording, doubts) =
-        read.map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;
-    if is_compared {
-        let last = recording.interventions.last().map_or(0, |act| act.at);
-        return go(&format!("/play?s={}", Link::of_recording(recording, last).write()));
+    let (recording, warnings) =
+        parsed.map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<String>>())?;
+    if is_compare_page {
+        let last = recording.actions.last().map_or(0, |action| action.at);
+        return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
     }
-    let has_acts = !recording.interventions.is_empty();
-    let at = if has_acts { Arrival::End } else { Arrival::START };
+    let has_actions = !recording.actions.is_empty();
+    let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
     match session.open_recording(recording, at) {
         Ok(true) => {
-            session.playing.set(!has_acts && !wants_less_motion());
-            // It runs, and the reason stands beside it.
-            let doubts: Vec<String> = doubts.into_iter().map(|doubt| doubt.message).collect();
-            if doubts.is_empty() { Ok(()) } else { Err(doubts) }
+            session.playing.set(!has_actions && !prefers_reduced_motion());
+            // The run opens despite any warnings, which are shown as alerts.
+            let warnings: Vec<String> = warnings.into_iter().map(|warning| warning.message).collect();
+            if warnings.is_empty() { Ok(()) } else { Err(warnings) }
         }
         Ok(false) => Err(vec![t!("url-seek-too-far").into()]),
-        Err(error) => Err(vec![cannot_open(&error)]),
+        Err(error) => Err(vec![describe_scenario_error(&error)]),
     }
 }

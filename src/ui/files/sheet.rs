@@ -1,55 +1,55 @@
-//! A field for a document: its lines are numbered, and what is wrong stands beside its line.
+//! A text area with line numbers and inline diagnostics.
 
-use crate::share::document::Problem;
+use crate::share::document::DocumentError;
 use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use web_sys::{HtmlTextAreaElement, KeyboardEvent};
 
-/// What is wrong in a line, or only doubtful.
+/// An error or warning on one line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Remark {
+pub struct Diagnostic {
     pub line: u32,
     pub text: String,
-    pub is_doubt: bool,
+    pub is_warning: bool,
 }
 
-impl Remark {
-    pub fn of(problem: &Problem, is_doubt: bool) -> Remark {
-        let Problem { line, path, message } = problem;
+impl Diagnostic {
+    pub fn from_error(error: &DocumentError, is_warning: bool) -> Diagnostic {
+        let DocumentError { line, path, message } = error;
         let text = if path.is_empty() { message.clone() } else { format!("{path}: {message}") };
-        Remark { line: *line, text, is_doubt }
+        Diagnostic { line: *line, text, is_warning }
     }
 }
 
-/// The lines lie behind the field, each as high as it is there.
+/// A text area over a backdrop that repeats its lines at the same heights, adding line numbers and diagnostics.
 #[component]
-pub fn Sheet(
+pub fn CodeArea(
     text: RwSignal<String>,
-    remarks: RwSignal<Vec<Remark>>,
-    field: NodeRef<html::Textarea>,
-    name: &'static str,
+    diagnostics: RwSignal<Vec<Diagnostic>>,
+    textarea: NodeRef<html::Textarea>,
+    label: &'static str,
 ) -> impl IntoView {
     let line = move |(index, line): (usize, &str)| {
-        let own = |remarks: &Vec<Remark>| -> Vec<Remark> {
-            remarks.iter().filter(|remark| remark.line as usize == index + 1).cloned().collect()
+        let for_line = |diagnostics: &Vec<Diagnostic>| -> Vec<Diagnostic> {
+            diagnostics.iter().filter(|diagnostic| diagnostic.line as usize == index + 1).cloned().collect()
         };
-        let own = remarks.with(own);
-        let class = match own.first() {
-            Some(remark) if remark.is_doubt => "doubt",
+        let line_diagnostics = diagnostics.with(for_line);
+        let class = match line_diagnostics.first() {
+            Some(diagnostic) if diagnostic.is_warning => "doubt",
             Some(_) => "wrong",
             None => "",
         };
-        let said = own.into_iter().map(|remark| remark.text).collect::<Vec<_>>().join("; ");
-        view! { <div class=class>{line.to_owned()}{(!said.is_empty()).then(|| view! { <span>{said}</span> })}</div> }
+        let message = line_diagnostics.into_iter().map(|diagnostic| diagnostic.text).collect::<Vec<_>>().join("; ");
+        view! { <div class=class>{line.to_owned()}{(!message.is_empty()).then(|| view! { <span>{message}</span> })}</div> }
     };
     let lines = move || text.with(|text| text.split('\n').enumerate().map(line).collect_view());
-    let pressed = move |event: KeyboardEvent| {
-        let has_more = event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key();
-        if event.key() == "Enter" && !has_more && !event.is_composing() {
-            let field: HtmlTextAreaElement = event_target(&event);
-            if let Some(indent) = indent_after(&field)
-                && insert(&format!("\n{indent}"))
+    let on_keydown = move |event: KeyboardEvent| {
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key();
+        if event.key() == "Enter" && !has_modifier && !event.is_composing() {
+            let textarea: HtmlTextAreaElement = event_target(&event);
+            if let Some(indent) = next_line_indent(&textarea)
+                && insert_text(&format!("\n{indent}"))
             {
                 event.prevent_default();
             }
@@ -60,50 +60,50 @@ pub fn Sheet(
             <div class="text-sheet">
                 <div class="text-lines" aria-hidden="true">{lines}</div>
                 <textarea
-                    node_ref=field
-                    aria-label=name
+                    node_ref=textarea
+                    aria-label=label
                     spellcheck="false"
                     autocapitalize="off"
                     autocomplete="off"
                     prop:value=text
                     on:input=move |event| text.set(event_target_value(&event))
-                    on:keydown=pressed
+                    on:keydown=on_keydown
                 ></textarea>
             </div>
         </div>
     }
 }
 
-/// The spaces that the next line begins with, if it begins with any.
-fn indent_after(field: &HtmlTextAreaElement) -> Option<String> {
-    let at = field.selection_start().ok()?? as usize;
-    let before: Vec<u16> = field.value().encode_utf16().take(at).collect();
+/// The indentation for a new line at the cursor, if it needs any.
+fn next_line_indent(textarea: &HtmlTextAreaElement) -> Option<String> {
+    let cursor = textarea.selection_start().ok()?? as usize;
+    let before: Vec<u16> = textarea.value().encode_utf16().take(cursor).collect();
     let before = String::from_utf16_lossy(&before);
     let line = before.rsplit('\n').next()?;
-    let more = if line.trim_end().ends_with(':') { "  " } else { "" };
-    let indent = line[..line.len() - line.trim_start().len()].to_owned() + more;
+    let extra = if line.trim_end().ends_with(':') { "  " } else { "" };
+    let indent = line[..line.len() - line.trim_start().len()].to_owned() + extra;
     Some(indent).filter(|indent| !indent.is_empty())
 }
 
-/// As if it were typed, so that the browser can undo it. False if it cannot be.
-fn insert(text: &str) -> bool {
-    let page = document();
-    let insert = js_sys::Reflect::get(&page, &"execCommand".into()).ok();
-    let insert = insert.and_then(|insert| insert.dyn_into::<js_sys::Function>().ok());
-    insert.is_some_and(|insert| {
-        insert.call3(&page, &"insertText".into(), &false.into(), &text.into()).is_ok_and(|done| done.is_truthy())
+/// Inserts text as if it were typed, which preserves the browser's undo history. Returns whether it succeeded.
+fn insert_text(text: &str) -> bool {
+    let doc = document();
+    let exec_command = js_sys::Reflect::get(&doc, &"execCommand".into()).ok();
+    let exec_command = exec_command.and_then(|exec_command| exec_command.dyn_into::<js_sys::Function>().ok());
+    exec_command.is_some_and(|exec_command| {
+        exec_command.call3(&doc, &"insertText".into(), &false.into(), &text.into()).is_ok_and(|done| done.is_truthy())
     })
 }
 
-/// Chooses a line, counted from 1, and brings it into view.
-pub fn go_to(field: &HtmlTextAreaElement, line: u32) {
-    let text = field.value();
-    let length = |line: &str| line.encode_utf16().count() as u32;
+/// Selects a line (1-based) and scrolls it into view.
+pub fn select_line(textarea: &HtmlTextAreaElement, line: u32) {
+    let text = textarea.value();
+    let utf16_len = |line: &str| line.encode_utf16().count() as u32;
     let index = line.saturating_sub(1) as usize;
-    let start: u32 = text.split('\n').take(index).map(|line| length(line) + 1).sum();
-    let end = start + text.split('\n').nth(index).map_or(0, length);
-    let _ = field.focus();
-    let _ = field.set_selection_range(start, end);
+    let start: u32 = text.split('\n').take(index).map(|line| utf16_len(line) + 1).sum();
+    let end = start + text.split('\n').nth(index).map_or(0, utf16_len);
+    let _ = textarea.focus();
+    let _ = textarea.set_selection_range(start, end);
     let lines = document().query_selector_all(".text-lines>div").ok();
     if let Some(line) = lines.and_then(|lines| lines.get(index as u32)) {
         line.unchecked_into::<web_sys::Element>().scroll_into_view_with_bool(false);

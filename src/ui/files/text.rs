@@ -1,20 +1,20 @@
-//! The run on the stage as a document that can be changed.
+//! The editor that shows the current run as a scenario file and applies changes to it.
 
-use super::reading::{Brought, open};
-use super::sheet::{Remark, Sheet, go_to};
+use super::reading::{ImportSource, import};
+use super::sheet::{CodeArea, Diagnostic, select_line};
 use super::turns;
-use crate::playback::arrival::Arrival;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::recording::Recording;
-use crate::share::document::{Problem, check_run, write_plainly};
+use crate::share::document::{DocumentError, format_scenario_yaml, validate_scenario};
 use crate::ui::bookmark;
-use crate::ui::navigation::Complaints;
+use crate::ui::navigation::Alerts;
 use crate::ui::overlays::Overlays;
 use crate::ui::parts;
 use crate::ui::session::Session;
 use crate::ui::share::pieces::CopyButton;
 use crate::ui::widgets::dialog::Dialog;
 use crate::words::messages::as_text as say;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use gloo_timers::callback::Timeout;
 use leptos::html;
 use leptos::prelude::*;
@@ -22,233 +22,235 @@ use leptos::task::spawn_local;
 use std::cell::RefCell;
 use web_sys::KeyboardEvent;
 
-/// What is typed is looked through after so much silence, in milliseconds.
-const SILENCE: u32 = 300;
+const VALIDATION_DEBOUNCE_MS: u32 = 300;
 
-/// As many texts are kept with their comments.
-const MOST: usize = 50;
+/// How many applied texts are remembered, so that their comments are preserved.
+const MAX_APPLIED_TEXTS: usize = 50;
 
-/// Below this width the dialog hides the stage.
-const BESIDE_THE_STAGE: f64 = 1_000.0;
+/// In a narrower window, the dialog covers the stage.
+const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
 
 thread_local! {
-    /// A document with mistakes that was brought last.
-    static BROKEN: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// What is to be shown in place of the run.
-    static INSTEAD: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The text of the last scenario file that failed to import.
+    static FAILED_IMPORT: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Text to show instead of the current run when the editor next opens.
+    static INITIAL_TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-pub fn keep_broken(text: String) {
-    BROKEN.set(Some(text));
+pub fn remember_failed_import(text: String) {
+    FAILED_IMPORT.set(Some(text));
 }
 
-/// Shows the run on the stage, or this text.
-pub fn show(overlays: Overlays, instead: Option<String>) {
-    INSTEAD.set(instead);
-    overlays.text.set(true);
+/// Opens the editor with `initial_text`, or else with the current run.
+pub fn show(overlays: Overlays, initial_text: Option<String>) {
+    INITIAL_TEXT.set(initial_text);
+    overlays.editor.set(true);
 }
 
-/// Shows the document with mistakes that was brought last.
-pub fn show_broken(overlays: Overlays) {
-    show(overlays, BROKEN.take());
+/// Opens the editor with the last scenario file that failed to import.
+pub fn show_failed_import(overlays: Overlays) {
+    show(overlays, FAILED_IMPORT.take());
 }
 
-/// What lasts while the dialog is shut.
+/// State that persists while the dialog is closed.
 #[derive(Default)]
-struct Kept {
-    /// Runs, and the texts that they were made from, the last one last.
+struct EditorState {
+    /// Applied runs and their source texts, oldest first.
     applied: Vec<(Recording, String)>,
-    /// What was typed beside a run, and not applied.
+    /// Unapplied text, and the run that was current when it was typed.
     draft: Option<(Recording, String)>,
 }
 
-impl Kept {
-    fn keep(&mut self, run: Recording, text: String) {
+impl EditorState {
+    fn record_applied(&mut self, run: Recording, text: String) {
         self.draft = None;
-        self.applied.retain(|(of, _)| *of != run);
+        self.applied.retain(|(source_run, _)| *source_run != run);
         self.applied.push((run, text));
-        let too_many = self.applied.len().saturating_sub(MOST);
-        self.applied.drain(..too_many);
+        let excess = self.applied.len().saturating_sub(MAX_APPLIED_TEXTS);
+        self.applied.drain(..excess);
     }
 
-    fn text_of(&self, run: &Recording) -> String {
-        let own = self.applied.iter().rev().find(|(of, _)| of == run);
-        own.map_or_else(|| write_plainly(run), |(_, text)| text.clone())
+    fn text_for(&self, run: &Recording) -> String {
+        let applied = self.applied.iter().rev().find(|(source_run, _)| source_run == run);
+        applied.map_or_else(|| format_scenario_yaml(run), |(_, text)| text.clone())
     }
 }
 
 #[component]
-pub fn TextDialog(session: Session) -> impl IntoView {
-    let kept = StoredValue::new_local(Kept::default());
-    turns::keep(session);
+pub fn EditorDialog(session: Session) -> impl IntoView {
+    let state = StoredValue::new_local(EditorState::default());
+    turns::install(session);
     view! {
-        <Dialog open=Overlays::here().text title=t!("menu-edit-as-text") class="as-text">
-            <Editor session kept/>
+        <Dialog open=Overlays::from_context().editor title=t!("menu-edit-as-text") class="as-text">
+            <Editor session state/>
         </Dialog>
     }
 }
 
 #[component]
-fn Editor(session: Session, kept: StoredValue<Kept, LocalStorage>) -> impl IntoView {
+fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> impl IntoView {
     session.pause();
-    let (overlays, complaints) = (Overlays::here(), Complaints::here());
-    let shown = INSTEAD.take().unwrap_or_else(|| {
+    let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
+    let initial_text = INITIAL_TEXT.take().unwrap_or_else(|| {
         let run = session.recording();
-        kept.with_value(|kept| match &kept.draft {
-            Some((of, draft)) if *of == run => draft.clone(),
-            _ => kept.text_of(&run),
+        state.with_value(|state| match &state.draft {
+            Some((source_run, draft)) if *source_run == run => draft.clone(),
+            _ => state.text_for(&run),
         })
     });
-    let text = RwSignal::new(shown);
-    let remarks = RwSignal::new(Vec::<Remark>::new());
-    let said = RwSignal::new(String::new());
-    let field: NodeRef<html::Textarea> = NodeRef::new();
-    let waiting = StoredValue::new_local(None::<Timeout>);
+    let text = RwSignal::new(initial_text);
+    let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
+    let status = RwSignal::new(String::new());
+    let textarea: NodeRef<html::Textarea> = NodeRef::new();
+    let debounce = StoredValue::new_local(None::<Timeout>);
 
-    let examine = move || {
+    let revalidate = move || {
         spawn_local(async move {
-            let families = parts::all_engines().await;
+            let loaded = parts::load_all_engines().await;
             let Some(text) = text.try_get_untracked() else { return };
-            if families.is_err() {
-                return said.set(t!("notice-load-failed").into());
+            if loaded.is_err() {
+                return status.set(t!("notice-load-failed").into());
             }
-            let (run, found) = examined(&text);
-            said.set(if run.is_some() && found.is_empty() { t!("editor-no-errors").into() } else { String::new() });
-            remarks.set(found);
+            let (run, results) = parse_with_diagnostics(&text);
+            status.set(if run.is_some() && results.is_empty() { t!("editor-no-errors").into() } else { String::new() });
+            diagnostics.set(results);
         });
     };
     Effect::new(move |before: Option<()>| {
         text.track();
         if before.is_none() {
-            return examine();
+            return revalidate();
         }
-        kept.update_value(|kept| kept.draft = Some((session.recording(), text.get_untracked())));
-        waiting.set_value(Some(Timeout::new(SILENCE, examine)));
+        state.update_value(|state| state.draft = Some((session.recording(), text.get_untracked())));
+        debounce.set_value(Some(Timeout::new(VALIDATION_DEBOUNCE_MS, revalidate)));
     });
 
-    // On a small screen the focus would bring up its keyboard.
+    // Don't take focus on a small screen, where that opens the on-screen keyboard.
     Effect::new(move |_| {
-        if let Some(field) = field.get().filter(|_| is_beside_the_stage()) {
-            request_animation_frame(move || drop(field.focus()));
+        if let Some(textarea) = textarea.get().filter(|_| is_side_by_side()) {
+            request_animation_frame(move || drop(textarea.focus()));
         }
     });
 
     let apply = move || {
-        waiting.set_value(None);
+        debounce.set_value(None);
         spawn_local(async move {
-            if parts::all_engines().await.is_err() {
-                return said.set(t!("notice-load-failed").into());
+            if parts::load_all_engines().await.is_err() {
+                return status.set(t!("notice-load-failed").into());
             }
             let typed = text.get_untracked();
-            let (run, found) = examined(&typed);
-            let first = found.first().map(|remark| remark.line);
-            remarks.set(found);
+            let (run, results) = parse_with_diagnostics(&typed);
+            let first_line = results.first().map(|diagnostic| diagnostic.line);
+            diagnostics.set(results);
             let Some(run) = run else {
-                if let (Some(field), Some(line)) = (field.get_untracked(), first) {
-                    go_to(&field, line);
+                if let (Some(textarea), Some(line)) = (textarea.get_untracked(), first_line) {
+                    select_line(&textarea, line);
                 }
                 return;
             };
-            match turns::turn(session, || put_on(session, &run)) {
-                Ok(answer) => {
-                    kept.update_value(|kept| kept.keep(run, typed));
-                    if is_beside_the_stage() {
-                        said.set(answer);
+            match turns::record_edit(session, || apply_run(session, &run)) {
+                Ok(message) => {
+                    state.update_value(|state| state.record_applied(run, typed));
+                    if is_side_by_side() {
+                        status.set(message);
                     } else {
-                        overlays.text.set(false);
-                        session.remark(answer);
+                        overlays.editor.set(false);
+                        session.show_notice(message);
                     }
                 }
-                Err(problem) => said.set(problem),
+                Err(error) => status.set(error),
             }
         });
     };
-    // One history with what is done on the page.
-    let take_back = move |again: bool| {
+    // The editor shares one undo history with the rest of the app.
+    let undo_or_redo = move |is_redo: bool| {
         let before = session.recording();
-        if again {
+        if is_redo {
             session.redo()
         } else {
             session.undo()
         }
         let run = session.recording();
         if run != before {
-            said.set(if again { t!("editor-redone") } else { t!("editor-undone") }.into());
-            text.set(kept.with_value(|kept| kept.text_of(&run)));
+            status.set(if is_redo { t!("editor-redone") } else { t!("editor-undone") }.into());
+            text.set(state.with_value(|state| state.text_for(&run)));
         }
     };
-    let nothing = move |again: bool| {
-        let is_done = if again { !session.redoable.get() } else { session.undoable.with(Option::is_none) };
-        (is_done && session.turns.get()[usize::from(again)].is_none()).to_string()
+    let aria_disabled = move |is_redo: bool| {
+        let is_exhausted =
+            if is_redo { !session.can_redo.get() } else { session.undoable_action.with(Option::is_none) };
+        (is_exhausted && session.undo_hooks.get()[usize::from(is_redo)].is_none()).to_string()
     };
-    let pressed = move |event: KeyboardEvent| {
+    let on_keydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             apply();
         }
     };
     let input: NodeRef<html::Input> = NodeRef::new();
-    let chosen = move |_| {
+    let on_file_chosen = move |_| {
         let Some(input) = input.get_untracked() else { return };
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            open(session, overlays, complaints, Brought::File(file));
+            import(session, overlays, alerts, ImportSource::File(file));
         }
         input.set_value("");
     };
-    let remark = move |remark: Remark| {
-        let line = remark.line;
-        let go = move |_| {
-            if let Some(field) = field.get_untracked() {
-                go_to(&field, line);
+    let diagnostic = move |diagnostic: Diagnostic| {
+        let line = diagnostic.line;
+        let on_click = move |_| {
+            if let Some(textarea) = textarea.get_untracked() {
+                select_line(&textarea, line);
             }
         };
-        view! { <li class:doubt=remark.is_doubt><button class="btn quiet" on:click=go>{t!("editor-line", number = line)}</button><span>{remark.text}</span></li> }
+        view! { <li class:doubt=diagnostic.is_warning><button class="btn quiet" on:click=on_click>{t!("editor-line", number = line)}</button><span>{diagnostic.text}</span></li> }
     };
     view! {
-        <div class="text-edit" on:keydown=pressed>
+        <div class="text-edit" on:keydown=on_keydown>
             <p class="hint">{t!("editor-hint")}</p>
-            <Sheet text remarks field name=t!("editor-label")/>
-            <ul class="text-found" aria-live="polite">{move || remarks.get().into_iter().map(remark).collect_view()}</ul>
+            <CodeArea text diagnostics textarea label=t!("editor-label")/>
+            <ul class="text-found" aria-live="polite">{move || diagnostics.get().into_iter().map(diagnostic).collect_view()}</ul>
             <div class="dialog-foot">
-                <p class="text-said" role="status">{said}</p>
+                <p class="text-said" role="status">{status}</p>
                 <button class="btn" data-act="OpenText" on:click=move |_| if let Some(input) = input.get_untracked() { input.click() }>{t!("files-import")}</button>
-                <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=chosen/>
-                <CopyButton text name=t!("editor-copy")/>
-                <button class="btn" data-act="UndoText" aria-disabled=move || nothing(false) on:click=move |_| take_back(false)>{t!("controls-undo")}</button>
-                <button class="btn" data-act="RedoText" aria-disabled=move || nothing(true) on:click=move |_| take_back(true)>{t!("controls-redo")}</button>
+                <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=on_file_chosen/>
+                <CopyButton text label=t!("editor-copy")/>
+                <button class="btn" data-act="UndoText" aria-disabled=move || aria_disabled(false) on:click=move |_| undo_or_redo(false)>{t!("controls-undo")}</button>
+                <button class="btn" data-act="RedoText" aria-disabled=move || aria_disabled(true) on:click=move |_| undo_or_redo(true)>{t!("controls-redo")}</button>
                 <button class="btn primary" data-act="ApplyText" aria-keyshortcuts="Control+Enter" on:click=move |_| apply()>{t!("editor-apply")}</button>
             </div>
         </div>
     }
 }
 
-fn is_beside_the_stage() -> bool {
-    window().inner_width().ok().and_then(|width| width.as_f64()) >= Some(BESIDE_THE_STAGE)
+fn is_side_by_side() -> bool {
+    window().inner_width().ok().and_then(|width| width.as_f64()) >= Some(SIDE_BY_SIDE_MIN_WIDTH_PX)
 }
 
-/// The run that a text describes, and what there is to say of it.
-fn examined(text: &str) -> (Option<Recording>, Vec<Remark>) {
-    let all = |problems: Vec<Problem>, is_doubt| problems.iter().map(|one| Remark::of(one, is_doubt)).collect();
-    match check_run(text) {
-        Ok((run, doubts)) => (Some(run), all(doubts, true)),
-        Err(problems) => (None, all(problems, false)),
+/// Parses a scenario file. Returns the run and its warnings, or no run and the errors.
+fn parse_with_diagnostics(text: &str) -> (Option<Recording>, Vec<Diagnostic>) {
+    let to_diagnostics = |errors: Vec<DocumentError>, is_warning| {
+        errors.iter().map(|error| Diagnostic::from_error(error, is_warning)).collect()
+    };
+    match validate_scenario(text) {
+        Ok((run, warnings)) => (Some(run), to_diagnostics(warnings, true)),
+        Err(errors) => (None, to_diagnostics(errors, false)),
     }
 }
 
-/// Puts a run on the stage at the moment at which the one before it stands.
-fn put_on(session: Session, run: &Recording) -> Result<String, String> {
+/// Replaces the current run and keeps the playback position. Returns a status message.
+fn apply_run(session: Session, run: &Recording) -> Result<String, String> {
     let (before, moment) = (session.recording(), session.moment());
-    let mut named_alike = run.clone();
-    named_alike.scenario.title.clone_from(&before.scenario.title);
-    named_alike.scenario.about.clone_from(&before.scenario.about);
-    // Of another run the same count of steps is another moment.
-    let at = if named_alike == before { Arrival::Moment(moment) } else { Arrival::At(moment.at) };
+    let mut renamed = run.clone();
+    renamed.scenario.title.clone_from(&before.scenario.title);
+    renamed.scenario.description.clone_from(&before.scenario.description);
+    // A step count identifies the same moment only in the same run. Otherwise, seek by time.
+    let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
     let speed = session.speed.get_untracked();
-    match bookmark::turn(session, || session.open_recording(run.clone(), at)) {
+    match bookmark::with_history_entry(session, || session.open_recording(run.clone(), at)) {
         Ok(arrived) => {
             session.set_speed(speed);
-            Ok(if arrived { say::applied(session.now.get_untracked()) } else { t!("url-seek-too-far").into() })
+            Ok(if arrived { say::changes_applied(session.now.get_untracked()) } else { t!("url-seek-too-far").into() })
         }
-        Err(error) => Err(cannot_open(&error)),
+        Err(error) => Err(describe_scenario_error(&error)),
     }
 }

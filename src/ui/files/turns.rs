@@ -1,121 +1,121 @@
-//! Runs whose place a text took: undo and redo lead back to them, in turn with what was done by hand.
+//! Undo and redo for changes applied in the text editor, interleaved with the undo history of user actions.
 
 use crate::playback::recording::Recording;
 use crate::ui::bookmark;
 use crate::ui::piece::keep as keep_true;
-use crate::ui::session::{Kept, Session};
-use crate::words::messages::misfits::cannot_open;
+use crate::ui::session::{SavedSession, Session};
+use crate::words::messages::misfits::describe_scenario_error;
 use std::cell::RefCell;
 
-/// As many can be taken back.
-const MOST: usize = 50;
+const MAX_UNDO_DEPTH: usize = 50;
 
-struct Turn {
+struct Edit {
     before: Recording,
     after: Recording,
-    /// The one of them that is not on the stage, as it was left.
-    left: Kept,
+    /// The saved session for whichever of the two runs is not current.
+    saved: SavedSession,
 }
 
 #[derive(Default)]
-struct Turns {
-    undoable: Vec<Turn>,
-    redoable: Vec<Turn>,
+struct EditHistory {
+    undo_stack: Vec<Edit>,
+    redo_stack: Vec<Edit>,
 }
 
 thread_local! {
-    static TURNS: RefCell<Turns> = RefCell::default();
+    static HISTORY: RefCell<EditHistory> = RefCell::default();
 }
 
-impl Turns {
-    /// The last one that can be taken back: nothing was done by hand since.
-    fn back_from(&self, run: &Recording) -> Option<usize> {
-        self.undoable.iter().rposition(|Turn { after, .. }| {
-            after.scenario == run.scenario && after.interventions.starts_with(&run.interventions)
-        })
+impl EditHistory {
+    /// The latest edit that produced `run`, provided that the user has added no actions since.
+    fn undo_index(&self, run: &Recording) -> Option<usize> {
+        self.undo_stack
+            .iter()
+            .rposition(|Edit { after, .. }| after.scenario == run.scenario && after.actions.starts_with(&run.actions))
     }
 
-    fn forth_from(&self, run: &Recording) -> Option<usize> {
-        self.redoable.iter().rposition(|turn| turn.before == *run)
+    fn redo_index(&self, run: &Recording) -> Option<usize> {
+        self.redo_stack.iter().rposition(|edit| edit.before == *run)
     }
 }
 
-/// Tells the page's undo and redo from now on when it is a text that they take back.
-pub fn keep(session: Session) {
+/// Keeps the session's undo hooks up to date, so that undo and redo also cover text edits.
+pub fn install(session: Session) {
     keep_true(move || {
-        session.pulse.track();
-        session.run.track();
-        tell(session);
+        session.panel_tick.track();
+        session.generation.track();
+        update_hooks(session);
     });
 }
 
-fn tell(session: Session) {
+fn update_hooks(session: Session) {
     let run = session.recording();
-    let back = TURNS.with_borrow(|turns| turns.back_from(&run).is_some());
-    // What was undone by hand in this run comes first.
-    let forth = !session.redoable.get_untracked() && TURNS.with_borrow(|turns| turns.forth_from(&run).is_some());
-    let known = session.turns.with_untracked(|turns| turns.map(|turn| turn.is_some()));
-    if known != [back, forth] {
-        session.turns.set([back.then_some(undo as fn(Session)), forth.then_some(redo as fn(Session))]);
+    let can_undo = HISTORY.with_borrow(|history| history.undo_index(&run).is_some());
+    // Undone actions in this run are redone first.
+    let can_redo =
+        !session.can_redo.get_untracked() && HISTORY.with_borrow(|history| history.redo_index(&run).is_some());
+    let installed = session.undo_hooks.with_untracked(|hooks| hooks.map(|hook| hook.is_some()));
+    if installed != [can_undo, can_redo] {
+        session.undo_hooks.set([can_undo.then_some(undo as fn(Session)), can_redo.then_some(redo as fn(Session))]);
     }
 }
 
-/// Puts another run on the stage by `change`, and remembers the one before it.
-pub fn turn<R, E>(session: Session, change: impl FnOnce() -> Result<R, E>) -> Result<R, E> {
-    let (before, left) = (session.recording(), session.to_keep());
-    let changed = change()?;
+/// Calls `change` to replace the run, and records the replacement for undo.
+pub fn record_edit<R, E>(session: Session, change: impl FnOnce() -> Result<R, E>) -> Result<R, E> {
+    let (before, saved) = (session.recording(), session.save());
+    let result = change()?;
     let after = session.recording();
     if after != before {
-        TURNS.with_borrow_mut(|turns| {
-            // As after an act, what was undone before cannot be done again.
-            turns.redoable.clear();
-            turns.undoable.push(Turn { before, after, left: Kept { undone: None, ..left } });
-            let too_many = turns.undoable.len().saturating_sub(MOST);
-            turns.undoable.drain(..too_many);
+        HISTORY.with_borrow_mut(|history| {
+            // Like a new action, a new edit clears the redo stack.
+            history.redo_stack.clear();
+            history.undo_stack.push(Edit { before, after, saved: SavedSession { undone: None, ..saved } });
+            let excess = history.undo_stack.len().saturating_sub(MAX_UNDO_DEPTH);
+            history.undo_stack.drain(..excess);
         });
     }
-    tell(session);
-    Ok(changed)
+    update_hooks(session);
+    Ok(result)
 }
 
 fn undo(session: Session) {
     let run = session.recording();
-    let last = TURNS.with_borrow_mut(|turns| {
-        let last = turns.back_from(&run)?;
-        turns.undoable.truncate(last + 1);
-        turns.undoable.pop()
+    let last = HISTORY.with_borrow_mut(|history| {
+        let last = history.undo_index(&run)?;
+        history.undo_stack.truncate(last + 1);
+        history.undo_stack.pop()
     });
-    let Some(turn) = last else { return };
-    let left = session.to_keep();
-    put_back(session, turn.left, t!("editor-undone"));
-    TURNS.with_borrow_mut(|turns| turns.redoable.push(Turn { left, ..turn }));
-    tell(session);
+    let Some(edit) = last else { return };
+    let saved = session.save();
+    restore(session, edit.saved, t!("editor-undone"));
+    HISTORY.with_borrow_mut(|history| history.redo_stack.push(Edit { saved, ..edit }));
+    update_hooks(session);
 }
 
 fn redo(session: Session) {
     let run = session.recording();
-    let next = TURNS.with_borrow_mut(|turns| {
-        let next = turns.forth_from(&run)?;
-        turns.redoable.truncate(next + 1);
-        turns.redoable.pop()
+    let next = HISTORY.with_borrow_mut(|history| {
+        let next = history.redo_index(&run)?;
+        history.redo_stack.truncate(next + 1);
+        history.redo_stack.pop()
     });
-    let Some(turn) = next else { return };
-    let left = Kept { undone: None, ..session.to_keep() };
-    put_back(session, turn.left, t!("editor-redone"));
-    TURNS.with_borrow_mut(|turns| turns.undoable.push(Turn { left, ..turn }));
-    tell(session);
+    let Some(edit) = next else { return };
+    let saved = SavedSession { undone: None, ..session.save() };
+    restore(session, edit.saved, t!("editor-redone"));
+    HISTORY.with_borrow_mut(|history| history.undo_stack.push(Edit { saved, ..edit }));
+    update_hooks(session);
 }
 
-/// The run as it was left, with what could be redone in it; it plays if the one on the stage does.
-fn put_back(session: Session, left: Kept, said: &str) {
-    let Some(run) = left.runs.first() else { return };
+/// Restores a saved run and its redo stack, keeping the current speed and play state.
+fn restore(session: Session, saved: SavedSession, announcement: &str) {
+    let Some(run) = saved.runs.first() else { return };
     let (speed, is_playing) = (session.speed.get_untracked(), session.playing.get_untracked());
-    match bookmark::turn(session, || session.open_link(&run.link, None)) {
-        Ok(remarks) if remarks.is_empty() => session.announcer.say(said),
-        Ok(remarks) => session.remark(remarks.join(" ")),
-        Err(error) => return session.remark(cannot_open(&error)),
+    match bookmark::with_history_entry(session, || session.open_link(&run.link, None)) {
+        Ok(warnings) if warnings.is_empty() => session.announcer.announce(announcement),
+        Ok(warnings) => session.show_notice(warnings.join(" ")),
+        Err(error) => return session.show_notice(describe_scenario_error(&error)),
     }
     session.set_speed(speed);
-    session.take_up(left);
+    session.restore(saved);
     session.playing.set(is_playing);
 }

@@ -1,182 +1,191 @@
-//! What is on the bench: the experiment, how far it is, and what was found. A handle: copy it into every component.
+//! The state of the Lab page: the current experiment, its progress and its results.
 
 mod running;
 
-use super::crew::Crew;
-use super::found::Found;
-use super::kept::{Kept, Shelf};
-use super::loaded::{Loaded, prepare};
-use super::work::{Phase, Progress, Work};
+use super::crew::WorkerPool;
+use super::found::CaseResults;
+use super::kept::{CachedResults, ResultCache};
+use super::loaded::{LoadedExperiment, load_experiment};
+use super::work::{JobScheduler, Phase, Progress};
 use crate::lab::experiment::Experiment;
 use crate::lab::samples::Samples;
 use crate::scenarios::algorithm::Algorithm;
-use crate::share::address::{Address, LabAddress, Page, Problem as Mistake, Trial, View};
+use crate::share::address::{AppRoute, LabRoute, Page, RouteError as ContentError, TrialId, ViewOptions};
 use crate::ui::address;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::rc::Rc;
 
-/// While runs go on, so many of each case are shown: sorting all of them again and again would make the page stutter.
-const SHOWN_WHILE_RUNNING: usize = 2_000;
+/// Results shown per case while an experiment is running. Sorting all of them on every redraw would make the page
+/// stutter.
+const MAX_LIVE_RESULTS: usize = 2_000;
 
+/// A copyable handle to the Lab page's state.
 #[derive(Clone, Copy)]
-pub struct LabBench {
-    pub address: RwSignal<LabAddress>,
-    /// What else the address says: in which colours.
-    view: StoredValue<View>,
-    pub loaded: RwSignal<Option<Rc<Loaded>>, LocalStorage>,
-    pub problems: RwSignal<Vec<String>>,
+pub struct LabState {
+    pub route: RwSignal<LabRoute>,
+    /// The URL's view options, such as the theme.
+    view: StoredValue<ViewOptions>,
+    pub loaded: RwSignal<Option<Rc<LoadedExperiment>>, LocalStorage>,
+    pub errors: RwSignal<Vec<String>>,
     pub progress: RwSignal<Progress>,
-    /// What is run was not asked for: whoever asks need not stop it first.
-    pub looks: RwSignal<bool>,
-    /// Changes whenever there is something new to draw.
-    pub drawn: RwSignal<u32>,
+    /// True for the automatic preview, which the user can replace with a full run without stopping it first.
+    pub is_preview: RwSignal<bool>,
+    /// Incremented whenever there is something new to draw.
+    pub revision: RwSignal<u32>,
     pub trials: RwSignal<u64>,
     pub first_seed: RwSignal<u64>,
-    found: StoredValue<Vec<Found>, LocalStorage>,
-    kept: StoredValue<Shelf, LocalStorage>,
-    work: StoredValue<Work, LocalStorage>,
-    crew: StoredValue<Option<Crew>, LocalStorage>,
-    /// Counts loadings, so that a late answer is told from the present one.
-    loading: StoredValue<u32>,
+    results: StoredValue<Vec<CaseResults>, LocalStorage>,
+    cache: StoredValue<ResultCache, LocalStorage>,
+    scheduler: StoredValue<JobScheduler, LocalStorage>,
+    pool: StoredValue<Option<WorkerPool>, LocalStorage>,
+    /// Incremented on each load, so that the result of a superseded load is ignored.
+    load_id: StoredValue<u32>,
 }
 
-impl LabBench {
-    pub fn open(address: LabAddress, view: View, problems: &[Mistake]) -> LabBench {
-        let bench = LabBench {
-            problems: RwSignal::new(problems.iter().map(Mistake::with_remedy).collect()),
-            address: RwSignal::new(address),
+impl LabState {
+    pub fn new(route: LabRoute, view: ViewOptions, errors: &[ContentError]) -> LabState {
+        let lab = LabState {
+            errors: RwSignal::new(errors.iter().map(ContentError::message_with_fallback).collect()),
+            route: RwSignal::new(route),
             view: StoredValue::new(view),
             loaded: RwSignal::new_local(None),
             progress: RwSignal::new(Progress::default()),
-            looks: RwSignal::new(false),
-            drawn: RwSignal::new(0),
+            is_preview: RwSignal::new(false),
+            revision: RwSignal::new(0),
             trials: RwSignal::new(0),
             first_seed: RwSignal::new(1),
-            found: StoredValue::new_local(Vec::new()),
-            kept: StoredValue::new_local(Shelf::default()),
-            work: StoredValue::new_local(Work::default()),
-            crew: StoredValue::new_local(None),
-            loading: StoredValue::new(0),
+            results: StoredValue::new_local(Vec::new()),
+            cache: StoredValue::new_local(ResultCache::default()),
+            scheduler: StoredValue::new_local(JobScheduler::default()),
+            pool: StoredValue::new_local(None),
+            load_id: StoredValue::new(0),
         };
-        bench.start_crew();
-        bench.load();
-        bench
+        lab.start_pool();
+        lab.load();
+        lab
     }
 
-    /// Another experiment, or the same with changes.
-    pub fn go(&self, change: impl FnOnce(&mut LabAddress)) {
+    /// Applies `change` to the route and loads the resulting experiment.
+    pub fn navigate(&self, change: impl FnOnce(&mut LabRoute)) {
         self.stop();
-        self.keep();
-        self.address.update(|address| {
-            change(address);
-            address.seeds = None;
+        self.cache_results();
+        self.route.update(|route| {
+            change(route);
+            route.seeds = None;
         });
-        self.problems.set(Vec::new());
-        self.write_address();
+        self.errors.set(Vec::new());
+        self.update_url();
         self.load();
     }
 
     fn load(&self) {
-        let bench = *self;
-        let turn = self.loading.try_update_value(|turn| {
-            *turn += 1;
-            *turn
+        let lab = *self;
+        let load_id = self.load_id.try_update_value(|load_id| {
+            *load_id += 1;
+            *load_id
         });
-        let is_late = move || bench.loading.try_get_value() != turn;
+        let is_stale = move || lab.load_id.try_get_value() != load_id;
         spawn_local(async move {
-            let address = bench.address.get_untracked();
-            let outcome = prepare(&address).await;
-            if is_late() {
+            let route = lab.route.get_untracked();
+            let outcome = load_experiment(&route).await;
+            if is_stale() {
                 return;
             }
-            bench.found.set_value(Vec::new());
-            bench.progress.set(Progress::default());
+            lab.results.set_value(Vec::new());
+            lab.progress.set(Progress::default());
             match outcome {
                 Ok(loaded) => {
-                    bench.trials.set(loaded.experiment.trials);
-                    bench.first_seed.set(loaded.experiment.first_seed);
-                    if let Some((first, last)) = address.seeds {
-                        bench.trials.set(last - first + 1);
-                        bench.first_seed.set(first);
+                    lab.trials.set(loaded.experiment.trials);
+                    lab.first_seed.set(loaded.experiment.first_seed);
+                    if let Some((first, last)) = route.seeds {
+                        lab.trials.set(last - first + 1);
+                        lab.first_seed.set(first);
                     }
-                    bench.found.set_value(vec![Found::default(); loaded.experiment.cases.len()]);
-                    bench.loaded.set(Some(Rc::new(loaded)));
-                    bench.redraw();
-                    match address.seeds {
-                        None if bench.take_back() => bench.redraw(),
-                        Some(_) => bench.run(),
-                        None => bench.look(),
+                    lab.results.set_value(vec![CaseResults::default(); loaded.experiment.cases.len()]);
+                    lab.loaded.set(Some(Rc::new(loaded)));
+                    lab.redraw();
+                    match route.seeds {
+                        None if lab.restore_cached() => lab.redraw(),
+                        Some(_) => lab.run(),
+                        None => lab.run_preview(),
                     }
                 }
-                Err(problems) => {
-                    // What was loaded before stays, so that the slip can be mended where it was made.
-                    bench.problems.set(problems);
-                    bench.redraw();
+                Err(errors) => {
+                    // Keep the previous experiment loaded, so that the user can fix the field that caused the error.
+                    lab.errors.set(errors);
+                    lab.redraw();
                 }
             }
         });
     }
 
-    /// Puts by what is on the bench, if it is all there.
-    fn keep(&self) {
+    /// Caches the current results if the experiment ran to completion.
+    fn cache_results(&self) {
         let progress = self.progress.get_untracked();
         let Some(loaded) = self.loaded.get_untracked().filter(|_| progress.phase == Phase::Done) else { return };
-        let kept = Kept {
+        let cached = CachedResults {
             document: loaded.document.clone(),
-            found: self.found.with_value(Vec::clone),
+            results: self.results.with_value(Vec::clone),
             progress,
-            first: self.first_seed.get_untracked(),
+            first_seed: self.first_seed.get_untracked(),
             trials: self.trials.get_untracked(),
-            seeds: self.address.with_untracked(|address| address.seeds),
+            seeds: self.route.with_untracked(|route| route.seeds),
         };
-        self.kept.update_value(|shelf| shelf.put(kept));
+        self.cache.update_value(|cache| cache.insert(cached));
     }
 
-    /// Takes up what was found for this very question before, if it was.
-    fn take_back(&self) -> bool {
+    /// Restores cached results for the loaded experiment. Returns false if there are none.
+    fn restore_cached(&self) -> bool {
         let Some(loaded) = self.loaded.get_untracked() else { return false };
-        let kept = self.kept.try_update_value(|shelf| shelf.take(&loaded.document)).flatten();
-        let Some(kept) = kept else { return false };
-        self.found.set_value(kept.found);
-        self.work.set_value(Work { first: kept.first, trials: kept.trials, ..Work::default() });
-        self.first_seed.set(kept.first);
-        self.trials.set(kept.trials);
-        self.looks.set(kept.seeds.is_none());
-        self.address.update(|address| address.seeds = kept.seeds);
-        self.write_address();
-        self.progress.set(kept.progress);
+        let cached = self.cache.try_update_value(|cache| cache.take(&loaded.document)).flatten();
+        let Some(cached) = cached else { return false };
+        self.results.set_value(cached.results);
+        self.scheduler.set_value(JobScheduler {
+            first_seed: cached.first_seed,
+            trials: cached.trials,
+            ..JobScheduler::default()
+        });
+        self.first_seed.set(cached.first_seed);
+        self.trials.set(cached.trials);
+        self.is_preview.set(cached.seeds.is_none());
+        self.route.update(|route| route.seeds = cached.seeds);
+        self.update_url();
+        self.progress.set(cached.progress);
         true
     }
 
-    pub fn found<R>(&self, look: impl FnOnce(&[Found]) -> R) -> R {
-        self.found.with_value(|found| look(found))
+    pub fn with_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
+        self.results.with_value(|results| read(results))
     }
 
-    /// What is to be shown: everything found, or while runs go on the first of each case.
-    pub fn shown<R>(&self, look: impl FnOnce(&[Found]) -> R) -> R {
+    /// Calls `read` with the results to display, limited to `MAX_LIVE_RESULTS` per case while the experiment is
+    /// running.
+    pub fn with_visible_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
         let running = self.progress.with_untracked(|progress| progress.phase == Phase::Running);
         if !running {
-            return self.found(look);
+            return self.with_results(read);
         }
-        let first = self.found(|found| found.iter().map(|found| found.first(SHOWN_WHILE_RUNNING)).collect::<Vec<_>>());
-        look(&first)
+        let truncated = self.with_results(|results| {
+            results.iter().map(|results| results.truncated(MAX_LIVE_RESULTS)).collect::<Vec<_>>()
+        });
+        read(&truncated)
     }
 
-    /// Everything found, in the order of the seeds; as many seeds as every case has been run with.
+    /// Returns the results in seed order, up to the first missing seed of each case.
     pub fn samples(&self, experiment: &Experiment) -> Samples {
-        let first = self.work.with_value(|work| work.first);
-        let mut samples = Samples::empty(experiment, first);
-        self.found(|found| {
-            for (case, found) in found.iter().enumerate() {
-                let mut order: Vec<usize> = (0..found.seeds.len()).collect();
-                order.sort_by_key(|&index| found.seeds[index]);
-                for (due, index) in (first..).zip(order) {
-                    // Stopped in the middle: a gap ends what is known of this case.
-                    if found.seeds[index] != due {
+        let first_seed = self.scheduler.with_value(|scheduler| scheduler.first_seed);
+        let mut samples = Samples::empty(experiment, first_seed);
+        self.with_results(|results| {
+            for (case, results) in results.iter().enumerate() {
+                let mut order: Vec<usize> = (0..results.seeds.len()).collect();
+                order.sort_by_key(|&index| results.seeds[index]);
+                for (expected_seed, index) in (first_seed..).zip(order) {
+                    // A stopped experiment can have gaps. Ignore everything after the first one.
+                    if results.seeds[index] != expected_seed {
                         break;
                     }
-                    let row: Vec<u64> = found.metrics.iter().map(|metric| metric[index]).collect();
+                    let row: Vec<u64> = results.metrics.iter().map(|metric| metric[index]).collect();
                     samples.push(case, &row);
                 }
             }
@@ -184,25 +193,25 @@ impl LabBench {
         samples
     }
 
-    /// `#/lab/figure-16?seeds=1..1000&set.wires.latency=…`
-    pub fn fragment(&self, address: LabAddress) -> String {
-        Address { view: self.view.get_value(), ..Address::of(Page::Lab(address)) }.to_string()
+    /// Formats `route` as a URL fragment, such as `#/lab/figure-16?seeds=1..1000`.
+    pub fn fragment(&self, route: LabRoute) -> String {
+        AppRoute { view: self.view.get_value(), ..AppRoute::new(Page::Lab(route)) }.to_string()
     }
 
-    /// Brings the address up to date without adding to the browser's history.
-    pub fn write_address(&self) {
-        address::put(&self.fragment(self.address.get_untracked()));
+    /// Updates the URL without adding a history entry.
+    pub fn update_url(&self) {
+        address::replace(&self.fragment(self.route.get_untracked()));
     }
 
-    /// The address of one run in Play.
-    pub fn run_address(&self, run: Trial) -> String {
+    /// Returns the URL that opens one trial on the Play page.
+    pub fn trial_url(&self, trial: TrialId) -> String {
         let loaded = self.loaded.get_untracked();
-        let case = loaded.as_ref().and_then(|loaded| loaded.experiment.cases.get(run.case));
+        let case = loaded.as_ref().and_then(|loaded| loaded.experiment.cases.get(trial.case));
         let algorithm = case.map_or(Algorithm::first(), |case| case.scenario.algorithm).id();
-        self.address.with_untracked(|address| format!("#/play/{algorithm}?{}", address.trial_parameters(run)))
+        self.route.with_untracked(|route| format!("#/play/{algorithm}?{}", route.trial_query(trial)))
     }
 
     fn redraw(&self) {
-        self.drawn.update(|drawn| *drawn += 1);
+        self.revision.update(|revision| *revision += 1);
     }
 }

@@ -1,87 +1,90 @@
-//! What a worker does for the lab. It keeps the experiment and its worlds between portions.
+//! The worker side of the lab. It caches the parsed experiment and its trial runners between jobs.
 
-use crate::lab::batch::run_on;
+use crate::lab::batch::run_seeds;
 use crate::lab::experiment::Experiment;
-use crate::lab::metric::{CENSORED, NEVER_BEGAN};
-use crate::lab::trial::Bench;
-use crate::share::document::read_experiment;
+use crate::lab::metric::{CENSORED, NOT_STARTED};
+use crate::lab::trial::TrialRunner;
+use crate::share::document::parse_experiment;
 use crate::ui::parts::part;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use js_sys::{Float64Array, Reflect};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
 
-struct Desk {
+struct WorkerState {
     document: String,
     experiment: Experiment,
-    benches: Vec<Option<Bench>>,
+    runners: Vec<Option<TrialRunner>>,
 }
 
 thread_local! {
-    static DESK: RefCell<Option<Desk>> = const { RefCell::new(None) };
+    static STATE: RefCell<Option<WorkerState>> = const { RefCell::new(None) };
 }
 
-/// Readings are numbers of JavaScript; these stand for none.
-pub const CENSORED_NUMBER: f64 = -1.0;
-pub const NEVER_NUMBER: f64 = -2.0;
+/// Results are sent as JavaScript numbers. These sentinels encode `CENSORED` and `NOT_STARTED`.
+pub const CENSORED_SENTINEL: f64 = -1.0;
+pub const NOT_STARTED_SENTINEL: f64 = -2.0;
 
-/// False in a worker.
-pub fn is_page() -> bool {
+/// Returns false when called in a worker.
+pub fn is_main_thread() -> bool {
     js_sys::global().dyn_into::<web_sys::Window>().is_ok()
 }
 
-part! { lab: pub fn portion(task: JsValue) -> Result<JsValue, JsValue> { readings_of(&task) } }
+part! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
 
-/// Runs `count` seeds of one `case` of a `document` from `first` on; the readings seed by seed, metric by metric.
-fn readings_of(task: &JsValue) -> Result<JsValue, JsValue> {
+/// Runs the task's `count` seeds of one `case`, starting at `first`. Returns a flat array with one row of metrics per
+/// seed.
+fn run_task(task: &JsValue) -> Result<JsValue, JsValue> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or(0.0);
     let document = field("document").as_string().unwrap_or_default();
-    let readings = run(document, number("case") as usize, number("first") as u64, number("count") as u64)?;
-    Ok(Float64Array::from(readings.as_slice()).into())
+    let values = run_trials(document, number("case") as usize, number("first") as u64, number("count") as u64)?;
+    Ok(Float64Array::from(values.as_slice()).into())
 }
 
-fn run(document: String, case: usize, first: u64, count: u64) -> Result<Vec<f64>, String> {
-    DESK.with_borrow_mut(|desk| {
-        if desk.as_ref().is_none_or(|desk| desk.document != document) {
-            *desk = Some(Desk::new(document)?);
+fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Result<Vec<f64>, String> {
+    STATE.with_borrow_mut(|state| {
+        if state.as_ref().is_none_or(|state| state.document != document) {
+            *state = Some(WorkerState::new(document)?);
         }
-        let Some(desk) = desk else { return Ok(Vec::new()) };
-        let bench = desk.benches.get_mut(case).ok_or(t!("lab-error-no-case"))?;
-        let bench = match bench {
-            Some(bench) => bench,
-            None => bench.insert(Bench::new(&desk.experiment.cases[case]).map_err(|error| cannot_open(&error))?),
+        let Some(state) = state else { return Ok(Vec::new()) };
+        let runner = state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))?;
+        let runner = match runner {
+            Some(runner) => runner,
+            None => runner.insert(
+                TrialRunner::new(&state.experiment.cases[case]).map_err(|error| describe_scenario_error(&error))?,
+            ),
         };
-        let readings = run_on(bench, &desk.experiment, first, count);
-        Ok(readings.into_iter().map(to_number).collect())
+        let values = run_seeds(runner, &state.experiment, first_seed, count);
+        Ok(values.into_iter().map(encode_value).collect())
     })
 }
 
-impl Desk {
-    fn new(document: String) -> Result<Desk, String> {
-        let experiment = read_experiment(&document)
-            .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())?;
-        let mut benches = Vec::new();
-        benches.resize_with(experiment.cases.len(), || None);
-        Ok(Desk { document, experiment, benches })
+impl WorkerState {
+    fn new(document: String) -> Result<WorkerState, String> {
+        let experiment = parse_experiment(&document)
+            .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
+        let mut runners = Vec::new();
+        runners.resize_with(experiment.cases.len(), || None);
+        Ok(WorkerState { document, experiment, runners })
     }
 }
 
-fn to_number(reading: u64) -> f64 {
-    match reading {
-        CENSORED => CENSORED_NUMBER,
-        NEVER_BEGAN => NEVER_NUMBER,
-        reading => reading as f64,
+fn encode_value(value: u64) -> f64 {
+    match value {
+        CENSORED => CENSORED_SENTINEL,
+        NOT_STARTED => NOT_STARTED_SENTINEL,
+        value => value as f64,
     }
 }
 
-/// Back from a number of JavaScript.
-pub fn from_number(number: f64) -> u64 {
-    if number == CENSORED_NUMBER {
+/// Decodes a metric value that a worker sent as a JavaScript number.
+pub fn decode_value(number: f64) -> u64 {
+    if number == CENSORED_SENTINEL {
         CENSORED
-    } else if number == NEVER_NUMBER {
-        NEVER_BEGAN
+    } else if number == NOT_STARTED_SENTINEL {
+        NOT_STARTED
     } else {
         number as u64
     }

@@ -1,25 +1,25 @@
-//! What was read off runs.
+//! The metric values collected for one case of an experiment.
 
-/// The readings of one case, in the order in which they came.
+/// The results of one case in arrival order. Each list in `metrics` is parallel to `seeds`.
 #[derive(Clone, Default)]
-pub struct Found {
+pub struct CaseResults {
     pub seeds: Vec<u64>,
     pub metrics: Vec<Vec<u64>>,
 }
 
-impl Found {
-    pub fn readings(&self, metric: usize) -> &[u64] {
+impl CaseResults {
+    pub fn values(&self, metric: usize) -> &[u64] {
         self.metrics.get(metric).map_or(&[], Vec::as_slice)
     }
 
-    pub fn first(&self, most: usize) -> Found {
-        let cut = |list: &Vec<u64>| list[..list.len().min(most)].to_vec();
-        Found { seeds: cut(&self.seeds), metrics: self.metrics.iter().map(cut).collect() }
+    pub fn truncated(&self, max_len: usize) -> CaseResults {
+        let prefix = |list: &Vec<u64>| list[..list.len().min(max_len)].to_vec();
+        CaseResults { seeds: prefix(&self.seeds), metrics: self.metrics.iter().map(prefix).collect() }
     }
 
-    /// The lowest seed that gave this reading.
-    pub fn seed_of(&self, metric: usize, reading: u64) -> Option<u64> {
-        let hits = self.readings(metric).iter().zip(&self.seeds).filter(|&(&found, _)| found == reading);
-        hits.map(|(_, &seed)| seed).min()
+    /// Returns the lowest seed that produced `value`.
+    pub fn find_seed(&self, metric: usize, value: u64) -> Option<u64> {
+        let matches = self.values(metric).iter().zip(&self.seeds).filter(|&(&other, _)| other == value);
+        matches.map(|(_, &seed)| seed).min()
     }
 }

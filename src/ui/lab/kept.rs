@@ -1,34 +1,33 @@
-//! What was found for the questions before, until somebody returns to them.
+//! Caches the results of recent experiments, so that switching back doesn't rerun them.
 
-use super::found::Found;
+use super::found::CaseResults;
 use super::work::Progress;
 
-pub struct Kept {
-    /// The experiment: with another setting it is another question.
+pub struct CachedResults {
+    /// The cache key: the serialized experiment, including any changed settings.
     pub document: String,
-    pub found: Vec<Found>,
+    pub results: Vec<CaseResults>,
     pub progress: Progress,
-    pub first: u64,
+    pub first_seed: u64,
     pub trials: u64,
-    /// As the address said.
+    /// The seed range in the URL. `None` for a preview.
     pub seeds: Option<(u64, u64)>,
 }
 
-/// So many questions are remembered.
-const MOST: usize = 8;
+const MAX_ENTRIES: usize = 8;
 
 #[derive(Default)]
-pub struct Shelf(Vec<Kept>);
+pub struct ResultCache(Vec<CachedResults>);
 
-impl Shelf {
-    pub fn put(&mut self, kept: Kept) {
-        self.0.retain(|other| other.document != kept.document);
-        self.0.push(kept);
-        self.0.drain(..self.0.len().saturating_sub(MOST));
+impl ResultCache {
+    pub fn insert(&mut self, entry: CachedResults) {
+        self.0.retain(|other| other.document != entry.document);
+        self.0.push(entry);
+        self.0.drain(..self.0.len().saturating_sub(MAX_ENTRIES));
     }
 
-    pub fn take(&mut self, document: &str) -> Option<Kept> {
-        let index = self.0.iter().position(|kept| kept.document == document)?;
+    pub fn take(&mut self, document: &str) -> Option<CachedResults> {
+        let index = self.0.iter().position(|entry| entry.document == document)?;
         Some(self.0.remove(index))
     }
 }

@@ -1,78 +1,80 @@
-//! One setting of an experiment: a switch, or a field with a slider under it.
+//! The input for one adjustable setting: a switch, or a text field with sliders.
 
-use super::bench::LabBench;
-use super::knobs::{Shown, shown, typed};
-use super::slide::{PLACES, Slide};
-use crate::lab::show::Knob;
+use super::bench::LabState;
+use super::knobs::{FieldValue, current_value, input_to_json};
+use super::slide::{MAX_POSITION, SliderValue};
+use crate::lab::show::AdjustableSetting;
 use crate::words::messages::lab::slider_name;
 use leptos::prelude::*;
 
 #[component]
-pub fn KnobField(bench: LabBench, knob: Knob) -> impl IntoView {
-    let path = StoredValue::new(knob.path);
+pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView {
+    let path = StoredValue::new(setting.path);
     let value = move || {
-        let loaded = bench.loaded.get()?;
-        Some(path.with_value(|path| shown(&loaded.json, &loaded.experiment, path)))
+        let loaded = lab.loaded.get()?;
+        Some(path.with_value(|path| current_value(&loaded.json, &loaded.experiment, path)))
     };
-    let change = move |value: Option<String>| path.with_value(|path| bench.go(|address| address.change(path, value)));
-    if let Some(Shown::Switch(_)) = untrack(value) {
-        let on = move || value() == Some(Shown::Switch(true));
-        let flip = move |event| change(Some(event_target_checked(&event).to_string()));
+    let change =
+        move |value: Option<String>| path.with_value(|path| lab.navigate(|route| route.set_override(path, value)));
+    if let Some(FieldValue::Switch(_)) = untrack(value) {
+        let is_on = move || value() == Some(FieldValue::Switch(true));
+        let on_toggle = move |event| change(Some(event_target_checked(&event).to_string()));
         return view! {
             <label class="lab-field lab-switch">
-                <span>{knob.name}</span>
-                <input type="checkbox" role="switch" prop:checked=on on:change=flip/>
+                <span>{setting.name}</span>
+                <input type="checkbox" role="switch" prop:checked=is_on on:change=on_toggle/>
             </label>
         }
         .into_any();
     }
-    // What stands in the field: what was typed or slid to, until the experiment says what came of it.
+    // Holds the user's input until the experiment has reloaded with the new value.
     let text = RwSignal::new(String::new());
     let is_typing = StoredValue::new(false);
     Effect::new(move |_| {
-        // What comes of an earlier change leaves alone what is being typed.
-        if let (Some(Shown::Text(present)), false) = (value(), is_typing.get_value()) {
-            text.set(present);
+        // Don't overwrite the user's typing when an earlier change finishes loading.
+        if let (Some(FieldValue::Text(current)), false) = (value(), is_typing.get_value()) {
+            text.set(current);
         }
     });
-    let changed = move |event| {
+    let on_change = move |event| {
         is_typing.set_value(false);
-        let words = event_target_value(&event);
-        text.set(words.clone());
-        change((!words.trim().is_empty()).then(|| typed(words.trim())));
+        let input = event_target_value(&event);
+        text.set(input.clone());
+        change((!input.trim().is_empty()).then(|| input_to_json(input.trim())));
     };
-    let most = knob.most;
-    let slide = move || text.with(|text| Slide::of(text, most?));
-    let ends = Memo::new(move |_| slide().map_or(0, |slide| slide.ends.len()));
-    let name = StoredValue::new(knob.name.clone());
-    let thumb = move |end: usize| {
-        let place = move || slide().map_or(0, |slide| slide.place(end.min(slide.ends.len() - 1))).to_string();
-        let slid = move |event| {
-            if let (Some(slide), Ok(place)) = (untrack(slide), event_target_value(&event).parse()) {
-                text.set(slide.moved(end, place).text());
+    let max = setting.max;
+    let slider = move || text.with(|text| SliderValue::parse(text, max?));
+    let thumb_count = Memo::new(move |_| slider().map_or(0, |slider| slider.values.len()));
+    let name = StoredValue::new(setting.name.clone());
+    let render_thumb = move |index: usize| {
+        let position =
+            move || slider().map_or(0, |slider| slider.position(index.min(slider.values.len() - 1))).to_string();
+        let on_slide = move |event| {
+            if let (Some(slider), Ok(position)) = (untrack(slider), event_target_value(&event).parse()) {
+                text.set(slider.with_position(index, position).to_text());
             }
         };
-        let left = move |_| change(Some(typed(&text.get_untracked())));
+        let on_release = move |_| change(Some(input_to_json(&text.get_untracked())));
         view! {
             <input
                 type="range"
                 min="0"
-                max=PLACES.to_string()
-                aria-label=move || name.with_value(|name| slider_name(name, end, ends.get()))
+                max=MAX_POSITION.to_string()
+                aria-label=move || name.with_value(|name| slider_name(name, index, thumb_count.get()))
                 aria-valuetext=text
-                prop:value=place
-                on:input=slid
-                on:change=left
+                prop:value=position
+                on:input=on_slide
+                on:change=on_release
             />
         }
     };
     view! {
         <div class="lab-knob">
             <label class="lab-field">
-                <span>{knob.name}</span>
-                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=changed spellcheck="false" autocomplete="off"/>
+                <span>{setting.name}</span>
+                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=on_change spellcheck="false" autocomplete="off"/>
             </label>
-            {move || (0..ends.get()).map(thumb).collect_view()}
+            {move || (0..thumb_count.get()).map(render_thumb).collect_view()}
         </div>
     }
     .into_any()

@@ -1,41 +1,41 @@
-//! Settings of an experiment that the page offers to change: their present values, and what is typed in their place.
+//! Converts an experiment's adjustable settings to and from the text in their input fields.
 
 use crate::lab::experiment::Experiment;
 use crate::share::document::{aliases, patch};
-use crate::share::json::line::line;
+use crate::share::json::line::to_json_line;
 use crate::share::json::reader::{Json, Value};
 use crate::sim::settings::{Settings, Value as Setting};
-use crate::words::numbers::{percent, span};
+use crate::words::numbers::{format_duration, format_percent};
 
-/// What a knob shows.
+/// A setting's value as its input field displays it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Shown {
+pub enum FieldValue {
     Switch(bool),
     Text(String),
 }
 
-/// The present value: as the document has it, or as its first case runs.
-pub fn shown(json: &Json, experiment: &Experiment, path: &str) -> Shown {
+/// Returns the setting at `path` from the experiment file, or else the value that the first case uses.
+pub fn current_value(json: &Json, experiment: &Experiment, path: &str) -> FieldValue {
     match patch::find(json, &format!("base.{path}")) {
-        Some(found) => match &found.value {
-            Value::Flag(flag) => Shown::Switch(*flag),
-            value => Shown::Text(in_words(value)),
+        Some(node) => match &node.value {
+            Value::Bool(flag) => FieldValue::Switch(*flag),
+            value => FieldValue::Text(format_json_value(value)),
         },
-        None => usual(experiment, path),
+        None => effective_value(experiment, path),
     }
 }
 
-fn in_words(value: &Value) -> String {
+fn format_json_value(value: &Value) -> String {
     match value {
-        Value::Text(text) | Value::Number(text) => text.clone(),
-        Value::List(items) => items.iter().map(|item| in_words(&item.value)).collect::<Vec<_>>().join(" to "),
+        Value::String(text) | Value::Number(text) => text.clone(),
+        Value::List(items) => items.iter().map(|item| format_json_value(&item.value)).collect::<Vec<_>>().join(" to "),
         _ => String::new(),
     }
 }
 
-/// What it is where the document does not say.
-fn usual(experiment: &Experiment, path: &str) -> Shown {
-    let Some(case) = experiment.cases.first() else { return Shown::Text(String::new()) };
+/// Returns the first case's value for a setting that the experiment file omits.
+fn effective_value(experiment: &Experiment, path: &str) -> FieldValue {
+    let Some(case) = experiment.cases.first() else { return FieldValue::Text(String::new()) };
     let path = aliases::original_path(path);
     let (prefix, id) = path.split_once('.').unwrap_or(("", &path));
     let id = id.replace("tail.", "tail_");
@@ -44,31 +44,33 @@ fn usual(experiment: &Experiment, path: &str) -> Shown {
             let field = case.scenario.algorithm.fields().iter().find(|field| aliases::means(&id, field.id));
             field.and_then(|field| case.scenario.setting(field.key))
         }
-        "wires" => bundled(&case.scenario.wires, &id),
-        "pauses" => bundled(&case.scenario.pauses, &id),
+        "wires" => setting_by_id(&case.scenario.network, &id),
+        "pauses" => setting_by_id(&case.scenario.pauses, &id),
         _ => None,
     };
     match value {
-        Some(Setting::Switch(on)) => Shown::Switch(on),
-        Some(Setting::Span(time)) => Shown::Text(span(time)),
-        Some(Setting::Range(low, high)) if low == high => Shown::Text(span(low)),
-        Some(Setting::Range(low, high)) => Shown::Text(format!("{} to {}", span(low), span(high))),
-        Some(Setting::Chance(chance)) => Shown::Text(percent(chance)),
-        Some(Setting::Count(count)) => Shown::Text(count.to_string()),
-        _ => Shown::Text(String::new()),
+        Some(Setting::Bool(on)) => FieldValue::Switch(on),
+        Some(Setting::Duration(time)) => FieldValue::Text(format_duration(time)),
+        Some(Setting::Range(low, high)) if low == high => FieldValue::Text(format_duration(low)),
+        Some(Setting::Range(low, high)) => {
+            FieldValue::Text(format!("{} to {}", format_duration(low), format_duration(high)))
+        }
+        Some(Setting::Probability(probability)) => FieldValue::Text(format_percent(probability)),
+        Some(Setting::Count(count)) => FieldValue::Text(count.to_string()),
+        _ => FieldValue::Text(String::new()),
     }
 }
 
-fn bundled<S: Settings>(settings: &S, id: &str) -> Option<Setting> {
+fn setting_by_id<S: Settings>(settings: &S, id: &str) -> Option<Setting> {
     S::FIELDS.iter().find(|field| field.id == id).map(|field| settings.value(field.key))
 }
 
-/// What was typed, as JSON: `1ms to 3ms` is a pair, digits are a number.
-pub fn typed(text: &str) -> String {
+/// Converts user input to JSON. `1ms to 3ms` becomes an array, digits become a number, and anything else a string.
+pub fn input_to_json(text: &str) -> String {
     let parts: Vec<&str> = text.split(" to ").flat_map(|part| part.split('–')).map(str::trim).collect();
     match parts.as_slice() {
-        [one] if !one.is_empty() && one.bytes().all(|byte| byte.is_ascii_digit()) => (*one).to_owned(),
-        [one] => line(one),
-        several => line(&several),
+        [single] if !single.is_empty() && single.bytes().all(|byte| byte.is_ascii_digit()) => (*single).to_owned(),
+        [single] => to_json_line(single),
+        several => to_json_line(&several),
     }
 }

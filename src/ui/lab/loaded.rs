@@ -1,46 +1,46 @@
-//! An experiment as it is fetched, changed and checked.
+//! Loads an experiment and its reference data.
 
 use super::library::fetch_text;
-use super::measured::fetch_measured;
+use super::measured::fetch_measurements;
 use crate::lab::experiment::Experiment;
 use crate::lessons::reading;
-use crate::share::address::{LabAddress, OWN};
-use crate::share::document::{Problem, patch, read_experiment_json};
+use crate::share::address::{CUSTOM_EXPERIMENT_ID, LabRoute};
+use crate::share::document::{DocumentError, experiment_from_json, patch};
 use crate::share::json::layout;
 use crate::share::json::reader::{self, Json};
-use crate::ui::parts::{Missing, engines_for};
+use crate::ui::parts::{ChunkLoadError, load_engines_for};
 
-/// An experiment that can be run.
-pub struct Loaded {
+/// A validated experiment that is ready to run.
+pub struct LoadedExperiment {
     pub json: Json,
     pub document: String,
     pub experiment: Experiment,
-    /// Sorted measured times, by reference.
+    /// Sorted real-world times for each of the experiment's references.
     pub measured: Vec<Vec<u64>>,
 }
 
-/// Fetches an experiment, changes it and checks it.
-pub async fn prepare(address: &LabAddress) -> Result<Loaded, Vec<String>> {
-    let one = |message: String| vec![message];
-    let text = if address.experiment == OWN {
-        address.own.document().map_err(one)?
+/// Fetches or builds the experiment that `route` names, applies the route's changes and validates the result.
+pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, Vec<String>> {
+    let to_errors = |message: String| vec![message];
+    let text = if route.experiment == CUSTOM_EXPERIMENT_ID {
+        route.custom.to_document().map_err(to_errors)?
     } else {
-        fetch_text(&format!("lab/{}.json", address.experiment)).await.map_err(one)?
+        fetch_text(&format!("lab/{}.json", route.experiment)).await.map_err(to_errors)?
     };
-    let mut json = reading::parse(&text).map_err(one)?;
-    for (way, value) in &address.changes {
-        let value = reader::read(value).map_err(|_| one(t!("lab-error-not-json", field = way, value)))?;
-        patch::set(&mut json, &format!("base.{way}"), &value).map_err(one)?;
+    let mut json = reading::parse_json(&text).map_err(to_errors)?;
+    for (path, value) in &route.overrides {
+        let value = reader::parse(value).map_err(|_| to_errors(t!("lab-error-not-json", field = path, value)))?;
+        patch::set(&mut json, &format!("base.{path}"), &value).map_err(to_errors)?;
     }
-    let document = layout::document(&json);
-    engines_for(&document).await.map_err(|Missing| one(t!("notice-load-failed").into()))?;
-    let experiment = read_experiment_json(&json).map_err(|problems| in_words(&problems))?;
-    let measured = fetch_measured(&experiment.show).await.map_err(one)?;
-    Ok(Loaded { document, json, experiment, measured })
+    let document = layout::format_document(&json);
+    load_engines_for(&document).await.map_err(|ChunkLoadError| to_errors(t!("notice-load-failed").into()))?;
+    let experiment = experiment_from_json(&json).map_err(|errors| format_errors(&errors))?;
+    let measured = fetch_measurements(&experiment.display).await.map_err(to_errors)?;
+    Ok(LoadedExperiment { document, json, experiment, measured })
 }
 
-/// The lines of a document that nobody typed are of no use.
-fn in_words(problems: &[Problem]) -> Vec<String> {
-    let told = |problem: &Problem| format!("{}: {}", problem.path.trim_start_matches("base."), problem.message);
-    problems.iter().take(3).map(told).collect()
+/// Formats the first three errors without line numbers, because the user never sees the generated file.
+fn format_errors(errors: &[DocumentError]) -> Vec<String> {
+    let describe = |error: &DocumentError| format!("{}: {}", error.path.trim_start_matches("base."), error.message);
+    errors.iter().take(3).map(describe).collect()
 }

@@ -1,7 +1,6 @@
-//! The lab on the page: experiments run by workers on the same module, and their plots.
+//! The Lab page, which runs experiments in web workers and plots the results.
 //!
-//! The address says what to run and repeats it exactly; [`library`] fetches the experiments; [`crew`] is the workers, and
-//! [`entry`] what they call; [`bench`] holds what is loaded, what was found and how far it is. The rest is what one sees.
+//! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
 
 pub mod bench;
 pub mod controls;

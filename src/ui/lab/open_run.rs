@@ -1,53 +1,54 @@
-//! A run of the lab, opened in Play: the address names the experiment and which run of it.
+//! Opens one trial of an experiment on the Play page.
 
-use super::loaded::prepare;
-use crate::playback::arrival::Arrival;
+use super::loaded::load_experiment;
+use crate::playback::arrival::SeekTarget;
 use crate::playback::recording::Recording;
 use crate::scenarios::script::Trigger;
-use crate::share::address::{LabAddress, Trial};
+use crate::share::address::{LabRoute, TrialId};
 use crate::sim::time::{MILLISECOND, Micros};
 use crate::ui::address;
 use crate::ui::session::Session;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::task::spawn_local;
 
-/// So long before the moment that is measured from, the run stands still.
-const BEFORE: Micros = 50 * MILLISECOND;
+/// How long before the last timed script entry the trial opens, paused.
+const LEAD_TIME: Micros = 50 * MILLISECOND;
 
-/// Opens a run of an experiment, unless another address was put in meanwhile; complains on the page if there is none.
-pub fn open_trial(session: Session, lab: LabAddress, run: Trial) {
+/// Loads and opens a trial, or shows an error. Does nothing if the URL changes while the experiment is loading.
+pub fn open_trial(session: Session, route: LabRoute, trial: TrialId) {
     session.pause();
-    let asked = address::hash();
+    let initial_hash = address::hash();
     spawn_local(async move {
-        let prepared = prepare(&lab).await;
-        if address::hash() != asked {
+        let load_result = load_experiment(&route).await;
+        if address::hash() != initial_hash {
             return;
         }
-        address::note_open();
-        let outcome = match prepared {
-            Ok(loaded) => match loaded.experiment.cases.get(run.case) {
+        address::mark_active();
+        let outcome = match load_result {
+            Ok(loaded) => match loaded.experiment.cases.get(trial.case) {
                 Some(case) => {
                     let mut scenario = case.scenario.clone();
-                    scenario.seed = run.seed;
-                    let name = loaded.experiment.case_name(run.case);
-                    scenario.title = t!("lab-run-title", title = loaded.experiment.title, case = name, run = run.seed);
-                    open(session, Recording::new(scenario))
+                    scenario.seed = trial.seed;
+                    let name = loaded.experiment.case_name(trial.case);
+                    scenario.title =
+                        t!("lab-run-title", title = loaded.experiment.title, case = name, run = trial.seed);
+                    open_before_fault(session, Recording::new(scenario))
                 }
                 None => Err(t!("lab-error-no-case").to_owned()),
             },
-            Err(problems) => Err(problems.first().cloned().unwrap_or_default()),
+            Err(errors) => Err(errors.first().cloned().unwrap_or_default()),
         };
         if let Err(message) = outcome {
-            session.remark(message);
+            session.show_notice(message);
         }
     });
 }
 
-fn open(session: Session, recording: Recording) -> Result<(), String> {
-    let at = recording.scenario.script.iter().filter_map(|entry| match entry.trigger {
+fn open_before_fault(session: Session, recording: Recording) -> Result<(), String> {
+    let times = recording.scenario.script.iter().filter_map(|entry| match entry.trigger {
         Trigger::At(low, _) => Some(low),
         _ => None,
     });
-    let at = at.max().unwrap_or(0).saturating_sub(BEFORE);
-    session.open_recording(recording, Arrival::At(at)).map(|_| ()).map_err(|error| cannot_open(&error))
+    let at = times.max().unwrap_or(0).saturating_sub(LEAD_TIME);
+    session.open_recording(recording, SeekTarget::At(at)).map(|_| ()).map_err(|error| describe_scenario_error(&error))
 }

@@ -1,10 +1,10 @@
-//! The plot on the page: drawn when something changed, and every point of it a way to the run behind it.
+//! The plot component. It redraws when the results, size or theme change, and opens the trial behind a clicked point.
 
-use super::bench::LabBench;
-use super::plots::sheet::Sheet;
-use super::plots::{Spot, curve, share, trade_off};
+use super::bench::LabState;
+use super::plots::sheet::PlotCanvas;
+use super::plots::{Hotspot, curve, share, trade_off};
 use crate::lab::show::Plot;
-use crate::share::address::Trial;
+use crate::share::address::TrialId;
 use crate::ui::preferences::Preferences;
 use crate::words::messages::lab_page as say;
 use leptos::html;
@@ -12,77 +12,75 @@ use leptos::prelude::*;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::*;
 
-/// So near the pointer must be, in pixels.
-const NEAR: f64 = 28.0;
+const HIT_RADIUS_PX: f64 = 28.0;
 
-/// A spot and the run behind it.
+/// The hotspot under the pointer, and the trial that it opens.
 #[derive(Clone, PartialEq, Debug)]
-struct Aimed {
-    words: String,
-    run: Option<Trial>,
+struct HoveredPoint {
+    text: String,
+    trial: Option<TrialId>,
     x: f64,
     y: f64,
 }
 
 #[component]
-pub fn Picture(
-    bench: LabBench,
-    canvas: NodeRef<html::Canvas>,
-    #[prop(into)] sentence: Signal<String>,
-) -> impl IntoView {
-    let preferences = Preferences::here();
-    let spots: StoredValue<Vec<Spot>, LocalStorage> = StoredValue::new_local(Vec::new());
-    let aimed: RwSignal<Option<Aimed>> = RwSignal::new(None);
+pub fn PlotView(lab: LabState, canvas: NodeRef<html::Canvas>, #[prop(into)] summary: Signal<String>) -> impl IntoView {
+    let preferences = Preferences::from_context();
+    let hotspots: StoredValue<Vec<Hotspot>, LocalStorage> = StoredValue::new_local(Vec::new());
+    let hovered: RwSignal<Option<HoveredPoint>> = RwSignal::new(None);
     let resized = RwSignal::new(0_u32);
     watch_size(canvas, resized);
     Effect::new(move |_| {
-        preferences.track_colours();
+        preferences.track_colors();
         resized.track();
-        bench.drawn.track();
-        let loaded = bench.loaded.get();
+        lab.revision.track();
+        let loaded = lab.loaded.get();
         let (Some(canvas), Some(loaded)) = (canvas.get(), loaded) else { return };
-        let Some(sheet) = Sheet::on(&canvas) else { return };
-        let found = bench.shown(|found| match loaded.experiment.show.plot {
-            Plot::Share => share::paint(&sheet, &loaded, found),
-            Plot::Curve => curve::paint(&sheet, &loaded, found),
-            Plot::TradeOff => trade_off::paint(&sheet, &loaded, found),
+        let Some(plot) = PlotCanvas::new(&canvas) else { return };
+        let results = lab.with_visible_results(|results| match loaded.experiment.display.plot {
+            Plot::Cdf => share::draw(&plot, &loaded, results),
+            Plot::Curve => curve::draw(&plot, &loaded, results),
+            Plot::TradeOff => trade_off::draw(&plot, &loaded, results),
             Plot::Table => Vec::new(),
         });
-        spots.set_value(found);
-        aimed.set(None);
+        hotspots.set_value(results);
+        hovered.set(None);
     });
     let nearest = move |event: &web_sys::MouseEvent| {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let away = |spot: &Spot| (spot.x - x).hypot(spot.y - y);
-        spots.with_value(|spots| {
-            let spot = spots.iter().min_by(|a, b| away(a).total_cmp(&away(b))).filter(|spot| away(spot) < NEAR)?;
-            let seed = bench.found(|found| found.get(spot.case)?.seed_of(spot.metric, spot.reading));
-            let run = seed.map(|seed| Trial { case: spot.case, seed });
-            Some(Aimed { words: spot.words.clone(), run, x: spot.x, y: spot.y })
+        let distance = |hotspot: &Hotspot| (hotspot.x - x).hypot(hotspot.y - y);
+        hotspots.with_value(|hotspots| {
+            let hotspot = hotspots
+                .iter()
+                .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+                .filter(|hotspot| distance(hotspot) < HIT_RADIUS_PX)?;
+            let seed = lab.with_results(|results| results.get(hotspot.case)?.find_seed(hotspot.metric, hotspot.value));
+            let trial = seed.map(|seed| TrialId { case: hotspot.case, seed });
+            Some(HoveredPoint { text: hotspot.description.clone(), trial, x: hotspot.x, y: hotspot.y })
         })
     };
-    let moved = move |event: web_sys::MouseEvent| {
+    let on_mouse_move = move |event: web_sys::MouseEvent| {
         let next = nearest(&event);
-        if next != aimed.get_untracked() {
-            aimed.set(next);
+        if next != hovered.get_untracked() {
+            hovered.set(next);
         }
     };
-    let pressed = move |event: web_sys::MouseEvent| {
-        if let Some(run) = nearest(&event).and_then(|aimed| aimed.run) {
-            let _ = window().location().set_href(&bench.run_address(run));
+    let on_click = move |event: web_sys::MouseEvent| {
+        if let Some(trial) = nearest(&event).and_then(|hovered| hovered.trial) {
+            let _ = window().location().set_href(&lab.trial_url(trial));
         }
     };
-    let mark = move || aimed.get().map(|aimed| format!("left:{}px;top:{}px", aimed.x, aimed.y));
+    let marker_style = move || hovered.get().map(|hovered| format!("left:{}px;top:{}px", hovered.x, hovered.y));
     view! {
-        <div class="lab-canvas" class:aimed=move || aimed.with(Option::is_some)>
-            <canvas node_ref=canvas role="img" aria-label=sentence on:mousemove=moved on:mouseleave=move |_| aimed.set(None) on:click=pressed data-act="Plot"></canvas>
-            <span class="lab-mark" style=mark aria-hidden="true"></span>
+        <div class="lab-canvas" class:aimed=move || hovered.with(Option::is_some)>
+            <canvas node_ref=canvas role="img" aria-label=summary on:mousemove=on_mouse_move on:mouseleave=move |_| hovered.set(None) on:click=on_click data-act="Plot"></canvas>
+            <span class="lab-mark" style=marker_style aria-hidden="true"></span>
         </div>
         <p class="lab-readout">
-            {move || match aimed.get() {
-                Some(Aimed { words, run: Some(run), .. }) => say::click_to_open(&words, run.seed),
-                Some(aimed) => aimed.words,
-                None => sentence.get(),
+            {move || match hovered.get() {
+                Some(HoveredPoint { text, trial: Some(trial), .. }) => say::click_to_open(&text, trial.seed),
+                Some(hovered) => hovered.text,
+                None => summary.get(),
             }}
         </p>
     }
@@ -91,12 +89,12 @@ pub fn Picture(
 fn watch_size(canvas: NodeRef<html::Canvas>, resized: RwSignal<u32>) {
     Effect::new(move |_| {
         let Some(canvas) = canvas.get() else { return };
-        let changed = Closure::<dyn FnMut()>::new(move || {
+        let on_resize = Closure::<dyn FnMut()>::new(move || {
             let _ = resized.try_update(|count| *count += 1);
         });
-        if let Ok(observer) = web_sys::ResizeObserver::new(changed.as_ref().unchecked_ref()) {
+        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
             observer.observe(&canvas);
         }
-        changed.forget();
+        on_resize.forget();
     });
 }

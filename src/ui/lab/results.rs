@@ -1,133 +1,142 @@
-//! The right side: what was asked, the plot or the table, what came out, and what to know before believing it.
+//! The Lab's main pane: the experiment's title, plot or table, findings and caveats.
 
-use super::bench::LabBench;
-use super::loaded::Loaded;
-use super::picture::Picture;
+use super::bench::LabState;
+use super::loaded::LoadedExperiment;
+use super::picture::PlotView;
 use super::save;
-use super::table::NumbersTable;
+use super::table::ResultsTable;
 use super::work::Phase;
 use crate::lab::experiment::Experiment;
 use crate::lab::show::{Plot, ReferencePoints};
 use crate::lab::statistics;
-use crate::lab::summary::{Summary, sorted};
-use crate::lessons::links::cited;
-use crate::ui::learn::linked::joined;
+use crate::lab::summary::{Summary, sorted_values};
+use crate::lessons::links::link_citations;
+use crate::ui::learn::linked::render_segments;
 use crate::words::act_line::rule_effects;
 use crate::words::lookup::Words;
-use crate::words::messages::lab::{PAPERS, distance_sentence, empty_plot_hint, summary_sentence};
+use crate::words::messages::lab::{CITATION_URLS, distance_sentence, empty_plot_hint, summary_sentence};
 use crate::words::messages::lab_page as say;
 use leptos::html;
 use leptos::prelude::*;
 use std::rc::Rc;
 
 #[component]
-pub fn Results(bench: LabBench) -> impl IntoView {
+pub fn ResultsPane(lab: LabState) -> impl IntoView {
     let canvas: NodeRef<html::Canvas> = NodeRef::new();
-    let title = move || bench.loaded.with(|loaded| loaded.as_ref().map(|it| it.experiment.title.clone()));
+    let title = move || lab.loaded.with(|loaded| loaded.as_ref().map(|loaded| loaded.experiment.title.clone()));
     Effect::new(move |_| title().inspect(|title| document().set_title(&t!("learn-tab-title", heading = title))));
-    let is_missing = move || bench.problems.with(|problems| !problems.is_empty());
-    let about = move || bench.loaded.with(|loaded| loaded.as_ref().map(|it| it.experiment.about.clone()));
-    let is_table =
-        move || bench.loaded.with(|loaded| loaded.as_ref().is_some_and(|it| it.experiment.show.plot == Plot::Table));
-    let shows_table = Memo::new(move |_| is_table() || bench.address.with(|address| address.table));
-    let sentence = Signal::derive(move || {
-        bench.drawn.track();
-        bench.loaded.get().map(|loaded| main_sentence(bench, &loaded)).unwrap_or_default()
+    let has_errors = move || lab.errors.with(|errors| !errors.is_empty());
+    let description =
+        move || lab.loaded.with(|loaded| loaded.as_ref().map(|loaded| loaded.experiment.description.clone()));
+    let is_table = move || {
+        lab.loaded.with(|loaded| loaded.as_ref().is_some_and(|loaded| loaded.experiment.display.plot == Plot::Table))
+    };
+    let shows_table = Memo::new(move |_| is_table() || lab.route.with(|route| route.show_table));
+    let summary = Signal::derive(move || {
+        lab.revision.track();
+        lab.loaded.get().map(|loaded| main_summary(lab, &loaded)).unwrap_or_default()
     });
-    let toggle = move |_| {
-        bench.address.update(|address| address.table = !address.table);
-        bench.write_address();
+    let toggle_table = move |_| {
+        lab.route.update(|route| route.show_table = !route.show_table);
+        lab.update_url();
     };
     let copied = RwSignal::new(String::new());
-    let copy = move |_| {
-        copied.set(save::copy_link(bench));
+    let on_copy = move |_| {
+        copied.set(save::copy_link(lab));
         set_timeout(move || drop(copied.try_set(String::new())), std::time::Duration::from_secs(2));
     };
-    // Where a plot is too narrow for names beside its lines.
+    // A legend for plots that are too narrow to label their lines directly.
     let names = move || {
-        let loaded = bench.loaded.get()?;
-        let is_curve = loaded.experiment.show.plot == Plot::Curve && !shows_table.get();
+        let loaded = lab.loaded.get()?;
+        let is_curve = loaded.experiment.display.plot == Plot::Curve && !shows_table.get();
         let names = loaded.experiment.series.iter().map(|series| series.name.clone());
         is_curve.then(|| names.collect::<Vec<_>>())
     };
     let is_empty = move || {
-        bench.drawn.track();
-        bench.found(|found| found.iter().all(|found| found.seeds.is_empty()))
+        lab.revision.track();
+        lab.with_results(|results| results.iter().all(|results| results.seeds.is_empty()))
     };
-    let save_picture = move |_| {
+    let on_export_png = move |_| {
         if let Some(canvas) = canvas.get_untracked() {
-            save::picture(bench, &canvas);
+            save::download_png(lab, &canvas);
         }
     };
-    let copy_words = move || if copied.with(String::is_empty) { t!("lab-copy-link").to_owned() } else { copied.get() };
+    let copy_label = move || if copied.with(String::is_empty) { t!("lab-copy-link").to_owned() } else { copied.get() };
     view! {
         <main class="lab-main" id="lab-main" tabindex="-1">
             <header class="lab-head">
-                <h1>{move || title().or_else(|| is_missing().then(|| t!("lab-error-not-found").into()))}</h1>
-                <p>{about}</p>
+                <h1>{move || title().or_else(|| has_errors().then(|| t!("lab-error-not-found").into()))}</h1>
+                <p>{description}</p>
             </header>
             <section class="lab-plot" aria-label=t!("lab-results")>
                 <div class="lab-view" class:hidden=shows_table>
-                    <Picture bench canvas sentence/>
+                    <PlotView lab canvas summary/>
                 </div>
                 {move || names().map(|names| view! { <ol class="lab-names">{names.into_iter().map(|name| view! { <li>{name}</li> }).collect_view()}</ol> })}
-                {move || shows_table.get().then(|| view! { <NumbersTable bench/> })}
+                {move || shows_table.get().then(|| view! { <ResultsTable lab/> })}
                 <div class="lab-saves">
-                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() class:hidden=is_table on:click=toggle>
+                    <button class="btn" data-act="LabTable" aria-pressed=move || shows_table.get().to_string() class:hidden=is_table on:click=toggle_table>
                         {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
                     </button>
                     <span class="grow"></span>
-                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { save::rows(bench) }>{t!("lab-export-csv")}</button>
-                    <button class="btn" data-act="SavePicture" class:hidden=shows_table on:click=save_picture>{t!("lab-export-png")}</button>
-                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| save::document_file(bench)>{t!("lab-export-experiment")}</button>
-                    <button class="btn" data-act="CopyLab" on:click=copy><span aria-live="polite">{copy_words}</span></button>
+                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { save::download_csv(lab) }>{t!("lab-export-csv")}</button>
+                    <button class="btn" data-act="SavePicture" class:hidden=shows_table on:click=on_export_png>{t!("lab-export-png")}</button>
+                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| save::download_experiment(lab)>{t!("lab-export-experiment")}</button>
+                    <button class="btn" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
                 </div>
             </section>
-            <Findings bench/>
-            <Notes bench/>
+            <Findings lab/>
+            <Notes lab/>
         </main>
     }
 }
 
-/// The first thing to say: of yours, or of the first case.
-fn main_sentence(bench: LabBench, loaded: &Rc<Loaded>) -> String {
+/// Summarizes the highlighted case, or the first case if none is highlighted.
+fn main_summary(lab: LabState, loaded: &Rc<LoadedExperiment>) -> String {
     let experiment = &loaded.experiment;
-    bench.shown(|found| {
-        if found.iter().all(|found| found.seeds.is_empty()) {
-            return empty_plot_hint(bench.trials.get_untracked(), experiment.cases.len());
+    lab.with_visible_results(|results| {
+        if results.iter().all(|results| results.seeds.is_empty()) {
+            return empty_plot_hint(lab.trials.get_untracked(), experiment.cases.len());
         }
-        let ours = (0..experiment.cases.len()).find(|&case| experiment.case_name(case) == experiment.show.ours);
-        let in_series = || {
-            let is_ours = |name: &String| *name == experiment.show.ours;
-            let of_point = || experiment.cases.iter().position(|case| is_ours(&experiment.points[case.point].name));
-            experiment.cases.iter().rposition(|case| is_ours(&experiment.series[case.series].name)).or_else(of_point)
+        let highlighted =
+            (0..experiment.cases.len()).find(|&case| experiment.case_name(case) == experiment.display.highlighted);
+        let by_series = || {
+            let is_highlighted = |name: &String| *name == experiment.display.highlighted;
+            let by_point =
+                || experiment.cases.iter().position(|case| is_highlighted(&experiment.points[case.point].name));
+            experiment
+                .cases
+                .iter()
+                .rposition(|case| is_highlighted(&experiment.series[case.series].name))
+                .or_else(by_point)
         };
-        let case = ours.or_else(in_series).unwrap_or(0);
+        let case = highlighted.or_else(by_series).unwrap_or(0);
         let metric = experiment.metrics[0];
-        let summary = Summary::of(metric, found[case].readings(0));
+        let summary = Summary::new(metric, results[case].values(0));
         summary_sentence(&experiment.case_name(case), metric, &summary, experiment.cases[case].plan.limit)
     })
 }
 
-/// A sentence per case; for real clusters the distance with it.
+/// One summary sentence per case, with the distance from real measurements where they exist.
 #[component]
-fn Findings(bench: LabBench) -> impl IntoView {
+fn Findings(lab: LabState) -> impl IntoView {
     let lines = move || {
-        bench.drawn.track();
-        let loaded = bench.loaded.get()?;
-        let is_over = matches!(bench.progress.get().phase, Phase::Done | Phase::Stopped);
+        lab.revision.track();
+        let loaded = lab.loaded.get()?;
+        let has_ended = matches!(lab.progress.get().phase, Phase::Done | Phase::Stopped);
         let experiment = &loaded.experiment;
-        if !is_over || experiment.show.plot != Plot::Share {
+        if !has_ended || experiment.display.plot != Plot::Cdf {
             return None;
         }
         let metric = experiment.metrics[0];
-        let line = |case: usize| {
-            bench.found(|found| {
+        let summarize = |case: usize| {
+            lab.with_results(|results| {
                 let name = experiment.case_name(case);
-                let readings = found.get(case)?.readings(0);
-                let summary = Summary::of(metric, readings);
-                let place = experiment.show.references.iter().position(|reference| reference.beside == name);
-                let distance = place.and_then(|place| statistics::distance(&sorted(readings), &loaded.measured[place]));
+                let values = results.get(case)?.values(0);
+                let summary = Summary::new(metric, values);
+                let index = experiment.display.references.iter().position(|reference| reference.compared_to == name);
+                let distance =
+                    index.and_then(|index| statistics::ks_distance(&sorted_values(values), &loaded.measured[index]));
                 let mut line = summary_sentence(&name, metric, &summary, experiment.cases[case].plan.limit);
                 if let Some(distance) = distance {
                     line = format!("{line} {}", distance_sentence(&distance));
@@ -135,7 +144,7 @@ fn Findings(bench: LabBench) -> impl IntoView {
                 Some(line)
             })
         };
-        Some((0..experiment.cases.len()).filter_map(line).collect::<Vec<_>>())
+        Some((0..experiment.cases.len()).filter_map(summarize).collect::<Vec<_>>())
     };
     view! {
         <section class="lab-findings" aria-label=t!("lab-findings")>
@@ -147,35 +156,35 @@ fn Findings(bench: LabBench) -> impl IntoView {
     }
 }
 
-/// Which runs lack rules of their algorithm, and which.
-fn modified(experiment: &Experiment) -> Vec<String> {
+/// Describes which cases run with which rules disabled.
+fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Vec<String>)> = Vec::new();
     for case in 0..experiment.cases.len() {
-        let words = Words::of(experiment.cases[case].scenario.algorithm.id());
-        let without = rule_effects(&words, &experiment.taken_out(case)).unwrap_or_default();
+        let words = Words::for_algorithm(experiment.cases[case].scenario.algorithm.id());
+        let effects = rule_effects(&words, &experiment.disabled_rules(case)).unwrap_or_default();
         let name = experiment.case_name(case);
-        match groups.iter_mut().find(|(known, _)| *known == without) {
+        match groups.iter_mut().find(|(other, _)| *other == effects) {
             Some((_, names)) => names.push(name),
-            None => groups.push((without, vec![name])),
+            None => groups.push((effects, vec![name])),
         }
     }
-    let are_alike = groups.len() == 1;
-    groups.retain(|(without, _)| !without.is_empty());
-    let told = |(without, names): (Vec<String>, Vec<String>)| {
-        say::disabled_rules(if are_alike { &[] } else { &names }, &without)
+    let all_same = groups.len() == 1;
+    groups.retain(|(effects, _)| !effects.is_empty());
+    let describe = |(effects, names): (Vec<String>, Vec<String>)| {
+        say::disabled_rules(if all_same { &[] } else { &names }, &effects)
     };
-    groups.into_iter().map(told).collect()
+    groups.into_iter().map(describe).collect()
 }
 
-/// Simplifications, and where published and measured numbers come from.
+/// The model's simplifications, and the sources of published and measured numbers.
 #[component]
-fn Notes(bench: LabBench) -> impl IntoView {
+fn Notes(lab: LabState) -> impl IntoView {
     let notes = move || {
-        bench.loaded.with(|loaded| {
+        lab.loaded.with(|loaded| {
             let experiment = &loaded.as_ref()?.experiment;
-            let show = &experiment.show;
+            let display = &experiment.display;
             let mut sources: Vec<String> = Vec::new();
-            for reference in &show.references {
+            for reference in &display.references {
                 let line = match &reference.points {
                     ReferencePoints::Formula(_) => format!("{} ({})", reference.name, reference.source),
                     _ => reference.source.clone(),
@@ -184,7 +193,7 @@ fn Notes(bench: LabBench) -> impl IntoView {
                     sources.push(line);
                 }
             }
-            Some(([modified(experiment), show.notes.clone()].concat(), sources))
+            Some(([describe_disabled_rules(experiment), display.notes.clone()].concat(), sources))
         })
     };
     view! {
@@ -192,7 +201,7 @@ fn Notes(bench: LabBench) -> impl IntoView {
             {move || notes().map(|(notes, sources)| view! {
                 <Show when={let none = notes.is_empty(); move || !none}><h2>{t!("lab-notes")}</h2></Show>
                 {notes.into_iter().map(|note| view! { <p>{note}</p> }).collect_view()}
-                {(!sources.is_empty()).then(|| view! { <p class="lab-source">{t!("lab-reference-label")} {joined(cited(&sources.join("; "), PAPERS))} "."</p> })}
+                {(!sources.is_empty()).then(|| view! { <p class="lab-source">{t!("lab-reference-label")} {render_segments(link_citations(&sources.join("; "), CITATION_URLS))} "."</p> })}
             })}
             <p class="lab-source">
                 {t!("lab-method")}

@@ -1,68 +1,68 @@
-//! Saving what was found: rows, a picture, the document.
+//! Exports an experiment as CSV, PNG, an experiment file or a link.
 
-use super::bench::LabBench;
-use crate::share::lab_rows::{header, write_seed};
+use super::bench::LabState;
+use crate::share::lab_rows::{csv_header, write_csv_rows};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
-/// Hands a file to the browser.
-fn offer(name: &str, address: &str) {
-    let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<web_sys::HtmlAnchorElement>().ok());
+fn download_url(name: &str, url: &str) {
+    let link =
+        document().create_element("a").ok().and_then(|element| element.dyn_into::<web_sys::HtmlAnchorElement>().ok());
     if let Some(link) = link {
-        link.set_href(address);
+        link.set_href(url);
         link.set_download(name);
         link.click();
     }
 }
 
-fn offer_text(name: &str, text: &str) {
+fn download_text(name: &str, text: &str) {
     let parts = js_sys::Array::of1(&text.into());
     let Ok(blob) = web_sys::Blob::new_with_str_sequence(&parts) else { return };
-    if let Ok(address) = web_sys::Url::create_object_url_with_blob(&blob) {
-        offer(name, &address);
-        // The browser has taken it up by then.
-        set_timeout(move || drop(web_sys::Url::revoke_object_url(&address)), std::time::Duration::from_secs(20));
+    if let Ok(url) = web_sys::Url::create_object_url_with_blob(&blob) {
+        download_url(name, &url);
+        // The browser will have started the download by then.
+        set_timeout(move || drop(web_sys::Url::revoke_object_url(&url)), std::time::Duration::from_secs(20));
     }
 }
 
-/// Every reading, as the command line prints it.
-pub fn rows(bench: LabBench) {
-    let Some(loaded) = bench.loaded.get_untracked() else { return };
-    let samples = bench.samples(&loaded.experiment);
-    let mut text = header(&loaded.experiment) + "\n";
+/// Downloads all results in the same CSV format that the CLI prints.
+pub fn download_csv(lab: LabState) {
+    let Some(loaded) = lab.loaded.get_untracked() else { return };
+    let samples = lab.samples(&loaded.experiment);
+    let mut text = csv_header(&loaded.experiment) + "\n";
     for seed in samples.first_seed..samples.first_seed + samples.trials() {
-        write_seed(&loaded.experiment, &samples, seed, &mut text);
+        write_csv_rows(&loaded.experiment, &samples, seed, &mut text);
     }
-    offer_text(&format!("{}.csv", name(bench)), &text);
+    download_text(&format!("{}.csv", file_stem(lab)), &text);
 }
 
-/// For `conclave-cli lab`.
-pub fn document_file(bench: LabBench) {
-    if let Some(loaded) = bench.loaded.get_untracked() {
-        offer_text(&format!("{}.json", name(bench)), &loaded.document);
-    }
-}
-
-pub fn picture(bench: LabBench, canvas: &web_sys::HtmlCanvasElement) {
-    if let Ok(address) = canvas.to_data_url() {
-        offer(&format!("{}.png", name(bench)), &address);
+/// Downloads the experiment as a file for `conclave-cli lab`.
+pub fn download_experiment(lab: LabState) {
+    if let Some(loaded) = lab.loaded.get_untracked() {
+        download_text(&format!("{}.json", file_stem(lab)), &loaded.document);
     }
 }
 
-fn name(bench: LabBench) -> String {
-    format!("conclave-{}", bench.address.with_untracked(|address| address.experiment.clone()))
+pub fn download_png(lab: LabState, canvas: &web_sys::HtmlCanvasElement) {
+    if let Ok(url) = canvas.to_data_url() {
+        download_url(&format!("{}.png", file_stem(lab)), &url);
+    }
 }
 
-/// Copies the address that repeats the experiment; answers what to say of it.
-pub fn copy_link(bench: LabBench) -> String {
-    let last = |first: u64| first + bench.trials.get_untracked().max(1) - 1;
-    let mut address = bench.address.get_untracked();
-    let first = bench.first_seed.get_untracked();
-    address.seeds = Some((first, last(first)));
-    let here = window().location();
-    let page = here.href().unwrap_or_default();
-    let page = page.split('#').next().unwrap_or_default();
-    let link = format!("{page}{}", bench.fragment(address));
+fn file_stem(lab: LabState) -> String {
+    format!("conclave-{}", lab.route.with_untracked(|route| route.experiment.clone()))
+}
+
+/// Copies a link that reproduces the results, and returns a confirmation message.
+pub fn copy_link(lab: LabState) -> String {
+    let last_seed = |first_seed: u64| first_seed + lab.trials.get_untracked().max(1) - 1;
+    let mut route = lab.route.get_untracked();
+    let first_seed = lab.first_seed.get_untracked();
+    route.seeds = Some((first_seed, last_seed(first_seed)));
+    let location = window().location();
+    let page_url = location.href().unwrap_or_default();
+    let page_url = page_url.split('#').next().unwrap_or_default();
+    let link = format!("{page_url}{}", lab.fragment(route));
     let _ = window().navigator().clipboard().write_text(&link);
     t!("lab-copied").into()
 }

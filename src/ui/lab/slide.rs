@@ -1,70 +1,73 @@
-//! A value on a slider: the ends of a time, a range of times or a chance, and the places of its thumbs.
+//! Maps a duration, a probability or a range of either to slider positions, and back.
 
-use crate::share::document::{chance_text, parse_chance, parse_span, span_text};
+use crate::share::document::{duration_to_string, parse_duration, parse_probability, probability_to_string};
 
-/// So many places a thumb has.
-pub const PLACES: u64 = 200;
+/// The highest thumb position.
+pub const MAX_POSITION: u64 = 200;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Slide {
-    /// One, or the low and the high end; microseconds, or parts per million.
-    pub ends: Vec<u64>,
-    most: u64,
-    is_chance: bool,
+pub struct SliderValue {
+    /// One value, or a low and a high value, in microseconds or parts per million.
+    pub values: Vec<u64>,
+    max: u64,
+    is_probability: bool,
 }
 
-impl Slide {
-    /// What was typed, if a slider can show it.
-    pub fn of(text: &str, most: u64) -> Option<Slide> {
+impl SliderValue {
+    /// Parses user input. Returns `None` if a slider can't represent it.
+    pub fn parse(text: &str, max: u64) -> Option<SliderValue> {
         let parts: Vec<&str> = text.split(" to ").flat_map(|part| part.split('–')).map(str::trim).collect();
-        let times: Option<Vec<u64>> = parts.iter().map(|part| parse_span(part).ok()).collect();
-        let chances = || parts.iter().map(|part| parse_chance(part).ok().map(u64::from)).collect::<Option<Vec<_>>>();
-        let (ends, is_chance) = times.map(|times| (times, false)).or_else(|| Some((chances()?, true)))?;
-        (matches!(ends.len(), 1 | 2) && most > 0).then_some(Slide { ends, most, is_chance })
+        let durations: Option<Vec<u64>> = parts.iter().map(|part| parse_duration(part).ok()).collect();
+        let probabilities =
+            || parts.iter().map(|part| parse_probability(part).ok().map(u64::from)).collect::<Option<Vec<_>>>();
+        let (values, is_probability) =
+            durations.map(|durations| (durations, false)).or_else(|| Some((probabilities()?, true)))?;
+        (matches!(values.len(), 1 | 2) && max > 0).then_some(SliderValue { values, max, is_probability })
     }
 
-    /// Where a thumb stands.
-    pub fn place(&self, end: usize) -> u64 {
-        place(self.ends[end], self.most)
+    /// The position of the thumb at `index`.
+    pub fn position(&self, index: usize) -> u64 {
+        to_position(self.values[index], self.max)
     }
 
-    /// With this thumb moved; it takes the other along.
-    pub fn moved(&self, end: usize, place: u64) -> Slide {
-        let part = place.min(PLACES) as f64 / PLACES as f64;
+    /// Returns a copy with one thumb moved, pushing the other along if they would cross.
+    pub fn with_position(&self, index: usize, position: u64) -> SliderValue {
+        let fraction = position.min(MAX_POSITION) as f64 / MAX_POSITION as f64;
         let mut moved = self.clone();
-        let exact = (part * part * self.most as f64) as u64;
-        // As round as can be, so that it can be remembered, but not so round that the thumb would spring back.
-        let round = rounded(exact, 100);
-        moved.ends[end] = if self::place(round, self.most) == place { round } else { rounded(exact, 1_000) };
-        if end == 0 {
-            let low = moved.ends[0];
-            moved.ends.iter_mut().for_each(|end| *end = (*end).max(low));
+        let exact = (fraction * fraction * self.max as f64) as u64;
+        // Round to two significant digits, or to three if two would move the thumb.
+        let coarse = round_significant(exact, 100);
+        moved.values[index] =
+            if to_position(coarse, self.max) == position { coarse } else { round_significant(exact, 1_000) };
+        if index == 0 {
+            let low = moved.values[0];
+            moved.values.iter_mut().for_each(|value| *value = (*value).max(low));
         } else {
-            moved.ends[0] = moved.ends[0].min(moved.ends[end]);
+            moved.values[0] = moved.values[0].min(moved.values[index]);
         }
         moved
     }
 
-    /// `1.5ms to 3ms`, `0.5%`: as it is typed.
-    pub fn text(&self) -> String {
-        let text = |&end: &u64| match self.is_chance {
-            true => chance_text(u32::try_from(end).unwrap_or(1_000_000)),
-            false => span_text(end),
+    /// Formats the value as the user would type it, such as `1.5ms to 3ms` or `0.5%`.
+    pub fn to_text(&self) -> String {
+        let format_value = |&value: &u64| match self.is_probability {
+            true => probability_to_string(u32::try_from(value).unwrap_or(1_000_000)),
+            false => duration_to_string(value),
         };
-        self.ends.iter().map(text).collect::<Vec<_>>().join(" to ")
+        self.values.iter().map(format_value).collect::<Vec<_>>().join(" to ")
     }
 }
 
-/// Small values have as much room as large ones.
-fn place(value: u64, most: u64) -> u64 {
-    let part = (value.min(most) as f64 / most as f64).sqrt();
-    (part * PLACES as f64).round() as u64
+/// Maps a value to a thumb position on a square root scale, which gives small values more room.
+fn to_position(value: u64, max: u64) -> u64 {
+    let fraction = (value.min(max) as f64 / max as f64).sqrt();
+    (fraction * MAX_POSITION as f64).round() as u64
 }
 
-/// With so many digits that it is below `most` in its unit.
-fn rounded(value: u64, most: u64) -> u64 {
+/// Rounds `value` to a number of significant digits: two for a `limit` of 100, three for 1,000.
+fn round_significant(value: u64, limit: u64) -> u64 {
     let mut unit = 1;
-    while value / unit >= most {
+    while value / unit >= limit {
         unit *= 10;
     }
     (value + unit / 2) / unit * unit

@@ -1,74 +1,73 @@
-//! The same numbers as the plot, in a table; each of them opens the run behind it.
+//! Shows an experiment's results as a table. Each number links to a trial that produced it.
 
-use super::bench::LabBench;
-use super::found::Found;
-use super::loaded::Loaded;
+use super::bench::LabState;
+use super::found::CaseResults;
+use super::loaded::LoadedExperiment;
 use super::plots::trade_off;
 use crate::lab::formula;
 use crate::lab::metric::{Metric, Unit};
 use crate::lab::show::{Plot, Reference, ReferencePoints};
 use crate::lab::statistics;
-use crate::lab::summary::{Summary, sorted};
-use crate::share::address::Trial;
-use crate::words::messages::lab::{mean, metric_hint, metric_name, reading, share};
+use crate::lab::summary::{Summary, sorted_values};
+use crate::share::address::TrialId;
+use crate::words::messages::lab::{format_mean, format_metric, format_share, metric_hint, metric_name};
 use crate::words::messages::lab_page as say;
-use crate::words::numbers::{grouped, span};
+use crate::words::numbers::{format_duration, format_number};
 use leptos::prelude::*;
 
-/// A cell: what it says, and the run behind it.
 struct Cell {
     text: String,
-    run: Option<Trial>,
-    is_loud: bool,
+    trial: Option<TrialId>,
+    is_alert: bool,
 }
 
 impl Cell {
     fn plain(text: impl Into<String>) -> Cell {
-        Cell { text: text.into(), run: None, is_loud: false }
+        Cell { text: text.into(), trial: None, is_alert: false }
     }
 
-    fn nothing() -> Cell {
+    fn empty() -> Cell {
         Cell::plain("–")
     }
 
-    fn of(found: &Found, case: usize, metric: usize, value: u64, text: String) -> Cell {
-        let run = found.seed_of(metric, value).map(|seed| Trial { case, seed });
-        Cell { text, run, is_loud: false }
+    fn linked(results: &CaseResults, case: usize, metric: usize, value: u64, text: String) -> Cell {
+        let trial = results.find_seed(metric, value).map(|seed| TrialId { case, seed });
+        Cell { text, trial, is_alert: false }
     }
 }
 
 struct Row {
     name: String,
-    is_ours: bool,
+    is_highlighted: bool,
     cells: Vec<Cell>,
 }
 
-/// Heads of columns with what they mean, and rows.
-struct Numbers {
-    heads: Vec<(String, &'static str)>,
+struct TableData {
+    /// Each column's heading and tooltip.
+    headers: Vec<(String, &'static str)>,
     rows: Vec<Row>,
 }
 
 #[component]
-pub fn NumbersTable(bench: LabBench) -> impl IntoView {
+pub fn ResultsTable(lab: LabState) -> impl IntoView {
     let numbers = move || {
-        bench.drawn.track();
-        let loaded = bench.loaded.get()?;
-        Some(bench.shown(|found| numbers(&loaded, found)))
+        lab.revision.track();
+        let loaded = lab.loaded.get()?;
+        Some(lab.with_visible_results(|results| build_table(&loaded, results)))
     };
     let row = move |row: Row| {
         let cell = move |cell: Cell| {
-            let inside = match cell.run {
-                Some(run) => {
-                    let title = say::open_run(run.seed);
-                    view! { <a href=bench.run_address(run) title=title>{cell.text}</a> }.into_any()
+            let content = match cell.trial {
+                Some(trial) => {
+                    let title = say::open_run(trial.seed);
+                    view! { <a href=lab.trial_url(trial) title=title>{cell.text}</a> }.into_any()
                 }
                 None => cell.text.into_any(),
             };
-            view! { <td class:loud=cell.is_loud>{inside}</td> }
+            view! { <td class:loud=cell.is_alert>{content}</td> }
         };
         view! {
-            <tr class:ours=row.is_ours>
+            <tr class:ours=row.is_highlighted>
                 <th scope="row">{row.name}</th>
                 {row.cells.into_iter().map(cell).collect_view()}
             </tr>
@@ -80,7 +79,7 @@ pub fn NumbersTable(bench: LabBench) -> impl IntoView {
                 <table>
                     <thead><tr>
                         <th scope="col"><span class="sr">{t!("lab-column-case")}</span></th>
-                        {numbers.heads.into_iter().map(|(head, hint)| view! { <th scope="col" title=hint>{head}</th> }).collect_view()}
+                        {numbers.headers.into_iter().map(|(heading, hint)| view! { <th scope="col" title=hint>{heading}</th> }).collect_view()}
                     </tr></thead>
                     <tbody>{numbers.rows.into_iter().map(row).collect_view()}</tbody>
                 </table>
@@ -89,206 +88,218 @@ pub fn NumbersTable(bench: LabBench) -> impl IntoView {
     }
 }
 
-fn numbers(loaded: &Loaded, found: &[Found]) -> Numbers {
-    match loaded.experiment.show.plot {
-        Plot::Table => matrix(loaded, found),
-        Plot::TradeOff => balances(loaded, found),
-        Plot::Share | Plot::Curve => cases(loaded, found),
+fn build_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
+    match loaded.experiment.display.plot {
+        Plot::Table => matrix_table(loaded, results),
+        Plot::TradeOff => trade_off_table(loaded, results),
+        Plot::Cdf | Plot::Curve => distribution_table(loaded, results),
     }
 }
 
-/// One row per case: the distribution of the first metric, and what it is held against.
-fn cases(loaded: &Loaded, found: &[Found]) -> Numbers {
+/// One row per case: the distribution of the first metric, the other metrics and any reference value.
+fn distribution_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     let experiment = &loaded.experiment;
     let metric = experiment.metrics[0];
-    let is_share = metric.unit() == Unit::YesNo;
-    let mut heads: Vec<(String, &'static str)> = vec![(t!("lab-column-runs").into(), "")];
-    if is_share {
-        heads.push((metric_name(metric).into(), metric_hint(metric)));
-        heads.push((t!("lab-column-interval").into(), t!("lab-column-wilson-hint")));
+    let is_proportion = metric.unit() == Unit::Boolean;
+    let mut headers: Vec<(String, &'static str)> = vec![(t!("lab-column-runs").into(), "")];
+    if is_proportion {
+        headers.push((metric_name(metric).into(), metric_hint(metric)));
+        headers.push((t!("lab-column-interval").into(), t!("lab-column-wilson-hint")));
     } else {
-        heads.push((t!("lab-column-median").into(), metric_hint(metric)));
-        heads.push((t!("lab-column-interval").into(), t!("lab-column-median-interval-hint")));
+        headers.push((t!("lab-column-median").into(), metric_hint(metric)));
+        headers.push((t!("lab-column-interval").into(), t!("lab-column-median-interval-hint")));
         for name in ["p5", "p90", "p99", t!("lab-column-max"), t!("lab-column-mean")] {
-            heads.push((name.into(), ""));
+            headers.push((name.into(), ""));
         }
         if metric.can_be_censored() {
-            heads.push((t!("lab-column-over-limit").into(), t!("lab-column-over-limit-hint")));
+            headers.push((t!("lab-column-over-limit").into(), t!("lab-column-over-limit-hint")));
         }
     }
     for &other in &experiment.metrics[1..] {
-        heads.push((metric_name(other).into(), metric_hint(other)));
+        headers.push((metric_name(other).into(), metric_hint(other)));
     }
-    let kind = held_against(&experiment.show.references);
-    heads.extend(kind.map(|(head, hint)| (head.to_owned(), hint)));
+    let reference_column = reference_header(&experiment.display.references);
+    headers.extend(reference_column.map(|(heading, hint)| (heading.to_owned(), hint)));
     let has_measured = loaded.measured.iter().any(|measured| !measured.is_empty());
     if has_measured {
-        heads.push((t!("lab-column-distance").into(), t!("lab-column-distance-hint")));
+        headers.push((t!("lab-column-distance").into(), t!("lab-column-distance-hint")));
     }
-    let rows = found.iter().enumerate().map(|(case, of_case)| {
+    let rows = results.iter().enumerate().map(|(case, case_results)| {
         let name = experiment.case_name(case);
-        let summary = Summary::of(metric, of_case.readings(0));
-        let mut cells = vec![Cell::plain(grouped(summary.runs))];
-        if is_share {
-            share_cells(&mut cells, of_case, case, metric, &summary);
+        let summary = Summary::new(metric, case_results.values(0));
+        let mut cells = vec![Cell::plain(format_number(summary.runs))];
+        if is_proportion {
+            push_proportion_cells(&mut cells, case_results, case, metric, &summary);
         } else {
-            spread_cells(&mut cells, of_case, case, metric, &summary);
+            push_distribution_cells(&mut cells, case_results, case, metric, &summary);
         }
         for (index, &other) in experiment.metrics.iter().enumerate().skip(1) {
-            cells.push(brief(of_case, case, index, other));
+            cells.push(summary_cell(case_results, case, index, other));
         }
-        if kind.is_some() {
+        if reference_column.is_some() {
             cells.push(Cell::plain(reference_text(loaded, case, metric)));
         }
         if has_measured {
-            let ours = sorted(of_case.readings(0));
-            let place = loaded.experiment.show.references.iter().position(|reference| reference.beside == name);
-            let distance = place.and_then(|place| statistics::distance(&ours, &loaded.measured[place]));
-            cells.push(distance.map_or_else(Cell::nothing, |distance| Cell::plain(share(distance.parts))));
+            let simulated = sorted_values(case_results.values(0));
+            let index = loaded.experiment.display.references.iter().position(|reference| reference.compared_to == name);
+            let distance = index.and_then(|index| statistics::ks_distance(&simulated, &loaded.measured[index]));
+            cells.push(distance.map_or_else(Cell::empty, |distance| Cell::plain(format_share(distance.ppm))));
         }
         let series = &experiment.series[experiment.cases[case].series].name;
-        let is_ours = name == experiment.show.ours || (!series.is_empty() && *series == experiment.show.ours);
-        Row { name, is_ours, cells }
+        let is_highlighted =
+            name == experiment.display.highlighted || (!series.is_empty() && *series == experiment.display.highlighted);
+        Row { name, is_highlighted, cells }
     });
-    Numbers { heads, rows: rows.collect() }
+    TableData { headers, rows: rows.collect() }
 }
 
-fn share_cells(cells: &mut Vec<Cell>, found: &Found, case: usize, metric: Metric, summary: &Summary) {
-    match (summary.mean, summary.share_interval) {
+fn push_proportion_cells(cells: &mut Vec<Cell>, results: &CaseResults, case: usize, metric: Metric, summary: &Summary) {
+    match (summary.mean, summary.proportion_interval) {
         (Some(hits), Some((low, high))) => {
-            cells.push(Cell::of(found, case, 0, u64::from(hits > 0), mean(metric, hits)));
-            cells.push(Cell::plain(t!("lab-range", low = share(low), high = share(high))));
+            cells.push(Cell::linked(results, case, 0, u64::from(hits > 0), format_mean(metric, hits)));
+            cells.push(Cell::plain(t!("lab-range", low = format_share(low), high = format_share(high))));
         }
-        _ => cells.extend([Cell::nothing(), Cell::nothing()]),
+        _ => cells.extend([Cell::empty(), Cell::empty()]),
     }
 }
 
-fn spread_cells(cells: &mut Vec<Cell>, found: &Found, case: usize, metric: Metric, summary: &Summary) {
-    let known = |value: Option<u64>| match value {
-        Some(value) => Cell::of(found, case, 0, value, reading(metric, value)),
-        None => Cell::nothing(),
+fn push_distribution_cells(
+    cells: &mut Vec<Cell>,
+    results: &CaseResults,
+    case: usize,
+    metric: Metric,
+    summary: &Summary,
+) {
+    let value_cell = |value: Option<u64>| match value {
+        Some(value) => Cell::linked(results, case, 0, value, format_metric(metric, value)),
+        None => Cell::empty(),
     };
-    cells.push(known(summary.median()));
+    cells.push(value_cell(summary.median()));
     cells.push(match summary.median_interval {
         Some(interval) => {
-            let high = interval.high.map_or_else(|| t!("lab-value-unknown").to_owned(), |high| reading(metric, high));
-            Cell::plain(t!("lab-range", low = reading(metric, interval.low), high))
+            let high =
+                interval.high.map_or_else(|| t!("lab-value-unknown").to_owned(), |high| format_metric(metric, high));
+            Cell::plain(t!("lab-range", low = format_metric(metric, interval.low), high))
         }
-        None => Cell::nothing(),
+        None => Cell::empty(),
     });
     for quantile in [50, 900, 990] {
-        cells.push(known(summary.quantile(quantile)));
+        cells.push(value_cell(summary.quantile(quantile)));
     }
-    let all_known = summary.censored == 0;
-    cells.push(known(summary.most.filter(|_| all_known)));
-    cells.push(summary.mean.filter(|_| all_known).map_or_else(Cell::nothing, |m| Cell::plain(mean(metric, m))));
+    let none_censored = summary.censored == 0;
+    cells.push(value_cell(summary.max.filter(|_| none_censored)));
+    cells
+        .push(summary.mean.filter(|_| none_censored).map_or_else(Cell::empty, |m| Cell::plain(format_mean(metric, m))));
     if metric.can_be_censored() {
-        let mut cell = Cell::of(found, case, 0, crate::lab::metric::CENSORED, grouped(summary.censored));
-        cell.is_loud = summary.censored > 0;
+        let mut cell = Cell::linked(results, case, 0, crate::lab::metric::CENSORED, format_number(summary.censored));
+        cell.is_alert = summary.censored > 0;
         cells.push(cell);
     }
 }
 
-/// One number of another metric: its median, or its share.
-fn brief(found: &Found, case: usize, index: usize, metric: Metric) -> Cell {
-    let summary = Summary::of(metric, found.readings(index));
-    if metric.unit() == Unit::YesNo {
-        // Behind a share stands a run in which it happened, or where there is none, one in which it did not.
-        let of = |hits| Cell::of(found, case, index, u64::from(hits > 0), mean(metric, hits));
-        return summary.mean.map_or_else(Cell::nothing, of);
+/// Summarizes a metric in one cell: a proportion, a range or a median.
+fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric) -> Cell {
+    let summary = Summary::new(metric, results.values(index));
+    if metric.unit() == Unit::Boolean {
+        // Link to a trial in which the event occurred, or to any trial if it never did.
+        let to_cell = |hits| Cell::linked(results, case, index, u64::from(hits > 0), format_mean(metric, hits));
+        return summary.mean.map_or_else(Cell::empty, to_cell);
     }
-    if let (Metric::LostWrites | Metric::StaleReads, Some(least), Some(most)) = (metric, summary.least, summary.most) {
-        // What is lost now and then is lost as well: behind it stands the worst run.
-        let text = if least == most { grouped(most) } else { say::from_to(least, most) };
-        return Cell { is_loud: most > 0, ..Cell::of(found, case, index, most, text) };
+    if let (Metric::LostWrites | Metric::StaleReads, Some(min), Some(max)) = (metric, summary.min, summary.max) {
+        // A median would hide occasional data loss, so show the range and link to the worst trial.
+        let text = if min == max { format_number(max) } else { say::range_label(min, max) };
+        return Cell { is_alert: max > 0, ..Cell::linked(results, case, index, max, text) };
     }
     match summary.median() {
         Some(median) => {
-            let mut cell = Cell::of(found, case, index, median, reading(metric, median));
-            cell.is_loud = metric == Metric::Corrupted && median > 0;
+            let mut cell = Cell::linked(results, case, index, median, format_metric(metric, median));
+            cell.is_alert = metric == Metric::CorruptedWrites && median > 0;
             cell
         }
         None if summary.runs > 0 => Cell::plain(t!("lab-value-over-limit")),
-        None => Cell::nothing(),
+        None => Cell::empty(),
     }
 }
 
-fn held_against(references: &[Reference]) -> Option<(&'static str, &'static str)> {
+fn reference_header(references: &[Reference]) -> Option<(&'static str, &'static str)> {
     references.first().map(|reference| match reference.points {
         ReferencePoints::Measured { .. } => (t!("lab-column-measured"), t!("lab-column-measured-hint")),
         ReferencePoints::Formula(_) => (t!("lab-column-formula"), ""),
-        ReferencePoints::Given(_) => (t!("lab-column-published"), ""),
+        ReferencePoints::Inline(_) => (t!("lab-column-published"), ""),
     })
 }
 
-fn reference_text(loaded: &Loaded, case: usize, metric: Metric) -> String {
+fn reference_text(loaded: &LoadedExperiment, case: usize, metric: Metric) -> String {
     let experiment = &loaded.experiment;
-    let known = &experiment.cases[case];
-    let (name, series) = (experiment.case_name(case), &experiment.series[known.series].name);
-    let beside = |reference: &&Reference| reference.beside == name || reference.beside == *series;
-    let place = experiment.show.references.iter().position(|reference| beside(&reference));
-    let Some(place) = place else { return "–".into() };
-    let x = experiment.points[known.point].x;
-    match &experiment.show.references[place].points {
-        ReferencePoints::Given(points) => {
-            points.iter().find(|&&(_, share)| share == 500_000).map_or_else(|| "–".into(), |&(x, _)| span(x))
+    let config = &experiment.cases[case];
+    let (name, series) = (experiment.case_name(case), &experiment.series[config.series].name);
+    let is_for_case = |reference: &&Reference| reference.compared_to == name || reference.compared_to == *series;
+    let index = experiment.display.references.iter().position(|reference| is_for_case(&reference));
+    let Some(index) = index else { return "–".into() };
+    let x = experiment.points[config.point].x;
+    match &experiment.display.references[index].points {
+        ReferencePoints::Inline(points) => {
+            points.iter().find(|&&(_, share)| share == 500_000).map_or_else(|| "–".into(), |&(x, _)| format_duration(x))
         }
         ReferencePoints::Measured { .. } => {
-            statistics::quantile(&loaded.measured[place], 500).map_or_else(|| "–".into(), span)
+            statistics::quantile(&loaded.measured[index], 500).map_or_else(|| "–".into(), format_duration)
         }
         ReferencePoints::Formula(id) if id == "split" => {
-            let down = known.scenario.initial.iter().filter(|initial| initial.down).count() as u64;
-            let nodes = u64::from(known.scenario.nodes);
-            share(formula::split_share(nodes, nodes - down, x.unwrap_or(0)))
+            let down = config.scenario.initial.iter().filter(|initial| initial.down).count() as u64;
+            let nodes = u64::from(config.scenario.nodes);
+            format_share(formula::split_vote_ppm(nodes, nodes - down, x.unwrap_or(0)))
         }
-        ReferencePoints::Formula(id) => {
-            x.and_then(|x| formula::count(id, x)).map_or_else(|| "–".into(), |count| reading(metric, count))
-        }
+        ReferencePoints::Formula(id) => x
+            .and_then(|x| formula::message_count(id, x))
+            .map_or_else(|| "–".into(), |count| format_metric(metric, count)),
     }
 }
 
-fn balances(loaded: &Loaded, found: &[Found]) -> Numbers {
-    let (all, bend) = trade_off::balances(&loaded.experiment, found);
-    let heads = vec![
+fn trade_off_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
+    let (points, knee_index) = trade_off::compute_points(&loaded.experiment, results);
+    let headers = vec![
         (t!("lab-column-failover").to_owned(), metric_hint(Metric::NewLeader)),
         (t!("lab-column-false-elections").to_owned(), ""),
         (String::new(), ""),
     ];
-    let rows = all.iter().enumerate().map(|(index, balance)| {
-        let recovery = reading(loaded.experiment.metrics[0], balance.recovery);
-        let tenths = (balance.alarms * 10.0).round() as u64;
+    let rows = points.iter().enumerate().map(|(index, point)| {
+        let failover = format_metric(loaded.experiment.metrics[0], point.failover);
+        let tenths = (point.false_elections * 10.0).round() as u64;
         Row {
-            name: balance.name.clone(),
-            is_ours: balance.name == loaded.experiment.show.ours,
+            name: point.name.clone(),
+            is_highlighted: point.name == loaded.experiment.display.highlighted,
             cells: vec![
-                Cell::of(&found[balance.case], balance.case, 0, balance.recovery, recovery),
-                Cell::plain(format!("{}{}{}", grouped(tenths / 10), t!("number-decimal-point"), tenths % 10)),
-                Cell::plain(if bend == Some(index) { t!("lab-plot-knee") } else { "" }),
+                Cell::linked(&results[point.case], point.case, 0, point.failover, failover),
+                Cell::plain(format!("{}{}{}", format_number(tenths / 10), t!("number-decimal-point"), tenths % 10)),
+                Cell::plain(if knee_index == Some(index) { t!("lab-plot-knee") } else { "" }),
             ],
         }
     });
-    Numbers { heads, rows: rows.collect() }
+    TableData { headers, rows: rows.collect() }
 }
 
-/// One row per case, one column per metric.
-fn matrix(loaded: &Loaded, found: &[Found]) -> Numbers {
+/// One row per case and one column per metric.
+fn matrix_table(loaded: &LoadedExperiment, results: &[CaseResults]) -> TableData {
     let experiment = &loaded.experiment;
-    let heads = experiment.metrics.iter().map(|&metric| (metric_name(metric).to_owned(), metric_hint(metric)));
+    let headers = experiment.metrics.iter().map(|&metric| (metric_name(metric).to_owned(), metric_hint(metric)));
     let mut rows = Vec::new();
-    // Point by point, so that the approaches stand below each other.
+    // Group the rows by point, so that the series being compared are adjacent.
     for point in 0..experiment.points.len() {
         for series in 0..experiment.series.len() {
             let Some(case) = experiment.case_at(series, point) else { continue };
-            let Some(of_case) = found.get(case) else { continue };
-            let cells =
-                experiment.metrics.iter().enumerate().map(|(index, &metric)| brief(of_case, case, index, metric));
+            let Some(case_results) = results.get(case) else { continue };
+            let cells = experiment
+                .metrics
+                .iter()
+                .enumerate()
+                .map(|(index, &metric)| summary_cell(case_results, case, index, metric));
             let name = match experiment.points[point].name.as_str() {
                 "" => experiment.series[series].name.clone(),
                 point => format!("{}: {point}", experiment.series[series].name),
             };
-            let is_ours = experiment.series[series].name == experiment.show.ours;
-            rows.push(Row { name, is_ours, cells: cells.collect() });
+            let is_highlighted = experiment.series[series].name == experiment.display.highlighted;
+            rows.push(Row { name, is_highlighted, cells: cells.collect() });
         }
     }
-    Numbers { heads: heads.collect(), rows }
+    TableData { headers: headers.collect(), rows }
 }

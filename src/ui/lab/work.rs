@@ -1,14 +1,15 @@
-//! Runs given out in portions, and how far they are.
+//! Splits an experiment's trials into jobs and tracks progress.
 
 use super::crew::Job;
 
-/// A portion should take about so long: short enough to stop at once, long enough to be worth the message.
-const PORTION_MS: f64 = 40.0;
-/// The first portions, when nothing is known yet.
-const FIRST_PORTION: u64 = 10;
-/// The plot is drawn anew at most this often.
-const REDRAW_MS: f64 = 180.0;
+/// Target duration of a job: short enough to stop promptly, and long enough to outweigh the messaging overhead.
+const TARGET_JOB_MS: f64 = 40.0;
+/// Trials per job until a case's cost has been measured.
+const INITIAL_JOB_SIZE: u64 = 10;
+/// Minimum time between redraws of the plot.
+const REDRAW_INTERVAL_MS: f64 = 180.0;
 
+/// The experiment's status. Browser tests match these variant names in `data-phase`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Phase {
     #[default]
@@ -23,70 +24,72 @@ pub struct Progress {
     pub phase: Phase,
     pub done: u64,
     pub total: u64,
-    /// Milliseconds that are left, once that can be told.
-    pub left: Option<f64>,
-    /// Milliseconds since the start; at the end, how long it took.
-    pub took: f64,
+    /// Estimated time remaining, once every case's cost has been measured.
+    pub remaining_ms: Option<f64>,
+    pub elapsed_ms: f64,
 }
 
-/// What is being run.
 #[derive(Default)]
-pub struct Work {
-    pub first: u64,
+pub struct JobScheduler {
+    pub first_seed: u64,
     pub trials: u64,
-    /// How many seeds of each case have been given out.
-    pub given: Vec<u64>,
-    /// Milliseconds per run of each case, as far as known.
-    pub cost: Vec<f64>,
+    /// The number of seeds dispatched for each case.
+    pub dispatched: Vec<u64>,
+    /// Estimated time per trial for each case, or zero if unknown.
+    pub cost_ms: Vec<f64>,
     pub done: u64,
-    pub began: f64,
-    pub drawn: f64,
+    pub started_ms: f64,
+    pub last_redraw_ms: f64,
     pub running: bool,
 }
 
-impl Work {
-    /// Seeds of the case that is furthest behind.
+impl JobScheduler {
+    /// Returns a job for the case with the fewest dispatched seeds.
     pub fn next_job(&mut self) -> Option<Job> {
         if !self.running {
             return None;
         }
-        let (case, &given) = self.given.iter().enumerate().min_by_key(|&(_, &given)| given)?;
-        let left = self.trials - given;
-        if left == 0 {
+        let (case, &dispatched) = self.dispatched.iter().enumerate().min_by_key(|&(_, &dispatched)| dispatched)?;
+        let remaining = self.trials - dispatched;
+        if remaining == 0 {
             return None;
         }
-        let fits = match self.cost[case] {
-            cost if cost > 0.0 => (PORTION_MS / cost) as u64,
-            _ => FIRST_PORTION,
+        let size = match self.cost_ms[case] {
+            cost_ms if cost_ms > 0.0 => (TARGET_JOB_MS / cost_ms) as u64,
+            _ => INITIAL_JOB_SIZE,
         };
-        let count = fits.clamp(1, 5_000).min(left);
-        self.given[case] += count;
-        Some(Job { case, first: self.first + given, count: count as u32 })
+        let count = size.clamp(1, 5_000).min(remaining);
+        self.dispatched[case] += count;
+        Some(Job { case, first_seed: self.first_seed + dispatched, count: count as u32 })
     }
 
-    /// What is known after a portion, and whether it is time to draw.
-    pub fn note(&mut self, job: Job, took: f64, now: f64, hands: usize) -> (Progress, bool) {
-        let cost = took / f64::from(job.count.max(1));
-        let known = &mut self.cost[job.case];
-        *known = if *known > 0.0 { (*known + cost) / 2.0 } else { cost.max(1e-4) };
+    /// Records a finished job. Returns the progress and whether a redraw is due.
+    pub fn complete(&mut self, job: Job, elapsed_ms: f64, now: f64, worker_count: usize) -> (Progress, bool) {
+        let cost_ms = elapsed_ms / f64::from(job.count.max(1));
+        let estimate = &mut self.cost_ms[job.case];
+        *estimate = if *estimate > 0.0 { (*estimate + cost_ms) / 2.0 } else { cost_ms.max(1e-4) };
         self.done += u64::from(job.count);
-        let total = self.trials * self.given.len() as u64;
+        let total = self.trials * self.dispatched.len() as u64;
         let is_done = self.done >= total;
-        let to_do: f64 =
-            self.given.iter().zip(&self.cost).map(|(&given, cost)| (self.trials - given) as f64 * cost).sum();
-        let all_known = self.cost.iter().all(|&cost| cost > 0.0);
+        let pending_ms: f64 = self
+            .dispatched
+            .iter()
+            .zip(&self.cost_ms)
+            .map(|(&dispatched, cost_ms)| (self.trials - dispatched) as f64 * cost_ms)
+            .sum();
+        let all_known = self.cost_ms.iter().all(|&cost_ms| cost_ms > 0.0);
         self.running &= !is_done;
-        let due = now - self.drawn > REDRAW_MS;
-        if due {
-            self.drawn = now;
+        let should_redraw = now - self.last_redraw_ms > REDRAW_INTERVAL_MS;
+        if should_redraw {
+            self.last_redraw_ms = now;
         }
         let progress = Progress {
             phase: if is_done { Phase::Done } else { Phase::Running },
             done: self.done,
             total,
-            left: all_known.then_some(to_do / hands as f64),
-            took: now - self.began,
+            remaining_ms: all_known.then_some(pending_ms / worker_count as f64),
+            elapsed_ms: now - self.started_ms,
         };
-        (progress, due)
+        (progress, should_redraw)
     }
 }

@@ -1,4 +1,4 @@
-//! Texts fetched on demand, from where the page itself came from.
+//! Fetches Learn content on demand from the app's own origin, and renders its loading and error states.
 
 use crate::ui::parts;
 use js_sys::Promise;
@@ -6,150 +6,154 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
-/// A text on its way.
+/// The state of content that loads asynchronously.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Fetched<T> {
-    Underway,
-    Here(T),
-    /// It did not arrive, as this says: it is fetched again once there is a connection.
-    Late(&'static str),
-    /// A sentence that says what went wrong.
-    Missing(String),
+pub enum LoadState<T> {
+    Loading,
+    Ready(T),
+    /// The download failed with this message. It is retried when the browser comes back online.
+    Retrying(&'static str),
+    /// Loading failed permanently with this message.
+    Failed(String),
 }
 
-/// Why there is no text.
-enum Lack {
-    /// It did not arrive, and may when it is asked for again.
-    Late(&'static str),
-    /// There is none, or it cannot be read.
-    Whole(String),
+enum FetchError {
+    /// The download failed, but a retry may succeed.
+    Transient(&'static str),
+    /// The file doesn't exist or can't be parsed.
+    Permanent(String),
 }
 
-impl From<String> for Lack {
-    fn from(message: String) -> Lack {
-        Lack::Whole(message)
+impl From<String> for FetchError {
+    fn from(message: String) -> FetchError {
+        FetchError::Permanent(message)
     }
 }
 
-/// Fetches `address` and reads it. What comes after its page was left goes nowhere.
+/// Fetches and parses `url`. The result is dropped if the user has left the page by then.
 pub fn fetch<T: Clone + Send + Sync + 'static>(
-    address: String,
-    read: fn(&str) -> Result<T, String>,
-) -> RwSignal<Fetched<T>> {
-    fetch_after(address, read, false)
+    url: String,
+    parse: fn(&str) -> Result<T, String>,
+) -> RwSignal<LoadState<T>> {
+    spawn_fetch(url, parse, false)
 }
 
-/// The same, with engines in which chance can fall otherwise.
-pub fn fetch_with_rules<T: Clone + Send + Sync + 'static>(
-    address: String,
-    read: fn(&str) -> Result<T, String>,
-) -> RwSignal<Fetched<T>> {
-    fetch_after(address, read, true)
+/// Fetches and parses `url`, always loading the full engine first because only that one can be reseeded mid-run.
+pub fn fetch_with_full_engine<T: Clone + Send + Sync + 'static>(
+    url: String,
+    parse: fn(&str) -> Result<T, String>,
+) -> RwSignal<LoadState<T>> {
+    spawn_fetch(url, parse, true)
 }
 
-fn fetch_after<T: Clone + Send + Sync + 'static>(
-    address: String,
-    read: fn(&str) -> Result<T, String>,
-    with_rules: bool,
-) -> RwSignal<Fetched<T>> {
-    let fetched = RwSignal::new(Fetched::Underway);
+fn spawn_fetch<T: Clone + Send + Sync + 'static>(
+    url: String,
+    parse: fn(&str) -> Result<T, String>,
+    needs_full_engine: bool,
+) -> RwSignal<LoadState<T>> {
+    let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
         loop {
-            let (outcome, is_late) = match read_text(&address, read, with_rules).await {
-                Ok(text) => (Fetched::Here(text), false),
-                Err(Lack::Whole(message)) => (Fetched::Missing(message), false),
-                Err(Lack::Late(message)) => (Fetched::Late(message), true),
+            let (outcome, should_retry) = match fetch_and_parse(&url, parse, needs_full_engine).await {
+                Ok(content) => (LoadState::Ready(content), false),
+                Err(FetchError::Permanent(message)) => (LoadState::Failed(message), false),
+                Err(FetchError::Transient(message)) => (LoadState::Retrying(message), true),
             };
-            if fetched.try_set(outcome).is_some() || !is_late {
+            if state.try_set(outcome).is_some() || !should_retry {
                 return;
             }
-            connection().await;
-            if fetched.try_set(Fetched::Underway).is_some() {
+            wait_until_online().await;
+            if state.try_set(LoadState::Loading).is_some() {
                 return;
             }
         }
     });
-    fetched
+    state
 }
 
-/// What the browser says when it has a connection again, and the button for whoever does not wait for that.
-const ONLINE: &str = "online";
+/// The event that triggers a retry. The browser fires it on reconnecting, and the retry button fires it too.
+const ONLINE_EVENT: &str = "online";
 
-async fn connection() {
-    let back = Promise::new(&mut |done, _| drop(window().add_event_listener_with_callback(ONLINE, &done)));
-    let _ = JsFuture::from(back).await;
+async fn wait_until_online() {
+    let online =
+        Promise::new(&mut |resolve, _| drop(window().add_event_listener_with_callback(ONLINE_EVENT, &resolve)));
+    let _ = JsFuture::from(online).await;
 }
 
-fn try_again() {
-    if let Ok(event) = web_sys::Event::new(ONLINE) {
+fn retry() {
+    if let Ok(event) = web_sys::Event::new(ONLINE_EVENT) {
         let _ = window().dispatch_event(&event);
     }
 }
 
-/// Reads what an address holds itself, and what may have rules taken out.
-pub fn read_here<T: Clone + Send + Sync + 'static>(
-    read: impl FnOnce() -> Result<T, String> + 'static,
-) -> RwSignal<Fetched<T>> {
-    let fetched = RwSignal::new(Fetched::Underway);
+/// Runs `parse` on content that needs no download, after loading the full engine in case it disables rules.
+pub fn load_local<T: Clone + Send + Sync + 'static>(
+    parse: impl FnOnce() -> Result<T, String> + 'static,
+) -> RwSignal<LoadState<T>> {
+    let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
-        let outcome = rules().await.and_then(|()| read()).map_or_else(Fetched::Missing, Fetched::Here);
-        let _ = fetched.try_set(outcome);
+        let outcome = load_full_engine().await.and_then(|()| parse()).map_or_else(LoadState::Failed, LoadState::Ready);
+        let _ = state.try_set(outcome);
     });
-    fetched
+    state
 }
 
-/// What the engine that is here from the start does not know. A name in a run, not a word of a caption.
-const OF_WHOLE_ENGINES: [&str; 4] = ["\"without\":", "\"read\":", "\"reads\":", "\"voters\":"];
+/// JSON keys that the startup engine doesn't support. The quotes and colon keep captions from matching.
+const FULL_ENGINE_KEYS: [&str; 4] = ["\"without\":", "\"read\":", "\"reads\":", "\"voters\":"];
 
-async fn read_text<T>(address: &str, read: fn(&str) -> Result<T, String>, with_rules: bool) -> Result<T, Lack> {
-    let text = text(address).await?;
-    if with_rules || OF_WHOLE_ENGINES.iter().any(|field| text.contains(field)) {
-        parts::rules().await.map_err(|_| Lack::Late(t!("notice-load-failed")))?;
+async fn fetch_and_parse<T>(
+    url: &str,
+    parse: fn(&str) -> Result<T, String>,
+    needs_full_engine: bool,
+) -> Result<T, FetchError> {
+    let text = fetch_text(url).await?;
+    if needs_full_engine || FULL_ENGINE_KEYS.iter().any(|key| text.contains(key)) {
+        parts::rules().await.map_err(|_| FetchError::Transient(t!("notice-load-failed")))?;
     }
-    Ok(read(&text)?)
+    Ok(parse(&text)?)
 }
 
-/// The engine out of which rules can be taken: the one that is here from the start keeps them all.
-pub async fn rules() -> Result<(), String> {
+/// Loads the full engine. Unlike the startup engine, it can disable rules.
+pub async fn load_full_engine() -> Result<(), String> {
     parts::rules().await.map_err(|_| t!("notice-load-failed").to_owned())
 }
 
-async fn text(address: &str) -> Result<String, Lack> {
-    let late = || Lack::Late(t!("learn-load-failed"));
-    let response = JsFuture::from(window().fetch_with_str(address)).await.map_err(|_| late())?;
-    let response: web_sys::Response = response.dyn_into().map_err(|_| late())?;
+async fn fetch_text(url: &str) -> Result<String, FetchError> {
+    let transient = || FetchError::Transient(t!("learn-load-failed"));
+    let response = JsFuture::from(window().fetch_with_str(url)).await.map_err(|_| transient())?;
+    let response: web_sys::Response = response.dyn_into().map_err(|_| transient())?;
     if response.status() == 404 {
-        return Err(Lack::Whole(t!("learn-no-such-page").into()));
+        return Err(FetchError::Permanent(t!("learn-no-such-page").into()));
     }
     if !response.ok() {
-        return Err(late());
+        return Err(transient());
     }
-    let text = JsFuture::from(response.text().map_err(|_| late())?).await.map_err(|_| late())?;
-    text.as_string().ok_or_else(late)
+    let text = JsFuture::from(response.text().map_err(|_| transient())?).await.map_err(|_| transient())?;
+    text.as_string().ok_or_else(transient)
 }
 
-/// The page once its text is here; until then a line that says so.
-pub fn shown<T: Clone + Send + Sync + 'static>(
-    fetched: RwSignal<Fetched<T>>,
-    page: impl Fn(T) -> AnyView + Send + Sync + 'static,
+/// Renders the content once it has loaded, and a loading or error message until then.
+pub fn render_loaded<T: Clone + Send + Sync + 'static>(
+    state: RwSignal<LoadState<T>>,
+    render: impl Fn(T) -> AnyView + Send + Sync + 'static,
 ) -> AnyView {
-    (move || match fetched.get() {
-        Fetched::Underway => view! { <p class="learn-wait" role="status">{t!("learn-loading")}</p> }.into_any(),
-        Fetched::Late(message) => view! {
+    (move || match state.get() {
+        LoadState::Loading => view! { <p class="learn-wait" role="status">{t!("learn-loading")}</p> }.into_any(),
+        LoadState::Retrying(message) => view! {
             <div class="learn-column">
                 <p role="alert">{message}</p>
-                <p><button type="button" class="btn primary" on:click=|_| try_again()>{t!("learn-try-again")}</button></p>
+                <p><button type="button" class="btn primary" on:click=|_| retry()>{t!("learn-try-again")}</button></p>
             </div>
         }
         .into_any(),
-        Fetched::Missing(message) => not_here(message),
-        Fetched::Here(text) => page(text),
+        LoadState::Failed(message) => render_not_found(message),
+        LoadState::Ready(content) => render(content),
     })
     .into_any()
 }
 
-/// Says why there is no page, and leads on.
-pub fn not_here(message: String) -> AnyView {
+/// Renders a "not found" page with `message` and a link to the lesson index.
+pub fn render_not_found(message: String) -> AnyView {
     view! {
         <div class="learn-column">
             <h1>{t!("learn-not-found")}</h1>

@@ -1,304 +1,312 @@
-//! Leads through a walk on the stage: holds the run at each stop, lets it play to the next, hands over the controls
-//! and takes them back.
+//! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over and
+//! return.
 
 mod scenes;
 
 use crate::lessons::foresee::{self, Moment, Question};
-use crate::lessons::walk::{Step, Stop, Walk};
-use crate::playback::arrival::Arrival;
+use crate::lessons::walk::{Step, Stop, Walkthrough};
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::Moment as Exact;
 use crate::playback::recording::Recording;
 use crate::share::scenes::Scene;
 use crate::share::setup::Setup;
 use crate::sim::event::EventId;
 use crate::sim::time::{MILLISECOND, Micros};
-use crate::ui::preferences::wants_less_motion;
+use crate::ui::preferences::prefers_reduced_motion;
 use crate::ui::selection::Selection;
 use crate::ui::session::{SPEEDS, Session};
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 
-/// From one stop to the next the visitor waits no longer than this.
-const PATIENCE: Micros = 5_000 * MILLISECOND;
+/// Longest wall-clock time that playback from one stop to the next should take.
+const MAX_TRANSITION_TIME: Micros = 5_000 * MILLISECOND;
 
-/// Who moves the run.
+/// Whether the guide or the user controls playback. The CSS and browser tests match these variant names in `data-mode`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Mode {
-    /// Nothing is led through.
+pub enum GuideMode {
+    /// No walkthrough is active.
     Idle,
-    /// The run stands at a stop.
+    /// The run is paused at a stop.
     Held,
-    /// The run plays towards a target.
+    /// The run is playing toward a `Destination`.
     Running,
-    /// The visitor has the controls.
+    /// The user has the controls.
     Free,
 }
 
-/// Where the run is to be held.
+/// The point at which guided playback pauses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Target {
+enum Destination {
     Stop(usize),
-    /// The outcome of a question, and the event that decided it.
+    /// The time at which a question is resolved, and the deciding event.
     Outcome(Micros, Option<EventId>),
 }
 
+/// A copyable handle to the state of the active walkthrough or list of scenes.
 #[derive(Clone, Copy)]
 pub struct Guide {
     pub session: Session,
-    walk: StoredValue<Option<Walk>>,
-    /// Led through in place of a walk: each has a run of its own.
+    walkthrough: StoredValue<Option<Walkthrough>>,
+    /// Used instead of `walkthrough` when presenting scenes, each of which has its own run.
     scenes: StoredValue<Vec<Scene>>,
     pub stops: RwSignal<Vec<Stop>>,
-    /// What the lesson is called.
-    pub lesson: RwSignal<String>,
-    /// Counted from 0.
+    pub title: RwSignal<String>,
+    /// Zero-based index of the current step.
     pub step: RwSignal<usize>,
-    pub mode: RwSignal<Mode>,
-    /// True once the outcome of the step's question has been played.
+    pub mode: RwSignal<GuideMode>,
+    /// True once playback has reached the answer to the current step's question.
     pub revealed: RwSignal<bool>,
-    target: StoredValue<Option<Target>>,
-    /// Where the last question led.
-    outcome: StoredValue<Option<Target>>,
-    /// How many acts were in the run when it was put on the stage.
-    given: StoredValue<usize>,
+    destination: StoredValue<Option<Destination>>,
+    /// Where playback paused for the last question, kept for replay.
+    last_outcome: StoredValue<Option<Destination>>,
+    /// The number of user actions that the run had when it was opened.
+    initial_action_count: StoredValue<usize>,
 }
 
 impl Guide {
     pub fn new(session: Session) -> Guide {
         let guide = Guide {
             session,
-            walk: StoredValue::new(None),
+            walkthrough: StoredValue::new(None),
             scenes: StoredValue::new(Vec::new()),
             stops: RwSignal::new(Vec::new()),
-            lesson: RwSignal::new(String::new()),
+            title: RwSignal::new(String::new()),
             step: RwSignal::new(0),
-            mode: RwSignal::new(Mode::Idle),
+            mode: RwSignal::new(GuideMode::Idle),
             revealed: RwSignal::new(false),
-            target: StoredValue::new(None),
-            outcome: StoredValue::new(None),
-            given: StoredValue::new(0),
+            destination: StoredValue::new(None),
+            last_outcome: StoredValue::new(None),
+            initial_action_count: StoredValue::new(0),
         };
         Effect::new(move |_| {
             let now = session.now.get();
-            if guide.mode.get_untracked() == Mode::Running {
-                guide.watch(now);
+            if guide.mode.get_untracked() == GuideMode::Running {
+                guide.check_arrival(now);
             }
         });
-        // Whoever pauses a run on its way takes it into his own hands; whoever acts does, too.
+        // Pausing, resuming or injecting an action switches to free play.
         Effect::new(move |_| {
             let playing = session.playing.get();
-            let followed = if playing { Mode::Held } else { Mode::Running };
-            if guide.mode.get_untracked() == followed {
-                guide.hand_over();
+            let guided_mode = if playing { GuideMode::Held } else { GuideMode::Running };
+            if guide.mode.get_untracked() == guided_mode {
+                guide.enter_free_play();
             }
         });
         Effect::new(move |_| {
-            session.undoable.track();
-            if guide.is_touched() && matches!(guide.mode.get_untracked(), Mode::Held | Mode::Running) {
-                guide.hand_over();
+            session.undoable_action.track();
+            if guide.is_modified() && matches!(guide.mode.get_untracked(), GuideMode::Held | GuideMode::Running) {
+                guide.enter_free_play();
             }
         });
         guide
     }
 
-    /// Nothing is led through any more.
-    pub fn forget(&self) {
-        self.mode.set(Mode::Idle);
-        self.walk.set_value(None);
+    /// Ends the active walkthrough and clears its state.
+    pub fn reset(&self) {
+        self.mode.set(GuideMode::Idle);
+        self.walkthrough.set_value(None);
         self.scenes.set_value(Vec::new());
         self.stops.set(Vec::new());
         self.step.set(0);
         self.revealed.set(false);
     }
 
-    /// Begins a walk at a step counted from 0.
+    /// Starts `walkthrough` at the zero-based `step`.
     ///
     /// # Errors
-    /// The walk cannot be played.
-    pub fn begin(&self, walk: Walk, step: usize) -> Result<(), String> {
-        let stops = walk.stops()?;
+    /// Returns a message if the walkthrough can't be played.
+    pub fn start(&self, walkthrough: Walkthrough, step: usize) -> Result<(), String> {
+        let stops = walkthrough.resolve_stops()?;
         let step = step.min(stops.len().saturating_sub(1));
-        self.walk.set_value(Some(walk));
+        self.walkthrough.set_value(Some(walkthrough));
         self.stops.set(stops);
-        self.back_to(step)
+        self.reopen_at(step)
     }
 
-    /// Opens the recording anew at a step: whatever the visitor did is gone.
-    fn back_to(&self, step: usize) -> Result<(), String> {
+    /// Reopens the recording at `step`, discarding the user's actions.
+    fn reopen_at(&self, step: usize) -> Result<(), String> {
         if let Some(scene) = self.scene(step) {
             return self.open_scene(step, &scene);
         }
         let recording = self.recording().ok_or(t!("learn-no-run"))?;
-        let Some(at) = self.stop(step).map(|stop| arrival(&stop)) else {
+        let Some(at) = self.stop(step).map(|stop| seek_target(&stop)) else {
             return Err(t!("learn-no-such-step").into());
         };
-        self.session.open_recording(recording, at).map_err(|error| cannot_open(&error))?;
-        self.note_given();
-        self.hold(step);
+        self.session.open_recording(recording, at).map_err(|error| describe_scenario_error(&error))?;
+        self.record_action_count();
+        self.pause_at(step);
         Ok(())
     }
 
-    /// Puts a run that is no walk on the stage, held at a moment.
-    pub fn show(&self, recording: Recording, at: Arrival) {
+    /// Opens a recording that has no walkthrough, paused at `at`.
+    pub fn open_paused(&self, recording: Recording, at: SeekTarget) {
         if self.session.open_recording(recording, at).is_ok() {
-            self.note_given();
-            self.mode.set(Mode::Held);
+            self.record_action_count();
+            self.mode.set(GuideMode::Held);
             self.revealed.set(false);
         }
     }
 
     fn recording(&self) -> Option<Recording> {
-        self.walk.with_value(|walk| walk.as_ref().map(|walk| walk.recording.clone()))
+        self.walkthrough.with_value(|walkthrough| walkthrough.as_ref().map(|walkthrough| walkthrough.recording.clone()))
     }
 
     pub fn stop(&self, step: usize) -> Option<Stop> {
         self.stops.with_untracked(|stops| stops.get(step).cloned())
     }
 
-    /// What the file says of a step.
-    pub fn written(&self, step: usize) -> Option<Step> {
-        self.walk.with_value(|walk| walk.as_ref().and_then(|walk| walk.steps.get(step).cloned()))
+    /// Returns a step as the lesson file defines it.
+    pub fn step_definition(&self, step: usize) -> Option<Step> {
+        self.walkthrough
+            .with_value(|walkthrough| walkthrough.as_ref().and_then(|walkthrough| walkthrough.steps.get(step).cloned()))
     }
 
-    pub fn last(&self) -> usize {
+    pub fn last_step(&self) -> usize {
         self.stops.with(|stops| stops.len().saturating_sub(1))
     }
 
-    fn hold(&self, step: usize) {
-        self.target.set_value(None);
+    fn pause_at(&self, step: usize) {
+        self.destination.set_value(None);
         self.revealed.set(false);
         self.step.set(step);
-        self.mode.set(Mode::Held);
-        let look = self.stop(step).and_then(|stop| stop.places.first().copied());
-        self.session.select(look.map(Selection::Place));
+        self.mode.set(GuideMode::Held);
+        let highlighted = self.stop(step).and_then(|stop| stop.highlighted.first().copied());
+        self.session.select(highlighted.map(Selection::Process));
         if let Some(stop) = self.stop(step) {
-            self.session.announcer.say(&format!("{}. {}", stop.title, stop.caption));
+            self.session.announcer.announce(&format!("{}. {}", stop.title, stop.caption));
         }
     }
 
-    /// Straight to a step.
+    /// Jumps to `step` without playing the time in between.
     pub fn jump(&self, step: usize) {
         let Some(stop) = self.stop(step) else { return };
-        if self.mode.get_untracked() == Mode::Free || self.has_scenes() {
-            let _ = self.back_to(step);
+        if self.mode.get_untracked() == GuideMode::Free || self.has_scenes() {
+            let _ = self.reopen_at(step);
             return;
         }
-        // Held first: standing still on the way is no wish to take over.
-        self.mode.set(Mode::Idle);
-        self.session.arrive(arrival(&stop));
-        self.hold(step);
+        // Leave `Running` first, so that the pause isn't mistaken for the user taking over.
+        self.mode.set(GuideMode::Idle);
+        self.session.seek_bounded(seek_target(&stop));
+        self.pause_at(step);
     }
 
-    /// On to the next step: plays there; asked again on the way, jumps there.
+    /// Plays on to the next step, or jumps there if playback is already under way.
     pub fn next(&self) {
         let step = self.step.get_untracked();
         let next = step + 1;
         let Some(stop) = self.stop(next) else { return };
         let now = self.session.now.get_untracked();
-        let is_ahead = self.mode.get_untracked() == Mode::Held && stop.at > now;
-        let plays = is_ahead && !self.has_scenes() && !wants_less_motion();
-        if !plays {
+        let is_ahead = self.mode.get_untracked() == GuideMode::Held && stop.at > now;
+        let should_play = is_ahead && !self.has_scenes() && !prefers_reduced_motion();
+        if !should_play {
             return self.jump(next);
         }
-        self.run_to(Target::Stop(next), stop.at - now);
+        self.play_to(Destination::Stop(next), stop.at - now);
     }
 
     pub fn previous(&self) {
         let step = self.step.get_untracked();
-        // On the way, or with a question answered, back is the step itself.
-        let held = self.has_scenes() || self.mode.get_untracked() == Mode::Held && !self.revealed.get_untracked();
-        self.jump(if held { step.saturating_sub(1) } else { step });
+        // During playback or after an answer, Back returns to the start of the current step.
+        let is_at_stop =
+            self.has_scenes() || self.mode.get_untracked() == GuideMode::Held && !self.revealed.get_untracked();
+        self.jump(if is_at_stop { step.saturating_sub(1) } else { step });
     }
 
-    /// Plays until the outcome of a question stands.
-    pub fn run_and_see(&self, question: &Question) {
+    /// Plays until the run resolves `question`.
+    pub fn play_to_answer(&self, question: &Question) {
         let now = self.session.now.get_untracked();
-        let target = Target::Outcome(question.until, question.decisive);
-        self.outcome.set_value(Some(target));
-        if wants_less_motion() || question.until <= now {
-            self.target.set_value(Some(target));
-            return self.arrived();
+        let destination = Destination::Outcome(question.resolved_at, question.deciding_step);
+        self.last_outcome.set_value(Some(destination));
+        if prefers_reduced_motion() || question.resolved_at <= now {
+            self.destination.set_value(Some(destination));
+            return self.on_arrival();
         }
-        self.run_to(target, question.until - now);
+        self.play_to(destination, question.resolved_at - now);
     }
 
-    /// Plays again what led to where the run stands: from the step before, or from the question to its answer.
-    pub fn watch_again(&self) {
+    /// Replays from the previous step, or from the question to its answer if one was just revealed.
+    pub fn replay(&self) {
         let step = self.step.get_untracked();
         let Some(stop) = self.stop(step) else { return };
-        let before = step.checked_sub(1).and_then(|before| self.stop(before));
-        let answered = self.outcome.get_value().filter(|_| self.revealed.get_untracked());
-        let (from, target, until) = match answered {
-            Some(Target::Outcome(until, event)) => (arrival(&stop), Target::Outcome(until, event), until),
-            _ => (before.map_or(Arrival::At(0), |before| arrival(&before)), Target::Stop(step), stop.at),
+        let previous = step.checked_sub(1).and_then(|previous| self.stop(previous));
+        let answered = self.last_outcome.get_value().filter(|_| self.revealed.get_untracked());
+        let (from, destination, until) = match answered {
+            Some(Destination::Outcome(until, event)) => (seek_target(&stop), Destination::Outcome(until, event), until),
+            _ => (
+                previous.map_or(SeekTarget::At(0), |previous| seek_target(&previous)),
+                Destination::Stop(step),
+                stop.at,
+            ),
         };
-        self.mode.set(Mode::Idle);
-        self.session.arrive(from);
+        self.mode.set(GuideMode::Idle);
+        self.session.seek_bounded(from);
         match until.saturating_sub(self.session.now.get_untracked()) {
             0 => self.jump(step),
-            gap => self.run_to(target, gap),
+            gap => self.play_to(destination, gap),
         }
     }
 
-    fn run_to(&self, target: Target, gap: Micros) {
-        let fits = |&(over, under): &(u32, u32)| gap * u64::from(under) / u64::from(over) <= PATIENCE;
+    fn play_to(&self, destination: Destination, gap: Micros) {
+        let fits = |&(numerator, denominator): &(u32, u32)| {
+            gap * u64::from(denominator) / u64::from(numerator) <= MAX_TRANSITION_TIME
+        };
         self.session.set_speed(SPEEDS.iter().position(fits).unwrap_or(SPEEDS.len() - 1));
-        self.target.set_value(Some(target));
-        self.mode.set(Mode::Running);
+        self.destination.set_value(Some(destination));
+        self.mode.set(GuideMode::Running);
         self.session.playing.set(true);
     }
 
-    fn watch(&self, now: Micros) {
-        let due = match self.target.get_value() {
-            Some(Target::Stop(step)) => self.stop(step).is_some_and(|stop| now >= stop.at),
-            Some(Target::Outcome(until, _)) => now >= until,
+    fn check_arrival(&self, now: Micros) {
+        let has_arrived = match self.destination.get_value() {
+            Some(Destination::Stop(step)) => self.stop(step).is_some_and(|stop| now >= stop.at),
+            Some(Destination::Outcome(until, _)) => now >= until,
             None => false,
         };
-        if due {
-            self.arrived();
+        if has_arrived {
+            self.on_arrival();
         }
     }
 
-    fn arrived(&self) {
-        self.mode.set(Mode::Idle);
-        match self.target.get_value() {
-            Some(Target::Stop(step)) => self.jump(step),
-            Some(Target::Outcome(until, decisive)) => {
-                self.session.arrive(decisive.map_or(Arrival::At(until), Arrival::Event));
-                self.target.set_value(None);
-                self.mode.set(Mode::Held);
+    fn on_arrival(&self) {
+        self.mode.set(GuideMode::Idle);
+        match self.destination.get_value() {
+            Some(Destination::Stop(step)) => self.jump(step),
+            Some(Destination::Outcome(until, deciding_step)) => {
+                self.session.seek_bounded(deciding_step.map_or(SeekTarget::At(until), SeekTarget::Event));
+                self.destination.set_value(None);
+                self.mode.set(GuideMode::Held);
                 self.revealed.set(true);
             }
             None => {}
         }
     }
 
-    /// Gives the visitor the controls, or goes back to the step.
-    pub fn take_or_return(&self) {
+    /// Switches to free play, or returns from it to the current step.
+    pub fn toggle_free_play(&self) {
         match self.mode.get_untracked() {
-            Mode::Idle => {}
-            Mode::Free => {
-                let _ = self.back_to(self.step.get_untracked());
+            GuideMode::Idle => {}
+            GuideMode::Free => {
+                let _ = self.reopen_at(self.step.get_untracked());
             }
-            Mode::Held | Mode::Running => self.hand_over(),
+            GuideMode::Held | GuideMode::Running => self.enter_free_play(),
         }
     }
 
-    /// The visitor has the controls, and the run its own speed: on the way to a stop it may have another.
-    fn hand_over(&self) {
+    /// Gives the user the controls and restores the default speed, which guided playback may have changed.
+    fn enter_free_play(&self) {
         self.session.set_speed(self.session.setup.with_untracked(Setup::default_speed));
-        self.mode.set(Mode::Free);
+        self.mode.set(GuideMode::Free);
     }
 
-    /// The question of a step, answered from this very run.
+    /// Builds the prediction question for `step`, with the answer taken from this run.
     pub fn question(&self, step: usize) -> Option<Question> {
-        let kind = self.written(step)?.ask?;
+        let kind = self.step_definition(step)?.question_kind?;
         let stop = self.stop(step)?;
         let recording = self.recording()?;
-        foresee::ask(&recording, Moment { at: stop.at, events: stop.events }, &kind).ok()
+        foresee::build_question(&recording, Moment { at: stop.at, events: stop.events }, &kind).ok()
     }
 }
 
-fn arrival(stop: &Stop) -> Arrival {
-    Arrival::Moment(Exact { at: stop.at, done: stop.done })
+fn seek_target(stop: &Stop) -> SeekTarget {
+    SeekTarget::Moment(Exact { at: stop.at, steps: stop.done })
 }

@@ -1,9 +1,9 @@
-//! All lessons, and the ways into the other parts of Learn.
+//! The Learn index page: all lessons, and links to the other sections.
 
-use super::fetching::{fetch, shown};
-use super::incident::Incidents;
-use super::still::StillPicture;
-use crate::lessons::lesson::{Card, read_index};
+use super::fetching::{fetch, render_loaded};
+use super::incident::IncidentList;
+use super::still::LessonThumbnail;
+use crate::lessons::lesson::{LessonSummary, parse_index};
 use crate::ui::languages;
 use crate::words::lookup::Words;
 use crate::words::messages::learn as say;
@@ -31,16 +31,16 @@ fn sections() -> [(&'static str, &'static str, &'static str); 8] {
 }
 
 #[component]
-pub fn Index() -> impl IntoView {
-    let cards = fetch("lessons/index.json".into(), read_index);
-    shown(cards, |cards| {
-        let column = |(id, name): (&'static str, &'static str)| {
-            let own: Vec<Card> = cards.iter().filter(|card| card.column == id).cloned().collect();
+pub fn IndexPage() -> impl IntoView {
+    let cards = fetch("lessons/index.json".into(), parse_index);
+    render_loaded(cards, |cards| {
+        let render_column = |(id, name): (&'static str, &'static str)| {
+            let in_column: Vec<LessonSummary> = cards.iter().filter(|card| card.column == id).cloned().collect();
             let all = cards.clone();
             view! {
                 <section class="lesson-column">
                     <h2>{name}</h2>
-                    <ul>{own.into_iter().map(move |card| view! { <li><LessonCard card all=all.clone()/></li> }).collect_view()}</ul>
+                    <ul>{in_column.into_iter().map(move |card| view! { <li><LessonCard card all=all.clone()/></li> }).collect_view()}</ul>
                 </section>
             }
         };
@@ -49,13 +49,13 @@ pub fn Index() -> impl IntoView {
                 <h1>{t!("learn-title")}</h1>
                 <p class="lead">{t!("learn-intro")}</p>
                 <ul class="ways-in">
-                    {sections().into_iter().map(|(href, name, about)| view! {
-                        <li><a href=href class="way-in"><b>{name}</b><span>{about}</span></a></li>
+                    {sections().into_iter().map(|(href, name, description)| view! {
+                        <li><a href=href class="way-in"><b>{name}</b><span>{description}</span></a></li>
                     }).collect_view()}
                 </ul>
-                <Incidents/>
-                <div class="lesson-columns">{columns().into_iter().map(column).collect_view()}</div>
-                {languages::others().into_iter().map(|language| view! {
+                <IncidentList/>
+                <div class="lesson-columns">{columns().into_iter().map(render_column).collect_view()}</div>
+                {languages::alternatives().into_iter().map(|language| view! {
                     <p><a lang=language.code href=format!("{}#/learn", language.folder)>{language.name}</a></p>
                 }).collect_view()}
             </div>
@@ -65,21 +65,21 @@ pub fn Index() -> impl IntoView {
 }
 
 #[component]
-fn LessonCard(card: Card, all: Vec<Card>) -> impl IntoView {
-    let needs: Vec<String> = card
-        .needs
+fn LessonCard(card: LessonSummary, all: Vec<LessonSummary>) -> impl IntoView {
+    let prerequisites: Vec<String> = card
+        .prerequisites
         .iter()
         .filter_map(|id| all.iter().find(|card| card.id == *id))
         .map(|card| card.title.clone())
         .collect();
-    let needs = (!needs.is_empty()).then(|| say::after(&needs));
-    let family = Words::of(&card.family).family_name(&card.family);
+    let prerequisites = (!prerequisites.is_empty()).then(|| say::prerequisites(&prerequisites));
+    let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
     view! {
         <a class="lesson-card" href=format!("#/learn/{}/1", card.id)>
             <b>{card.title.clone()}</b>
-            <StillPicture still=card.still/>
+            <LessonThumbnail thumbnail=card.thumbnail/>
             <span>{card.about.clone()}</span>
-            <small>{t!("learn-algorithm-and-minutes", algorithm = family, minutes = card.minutes)}{needs.map(|needs| view! { <br/>{needs} })}</small>
+            <small>{t!("learn-algorithm-and-minutes", algorithm, minutes = card.minutes)}{prerequisites.map(|prerequisites| view! { <br/>{prerequisites} })}</small>
         </a>
     }
 }

@@ -1,23 +1,22 @@
-//! Interview mode: a question, two minutes to think, then the points of an answer beside the run that shows it.
+//! Interview prep: a question, two minutes to think, then a model answer next to a run that demonstrates it.
 
-use super::fetching::{fetch, shown};
+use super::fetching::{fetch, render_loaded};
 use super::guide::Guide;
-use super::linked::linked;
+use super::linked::render_linked;
 use super::mock::Countdown;
-use super::trainer::verdict::Verdict;
-use super::walker::{Pager, StepCount, Walker};
-use crate::lessons::interview::{Question, read_book, read_question};
+use super::trainer::verdict::SelfRating;
+use super::walker::{Pager, StepCount, StepPanel};
+use crate::lessons::interview::{InterviewCard, parse_card, parse_index};
 use crate::ui::address;
 use leptos::html;
 use leptos::prelude::*;
 
-/// Seconds to think.
-const THINK: u64 = 120;
+const THINKING_TIME_S: u64 = 120;
 
 #[component]
-pub fn Questions() -> impl IntoView {
-    let book = fetch("interview/index.json".into(), read_book);
-    shown(book, |book| {
+pub fn InterviewIndexPage() -> impl IntoView {
+    let index = fetch("interview/index.json".into(), parse_index);
+    render_loaded(index, |index| {
         view! {
             <div class="learn-wide">
                 <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
@@ -25,13 +24,13 @@ pub fn Questions() -> impl IntoView {
                 <p class="lead">{t!("learn-interview-intro")}</p>
                 <h2>{t!("learn-mock-interviews")}</h2>
                 <ul class="ways-in">
-                    {book.mocks.into_iter().map(|mock| view! {
+                    {index.mocks.into_iter().map(|mock| view! {
                         <li><a class="way-in" href=format!("#/learn/interview/mock/{}", mock.id)><b>{mock.title}</b><span>{mock.about}</span></a></li>
                     }).collect_view()}
                 </ul>
                 <h2>{t!("learn-questions")}</h2>
                 <ol class="question-list">
-                    {book.questions.into_iter().map(|card| view! { <li><a href=format!("#/learn/interview/{}", card.id)>{card.title}</a></li> }).collect_view()}
+                    {index.questions.into_iter().map(|card| view! { <li><a href=format!("#/learn/interview/{}", card.id)>{card.title}</a></li> }).collect_view()}
                 </ol>
                 <p><a href="#/learn/sheet">{t!("learn-open-cheat-sheet")}</a></p>
             </div>
@@ -41,9 +40,11 @@ pub fn Questions() -> impl IntoView {
 }
 
 #[component]
-pub fn CardPage(id: String, guide: Guide) -> impl IntoView {
-    let question = fetch(format!("interview/{id}.json"), read_question);
-    shown(question, move |question| view! { <Opened id=format!("interview/{id}") question guide/> }.into_any())
+pub fn InterviewCardPage(id: String, guide: Guide) -> impl IntoView {
+    let question = fetch(format!("interview/{id}.json"), parse_card);
+    render_loaded(question, move |question| {
+        view! { <InterviewCardView id=format!("interview/{id}") question guide/> }.into_any()
+    })
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -54,20 +55,20 @@ enum Phase {
 }
 
 #[component]
-fn Opened(id: String, question: Question, guide: Guide) -> impl IntoView {
-    // Whoever comes for the run has thought already.
-    let unasked = address::read().view.unasked;
-    let phase = RwSignal::new(if unasked { Phase::Reveal } else { Phase::Question });
-    let problem = guide.begin(question.walk.clone(), 0).err();
+fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl IntoView {
+    // A link straight to the run (`ask=0`) skips the question and the countdown.
+    let skip_question = address::current_route().view.skip_questions;
+    let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
+    let error = guide.start(question.walkthrough.clone(), 0).err();
     let on: NodeRef<html::Button> = NodeRef::new();
-    // The space bar goes on: the button that does it has the focus.
+    // Keep the button focused, so that the space bar advances.
     Effect::new(move |_| {
         phase.track();
-        if let Some(on) = on.get() {
-            let _ = on.focus();
+        if let Some(button) = on.get() {
+            let _ = button.focus();
         }
     });
-    let go_on = move |_| match phase.get_untracked() {
+    let advance = move |_| match phase.get_untracked() {
         Phase::Question => phase.set(Phase::Think),
         _ => {
             phase.set(Phase::Reveal);
@@ -75,36 +76,36 @@ fn Opened(id: String, question: Question, guide: Guide) -> impl IntoView {
         }
     };
     let hints = question.hints.clone();
-    let think = move || {
+    let render_thinking = move || {
         let hint = |(index, hint): (usize, String)| view! { <details class="hint-box"><summary>{t!("learn-hint")}{index + 1}</summary><p>{hint}</p></details> };
         view! {
-            <Countdown seconds=THINK/>
+            <Countdown seconds=THINKING_TIME_S/>
             <p class="aside-line">{t!("learn-think-aloud")}</p>
             {hints.clone().into_iter().enumerate().map(hint).collect_view()}
         }
     };
-    let reveal = {
+    let render_answer = {
         let question = question.clone();
         move || {
-            let point = |point: String| view! { <li><label class="point"><input type="checkbox"/><span>{linked(&point)}</span></label></li> };
-            let follow = |(q, a): (String, String)| view! { <dt>{q}</dt><dd>{linked(&a)}</dd> };
+            let point = |point: String| view! { <li><label class="point"><input type="checkbox"/><span>{render_linked(&point)}</span></label></li> };
+            let render_follow_up = |(q, a): (String, String)| view! { <dt>{q}</dt><dd>{render_linked(&a)}</dd> };
             view! {
-                {(!unasked).then(|| view! { <Verdict id=id.clone()/> })}
+                {(!skip_question).then(|| view! { <SelfRating id=id.clone()/> })}
                 <h2>{t!("learn-key-points")}</h2>
                 <ul class="points">{question.points.clone().into_iter().map(point).collect_view()}</ul>
                 <h2>{t!("trainer-model-answer")}</h2>
-                <blockquote class="aloud">{linked(&question.aloud)}</blockquote>
-                <p><b>{t!("learn-strong-answer")}</b>{linked(&question.strong)}</p>
-                <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{linked(&question.wrong)}</p></div>
+                <blockquote class="aloud">{render_linked(&question.model_answer)}</blockquote>
+                <p><b>{t!("learn-strong-answer")}</b>{render_linked(&question.strong_answer)}</p>
+                <div class="wrong-answer"><b>{t!("trainer-misconception")}</b><p>{render_linked(&question.misconception)}</p></div>
                 <h2>{t!("learn-see-it-simulated")}</h2>
-                <Walker guide/>
+                <StepPanel guide/>
                 {(!question.lesson.is_empty()).then(|| view! {
                     <p><a href=format!("#/learn/{}/1", question.lesson)>{t!("learn-related-lesson")}</a></p>
                 })}
                 {(!question.lab.is_empty()).then(|| view! { <p><a href=format!("#/lab/{}", question.lab)>{t!("incident-compare-recovery")}</a></p> })}
                 <h2>{t!("learn-follow-ups")}</h2>
-                <dl class="qa">{question.follow_ups.clone().into_iter().map(follow).collect_view()}</dl>
-                <p class="src">{t!("learn-sources-label")}{linked(&question.sources)}</p>
+                <dl class="qa">{question.follow_ups.clone().into_iter().map(render_follow_up).collect_view()}</dl>
+                <p class="src">{t!("learn-sources-label")}{render_linked(&question.sources)}</p>
             }
         }
     };
@@ -114,11 +115,11 @@ fn Opened(id: String, question: Question, guide: Guide) -> impl IntoView {
             <p class="crumb"><a href="#/learn/interview">{t!("learn-all-questions")}</a></p>
             <h1>{question.title.clone()}</h1>
             <p class="question">{question.question.clone()}</p>
-            {problem.map(|problem| view! { <p role="alert">{t!("learn-question-run-failed")}{problem}"."</p> })}
-            {move || (phase.get() == Phase::Think).then(&think)}
-            {move || (phase.get() == Phase::Reveal).then(&reveal)}
+            {error.map(|error| view! { <p role="alert">{t!("learn-question-run-failed")}{error}"."</p> })}
+            {move || (phase.get() == Phase::Think).then(&render_thinking)}
+            {move || (phase.get() == Phase::Reveal).then(&render_answer)}
             {move || (phase.get() != Phase::Reveal).then(|| view! {
-                <p class="go"><button node_ref=on class="btn primary" data-act="Phase" on:click=go_on>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button></p>
+                <p class="go"><button node_ref=on class="btn primary" data-act="Phase" on:click=advance>{label} <kbd aria-hidden="true" data-key="Space"></kbd></button></p>
             })}
         </article>
         {move || (phase.get() == Phase::Reveal).then(|| view! { <Pager guide><StepCount guide/></Pager> })}

@@ -1,31 +1,31 @@
-//! One lesson: its words in the margin of the stage, its question below, back and next at the foot.
+//! The lesson page: the current step's text and question, and the navigation bar.
 
-use super::fetching::{Fetched, fetch, shown};
-use super::guide::{Guide, Mode};
-use super::linked::linked;
-use super::route::{self, Route};
-use super::stage_pane::TakeButton;
-use super::walker::{Dots, Pager, StepQuestion, StepText};
-use crate::lessons::lesson::{Card, Lesson, read_index, read_lesson};
-use crate::share::address::Place;
-use crate::ui::preferences::wants_less_motion;
+use super::fetching::{LoadState, fetch, render_loaded};
+use super::guide::{Guide, GuideMode};
+use super::linked::render_linked;
+use super::route::{self, LearnRoute};
+use super::stage_pane::FreePlayButton;
+use super::walker::{Pager, StepDots, StepQuestion, StepText};
+use crate::lessons::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use crate::share::address::LearnPage;
+use crate::ui::preferences::prefers_reduced_motion;
 use leptos::prelude::*;
 
 #[component]
-pub fn LessonPage(id: String, guide: Guide, route: RwSignal<Route>, locked: bool) -> impl IntoView {
-    let lesson = fetch(format!("lessons/{id}.json"), read_lesson);
-    shown(lesson, move |lesson| view! { <Opened id=id.clone() lesson guide route locked/> }.into_any())
+pub fn LessonPage(id: String, guide: Guide, route: RwSignal<LearnRoute>, locked: bool) -> impl IntoView {
+    let lesson = fetch(format!("lessons/{id}.json"), parse_lesson);
+    render_loaded(lesson, move |lesson| view! { <LessonView id=id.clone() lesson guide route locked/> }.into_any())
 }
 
 #[component]
-fn Opened(id: String, lesson: Lesson, guide: Guide, route: RwSignal<Route>, locked: bool) -> impl IntoView {
-    guide.lesson.set(lesson.title.clone());
-    let wanted = route.with_untracked(|route| route.step - 1);
-    let problem = guide.begin(lesson.walk, wanted).err();
-    let asks = route.with_untracked(|route| !route.view.unasked);
-    follow(guide, route, Place::Lesson(id.clone()));
-    let at_end = move || guide.step.get() >= guide.last();
-    let notes = format!("#/learn/teach/{id}");
+fn LessonView(id: String, lesson: Lesson, guide: Guide, route: RwSignal<LearnRoute>, locked: bool) -> impl IntoView {
+    guide.title.set(lesson.title.clone());
+    let start_step = route.with_untracked(|route| route.step - 1);
+    let error = guide.start(lesson.walkthrough, start_step).err();
+    let show_questions = route.with_untracked(|route| !route.view.skip_questions);
+    sync_step_with_url(guide, route, LearnPage::Lesson(id.clone()));
+    let at_end = move || guide.step.get() >= guide.last_step();
+    let notes_url = format!("#/learn/teach/{id}");
     let sources = StoredValue::new(lesson.teacher.sources);
     view! {
         <article class="lesson">
@@ -33,45 +33,46 @@ fn Opened(id: String, lesson: Lesson, guide: Guide, route: RwSignal<Route>, lock
                 <h1>{lesson.title.clone()}</h1>
                 <StepText guide/>
             </div>
-            {problem.map(|problem| view! { <p role="alert">{t!("learn-lesson-failed")}{problem}"."</p> })}
-            {asks.then(|| view! { <StepQuestion guide/> })}
-            {move || at_end().then(|| view! { <End id=id.clone()/> })}
-            {move || at_end().then(|| view! { <p class="src">{t!("learn-sources-label")}{sources.with_value(|sources| linked(sources))}</p> })}
+            {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
+            {show_questions.then(|| view! { <StepQuestion guide/> })}
+            {move || at_end().then(|| view! { <LessonEnd id=id.clone()/> })}
+            {move || at_end().then(|| view! { <p class="src">{t!("learn-sources-label")}{sources.with_value(|sources| render_linked(sources))}</p> })}
         </article>
-        <Pager guide asks>
-            {(!wants_less_motion()).then(|| view! { <button class="btn" data-act="Again" on:click=move |_| guide.watch_again()>{t!("learn-replay")}</button> })}
-            <Dots guide/>
-            <a class="btn quiet" href=notes>{t!("learn-teacher-notes")}</a>
-            <TakeButton guide locked/>
+        <Pager guide show_questions>
+            {(!prefers_reduced_motion()).then(|| view! { <button class="btn" data-act="Again" on:click=move |_| guide.replay()>{t!("learn-replay")}</button> })}
+            <StepDots guide/>
+            <a class="btn quiet" href=notes_url>{t!("learn-teacher-notes")}</a>
+            <FreePlayButton guide locked/>
         </Pager>
     }
 }
 
-/// Keeps the step and the address the same, as long as this place is open.
-pub fn follow(guide: Guide, route: RwSignal<Route>, own: Place) {
+/// Keeps the guide's step and the URL in sync while `page` is open.
+pub fn sync_step_with_url(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) {
     Effect::new(move |_| {
         let step = guide.step.get();
-        if guide.mode.get() != Mode::Idle && route.with_untracked(|route| route.place == own) && guide.stands() {
-            route::note_step(route, step + 1);
+        if guide.mode.get() != GuideMode::Idle && route.with_untracked(|route| route.page == page) && guide.is_at_step()
+        {
+            route::push_step(route, step + 1);
         }
     });
-    let asked = Memo::new(move |_| route.with(|route| route.step - 1));
+    let url_step = Memo::new(move |_| route.with(|route| route.step - 1));
     Effect::new(move |_| {
-        let asked = asked.get();
-        if asked != guide.step.get_untracked() && guide.mode.get_untracked() != Mode::Idle {
-            guide.jump(asked);
+        let url_step = url_step.get();
+        if url_step != guide.step.get_untracked() && guide.mode.get_untracked() != GuideMode::Idle {
+            guide.jump(url_step);
         }
     });
 }
 
-/// After the last step: where to go on.
+/// Suggests what to do after a lesson's last step.
 #[component]
-fn End(id: String) -> impl IntoView {
-    let cards = fetch("lessons/index.json".into(), read_index);
+fn LessonEnd(id: String) -> impl IntoView {
+    let cards = fetch("lessons/index.json".into(), parse_index);
     let next = move || {
-        let Fetched::Here(cards) = cards.get() else { return None };
-        let own = cards.iter().position(|card: &Card| card.id == id)?;
-        let next = cards.get(own + 1)?;
+        let LoadState::Ready(cards) = cards.get() else { return None };
+        let position = cards.iter().position(|card: &LessonSummary| card.id == id)?;
+        let next = cards.get(position + 1)?;
         Some(
             view! { <a class="btn primary" href=format!("#/learn/{}/1", next.id)>{t!("learn-next-lesson")}{next.title.clone()}</a> },
         )

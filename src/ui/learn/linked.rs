@@ -1,19 +1,20 @@
-//! A text of a lesson or card, with its sources as links. They open beside the run.
+//! Renders text that contains links to sources. The links open in a new tab.
 
-use crate::lessons::links::pieces;
+use crate::lessons::links::split_links;
 use leptos::prelude::*;
 
-pub fn linked(text: &str) -> AnyView {
-    joined(pieces(text))
+pub fn render_linked(text: &str) -> AnyView {
+    render_segments(split_links(text))
 }
 
-pub fn joined(pieces: Vec<(&str, Option<&str>)>) -> AnyView {
-    let piece = |(words, address): (&str, Option<&str>)| {
-        let words = words.to_owned();
-        match address.map(str::to_owned) {
-            Some(address) => view! { <a href=address target="_blank" rel="noopener">{words}</a> }.into_any(),
-            None => words.into_any(),
+/// Renders pairs of text and an optional URL.
+pub fn render_segments(segments: Vec<(&str, Option<&str>)>) -> AnyView {
+    let render_segment = |(label, url): (&str, Option<&str>)| {
+        let label = label.to_owned();
+        match url.map(str::to_owned) {
+            Some(url) => view! { <a href=url target="_blank" rel="noopener">{label}</a> }.into_any(),
+            None => label.into_any(),
         }
     };
-    pieces.into_iter().map(piece).collect_view().into_any()
+    segments.into_iter().map(render_segment).collect_view().into_any()
 }

@@ -1,7 +1,6 @@
-//! The parts of the Learn page.
+//! The Learn section: lessons, exercises, practice questions, interview prep and scenes.
 //!
-//! [`route`] reads the address, [`fetching`] brings the texts, [`guide`] leads through a walk on the one stage of
-//! [`stage_pane`], [`walker`] shows its steps and [`predict`] its questions. The other files are one page each.
+//! All of its pages share one simulation pane, which a `Guide` drives through walkthroughs.
 
 pub mod exercises;
 pub mod fetching;

@@ -1,84 +1,85 @@
-//! Practice: fresh questions by family and difficulty. The score stays on this device.
+//! The practice page: generated prediction questions, filtered by algorithm and difficulty. The score is stored
+//! locally.
 
-use super::fetching::{fetch_with_rules, shown};
+use super::fetching::{fetch_with_full_engine, render_loaded};
 use super::guide::Guide;
 use super::predict::Prediction;
 use super::trainer::keeping;
-use crate::lessons::practice::{Dealt, Situation, deal_again, deal_new, read_situations};
-use crate::playback::arrival::Arrival;
+use crate::lessons::practice::{PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate};
+use crate::playback::arrival::SeekTarget;
 use crate::playback::player::Moment;
 use crate::words::lookup::Words;
 use leptos::prelude::*;
 
-/// Right answers and questions answered, as `3/5`.
-const SCORE: &str = "conclave.practice";
-/// As many questions pass before one comes again.
-const NO_REPEATS: usize = 10;
+/// Local storage key for the score, stored as correct/total (`3/5`).
+const SCORE_KEY: &str = "conclave.practice";
+/// The number of recent questions that are excluded from the next pick.
+const RECENT_LIMIT: usize = 10;
 
 #[component]
 pub fn PracticePage(guide: Guide) -> impl IntoView {
-    let situations = fetch_with_rules("lessons/practice.json".into(), read_situations);
-    shown(situations, move |situations| view! { <Table situations guide/> }.into_any())
+    let situations = fetch_with_full_engine("lessons/practice.json".into(), parse_situations);
+    render_loaded(situations, move |situations| view! { <PracticeView situations guide/> }.into_any())
 }
 
 #[component]
-fn Table(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
-    let family = RwSignal::new(String::new());
+fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
+    let algorithm = RwSignal::new(String::new());
     let level = RwSignal::new(0_u64);
-    let number = RwSignal::new(some_number());
-    let score = RwSignal::new(read_score());
-    let mut families: Vec<String> = Vec::new();
+    let seed = RwSignal::new(seed_from_clock());
+    let score = RwSignal::new(load_score());
+    let mut algorithms: Vec<String> = Vec::new();
     for situation in &situations {
-        if !families.contains(&situation.family) {
-            families.push(situation.family.clone());
+        if !algorithms.contains(&situation.algorithm) {
+            algorithms.push(situation.algorithm.clone());
         }
     }
     let situations = StoredValue::new(situations);
-    // None of the last ten comes again, unless it was missed and is due.
     let recent = StoredValue::new(Vec::<String>::new());
-    let dealt = RwSignal::new(Err(String::new()));
+    let current = RwSignal::new(Err(String::new()));
     Effect::new(move |_| {
-        let (family, level, number) = (family.get(), level.get(), number.get());
-        let next = situations
-            .with_value(|situations| recent.with_value(|recent| next(situations, (&family, level), number, recent)));
+        let (algorithm, level, seed) = (algorithm.get(), level.get(), seed.get());
+        let next = situations.with_value(|situations| {
+            recent.with_value(|recent| pick_question(situations, (&algorithm, level), seed, recent))
+        });
         if let Ok(next) = &next {
             recent.update_value(|recent| {
                 recent.push(next.id.clone());
-                recent.drain(..recent.len().saturating_sub(NO_REPEATS));
+                recent.drain(..recent.len().saturating_sub(RECENT_LIMIT));
             });
         }
-        dealt.set(next);
+        current.set(next);
     });
     Effect::new(move |_| {
-        if let Ok(dealt) = dealt.get() {
-            let at = Arrival::Moment(Moment { at: dealt.moment.at, done: dealt.done });
-            guide.show(dealt.recording, at);
+        if let Ok(question) = current.get() {
+            let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
+            guide.open_paused(question.recording, at);
         }
     });
-    let on_answer = Callback::new(move |right: bool| {
-        score.update(|(good, all)| {
-            *good += u32::from(right);
-            *all += 1;
+    let on_answer = Callback::new(move |is_correct: bool| {
+        score.update(|(correct, total)| {
+            *correct += u32::from(is_correct);
+            *total += 1;
         });
-        write_score(score.get_untracked());
-        if let Ok(dealt) = dealt.get_untracked() {
-            keeping::note_answer(&format!("practice/{}", dealt.id), right);
+        save_score(score.get_untracked());
+        if let Ok(question) = current.get_untracked() {
+            keeping::record_answer(&format!("practice/{}", question.id), is_correct);
         }
     });
-    let card = move || match dealt.get() {
+    let render_question = move || match current.get() {
         Err(message) if message.is_empty() => ().into_any(),
-        Ok(dealt) => view! {
-            <p class="caption">{dealt.story.clone()}</p>
-            <Prediction guide question=dealt.question.clone() on_answer=Some(on_answer)/>
+        Ok(question) => view! {
+            <p class="caption">{question.intro.clone()}</p>
+            <Prediction guide question=question.question.clone() on_answer=Some(on_answer)/>
         }
         .into_any(),
         Err(message) => view! { <p role="alert">{message}</p> }.into_any(),
     };
-    let choose_family = move |event| family.set(event_target_value(&event));
-    let choose_level = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
-    let shown_score = move || match score.get() {
+    let on_algorithm_change = move |event| algorithm.set(event_target_value(&event));
+    let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
+    let score_text = move || match score.get() {
         (_, 0) => t!("learn-no-answers-yet").into(),
-        (good, all) => t!("learn-score", correct = good, total = all),
+        (correct, total) => t!("learn-score", correct, total = total),
     };
     view! {
         <article class="learn-column">
@@ -86,66 +87,66 @@ fn Table(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
             <h1>{t!("learn-practice")}</h1>
             <div class="deal-bar">
                 <label class="field"><span class="field-name">{t!("learn-algorithm")}</span>
-                    <select class="pick" data-act="Family" on:change=choose_family>
+                    <select class="pick" data-act="Family" on:change=on_algorithm_change>
                         <option value="">{t!("learn-any")}</option>
-                        {families.into_iter().map(|id| {
-                            let name = Words::of(&id).family_name(&id);
+                        {algorithms.into_iter().map(|id| {
+                            let name = Words::for_algorithm(&id).algorithm_name(&id);
                             view! { <option value=id>{name}</option> }
                         }).collect_view()}
                     </select>
                 </label>
                 <label class="field"><span class="field-name">{t!("learn-difficulty")}</span>
-                    <select class="pick" data-act="Level" on:change=choose_level>
+                    <select class="pick" data-act="Level" on:change=on_level_change>
                         <option value="0">{t!("learn-any")}</option>
                         <option value="1">{t!("learn-easy")}</option>
                         <option value="2">{t!("learn-medium")}</option>
                         <option value="3">{t!("learn-hard")}</option>
                     </select>
                 </label>
-                <button class="linkish" on:click=move |_| { score.set((0, 0)); write_score((0, 0)); }>{t!("learn-reset-score")}</button>
+                <button class="linkish" on:click=move |_| { score.set((0, 0)); save_score((0, 0)); }>{t!("learn-reset-score")}</button>
             </div>
-            {card}
+            {render_question}
         </article>
         <nav class="pager" aria-label=t!("learn-practice")>
-            <button class="btn primary" data-act="Deal" on:click=move |_| number.update(|number| *number += 1)>{t!("learn-next-question")}</button>
-            <span class="pager-count" role="status">{shown_score}</span>
+            <button class="btn primary" data-act="Deal" on:click=move |_| seed.update(|seed| *seed += 1)>{t!("learn-next-question")}</button>
+            <span class="pager-count" role="status">{score_text}</span>
         </nav>
     }
 }
 
-/// What was missed and is due, else another question than the last ones.
-fn next(
+/// Picks a missed question that is due for review, or else a new one. Both avoid the `recent` questions.
+fn pick_question(
     situations: &[Situation],
-    (family, level): (&str, u64),
-    number: u64,
+    (algorithm, level): (&str, u64),
+    seed: u64,
     recent: &[String],
-) -> Result<Dealt, String> {
-    let memory = keeping::read();
-    let due = memory.due("practice/", keeping::now()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
-    let due = due.filter(|id| !recent.iter().any(|known| known == id)).find(|id| {
+) -> Result<PracticeQuestion, String> {
+    let progress = keeping::load();
+    let due = progress.due("practice/", keeping::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
+    let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| {
         situations
             .iter()
-            .any(|situation| id.split('/').next() == Some(situation.id.as_str()) && situation.fits(family, level))
+            .any(|situation| id.split('/').next() == Some(situation.id.as_str()) && situation.matches(algorithm, level))
     });
-    let again = due.and_then(|id| deal_again(situations, id, number));
-    again.map_or_else(|| deal_new(situations, family, level, number, recent), Ok)
+    let review = due.and_then(|id| regenerate(situations, id, seed));
+    review.map_or_else(|| generate_unseen(situations, algorithm, level, seed, recent), Ok)
 }
 
-/// Another one at each visit: only the choice of the run hangs on it, never its outcome.
-fn some_number() -> u64 {
+/// Returns a seed that differs on each visit. It only selects a run and never affects a run's outcome.
+fn seed_from_clock() -> u64 {
     let now = js_sys::Date::now();
     if now.is_finite() && now > 0.0 { now as u64 } else { 1 }
 }
 
-/// Storage may be forbidden: then the score lasts as long as the page.
-fn read_score() -> (u32, u32) {
-    let stored = window().local_storage().ok().flatten().and_then(|storage| storage.get_item(SCORE).ok().flatten());
+/// Loads the score. If storage is blocked, the score starts at zero on each page load.
+fn load_score() -> (u32, u32) {
+    let stored = window().local_storage().ok().flatten().and_then(|storage| storage.get_item(SCORE_KEY).ok().flatten());
     let parts = stored.as_deref().and_then(|text| text.split_once('/'));
-    parts.and_then(|(good, all)| Some((good.parse().ok()?, all.parse().ok()?))).unwrap_or((0, 0))
+    parts.and_then(|(correct, total)| Some((correct.parse().ok()?, total.parse().ok()?))).unwrap_or((0, 0))
 }
 
-fn write_score((good, all): (u32, u32)) {
+fn save_score((correct, total): (u32, u32)) {
     if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(SCORE, &format!("{good}/{all}"));
+        let _ = storage.set_item(SCORE_KEY, &format!("{correct}/{total}"));
     }
 }

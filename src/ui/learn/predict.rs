@@ -1,4 +1,4 @@
-//! A question about what the run does next: choose, and the run answers.
+//! A multiple-choice question about what happens next. After the user chooses, the run plays on to reveal the answer.
 
 use super::guide::Guide;
 use crate::lessons::foresee::{Choice, Question};
@@ -11,97 +11,97 @@ use leptos::prelude::*;
 pub fn Prediction(
     guide: Guide,
     question: Question,
-    /// Told once, with whether the answer was right.
+    /// Called once, with whether the answer was correct.
     on_answer: Option<Callback<bool>>,
 ) -> impl IntoView {
-    let answered = RwSignal::new(None::<usize>);
-    let right = question.right;
+    let selected = RwSignal::new(None::<usize>);
+    let correct = question.correct;
     let letters = ["A", "B", "C", "D"];
-    let told = RwSignal::new(false);
-    let answer_box: NodeRef<html::Div> = NodeRef::new();
+    let reported = RwSignal::new(false);
+    let feedback_box: NodeRef<html::Div> = NodeRef::new();
     Effect::new(move |_| {
-        if let Some(told) = answer_box.get() {
-            told.scroll_into_view_with_bool(false);
-            // The button that had the focus is gone.
+        if let Some(element) = feedback_box.get() {
+            element.scroll_into_view_with_bool(false);
+            // Restore focus if the focused button has been removed.
             if document().active_element().is_none_or(|element| element.tag_name() == "BODY") {
-                let _ = told.focus();
+                let _ = element.focus();
             }
         }
     });
-    let revealed = move || answered.get().is_some() && guide.revealed.get();
+    let revealed = move || selected.get().is_some() && guide.revealed.get();
     Effect::new(move |_| {
-        if let (true, false, Some(answer)) = (guide.revealed.get(), told.get_untracked(), answered.get()) {
-            told.set(true);
+        if let (true, false, Some(answer)) = (guide.revealed.get(), reported.get_untracked(), selected.get()) {
+            reported.set(true);
             if let Some(on_answer) = on_answer {
-                on_answer.run(answer == right);
+                on_answer.run(answer == correct);
             }
         }
     });
     let question = StoredValue::new(question);
     let choose = move |index: usize| {
-        if answered.get_untracked().is_none() {
-            answered.set(Some(index));
-            question.with_value(|question| guide.run_and_see(question));
+        if selected.get_untracked().is_none() {
+            selected.set(Some(index));
+            question.with_value(|question| guide.play_to_answer(question));
         }
     };
-    let option = move |(index, choice): (usize, Choice)| {
-        let mark = move || match (revealed(), index == right, answered.get() == Some(index)) {
+    let render_choice = move |(index, choice): (usize, Choice)| {
+        let mark = move || match (revealed(), index == correct, selected.get() == Some(index)) {
             (true, true, _) => Some(("opt right", t!("learn-correct-answer"))),
             (_, _, true) => Some(("opt own", t!("learn-your-answer"))),
             _ => None,
         };
         let class = move || mark().map_or("opt", |(class, _)| class);
-        let said = move || mark().map(|(_, said)| view! { <em class="opt-mark">{said}</em> });
-        let small = (!choice.small.is_empty()).then(|| view! { <small>{choice.small.clone()}</small> });
+        let badge = move || mark().map(|(_, badge)| view! { <em class="opt-mark">{badge}</em> });
+        let detail = (!choice.detail.is_empty()).then(|| view! { <small>{choice.detail.clone()}</small> });
         view! {
-            <button class=class data-act="Answer" aria-disabled=move || answered.get().is_some().to_string() on:click=move |_| choose(index)>
+            <button class=class data-act="Answer" aria-disabled=move || selected.get().is_some().to_string() on:click=move |_| choose(index)>
                 <span class="slipk" aria-hidden="true">{letters.get(index).copied().unwrap_or("")}</span>
-                <span class="opt-text"><b>{choice.name.clone()}</b>{small}</span>
-                {said}
+                <span class="opt-text"><b>{choice.label.clone()}</b>{detail}</span>
+                {badge}
             </button>
         }
     };
     let feedback = move || {
-        let answer = answered.get().filter(|_| guide.revealed.get())?;
+        let answer = selected.get().filter(|_| guide.revealed.get())?;
         question.with_value(|question| {
-            let is_right = answer == question.right;
-            let verdict =
-                |index: usize| question.choices.get(index).map(|choice| choice.verdict.clone()).unwrap_or_default();
-            let title = if is_right { t!("learn-correct") } else { t!("learn-incorrect") };
-            let own = (!is_right && verdict(answer) != verdict(question.right)).then(|| verdict(answer));
-            let line = (!question.line.is_empty()).then(|| question.line.clone());
+            let is_correct = answer == question.correct;
+            let feedback_for =
+                |index: usize| question.choices.get(index).map(|choice| choice.feedback.clone()).unwrap_or_default();
+            let title = if is_correct { t!("learn-correct") } else { t!("learn-incorrect") };
+            let own_feedback = (!is_correct && feedback_for(answer) != feedback_for(question.correct)).then(|| feedback_for(answer));
+            let event_text = (!question.event_text.is_empty()).then(|| question.event_text.clone());
             let rule = question.rule;
-            let chain = question.chain.clone();
-            let link = move |(event, text): (Option<EventId>, String)| {
+            let causes = question.causes.clone();
+            let render_cause = move |(event, text): (Option<EventId>, String)| {
                 match event {
                 Some(event) => view! { <li><button class="linkish" on:click=move |_| guide.session.go_to_event(event)>{text}</button></li> }.into_any(),
                 None => view! { <li>{text}</li> }.into_any(),
             }
             };
-            guide.session.announcer.say(&format!("{title} {}", verdict(question.right)));
+            guide.session.announcer.announce(&format!("{title} {}", feedback_for(question.correct)));
             Some(view! {
-                <div node_ref=answer_box class="feedback" tabindex="-1" data-right=is_right.to_string()>
-                    <p><b>{title}</b>" "{verdict(question.right)}</p>
-                    {own.map(|own| view! { <p>{own}</p> })}
-                    {line.map(|line| view! { <p class="feedback-line">{t!("learn-deciding-event")}{line}</p> })}
+                <div node_ref=feedback_box class="feedback" tabindex="-1" data-right=is_correct.to_string()>
+                    <p><b>{title}</b>" "{feedback_for(question.correct)}</p>
+                    {own_feedback.map(|own_feedback| view! { <p>{own_feedback}</p> })}
+                    {event_text.map(|event_text| view! { <p class="feedback-line">{t!("learn-deciding-event")}{event_text}</p> })}
                     {rule.map(|rule| view! { <p class="feedback-rule">{rule.text}{rule_link(move || Some(rule)).view()}</p> })}
-                    {(!chain.is_empty()).then(|| view! {
-                        <details class="chain"><summary>{t!("learn-why")}</summary><ol class="bullets">{chain.into_iter().map(link).collect_view()}</ol></details>
+                    {(!causes.is_empty()).then(|| view! {
+                        <details class="chain"><summary>{t!("learn-why")}</summary><ol class="bullets">{causes.into_iter().map(render_cause).collect_view()}</ol></details>
                     })}
                 </div>
             })
         })
     };
-    let waiting = move || answered.get().is_some() && !guide.revealed.get();
-    let (ask, choices) = question.with_value(|question| (question.ask.clone(), question.choices.clone()));
-    // Numbers and names of nodes stand in one row, also on a phone.
-    let are_short = choices.iter().all(|choice| choice.small.is_empty() && choice.name.chars().count() < 5);
+    let is_waiting = move || selected.get().is_some() && !guide.revealed.get();
+    let (prompt, choices) = question.with_value(|question| (question.prompt.clone(), question.choices.clone()));
+    // Short choices, such as numbers and node names, fit in one row even on a phone.
+    let are_short = choices.iter().all(|choice| choice.detail.is_empty() && choice.label.chars().count() < 5);
     view! {
         <fieldset class="q">
-            <legend class:sr=revealed>{ask}</legend>
+            <legend class:sr=revealed>{prompt}</legend>
             {feedback}
-            <div class="opts" class:short=are_short>{choices.into_iter().enumerate().map(option).collect_view()}</div>
-            <p class="hint" role="status">{move || waiting().then_some(t!("learn-watch-for-answer"))}</p>
+            <div class="opts" class:short=are_short>{choices.into_iter().enumerate().map(render_choice).collect_view()}</div>
+            <p class="hint" role="status">{move || is_waiting().then_some(t!("learn-watch-for-answer"))}</p>
         </fieldset>
     }
 }

@@ -1,66 +1,66 @@
-//! Where in Learn the visitor is, read from the address and kept up with it.
+//! Keeps the current Learn page and step in sync with the URL.
 
-use crate::share::address::{Address, Page, PageName, Place, View};
+use crate::share::address::{AppRoute, LearnPage, Page, PageKind, ViewOptions};
 use crate::ui::{address, router};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
-/// The whole address.
+/// The parsed URL of a Learn page.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Route {
-    pub place: Place,
-    /// The step of a lesson, counted from 1.
+pub struct LearnRoute {
+    pub page: LearnPage,
+    /// One-based lesson step.
     pub step: usize,
-    pub view: View,
+    pub view: ViewOptions,
 }
 
-/// The route, kept up with the address.
-pub fn follow() -> RwSignal<Route> {
-    let route = RwSignal::new(read());
-    let changed = Closure::<dyn FnMut()>::new(move || {
-        // Another page is about to begin.
-        if router::named() != PageName::Learn {
+/// Returns a signal that follows the URL.
+pub fn watch() -> RwSignal<LearnRoute> {
+    let route = RwSignal::new(current_route());
+    let on_hash_change = Closure::<dyn FnMut()>::new(move || {
+        // The user is navigating away from Learn.
+        if router::requested_page() != PageKind::Learn {
             return;
         }
-        let next = read();
-        if route.with_untracked(|now| *now != next) {
-            let turned = route.with_untracked(|now| now.place != next.place);
+        let next = current_route();
+        if route.with_untracked(|current| *current != next) {
+            let is_new_page = route.with_untracked(|current| current.page != next.page);
             route.set(next);
-            if turned {
-                begin_page();
+            if is_new_page {
+                reset_scroll_and_focus();
             }
         }
     });
-    let _ = window().add_event_listener_with_callback("hashchange", changed.as_ref().unchecked_ref());
-    changed.forget();
+    let _ = window().add_event_listener_with_callback("hashchange", on_hash_change.as_ref().unchecked_ref());
+    on_hash_change.forget();
     route
 }
 
-/// A new page begins at its top, with the focus there.
-fn begin_page() {
-    if let Some(text) = document().get_element_by_id("learn-text") {
-        text.set_scroll_top(0);
-        if let Ok(text) = text.dyn_into::<web_sys::HtmlElement>() {
-            let _ = text.focus();
+/// Scrolls the text column to the top and focuses it.
+fn reset_scroll_and_focus() {
+    if let Some(column) = document().get_element_by_id("learn-text") {
+        column.set_scroll_top(0);
+        if let Ok(column) = column.dyn_into::<web_sys::HtmlElement>() {
+            let _ = column.focus();
         }
     }
 }
 
-fn read() -> Route {
-    let Address { page, view, .. } = address::read();
-    address::note_open();
+fn current_route() -> LearnRoute {
+    let AppRoute { page, view, .. } = address::current_route();
+    address::mark_active();
     match page {
-        Page::Learn { place, step } => Route { place, step, view },
-        _ => Route { place: Place::Index, step: 1, view },
+        Page::Learn { page: learn_page, step } => LearnRoute { page: learn_page, step, view },
+        _ => LearnRoute { page: LearnPage::Index, step: 1, view },
     }
 }
 
-/// Adds the step to the browser's history without telling the page of it again. What the address says besides stays.
-pub fn note_step(route: RwSignal<Route>, step: usize) {
+/// Pushes a history entry for `step` without firing `hashchange`. The view options in the URL are kept.
+pub fn push_step(route: RwSignal<LearnRoute>, step: usize) {
     if route.with_untracked(|route| route.step == step) {
         return;
     }
     route.update(|route| route.step = step);
-    let Route { place, step, view } = route.get_untracked();
-    address::push(&Address { view, ..Address::of(Page::Learn { place, step }) }.to_string());
+    let LearnRoute { page, step, view } = route.get_untracked();
+    address::push(&AppRoute { view, ..AppRoute::new(Page::Learn { page, step }) }.to_string());
 }

@@ -1,32 +1,32 @@
-//! The cheat sheet: one page to print. Its measured columns are those of an experiment of the lab; a test keeps them so.
+//! The printable one-page cheat sheet. A test checks that its measured columns match a lab experiment.
 
-use super::fetching::{fetch, shown};
-use super::linked::linked;
+use super::fetching::{fetch, render_loaded};
+use super::linked::render_linked;
 use super::teach::print;
-use crate::lessons::interview::{Measured, Row, read_book, read_trade_off};
+use crate::lessons::interview::{Measurement, TradeOffRow, parse_index, parse_trade_offs};
 use crate::words::messages::cheat_sheet as say;
 use leptos::prelude::*;
 
 #[component]
-pub fn Sheet() -> impl IntoView {
-    let rows = fetch("interview/trade-off.json".into(), read_trade_off);
-    let book = fetch("interview/index.json".into(), read_book);
-    let table = shown(rows, |rows| {
-        // The run behind a number is one click away.
-        let number = |Measured { text, run }: Measured| view! { <a href=run>{text}</a> };
-        let row = move |row: Row| {
+pub fn CheatSheetPage() -> impl IntoView {
+    let rows = fetch("interview/trade-off.json".into(), parse_trade_offs);
+    let index = fetch("interview/index.json".into(), parse_index);
+    let table = render_loaded(rows, |rows| {
+        // Each number links to the run that produced it.
+        let render_measurement = |Measurement { text, url }: Measurement| view! { <a href=url>{text}</a> };
+        let row = move |row: TradeOffRow| {
             view! {
                 <tr>
                     <th scope="row">{row.name}</th>
                     <td>{row.idea}</td>
                     <td>{row.complexity}</td>
                     <td>{row.consistency}</td>
-                    <td class="num">{number(row.fail_over)}</td>
-                    <td class="num">{number(row.messages)}</td>
-                    <td class="num">{number(row.cut_off)}</td>
-                    <td class="num">{number(row.paused)}</td>
-                    <td>{row.fence}</td>
-                    <td>{linked(&row.used_by)}</td>
+                    <td class="num">{render_measurement(row.failover)}</td>
+                    <td class="num">{render_measurement(row.messages)}</td>
+                    <td class="num">{render_measurement(row.partition_damage)}</td>
+                    <td class="num">{render_measurement(row.pause_damage)}</td>
+                    <td>{row.fencing}</td>
+                    <td>{render_linked(&row.used_by)}</td>
                 </tr>
             }
         };
@@ -42,12 +42,12 @@ pub fn Sheet() -> impl IntoView {
         }
         .into_any()
     });
-    let facts = shown(book, |book| {
-        let group = |(title, lines): (String, Vec<String>)| {
-            view! { <section><h2>{title}</h2><ul class="bullets">{lines.iter().map(|line| view! { <li>{linked(line)}</li> }).collect_view()}</ul></section> }
+    let facts = render_loaded(index, |index| {
+        let render_group = |(title, lines): (String, Vec<String>)| {
+            view! { <section><h2>{title}</h2><ul class="bullets">{lines.iter().map(|line| view! { <li>{render_linked(line)}</li> }).collect_view()}</ul></section> }
         };
-        let reading = (t!("cheat-sheet-further-reading").to_owned(), book.reading);
-        view! { <div class="facts">{book.facts.into_iter().chain([reading]).map(group).collect_view()}</div> }
+        let reading = (t!("cheat-sheet-further-reading").to_owned(), index.further_reading);
+        view! { <div class="facts">{index.facts.into_iter().chain([reading]).map(render_group).collect_view()}</div> }
             .into_any()
     });
     view! {
@@ -55,7 +55,7 @@ pub fn Sheet() -> impl IntoView {
             <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{t!("cheat-sheet-title")}</h1>
             {table}
-            <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=say::EXPERIMENT>{t!("cheat-sheet-reproduce")}</a></p>
+            <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=say::EXPERIMENT_URL>{t!("cheat-sheet-reproduce")}</a></p>
             {facts}
         </article>
     }

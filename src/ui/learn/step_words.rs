@@ -1,35 +1,39 @@
-//! What a lesson says of the present step, beside the ring; while the visitor has the controls, how the run stands.
+//! Shows the current step's caption on the stage, or the run's headline during free play.
 //!
-//! The text column says the same to whoever cannot see the picture.
+//! It is hidden from screen readers, which get the same text from the text column.
 
-use super::guide::{Guide, Mode};
-use crate::ui::panels::headline::on_stage;
+use super::guide::{Guide, GuideMode};
+use crate::ui::panels::headline::headline_container;
 use crate::ui::piece::{Piece, html};
 use crate::ui::stage::StageSignals;
 use leptos::prelude::*;
 
-pub fn step_words(guide: Guide, signals: StageSignals) -> Piece {
+pub fn step_caption(guide: Guide, signals: StageSignals) -> Piece {
     let headline = guide.session.headline;
-    let is_free = move || guide.mode.get() == Mode::Free && !guide.still_says();
-    let stop = move |of: fn(&crate::lessons::walk::Stop) -> &String| {
+    let show_headline = move || guide.mode.get() == GuideMode::Free && !guide.is_caption_current();
+    let stop_text = move |field: fn(&crate::lessons::walk::Stop) -> &String| {
         let step = guide.step.get();
-        guide.stops.with(|stops| stops.get(step).map(of).cloned().unwrap_or_default())
+        guide.stops.with(|stops| stops.get(step).map(field).cloned().unwrap_or_default())
     };
-    let title = move || match is_free() {
+    let title = move || match show_headline() {
         true => headline.with(|headline| headline.title.clone()),
-        false => stop(|stop| &stop.title),
+        false => stop_text(|stop| &stop.title),
     };
-    let words = move || match is_free() {
-        true => headline.with(|headline| headline.why.clone()),
-        false => stop(|stop| &stop.caption),
+    let caption = move || match show_headline() {
+        true => headline.with(|headline| headline.details.clone()),
+        false => stop_text(|stop| &stop.caption),
     };
-    let where_it_is = move || {
-        t!("learn-lesson-step", lesson = guide.lesson.get(), number = guide.step.get() + 1, total = guide.last() + 1)
-            + &guide.session.modified()
+    let position = move || {
+        t!(
+            "learn-lesson-step",
+            lesson = guide.title.get(),
+            number = guide.step.get() + 1,
+            total = guide.last_step() + 1
+        ) + &guide.session.disabled_rules_suffix()
     };
-    on_stage(signals.layout)
+    headline_container(signals.layout)
         .with("aria-hidden", "true")
-        .put(html("p", "step-of").says(where_it_is))
+        .put(html("p", "step-of").says(position))
         .put(html("p", "step-title").says(title))
-        .put(html("p", "headline-why").with("data-words", "").says(words))
+        .put(html("p", "headline-why").with("data-words", "").says(caption))
 }

@@ -1,23 +1,23 @@
-//! The browser's tab, its history and bookmarks are called after what is read.
+//! Sets the browser tab's title from the page heading.
 
 use leptos::prelude::*;
 use std::time::Duration;
 
-/// A text may take a while to arrive: so often, and for so long, it is looked for.
-const PAUSE: Duration = Duration::from_millis(100);
-const LOOKS: u32 = 100;
+/// Content loads asynchronously, so the heading has to be polled for.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+const MAX_POLLS: u32 = 100;
 
-/// To be called when another page is shown.
-pub fn name_tab() {
-    look(LOOKS);
+/// Updates the title once the heading appears. Call this after each navigation.
+pub fn update_tab_title() {
+    poll_heading(MAX_POLLS);
 }
 
-fn look(left: u32) {
+fn poll_heading(remaining: u32) {
     let heading = || document().query_selector("#learn-text h1").ok()??.text_content();
-    let again = move || match heading() {
+    let check = move || match heading() {
         Some(heading) => document().set_title(&t!("learn-tab-title", heading)),
-        None if left > 0 => look(left - 1),
+        None if remaining > 0 => poll_heading(remaining - 1),
         None => {}
     };
-    set_timeout(again, PAUSE);
+    set_timeout(check, POLL_INTERVAL);
 }

@@ -1,7 +1,7 @@
-//! The top of every page of Learn: the mark, the pages, theme and projector.
+//! The header of every Learn page: logo, navigation, and the theme and presentation mode buttons.
 
 use crate::ui::controls::header::brand;
-use crate::ui::controls::nav::pages;
+use crate::ui::controls::nav::page_nav;
 use crate::ui::preferences::Preferences;
 use crate::ui::session::Session;
 use crate::ui::widgets::full_screen;
@@ -9,15 +9,15 @@ use crate::ui::widgets::icon::{Glyph, Icon};
 use leptos::prelude::*;
 
 #[component]
-pub fn Top() -> impl IntoView {
-    let preferences = Preferences::here();
-    let theme = move || t!("learn-theme", name = preferences.theme.get().name());
+pub fn LearnHeader() -> impl IntoView {
+    let preferences = Preferences::from_context();
+    let theme_label = move || t!("learn-theme", name = preferences.theme.get().name());
     view! {
         <header class="top">
             {brand().view()}
-            {pages().view()}
+            {page_nav().view()}
             <span class="grow"></span>
-            <button class="btn icon quiet" data-act="Theme" aria-label=theme title=theme aria-keyshortcuts="D" on:click=move |_| preferences.next_theme()>
+            <button class="btn icon quiet" data-act="Theme" aria-label=theme_label title=theme_label aria-keyshortcuts="D" on:click=move |_| preferences.cycle_theme()>
                 <Icon glyph=Glyph::Theme/>
             </button>
             <button
@@ -26,22 +26,23 @@ pub fn Top() -> impl IntoView {
                 aria-label=t!("learn-presentation-mode")
                 title=t!("learn-presentation-mode-hint")
                 aria-keyshortcuts="J"
-                aria-pressed=move || preferences.projector.get().to_string()
-                on:click=move |_| preferences.projector.update(|on| *on = !*on)
+                aria-pressed=move || preferences.presentation.get().to_string()
+                on:click=move |_| preferences.presentation.update(|on| *on = !*on)
             >
-                <Icon glyph=Glyph::Projector/>
+                <Icon glyph=Glyph::Presentation/>
             </button>
         </header>
     }
 }
 
-/// Large, and on the whole screen where the browser gives it. The key asks as the button does; an address cannot.
-pub fn project(session: Session, preferences: Preferences) {
-    Effect::new(move |was: Option<bool>| {
-        let on = preferences.projector.get();
-        match was {
-            Some(false) if on => full_screen::take(session),
-            Some(true) if !on => full_screen::leave(),
+/// Enters and leaves full screen when presentation mode is toggled. Browsers require a user gesture, so a URL that
+/// starts in presentation mode doesn't trigger it.
+pub fn sync_full_screen(session: Session, preferences: Preferences) {
+    Effect::new(move |was_on: Option<bool>| {
+        let on = preferences.presentation.get();
+        match was_on {
+            Some(false) if on => full_screen::enter(session),
+            Some(true) if !on => full_screen::exit(),
             _ => {}
         }
         on

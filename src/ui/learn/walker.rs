@@ -1,38 +1,38 @@
-//! The steps of a walk: dots, the caption of the present one, its question, back and next.
+//! Walkthrough components: step dots, caption, question, and the Back and Next buttons.
 
-use super::guide::{Guide, Mode};
+use super::guide::{Guide, GuideMode};
 use super::predict::Prediction;
 use crate::lessons::walk::Stop;
 use leptos::prelude::*;
 
-/// Beside the stage: where the walk is, and what the step says.
+/// The step dots and the current step's text, for pages with a text column next to the stage.
 #[component]
-pub fn Walker(guide: Guide) -> impl IntoView {
+pub fn StepPanel(guide: Guide) -> impl IntoView {
     view! {
-        <Dots guide/>
+        <StepDots guide/>
         <StepText guide/>
     }
 }
 
 #[component]
-pub fn Dots(guide: Guide) -> impl IntoView {
-    let dot = move |(index, stop): (usize, Stop)| {
+pub fn StepDots(guide: Guide) -> impl IntoView {
+    let render_dot = move |(index, stop): (usize, Stop)| {
         let class = move || match index.cmp(&guide.step.get()) {
             std::cmp::Ordering::Less => "dot done",
             std::cmp::Ordering::Equal => "dot cur",
             std::cmp::Ordering::Greater => "dot",
         };
         let current = move || (guide.step.get() == index).then_some("step");
-        let name = t!("learn-step-name", number = index + 1, title = stop.title);
+        let label = t!("learn-step-name", number = index + 1, title = stop.title);
         view! {
-            <li><button class=class aria-label=name aria-current=current title=stop.title.clone() on:click=move |_| guide.jump(index)>{index + 1}</button></li>
+            <li><button class=class aria-label=label aria-current=current title=stop.title.clone() on:click=move |_| guide.jump(index)>{index + 1}</button></li>
         }
     };
-    let dots = move || guide.stops.get().into_iter().enumerate().map(dot).collect_view();
+    let dots = move || guide.stops.get().into_iter().enumerate().map(render_dot).collect_view();
     view! { <ol class="dots" aria-label=t!("learn-steps")>{dots}</ol> }
 }
 
-/// What the present step says, and who has the controls.
+/// The current step's title and caption, and the playback status.
 #[component]
 pub fn StepText(guide: Guide) -> impl IntoView {
     let stop = Memo::new(move |_| {
@@ -41,21 +41,21 @@ pub fn StepText(guide: Guide) -> impl IntoView {
     });
     let title = move || stop.get().map(|stop| stop.title).unwrap_or_default();
     let caption = move || stop.get().map(|stop| stop.caption).unwrap_or_default();
-    let aside = move || match guide.mode.get() {
-        Mode::Running => t!("learn-running"),
-        Mode::Free => t!("learn-free-play"),
+    let status = move || match guide.mode.get() {
+        GuideMode::Running => t!("learn-running"),
+        GuideMode::Free => t!("learn-free-play"),
         _ => "",
     };
     view! {
         <div class="step" data-mode=move || format!("{:?}", guide.mode.get())>
             <h2 class="step-title">{title}</h2>
             <p class="caption">{caption}</p>
-            <p class="aside-line" role="status">{aside}</p>
+            <p class="aside-line" role="status">{status}</p>
         </div>
     }
 }
 
-/// The question of the present step, if it has one.
+/// The current step's question, if it has one.
 #[component]
 pub fn StepQuestion(guide: Guide) -> impl IntoView {
     let question = Memo::new(move |_| {
@@ -65,18 +65,20 @@ pub fn StepQuestion(guide: Guide) -> impl IntoView {
     move || question.get().map(|question| view! { <Prediction guide question on_answer=None/> })
 }
 
-/// Back and next, with what stands between them. A question that waits for its answer can be skipped.
+/// Back and Next buttons around `children`. Next becomes Skip while a question is unanswered.
 #[component]
-pub fn Pager(guide: Guide, #[prop(default = false)] asks: bool, children: Children) -> impl IntoView {
-    let at_start = move || guide.step.get() == 0 && guide.mode.get() == Mode::Held && !guide.revealed.get();
-    let at_end = move || guide.step.get() >= guide.last();
-    let is_asked = move || {
+pub fn Pager(guide: Guide, #[prop(default = false)] show_questions: bool, children: Children) -> impl IntoView {
+    let at_start = move || guide.step.get() == 0 && guide.mode.get() == GuideMode::Held && !guide.revealed.get();
+    let at_end = move || guide.step.get() >= guide.last_step();
+    let is_question_open = move || {
         guide.stops.track();
-        asks && !guide.revealed.get() && guide.written(guide.step.get()).is_some_and(|step| step.ask.is_some())
+        show_questions
+            && !guide.revealed.get()
+            && guide.step_definition(guide.step.get()).is_some_and(|step| step.question_kind.is_some())
     };
-    let next = move || match guide.mode.get() {
-        Mode::Running => t!("learn-skip-ahead"),
-        _ if is_asked() => t!("learn-skip"),
+    let next_label = move || match guide.mode.get() {
+        GuideMode::Running => t!("learn-skip-ahead"),
+        _ if is_question_open() => t!("learn-skip"),
         _ => t!("learn-next"),
     };
     view! {
@@ -85,16 +87,16 @@ pub fn Pager(guide: Guide, #[prop(default = false)] asks: bool, children: Childr
                 {t!("learn-back")} <kbd aria-hidden="true" data-key="PgUp"></kbd>
             </button>
             {children()}
-            <button class="btn" class:primary=move || !is_asked() data-act="Next" aria-disabled=move || at_end().to_string() aria-keyshortcuts="PageDown" on:click=move |_| guide.next()>
-                {next} <kbd aria-hidden="true" data-key="PgDn"></kbd>
+            <button class="btn" class:primary=move || !is_question_open() data-act="Next" aria-disabled=move || at_end().to_string() aria-keyshortcuts="PageDown" on:click=move |_| guide.next()>
+                {next_label} <kbd aria-hidden="true" data-key="PgDn"></kbd>
             </button>
         </nav>
     }
 }
 
-/// Step 3 of 7.
+/// A step counter, such as "Step 3 of 7".
 #[component]
 pub fn StepCount(guide: Guide) -> impl IntoView {
-    let count = move || t!("learn-step-of", number = guide.step.get() + 1, total = guide.last() + 1);
+    let count = move || t!("learn-step-of", number = guide.step.get() + 1, total = guide.last_step() + 1);
     view! { <span class="pager-count">{count}</span><span class="grow"></span> }
 }

@@ -1,16 +1,16 @@
-//! In the wild: what real systems run, with their defaults, their fences, and their famous failures as runs.
+//! Pages about real systems: their election algorithms, defaults, fencing, and simulations of well-known failures.
 
-use super::fetching::{fetch, shown};
+use super::fetching::{fetch, render_loaded};
 use super::guide::Guide;
-use super::linked::linked;
-use super::walker::{Pager, StepCount, Walker};
-use crate::lessons::wild::{Default as Setting, System, read_index, read_system};
+use super::linked::render_linked;
+use super::walker::{Pager, StepCount, StepPanel};
+use crate::lessons::wild::{DefaultSetting as Setting, RealSystem, parse_index, parse_system};
 use leptos::prelude::*;
 
 #[component]
-pub fn Systems() -> impl IntoView {
-    let cards = fetch("wild/index.json".into(), read_index);
-    shown(cards, |cards| {
+pub fn SystemListPage() -> impl IntoView {
+    let cards = fetch("wild/index.json".into(), parse_index);
+    render_loaded(cards, |cards| {
         view! {
             <div class="learn-wide">
                 <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
@@ -29,41 +29,42 @@ pub fn Systems() -> impl IntoView {
 
 #[component]
 pub fn SystemPage(id: String, guide: Guide) -> impl IntoView {
-    let system = fetch(format!("wild/{id}.json"), read_system);
-    shown(system, move |system| view! { <Opened system guide/> }.into_any())
+    let system = fetch(format!("wild/{id}.json"), parse_system);
+    render_loaded(system, move |system| view! { <SystemView system guide/> }.into_any())
 }
 
 #[component]
-fn Opened(system: System, guide: Guide) -> impl IntoView {
-    let problem = RwSignal::new(None::<String>);
-    let chosen = RwSignal::new(0_usize);
-    let stories = StoredValue::new(system.stories.clone());
+fn SystemView(system: RealSystem, guide: Guide) -> impl IntoView {
+    let error = RwSignal::new(None::<String>);
+    let selected = RwSignal::new(0_usize);
+    let case_studies = StoredValue::new(system.case_studies.clone());
     let open = move |index: usize| {
-        chosen.set(index);
-        let walk = stories.with_value(|stories| stories.get(index).map(|story| story.walk.clone()));
-        problem.set(walk.and_then(|walk| guide.begin(walk, 0).err()));
+        selected.set(index);
+        let walkthrough = case_studies
+            .with_value(|case_studies| case_studies.get(index).map(|case_study| case_study.walkthrough.clone()));
+        error.set(walkthrough.and_then(|walkthrough| guide.start(walkthrough, 0).err()));
     };
     open(0);
-    let story = move |(index, title): (usize, String)| {
-        let pressed = move || (chosen.get() == index).to_string();
-        view! { <button class="btn" aria-pressed=pressed on:click=move |_| open(index)>{title}</button> }
+    let render_button = move |(index, title): (usize, String)| {
+        let is_pressed = move || (selected.get() == index).to_string();
+        view! { <button class="btn" aria-pressed=is_pressed on:click=move |_| open(index)>{title}</button> }
     };
-    let titles: Vec<String> = system.stories.iter().map(|story| story.title.clone()).collect();
+    let titles: Vec<String> = system.case_studies.iter().map(|case_study| case_study.title.clone()).collect();
     let setting = |setting: Setting| {
-        view! { <tr><th scope="row"><code>{linked(&setting.name)}</code></th><td>{setting.value}</td><td>{linked(&setting.note)}</td></tr> }
+        view! { <tr><th scope="row"><code>{render_linked(&setting.name)}</code></th><td>{setting.value}</td><td>{render_linked(&setting.note)}</td></tr> }
     };
-    let line = |line: String| view! { <li>{linked(&line)}</li> };
+    let line = |line: String| view! { <li>{render_linked(&line)}</li> };
     view! {
         <article class="learn-column">
             <p class="crumb"><a href="#/learn/wild">{t!("learn-all-systems")}</a></p>
             <h1>{system.title.clone()}</h1>
             <p class="kind">{system.kind.clone()}</p>
-            <p>{linked(&system.elects)}</p>
+            <p>{render_linked(&system.election)}</p>
             <h2>{t!("learn-system-failure")}</h2>
-            <p>{linked(&system.happened)}</p>
-            <div class="story-pick" role="group" aria-label=t!("learn-scenarios")>{titles.into_iter().enumerate().map(story).collect_view()}</div>
-            {move || problem.get().map(|problem| view! { <p role="alert">{t!("learn-run-failed")}{problem}"."</p> })}
-            <Walker guide/>
+            <p>{render_linked(&system.incident)}</p>
+            <div class="story-pick" role="group" aria-label=t!("learn-scenarios")>{titles.into_iter().enumerate().map(render_button).collect_view()}</div>
+            {move || error.get().map(|error| view! { <p role="alert">{t!("learn-run-failed")}{error}"."</p> })}
+            <StepPanel guide/>
             <h2>{t!("learn-system-defaults")}</h2>
             <div class="table-room" tabindex="0" role="group" aria-label=t!("learn-defaults-table")>
                 <table class="defaults">
@@ -71,11 +72,11 @@ fn Opened(system: System, guide: Guide) -> impl IntoView {
                     <tbody>{system.defaults.clone().into_iter().map(setting).collect_view()}</tbody>
                 </table>
             </div>
-            <p class="src">{linked(&system.as_read)}</p>
-            <h2>{t!("learn-system-fencing")}</h2><p>{linked(&system.fence)}</p>
-            <h2>{t!("learn-system-fencing-gaps")}</h2><p>{linked(&system.open)}</p>
-            <h2>{t!("learn-system-failover")}</h2><p>{linked(&system.fail_over)}</p>
-            <h2>{t!("learn-system-simplifications")}</h2><ul class="bullets">{system.simplified.clone().into_iter().map(line).collect_view()}</ul>
+            <p class="src">{render_linked(&system.based_on)}</p>
+            <h2>{t!("learn-system-fencing")}</h2><p>{render_linked(&system.fencing)}</p>
+            <h2>{t!("learn-system-fencing-gaps")}</h2><p>{render_linked(&system.risks)}</p>
+            <h2>{t!("learn-system-failover")}</h2><p>{render_linked(&system.failover)}</p>
+            <h2>{t!("learn-system-simplifications")}</h2><ul class="bullets">{system.simplifications.clone().into_iter().map(line).collect_view()}</ul>
             <h2>{t!("learn-sources")}</h2><ul class="bullets sources">{system.sources.clone().into_iter().map(line).collect_view()}</ul>
         </article>
         <Pager guide><StepCount guide/></Pager>

@@ -1,64 +1,66 @@
-//! A lesson on paper: its questions without answers, and the answers on a sheet of their own.
+//! A printable worksheet with a lesson's questions, and an optional answer key on a separate page.
 
-use super::fetching::{fetch, shown};
+use super::fetching::{fetch, render_loaded};
 use super::teach::print;
 use crate::lessons::foresee::{self, Moment};
-use crate::lessons::lesson::{Lesson, read_lesson};
+use crate::lessons::lesson::{Lesson, parse_lesson};
 use leptos::prelude::*;
 
 #[component]
-pub fn Worksheet(id: String) -> impl IntoView {
-    let lesson = fetch(format!("lessons/{id}.json"), read_lesson);
-    shown(lesson, move |lesson| view! { <Sheets id=id.clone() lesson/> }.into_any())
+pub fn WorksheetPage(id: String) -> impl IntoView {
+    let lesson = fetch(format!("lessons/{id}.json"), parse_lesson);
+    render_loaded(lesson, move |lesson| view! { <WorksheetView id=id.clone() lesson/> }.into_any())
 }
 
-/// A question, what may be ticked, and the answer.
+/// One worksheet question. `choices` is empty for an open question.
 struct Task {
-    /// What is known before it.
-    story: String,
-    ask: String,
+    /// The caption that sets up the question.
+    intro: String,
+    prompt: String,
     choices: Vec<String>,
     answer: String,
 }
 
-fn tasks(lesson: &Lesson) -> Vec<Task> {
-    let stops = lesson.walk.stops().unwrap_or_default();
-    let asked = lesson.walk.steps.iter().zip(&stops).filter_map(|(step, stop)| {
+fn collect_tasks(lesson: &Lesson) -> Vec<Task> {
+    let stops = lesson.walkthrough.resolve_stops().unwrap_or_default();
+    let predictions = lesson.walkthrough.steps.iter().zip(&stops).filter_map(|(step, stop)| {
         let moment = Moment { at: stop.at, events: stop.events };
-        let question = foresee::ask(&lesson.walk.recording, moment, step.ask.as_ref()?).ok()?;
-        let right = question.choices.get(question.right)?;
+        let question =
+            foresee::build_question(&lesson.walkthrough.recording, moment, step.question_kind.as_ref()?).ok()?;
+        let correct = question.choices.get(question.correct)?;
         Some(Task {
-            story: stop.caption.clone(),
-            ask: question.ask,
-            answer: format!("{}. {}", right.name, right.verdict),
-            choices: question.choices.iter().map(|choice| choice.name.clone()).collect(),
+            intro: stop.caption.clone(),
+            prompt: question.prompt,
+            answer: format!("{}. {}", correct.label, correct.feedback),
+            choices: question.choices.iter().map(|choice| choice.label.clone()).collect(),
         })
     });
-    let spoken = lesson.teacher.questions.iter().map(|(ask, answer)| Task {
-        story: String::new(),
-        ask: ask.clone(),
+    let open_questions = lesson.teacher.questions.iter().map(|(prompt, answer)| Task {
+        intro: String::new(),
+        prompt: prompt.clone(),
         choices: Vec::new(),
         answer: answer.clone(),
     });
-    asked.chain(spoken).collect()
+    predictions.chain(open_questions).collect()
 }
 
 #[component]
-fn Sheets(id: String, lesson: Lesson) -> impl IntoView {
+fn WorksheetView(id: String, lesson: Lesson) -> impl IntoView {
     let with_answers = RwSignal::new(false);
-    let tasks = tasks(&lesson);
+    let tasks = collect_tasks(&lesson);
     let task = |task: &Task| {
-        let lines = if task.choices.is_empty() { "lines" } else { "lines none" };
+        let lines_class = if task.choices.is_empty() { "lines" } else { "lines none" };
         view! {
             <li>
-                <p>{task.story.clone()}</p>
-                <p><b>{task.ask.clone()}</b></p>
+                <p>{task.intro.clone()}</p>
+                <p><b>{task.prompt.clone()}</b></p>
                 <ul class="boxes">{task.choices.iter().map(|choice| view! { <li>{choice.clone()}</li> }).collect_view()}</ul>
-                <div class=lines></div>
+                <div class=lines_class></div>
             </li>
         }
     };
-    let answer = |task: &Task| view! { <li><p><b>{task.ask.clone()}</b></p><p>{task.answer.clone()}</p></li> };
+    let render_answer =
+        |task: &Task| view! { <li><p><b>{task.prompt.clone()}</b></p><p>{task.answer.clone()}</p></li> };
     view! {
         <article class="learn-paper worksheet" class:with-answers=with_answers>
             <p class="crumb no-print"><a href=format!("#/learn/{id}/1")>{t!("learn-open-lesson")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
@@ -68,7 +70,7 @@ fn Sheets(id: String, lesson: Lesson) -> impl IntoView {
             <ol class="states tasks">{tasks.iter().map(task).collect_view()}</ol>
             <section class="answers">
                 <h2>{t!("worksheet-answer-key", lesson = lesson.title)}</h2>
-                <ol class="states">{tasks.iter().map(answer).collect_view()}</ol>
+                <ol class="states">{tasks.iter().map(render_answer).collect_view()}</ol>
             </section>
         </article>
     }

@@ -1,20 +1,21 @@
-//! An observed run as its events are listed, asked about and gone to: all of it is known, and none of it changes.
+//! Adapts an observed run to the event list and the explanation panel. Its events are all known in advance and never
+//! change.
 
-use super::desk::Desk;
-use crate::logs::observed::{Happening, Observed};
+use super::desk::LogViewer;
+use crate::logs::observed::{ObservedEvent, ObservedRun};
 use crate::sim::event::EventId;
 use crate::sim::time::Micros;
-use crate::ui::panels::annals::{Annals, Listed, PAGE, Wanted};
+use crate::ui::panels::annals::{EventFilter, EventPage, EventSource, PAGE_SIZE};
 use crate::words::event_line::Topic;
 use crate::words::messages::observed as say;
-use crate::words::why::{Answer, Question};
+use crate::words::why::{Explanation, Question};
 use leptos::prelude::*;
 
-impl Annals for Desk {
-    /// Routine is a choice of its own.
+impl EventSource for LogViewer {
+    /// Routine events have a separate filter.
     fn topics() -> Vec<(Topic, &'static str)> {
         vec![
-            (Topic::Acts, t!("logs-filter-members")),
+            (Topic::Actions, t!("logs-filter-members")),
             (Topic::Leadership, t!("panel-filter-leadership")),
             (Topic::Messages, t!("logs-filter-votes")),
         ]
@@ -24,68 +25,70 @@ impl Annals for Desk {
         t!("logs-filter-routine")
     }
 
-    /// In order of time; of many those around the moment.
-    fn listed(self, wanted: RwSignal<Wanted>) -> Memo<Listed> {
-        let fitting = Memo::new(move |_| {
-            self.incident().map_or_else(Vec::new, |incident| wanted.with(|wanted| found(&incident.run, wanted)))
+    /// Lists matching events in time order. If there are too many, lists a page around the current time.
+    fn filtered_events(self, filter: RwSignal<EventFilter>) -> Memo<EventPage> {
+        let matching = Memo::new(move |_| {
+            self.incident()
+                .map_or_else(Vec::new, |incident| filter.with(|filter| matching_events(&incident.run, filter)))
         });
-        // Which of those happened last.
+        // The position of the latest matching event that has already happened.
         let last = Memo::new(move |_| {
-            let events = self.events.get();
-            fitting.with(|fitting| fitting.partition_point(|&event| event < events).checked_sub(1))
+            let events = self.event_count.get();
+            matching.with(|matching| matching.partition_point(|&event| event < events).checked_sub(1))
         });
         let first = Memo::new(move |_| {
-            let (count, halves) = (fitting.with(Vec::len), last.get().unwrap_or(0) / (PAGE / 2));
-            (halves * PAGE / 2).saturating_sub(PAGE / 4).min(count.saturating_sub(PAGE))
+            let (count, half_pages) = (matching.with(Vec::len), last.get().unwrap_or(0) / (PAGE_SIZE / 2));
+            (half_pages * PAGE_SIZE / 2).saturating_sub(PAGE_SIZE / 4).min(count.saturating_sub(PAGE_SIZE))
         });
         Memo::new(move |_| {
-            let Some(incident) = self.incident() else { return Listed::default() };
-            fitting.with(|fitting| {
-                let shown = fitting.iter().skip(first.get()).take(PAGE);
-                let about = match fitting.len() {
+            let Some(incident) = self.incident() else { return EventPage::default() };
+            matching.with(|matching| {
+                let visible = matching.iter().skip(first.get()).take(PAGE_SIZE);
+                let caption = match matching.len() {
                     0 => t!("panel-log-no-matches").into(),
-                    count if count > PAGE => say::events_around(count as u64),
+                    count if count > PAGE_SIZE => say::nearby_events(count as u64),
                     count => say::all_events(count as u64),
                 };
-                Listed {
-                    lines: shown.filter_map(|&event| incident.run.line(event)).collect(),
-                    about,
+                EventPage {
+                    lines: visible.filter_map(|&event| incident.run.event_line(event)).collect(),
+                    caption,
                     has_older: false,
-                    now: last.get().and_then(|last| Some(*fitting.get(last)? as u64)),
+                    current: last.get().and_then(|last| Some(*matching.get(last)? as u64)),
                 }
             })
         })
     }
 
-    fn happened(self) -> EventId {
-        self.events.get() as u64
+    fn event_count(self) -> EventId {
+        self.event_count.get() as u64
     }
 
-    fn time(self, at: Option<Micros>) -> String {
+    fn format_time(self, at: Option<Micros>) -> String {
         let incident = self.incident_untracked();
-        at.zip(incident).map_or_else(String::new, |(at, incident)| incident.run.clock(at))
+        at.zip(incident).map_or_else(String::new, |(at, incident)| incident.run.format_time(at))
     }
 
-    fn go_to(self, event: EventId) {
-        Desk::go_to(self, event as usize);
+    fn go_to_event(self, event: EventId) {
+        LogViewer::go_to_event(self, event as usize);
     }
 
-    fn asked(self) -> Option<Question> {
-        self.why.get()
+    fn open_question(self) -> Option<Question> {
+        self.question.get()
     }
 
-    fn ask(self, question: Option<Question>) {
-        self.why.set(question);
+    fn set_question(self, question: Option<Question>) {
+        self.question.set(question);
     }
 
-    fn answer(self, question: Question) -> Answer {
+    fn explain(self, question: Question) -> Explanation {
         let incident = self.incident_untracked();
-        incident.map(|incident| incident.run.answer(question, self.events.get_untracked())).unwrap_or_default()
+        incident.map(|incident| incident.run.explain(question, self.event_count.get_untracked())).unwrap_or_default()
     }
 }
 
-fn found(run: &Observed, wanted: &Wanted) -> Vec<usize> {
-    let fits = |event: &Happening| wanted.fits(event.topic(), event.is_routine(), || run.told(event));
+fn matching_events(run: &ObservedRun, filter: &EventFilter) -> Vec<usize> {
+    let is_match =
+        |event: &ObservedEvent| filter.matches(event.topic(), event.is_routine(), || run.describe_event(event));
     let events = run.events.iter().enumerate();
-    events.filter(|(_, event)| fits(event)).map(|(index, _)| index).collect()
+    events.filter(|(_, event)| is_match(event)).map(|(index, _)| index).collect()
 }

@@ -1,8 +1,8 @@
-//! The lanes: who led when, and where in that the moment stands.
+//! A timeline with one lane per member that shows who led when. It also serves as the seek bar.
 
-use super::desk::{Desk, Incident};
-use super::sight::size_of;
-use crate::logs::observed::band::Window;
+use super::desk::{Incident, LogViewer};
+use super::sight::observe_size;
+use crate::logs::observed::band::TimeRange;
 use crate::sim::time::Micros;
 use crate::ui::letters::root_font_size;
 use crate::ui::preferences::Preferences;
@@ -14,68 +14,73 @@ use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, PointerEvent};
 
 #[component]
-pub fn Band(desk: Desk, incident: Arc<Incident>) -> impl IntoView {
+pub fn LeadershipTimeline(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let element: NodeRef<html::Div> = NodeRef::new();
-    let size = size_of(element, (1200.0, 120.0));
+    let size = observe_size(element, (1200.0, 120.0));
     let canvas: NodeRef<html::Canvas> = NodeRef::new();
-    let run = Arc::clone(&incident);
+    let shared = Arc::clone(&incident);
     let frame = Memo::new(move |_| {
         let rem = root_font_size();
-        run.run.frame((size.get().0 * rem / 16.0).round(), rem, desk.window.get())
+        shared.run.timeline_layout((size.get().0 * rem / 16.0).round(), rem, viewer.window.get())
     });
-    let (run, preferences) = (Arc::clone(&incident), Preferences::here());
+    let (shared, preferences) = (Arc::clone(&incident), Preferences::from_context());
     Effect::new(move |_| {
-        preferences.track_colours();
-        let (Some(canvas), frame, run) = (canvas.get(), frame.get(), Arc::clone(&run)) else { return };
-        // After the theme is on the document.
+        preferences.track_colors();
+        let (Some(canvas), frame, shared) = (canvas.get(), frame.get(), Arc::clone(&shared)) else { return };
+        // Wait until the new theme has been applied to the document.
         request_animation_frame(move || {
-            paint(&canvas, &Palette::read(), (frame.width, frame.height), &run.run.band(&run.lanes, &frame));
+            paint(
+                &canvas,
+                &Palette::from_document(),
+                (frame.width, frame.height),
+                &shared.run.render_timeline(&shared.lanes, &frame),
+            );
         });
     });
-    let hand = move || frame.with(|frame| format!("left:{}px", frame.x(desk.now.get() as f64)));
-    // In units of type. Above the lanes there is room for flags: logs have none.
-    let (whole_height, height) = {
-        let frame = incident.run.frame(1200.0, 16.0, Window::default());
+    let playhead_style = move || frame.with(|frame| format!("left:{}px", frame.x(viewer.now.get() as f64)));
+    // Heights in rem. The row of fault markers above the lanes is cropped, because logs have none.
+    let (canvas_height, height) = {
+        let frame = incident.run.timeline_layout(1200.0, 16.0, TimeRange::default());
         (frame.height / 16.0, (frame.height - frame.top()).floor() / 16.0)
     };
-    let is_seen = move || {
-        let (now, window) = (desk.now.get(), desk.window.get());
+    let is_playhead_visible = move || {
+        let (now, window) = (viewer.now.get(), viewer.window.get());
         now >= window.from && now <= window.until()
     };
-    let held = StoredValue::new(false);
+    let is_scrubbing = StoredValue::new(false);
     let seek = move |event: &PointerEvent| {
-        let Some(band) = element.get_untracked() else { return };
-        let x = f64::from(event.client_x()) - band.get_bounding_client_rect().left();
-        desk.playing.set(false);
-        let at = frame.with_untracked(|frame| frame.at(x.max(frame.gutter()).min(frame.width)));
-        desk.seek(at as Micros);
+        let Some(timeline) = element.get_untracked() else { return };
+        let x = f64::from(event.client_x()) - timeline.get_bounding_client_rect().left();
+        viewer.playing.set(false);
+        let at = frame.with_untracked(|frame| frame.time_at(x.max(frame.gutter()).min(frame.width)));
+        viewer.seek(at as Micros);
     };
-    let down = move |event: PointerEvent| {
-        held.set_value(true);
-        if let Some(band) = element.get_untracked() {
-            let _ = band.set_pointer_capture(event.pointer_id());
+    let on_pointerdown = move |event: PointerEvent| {
+        is_scrubbing.set_value(true);
+        if let Some(timeline) = element.get_untracked() {
+            let _ = timeline.set_pointer_capture(event.pointer_id());
         }
         seek(&event);
     };
-    let moved = move |event: PointerEvent| {
-        if held.get_value() {
+    let on_pointermove = move |event: PointerEvent| {
+        if is_scrubbing.get_value() {
             seek(&event);
         }
     };
-    let key = move |event: KeyboardEvent| {
-        let whole = desk.incident_untracked().map_or(0, |incident| incident.run.length);
+    let on_keydown = move |event: KeyboardEvent| {
+        let duration = viewer.incident_untracked().map_or(0, |incident| incident.run.length);
         match event.key().as_str() {
-            "Home" => desk.seek(0),
-            "End" => desk.seek(whole),
+            "Home" => viewer.seek(0),
+            "End" => viewer.seek(duration),
             _ => return,
         }
         event.prevent_default();
     };
-    let spoken = {
-        let run = Arc::clone(&incident);
-        move || run.run.clock(desk.now.get())
+    let time_label = {
+        let shared = Arc::clone(&incident);
+        move || shared.run.format_time(viewer.now.get())
     };
-    let whole = incident.run.length / 1000;
+    let duration = incident.run.length / 1000;
     view! {
         <div
             class="logs-band"
@@ -84,26 +89,26 @@ pub fn Band(desk: Desk, incident: Arc<Incident>) -> impl IntoView {
             tabindex="0"
             aria-label=t!("logs-selected-time")
             aria-valuemin="0"
-            aria-valuemax=whole
-            aria-valuenow=move || desk.now.get() / 1000
-            aria-valuetext=spoken
+            aria-valuemax=duration
+            aria-valuenow=move || viewer.now.get() / 1000
+            aria-valuetext=time_label
             style=format!("height:{height}rem")
-            on:pointerdown=down
-            on:pointermove=moved
-            on:pointerup=move |_| held.set_value(false)
-            on:pointercancel=move |_| held.set_value(false)
-            on:keydown=key
+            on:pointerdown=on_pointerdown
+            on:pointermove=on_pointermove
+            on:pointerup=move |_| is_scrubbing.set_value(false)
+            on:pointercancel=move |_| is_scrubbing.set_value(false)
+            on:keydown=on_keydown
         >
-            <canvas node_ref=canvas aria-hidden="true" style=format!("height:{whole_height}rem")></canvas>
-            <i class="logs-hand" style=hand hidden=move || !is_seen()></i>
+            <canvas node_ref=canvas aria-hidden="true" style=format!("height:{canvas_height}rem")></canvas>
+            <i class="logs-hand" style=playhead_style hidden=move || !is_playhead_visible()></i>
         </div>
     }
 }
 
-/// Whether keys mean this page's time: not while somebody types or is at a button.
-pub fn is_free(event: &KeyboardEvent) -> bool {
+/// Whether a key press may control playback: no modifier is held and no field or button has focus.
+pub fn is_shortcut_allowed(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let is_taken =
+    let is_control =
         target.is_some_and(|target| target.matches("input,textarea,select,button,a,[role=tab]").unwrap_or(false));
-    !is_taken && !event.ctrl_key() && !event.meta_key() && !event.alt_key()
+    !is_control && !event.ctrl_key() && !event.meta_key() && !event.alt_key()
 }

@@ -1,8 +1,8 @@
-//! Logs as they are brought: files that are opened or dropped, lines that are pasted.
+//! Imports logs from chosen or dropped files and from pasted text.
 
-use super::desk::Desk;
-use crate::ui::files::dropping::{has_files, hear};
-use crate::ui::files::logs::{is_called_log, is_log};
+use super::desk::LogViewer;
+use crate::ui::files::dropping::{add_document_listener, has_files};
+use crate::ui::files::logs::{is_log_file_name, looks_like_log};
 use crate::ui::parts::part;
 use crate::ui::session::Session;
 use crate::words::messages::observed as say;
@@ -14,125 +14,125 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ClipboardEvent, DragEvent, File, FileList};
 
-/// Name and bytes in turns.
-async fn bytes_of(files: &[File]) -> Result<Array, JsValue> {
-    let all = Array::new();
+/// Reads files into an array of alternating names and byte arrays.
+async fn read_entries(files: &[File]) -> Result<Array, JsValue> {
+    let entries = Array::new();
     for file in files {
         let bytes = JsFuture::from(Promise::from(JsValue::from(file.array_buffer()))).await?;
-        all.push(&file.name().into());
-        all.push(&Uint8Array::new(&bytes));
+        entries.push(&file.name().into());
+        entries.push(&Uint8Array::new(&bytes));
     }
-    Ok(all)
+    Ok(entries)
 }
 
-pub fn list(files: &FileList) -> Vec<File> {
+pub fn file_list_to_vec(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|index| files.get(index)).collect()
 }
 
-pub fn bring_files(desk: Desk, files: Vec<File>) {
+pub fn load_files(viewer: LogViewer, files: Vec<File>) {
     if files.is_empty() {
         return;
     }
     let size = files.iter().map(|file| file.size()).sum::<f64>() as u64;
-    let what = say::file_size(files.len(), size);
+    let description = say::file_size(files.len(), size);
     spawn_local(async move {
-        match bytes_of(&files).await {
-            Ok(all) => desk.bring(all, what),
-            Err(_) => desk.wrong(t!("logs-error-parser-stopped")),
+        match read_entries(&files).await {
+            Ok(entries) => viewer.parse(entries, description),
+            Err(_) => viewer.set_error(t!("logs-error-parser-stopped")),
         }
     });
 }
 
-pub fn bring_text(desk: Desk, text: &str) {
-    let all = Array::of2(&"-".into(), &Uint8Array::from(text.as_bytes()));
-    desk.bring(all, say::file_size(1, text.len() as u64));
+pub fn load_text(viewer: LogViewer, text: &str) {
+    let entries = Array::of2(&"-".into(), &Uint8Array::from(text.as_bytes()));
+    viewer.parse(entries, say::file_size(1, text.len() as u64));
 }
 
-/// Whatever is dropped or pasted on this page is a log. `over` is true while something hangs over it.
-pub fn listen(desk: Desk, over: RwSignal<bool>) {
-    hear("dragover", move |event: DragEvent| {
-        if event.data_transfer().is_some_and(|carried| has_files(&carried)) {
+/// Treats anything dropped or pasted on the Logs page as a log.
+pub fn listen_for_drop_and_paste(viewer: LogViewer, is_dragging: RwSignal<bool>) {
+    add_document_listener("dragover", move |event: DragEvent| {
+        if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
             event.prevent_default();
-            over.set(true);
+            is_dragging.set(true);
         }
     });
-    hear("dragleave", move |event: DragEvent| {
+    add_document_listener("dragleave", move |event: DragEvent| {
         if event.related_target().is_none() {
-            over.set(false);
+            is_dragging.set(false);
         }
     });
-    hear("drop", move |event: DragEvent| {
-        over.set(false);
-        if let Some(files) = event.data_transfer().filter(has_files).and_then(|carried| carried.files()) {
+    add_document_listener("drop", move |event: DragEvent| {
+        is_dragging.set(false);
+        if let Some(files) = event.data_transfer().filter(has_files).and_then(|transfer| transfer.files()) {
             event.prevent_default();
-            bring_files(desk, list(&files));
+            load_files(viewer, file_list_to_vec(&files));
         }
     });
-    hear("paste", move |event: ClipboardEvent| {
+    add_document_listener("paste", move |event: ClipboardEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
         let is_field = target.is_some_and(|target| target.matches("input,textarea").unwrap_or(false));
-        let Some(carried) = event.clipboard_data() else { return };
-        let files = carried.files().map_or_else(Vec::new, |files| list(&files));
+        let Some(transfer) = event.clipboard_data() else { return };
+        let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
         if !files.is_empty() {
             event.prevent_default();
-            return bring_files(desk, files);
+            return load_files(viewer, files);
         }
-        match carried.get_data("text/plain") {
+        match transfer.get_data("text/plain") {
             Ok(text) if !is_field && text.trim().contains('\n') => {
                 event.prevent_default();
-                bring_text(desk, &text);
+                load_text(viewer, &text);
             }
             _ => {}
         }
     });
 }
 
-/// Told why nothing can be told from the logs.
-pub type Refused = Box<dyn FnOnce(String)>;
+/// Receives the error message if the logs can't be analyzed.
+pub type ErrorCallback = Box<dyn FnOnce(String)>;
 
 part! { logs:
-    /// From another page: reads them, and goes to the page that shows them.
-    pub fn go_with(session: Session, files: Vec<File>, refused: Refused) -> () {
-        session.remark(t!("logs-reading", input = say::file_size(files.len(), files.iter().map(|file| file.size()).sum::<f64>() as u64)));
+    /// Parses logs that were imported on another page, then navigates to the Logs page.
+    pub fn open_logs_page(session: Session, files: Vec<File>, on_error: ErrorCallback) -> () {
+        session.show_notice(t!("logs-reading", input = say::file_size(files.len(), files.iter().map(|file| file.size()).sum::<f64>() as u64)));
         spawn_local(async move {
-            match bytes_of(&files).await {
-                Ok(all) => read_and_go(all, refused),
-                Err(_) => refused(t!("logs-error-parser-stopped").into()),
+            match read_entries(&files).await {
+                Ok(entries) => parse_and_navigate(entries, on_error),
+                Err(_) => on_error(t!("logs-error-parser-stopped").into()),
             }
         });
     }
 }
 
 part! { logs:
-    /// The same from a page that has no place for refusals: the page of logs says why. What is no log is let be.
-    pub fn go(files: Vec<File>) -> () {
+    /// Opens the Logs page if any of the files is a log. Errors appear there, for callers that can't show them.
+    pub fn open_logs_page_if_logs(files: Vec<File>) -> () {
         spawn_local(async move {
-            let Ok(all) = bytes_of(&files).await else { return };
-            let is_log = |index: u32| {
-                is_called_log(&files[index as usize].name()) || is_log(&Uint8Array::new(&all.get(2 * index + 1)).to_vec())
+            let Ok(entries) = read_entries(&files).await else { return };
+            let is_log_file = |index: u32| {
+                is_log_file_name(&files[index as usize].name()) || looks_like_log(&Uint8Array::new(&entries.get(2 * index + 1)).to_vec())
             };
-            if (0..files.len() as u32).any(is_log) {
-                read_and_go(all, Box::new(|why| show(&why)));
+            if (0..files.len() as u32).any(is_log_file) {
+                parse_and_navigate(entries, Box::new(|message| store_and_navigate(&message)));
             }
         });
     }
 }
 
-fn read_and_go(files: Array, refused: Refused) {
-    let refused = RefCell::new(Some(refused));
-    super::reader::read(files, move |news| match news {
-        super::reader::News::Part(_) => {}
-        super::reader::News::Done(Ok(text)) => show(&text),
-        super::reader::News::Done(Err(why)) => {
-            if let Some(refused) = refused.take() {
-                refused(why);
+fn parse_and_navigate(files: Array, on_error: ErrorCallback) {
+    let on_error = RefCell::new(Some(on_error));
+    super::reader::parse_logs(files, move |update| match update {
+        super::reader::ParseUpdate::Progress(_) => {}
+        super::reader::ParseUpdate::Done(Ok(text)) => store_and_navigate(&text),
+        super::reader::ParseUpdate::Done(Err(message)) => {
+            if let Some(on_error) = on_error.take() {
+                on_error(message);
             }
         }
     });
 }
 
-/// What was read, or why nothing was, on the page of logs.
-fn show(text: &str) {
-    super::desk::keep(text);
+/// Saves a trace or an error message for the Logs page, and navigates there.
+fn store_and_navigate(text: &str) {
+    super::desk::save_trace(text);
     let _ = window().location().set_hash("/logs");
 }

@@ -1,141 +1,141 @@
-//! What has been read, and the moment that is shown.
+//! The state of the Logs page: the loaded incident and the playback position.
 
-use super::reader::{News, read};
-use crate::logs::observed::band::Window;
-use crate::logs::observed::{Known, Observed};
+use super::reader::{ParseUpdate, parse_logs};
+use crate::logs::observed::band::TimeRange;
+use crate::logs::observed::{MemberState, ObservedRun};
 use crate::playback::spacetime::lanes::Lanes;
 use crate::sim::time::Micros;
-use crate::ui::panels::annals::Wanted;
+use crate::ui::panels::annals::EventFilter;
 use crate::words::why::Question;
 use js_sys::Array;
 use leptos::prelude::*;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// What was read stays in the browser until its tab is closed, so that the page can be loaded again.
-const KEPT: &str = "conclave.logs";
+/// The trace is saved in session storage, so that it survives a reload.
+const STORAGE_KEY: &str = "conclave.logs";
 
 #[derive(Clone, PartialEq, Default)]
-pub enum Read {
+pub enum LoadState {
     #[default]
-    Nothing,
-    /// What it is, and what part of it is read.
-    Reading(String, f64),
-    /// Why nothing can be told from it.
-    Wrong(String),
-    Run(Arc<Incident>),
+    Empty,
+    /// A description of the input, and the fraction parsed so far.
+    Parsing(String, f64),
+    /// The logs couldn't be analyzed, for this reason.
+    Failed(String),
+    Loaded(Arc<Incident>),
 }
 
 #[derive(PartialEq)]
 pub struct Incident {
-    pub run: Observed,
+    pub run: ObservedRun,
     pub lanes: Lanes,
-    /// The lines that it was read from.
-    pub text: String,
+    /// The trace, as JSON Lines.
+    pub trace: String,
 }
 
 #[derive(Clone, Copy)]
-pub struct Desk {
-    pub read: RwSignal<Read>,
+pub struct LogViewer {
+    pub state: RwSignal<LoadState>,
     pub now: RwSignal<Micros>,
-    /// How many events have happened: several may at one moment.
-    pub events: RwSignal<usize>,
+    /// How many events have happened. Several can share a timestamp, so `now` isn't enough.
+    pub event_count: RwSignal<usize>,
     pub playing: RwSignal<bool>,
-    pub window: RwSignal<Window>,
-    /// What is listed beside the stage.
-    pub tab: RwSignal<Tab>,
-    /// What is looked for among the events.
-    pub wanted: RwSignal<Wanted>,
-    /// What was asked last, while its answer is open.
-    pub why: RwSignal<Option<Question>>,
+    pub window: RwSignal<TimeRange>,
+    pub tab: RwSignal<SidebarTab>,
+    pub filter: RwSignal<EventFilter>,
+    /// The question whose explanation is open.
+    pub question: RwSignal<Option<Question>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Tab {
-    Story,
+pub enum SidebarTab {
+    Report,
     Events,
-    Sources,
+    Input,
 }
 
-impl Desk {
-    /// In a frame nothing is kept, and nothing that was.
-    pub fn open(is_framed: bool) -> Desk {
-        let desk = Desk {
-            read: RwSignal::new(Read::Nothing),
+impl LogViewer {
+    /// Creates the state and restores the saved trace, unless the page is embedded.
+    pub fn new(is_embedded: bool) -> LogViewer {
+        let viewer = LogViewer {
+            state: RwSignal::new(LoadState::Empty),
             now: RwSignal::new(0),
-            events: RwSignal::new(0),
+            event_count: RwSignal::new(0),
             playing: RwSignal::new(false),
-            window: RwSignal::new(Window::default()),
-            tab: RwSignal::new(Tab::Story),
-            wanted: RwSignal::new(Wanted::default()),
-            why: RwSignal::new(None),
+            window: RwSignal::new(TimeRange::default()),
+            tab: RwSignal::new(SidebarTab::Report),
+            filter: RwSignal::new(EventFilter::default()),
+            question: RwSignal::new(None),
         };
-        if let Some(text) = storage().filter(|_| !is_framed).and_then(|kept| kept.get_item(KEPT).ok()?) {
+        if let Some(text) =
+            session_storage().filter(|_| !is_embedded).and_then(|store| store.get_item(STORAGE_KEY).ok()?)
+        {
             match text.starts_with('{') {
-                true => desk.show(text),
-                // Another page could not read what was dropped on it.
+                true => viewer.load_trace(text),
+                // Another page failed to parse dropped logs and left its error message here.
                 false => {
-                    desk.put_away();
-                    desk.wrong(&text);
+                    viewer.clear();
+                    viewer.set_error(&text);
                 }
             }
         }
-        desk
+        viewer
     }
 
-    /// `files`: name and bytes in turns.
-    pub fn bring(self, files: Array, what: String) {
+    /// Starts parsing logs. `entries` alternates file names and byte arrays.
+    pub fn parse(self, entries: Array, description: String) {
         self.playing.set(false);
-        self.read.set(Read::Reading(what, 0.0));
-        read(files, move |news| match news {
-            News::Part(part) => self.read.update(|read| {
-                if let Read::Reading(_, so_far) = read {
-                    *so_far = part;
+        self.state.set(LoadState::Parsing(description, 0.0));
+        parse_logs(entries, move |update| match update {
+            ParseUpdate::Progress(progress) => self.state.update(|state| {
+                if let LoadState::Parsing(_, current) = state {
+                    *current = progress;
                 }
             }),
-            News::Done(Ok(text)) => {
-                self.show(text);
-                // First it is seen, then it is kept.
+            ParseUpdate::Done(Ok(text)) => {
+                self.load_trace(text);
+                // Render first, and save to storage afterward.
                 request_animation_frame(move || {
-                    let keep = move || {
+                    let save = move || {
                         if let Some(incident) = self.incident_untracked() {
-                            keep(&incident.text);
+                            save_trace(&incident.trace);
                         }
                     };
-                    set_timeout(keep, Duration::ZERO);
+                    set_timeout(save, Duration::ZERO);
                 });
             }
-            News::Done(Err(why)) => self.read.set(Read::Wrong(why)),
+            ParseUpdate::Done(Err(message)) => self.state.set(LoadState::Failed(message)),
         });
     }
 
-    pub fn wrong(self, why: &str) {
-        self.read.set(Read::Wrong(why.into()));
+    pub fn set_error(self, message: &str) {
+        self.state.set(LoadState::Failed(message.into()));
     }
 
-    pub fn put_away(self) {
+    pub fn clear(self) {
         self.playing.set(false);
-        if let Some(kept) = storage() {
-            let _ = kept.remove_item(KEPT);
+        if let Some(store) = session_storage() {
+            let _ = store.remove_item(STORAGE_KEY);
         }
-        self.read.set(Read::Nothing);
+        self.state.set(LoadState::Empty);
     }
 
-    pub fn show(self, text: String) {
-        let Some(run) = Observed::read(&text) else { return self.wrong(t!("logs-error-parser-stopped")) };
-        self.window.set(run.first_window());
+    pub fn load_trace(self, text: String) {
+        let Some(run) = ObservedRun::parse(&text) else { return self.set_error(t!("logs-error-parser-stopped")) };
+        self.window.set(run.initial_range());
         let lanes = run.lanes();
-        let start = run.first_moment();
+        let start = run.initial_time();
         self.now.set(start);
-        self.events.set(run.events_until(start));
-        self.wanted.set(Wanted::default());
-        self.why.set(None);
-        self.read.set(Read::Run(Arc::new(Incident { run, lanes, text })));
+        self.event_count.set(run.events_until(start));
+        self.filter.set(EventFilter::default());
+        self.question.set(None);
+        self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));
     }
 
     pub fn incident(self) -> Option<Arc<Incident>> {
-        self.read.with(|read| match read {
-            Read::Run(incident) => Some(Arc::clone(incident)),
+        self.state.with(|state| match state {
+            LoadState::Loaded(incident) => Some(Arc::clone(incident)),
             _ => None,
         })
     }
@@ -144,45 +144,43 @@ impl Desk {
         untrack(|| self.incident())
     }
 
-    pub fn known(self) -> Vec<Known> {
-        self.incident().map_or_else(Vec::new, |incident| incident.run.known(self.events.get()))
+    pub fn member_states(self) -> Vec<MemberState> {
+        self.incident().map_or_else(Vec::new, |incident| incident.run.member_states(self.event_count.get()))
     }
-
-    // ---- time ---------------------------------------------------------------------------------------------
 
     pub fn seek(self, at: Micros) {
         let Some(incident) = self.incident_untracked() else { return };
         let at = at.min(incident.run.length);
         self.now.set(at);
         let events = incident.run.events_until(at);
-        if self.events.get_untracked() != events {
-            self.events.set(events);
+        if self.event_count.get_untracked() != events {
+            self.event_count.set(events);
         }
-        self.follow(at);
+        self.scroll_to(at);
     }
 
-    /// Just after this event, counted from 0.
-    pub fn go_to(self, event: usize) {
+    /// Pauses just after the event with this index.
+    pub fn go_to_event(self, event: usize) {
         let Some(incident) = self.incident_untracked() else { return };
-        let Some(happening) = incident.run.events.get(event) else { return };
+        let Some(log_event) = incident.run.events.get(event) else { return };
         self.playing.set(false);
-        self.now.set(happening.at);
-        self.events.set(event + 1);
-        self.follow(happening.at);
+        self.now.set(log_event.at);
+        self.event_count.set(event + 1);
+        self.scroll_to(log_event.at);
     }
 
-    /// To the next event that is news, or the one before.
+    /// Moves to the next or previous event that isn't routine.
     pub fn step(self, forward: bool) {
         let Some(incident) = self.incident_untracked() else { return };
         let run = &incident.run;
-        let here = self.events.get_untracked();
-        let is_news = |&event: &usize| run.events.get(event).is_some_and(|event| !event.is_routine());
+        let current = self.event_count.get_untracked();
+        let is_notable = |&event: &usize| run.events.get(event).is_some_and(|event| !event.is_routine());
         let to = match forward {
-            true => (here..run.events.len()).find(is_news),
-            false => (0..here.saturating_sub(1)).rev().find(is_news),
+            true => (current..run.events.len()).find(is_notable),
+            false => (0..current.saturating_sub(1)).rev().find(is_notable),
         };
         match to {
-            Some(event) => self.go_to(event),
+            Some(event) => self.go_to_event(event),
             None => {
                 self.playing.set(false);
                 self.seek(if forward { run.length } else { 0 });
@@ -190,31 +188,31 @@ impl Desk {
         }
     }
 
-    /// The band shows the moment.
-    fn follow(self, at: Micros) {
+    /// Scrolls the timeline if `at` is out of view.
+    fn scroll_to(self, at: Micros) {
         let Some(incident) = self.incident_untracked() else { return };
         let window = self.window.get_untracked();
         if at < window.from || at > window.until() {
-            self.window.set(Window::around(at, window.length, incident.run.length));
+            self.window.set(TimeRange::around(at, window.length, incident.run.length));
         }
     }
 
-    /// Shows so many halves of the time that is shown now.
+    /// Scales the visible time span by `halves / 2`.
     pub fn zoom(self, halves: Micros) {
         let Some(incident) = self.incident_untracked() else { return };
         let length = self.window.get_untracked().length / 2 * halves;
-        self.window.set(Window::around(self.now.get_untracked(), length, incident.run.length));
+        self.window.set(TimeRange::around(self.now.get_untracked(), length, incident.run.length));
     }
 }
 
-fn storage() -> Option<web_sys::Storage> {
+fn session_storage() -> Option<web_sys::Storage> {
     window().session_storage().ok()?
 }
 
-/// More than there is room for is not kept.
-pub fn keep(text: &str) {
-    if let Some(kept) = storage() {
-        let _ = kept.remove_item(KEPT);
-        let _ = kept.set_item(KEPT, text);
+/// Saves a trace in session storage, unless it exceeds the quota.
+pub fn save_trace(text: &str) {
+    if let Some(store) = session_storage() {
+        let _ = store.remove_item(STORAGE_KEY);
+        let _ = store.set_item(STORAGE_KEY, text);
     }
 }

@@ -1,49 +1,50 @@
-//! What a worker does to read logs.
+//! The log parsing task that runs in a web worker.
 
-use crate::logs::observed::Observed;
-use crate::logs::observed::run::lines_of;
-use crate::logs::reading::{File, Unreadable, read_telling};
+use crate::logs::observed::ObservedRun;
+use crate::logs::observed::run::render_trace;
+use crate::logs::reading::{LogError, LogFile, parse_logs_with_progress};
 use crate::ui::parts::part;
 use crate::words::messages::logs as say;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 
-part! { logs: pub fn read_files(task: JsValue, tell: Function) -> Result<JsValue, JsValue> { text_of(&task, &tell) } }
+part! { logs: pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { handle_task(&task, &on_progress) } }
 
-/// `logs`: name and bytes in turns. Answers with a trace and its summary; with nothing where there are none.
-fn text_of(task: &JsValue, tell: &Function) -> Result<JsValue, JsValue> {
+/// Parses `task.logs`, which alternates file names and byte arrays. Returns a trace with its summary, or an empty
+/// string if there are no files.
+fn handle_task(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValue> {
     let files: Array = Reflect::get(task, &"logs".into())?.unchecked_into();
     if files.length() == 0 {
         return Ok("".into());
     }
-    Ok(lines_from(&files, tell)?.into())
+    Ok(logs_to_trace(&files, on_progress)?.into())
 }
 
-fn lines_from(files: &Array, tell: &Function) -> Result<String, String> {
-    let bytes: Vec<(String, Vec<u8>)> = (0..files.length() / 2)
+fn logs_to_trace(files: &Array, on_progress: &Function) -> Result<String, String> {
+    let contents: Vec<(String, Vec<u8>)> = (0..files.length() / 2)
         .map(|index| {
             let name = files.get(2 * index).as_string().unwrap_or_default();
             (name, Uint8Array::new(&files.get(2 * index + 1)).to_vec())
         })
         .collect();
-    // What was read before is not read again.
-    if let [(_, bytes)] = bytes.as_slice()
+    // An exported trace needs no further parsing.
+    if let [(_, bytes)] = contents.as_slice()
         && (bytes.starts_with(b"{\"at_us\"") || bytes.starts_with(b"{\"kind\""))
         && let Ok(text) = std::str::from_utf8(bytes)
-        && Observed::read(text).is_some()
+        && ObservedRun::parse(text).is_some()
     {
         return Ok(text.into());
     }
-    let files: Vec<File> = bytes.iter().map(|(name, bytes)| File { name, bytes }).collect();
+    let files: Vec<LogFile> = contents.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
     let now = (js_sys::Date::now() * 1000.0) as i64;
-    let read = read_telling(&files, now, &mut |read, all| {
-        let part = read as f64 / all.max(1) as f64;
-        let _ = tell.call1(&JsValue::NULL, &part.min(1.0).into());
+    let read = parse_logs_with_progress(&files, now, &mut |read, total| {
+        let progress = read as f64 / total.max(1) as f64;
+        let _ = on_progress.call1(&JsValue::NULL, &progress.min(1.0).into());
     });
     match read {
-        Ok(record) => Ok(lines_of(&record)),
-        Err(Unreadable::NothingRecognised) => Err(t!("logs-error-unrecognized").into()),
-        Err(Unreadable::NoTimes(system)) => Err(say::no_times(system)),
-        Err(Unreadable::NoLeadership(system)) => Err(say::no_leadership(system)),
+        Ok(record) => Ok(render_trace(&record)),
+        Err(LogError::UnknownFormat) => Err(t!("logs-error-unrecognized").into()),
+        Err(LogError::NoTimestamps(system)) => Err(say::no_timestamps(system)),
+        Err(LogError::NoLeadership(system)) => Err(say::no_leadership(system)),
     }
 }

@@ -1,74 +1,74 @@
-//! In a frame of somebody else's page: that page hands over a trace that its author saved, and the two talk as they do about
+//! The embedded Logs page. The host page supplies a saved trace and uses the same `postMessage` protocol as for
 //! simulated runs.
 
-use super::bringing::bring_text;
-use super::desk::{Desk, Read};
-use crate::logs::observed::Observed;
-use crate::logs::observed::account::Moment;
+use super::bringing::load_text;
+use super::desk::{LoadState, LogViewer};
+use crate::logs::observed::ObservedRun;
+use crate::logs::observed::account::ObservedStatus;
 use crate::share::theme::Theme;
 use crate::share::url::Url;
 use crate::ui::address;
-use crate::ui::clock::wall_clock;
-use crate::ui::embed::news::News;
-use crate::ui::embed::post::{hear, host, tell};
+use crate::ui::clock::wall_clock_ms;
+use crate::ui::embed::news::EventTracker;
+use crate::ui::embed::post::{host_window, listen_for_commands, post_event};
 use crate::ui::embed::protocol::{Command, Event};
 use crate::ui::preferences::Preferences;
 use leptos::prelude::*;
 use std::cell::{Cell, RefCell};
 
-/// While it plays, the time is told so often, in milliseconds.
-const PULSE: f64 = 250.0;
+/// Time between `time` events during playback.
+const TIME_EVENT_INTERVAL_MS: f64 = 250.0;
 
-pub fn is_asked() -> bool {
-    Url::read(&address::hash()).parameters.iter().any(|parameter| parameter.key == "frame")
+pub fn is_embedded() -> bool {
+    Url::parse(&address::hash()).parameters.iter().any(|parameter| parameter.key == "frame")
 }
 
-/// For the life of the page.
-pub fn connect(desk: Desk, preferences: Preferences) {
-    let Some(host) = host() else { return };
-    hear(host, move |command, _| obey(command, desk, preferences));
-    // First that it can be given a trace, then that it has one.
+/// Connects the viewer to the host page for the lifetime of the iframe.
+pub fn connect(viewer: LogViewer, preferences: Preferences) {
+    let Some(host) = host_window() else { return };
+    listen_for_commands(host, move |command, _| execute(command, viewer, preferences));
+    // `ready` is posted twice: when the embed can accept a trace, and when it has loaded one.
     Effect::new(move |_| {
-        let ready = |title| Event::Ready { title, at: desk.now.get_untracked() };
-        let said = desk.read.with(|read| match read {
-            Read::Nothing => Some(ready(document().title())),
-            Read::Reading(..) => None,
-            Read::Wrong(why) => Some(Event::Error { message: t!("embed-load-failed", reason = why) }),
-            Read::Run(incident) => Some(ready(incident.run.recognised())),
+        let ready = |title| Event::Ready { title, at: viewer.now.get_untracked() };
+        let event = viewer.state.with(|state| match state {
+            LoadState::Empty => Some(ready(document().title())),
+            LoadState::Parsing(..) => None,
+            LoadState::Failed(message) => Some(Event::Error { message: t!("embed-load-failed", reason = message) }),
+            LoadState::Loaded(incident) => Some(ready(incident.run.describe_cluster())),
         });
-        said.iter().for_each(tell);
+        event.iter().for_each(post_event);
     });
     Effect::new(move |_| {
-        tell(&Event::StateChange { playing: desk.playing.get(), at: desk.now.get_untracked(), speed: None });
+        post_event(&Event::StateChange { playing: viewer.playing.get(), at: viewer.now.get_untracked(), speed: None });
     });
-    let told = Cell::new(0.0);
+    let last_posted = Cell::new(0.0);
     Effect::new(move |_| {
-        let (at, wall) = (desk.now.get(), wall_clock());
-        if !desk.playing.get() || wall - told.get() >= PULSE {
-            told.set(wall);
-            tell(&Event::Time { at });
+        let (at, wall_ms) = (viewer.now.get(), wall_clock_ms());
+        if !viewer.playing.get() || wall_ms - last_posted.get() >= TIME_EVENT_INTERVAL_MS {
+            last_posted.set(wall_ms);
+            post_event(&Event::Time { at });
         }
     });
-    let news = RefCell::new(News::default());
+    let tracker = RefCell::new(EventTracker::default());
     Effect::new(move |_| {
-        let known = desk.known();
-        if let Some(incident) = desk.incident() {
-            let moment = Moment { run: &incident.run, known: &known, now: desk.now.get_untracked() };
-            news.borrow_mut().take(&moment).iter().for_each(tell);
+        let states = viewer.member_states();
+        if let Some(incident) = viewer.incident() {
+            let moment = ObservedStatus { run: &incident.run, states: &states, now: viewer.now.get_untracked() };
+            tracker.borrow_mut().poll(&moment).iter().for_each(post_event);
         }
     });
 }
 
-fn obey(command: Command, desk: Desk, preferences: Preferences) -> Result<(), String> {
+fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Result<(), String> {
     match command {
-        Command::LoadTrace(text) if Observed::read(&text).is_some() => desk.show(text),
-        Command::LoadTrace(text) => bring_text(desk, &text),
-        Command::Play => desk.playing.set(true),
-        Command::Pause => desk.playing.set(false),
-        Command::StepForward => desk.step(true),
-        Command::StepBackward => desk.step(false),
-        Command::Seek(to) => desk.seek(to),
-        Command::SeekEvent(event) => go_to(desk, event),
+        Command::LoadTrace(text) if ObservedRun::parse(&text).is_some() => viewer.load_trace(text),
+        Command::LoadTrace(text) => load_text(viewer, &text),
+        Command::Play => viewer.playing.set(true),
+        Command::Pause => viewer.playing.set(false),
+        Command::StepForward => viewer.step(true),
+        Command::StepBackward => viewer.step(false),
+        Command::Seek(to) => viewer.seek(to),
+        Command::SeekEvent(event) => seek_event(viewer, event),
         Command::SetTheme(name) => {
             if let Some(theme) = Theme::from_name(name) {
                 preferences.theme.set(theme);
@@ -82,11 +82,11 @@ fn obey(command: Command, desk: Desk, preferences: Preferences) -> Result<(), St
     Ok(())
 }
 
-/// Just after the event of this number, or after the last.
-fn go_to(desk: Desk, number: u64) {
-    let last = desk.incident_untracked().map_or(0, |incident| incident.run.events.len());
+/// Seeks to just after the event with this 1-based number, or after the last event.
+fn seek_event(viewer: LogViewer, number: u64) {
+    let last = viewer.incident_untracked().map_or(0, |incident| incident.run.events.len());
     match usize::try_from(number).unwrap_or(last).min(last).checked_sub(1) {
-        Some(event) => desk.go_to(event),
-        None => desk.seek(0),
+        Some(event) => viewer.go_to_event(event),
+        None => viewer.seek(0),
     }
 }

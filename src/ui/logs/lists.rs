@@ -1,16 +1,16 @@
-//! The story to paste into a post-mortem with what was promised, the events, and what was read and not read.
+//! The sidebar of the Logs page: the incident report with its safety checks, the event list, and details of the input.
 
-use super::desk::{Desk, Incident, Tab};
-use super::picture::Picture;
-use super::what_if::WhatIfs;
-use crate::logs::observed::promises::Promise;
-use crate::logs::observed::{Observed, scene};
-use crate::logs::times::length;
-use crate::share::link::Link;
+use super::desk::{Incident, LogViewer, SidebarTab};
+use super::picture::ImageExport;
+use super::what_if::WhatIfPanel;
+use crate::logs::observed::promises::ObservedInvariant;
+use crate::logs::observed::{ObservedRun, scene};
+use crate::logs::times::format_duration;
+use crate::share::link::ShareLink;
 use crate::ui::files::saving::download;
-use crate::ui::panels::log::Log;
-use crate::ui::panels::promises::{Row, panel};
-use crate::ui::panels::why_chain::Answers;
+use crate::ui::panels::log::EventLog;
+use crate::ui::panels::promises::{PropertyRow, safety_panel};
+use crate::ui::panels::why_chain::ExplanationPanel;
 use crate::ui::parts;
 use crate::ui::share::pieces::write_clipboard;
 use crate::ui::widgets::icon::Glyph;
@@ -19,135 +19,148 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::sync::Arc;
 
-fn tabs() -> [(Tab, &'static str, &'static str); 3] {
+fn tabs() -> [(SidebarTab, &'static str, &'static str); 3] {
     [
-        (Tab::Story, "story", t!("logs-tab-report")),
-        (Tab::Events, "events", t!("logs-tab-events")),
-        (Tab::Sources, "sources", t!("logs-tab-input")),
+        (SidebarTab::Report, "story", t!("logs-tab-report")),
+        (SidebarTab::Events, "events", t!("logs-tab-events")),
+        (SidebarTab::Input, "sources", t!("logs-tab-input")),
     ]
 }
 
 #[component]
-pub fn Lists(desk: Desk, incident: Arc<Incident>) -> impl IntoView {
-    let open = desk.tab;
-    // An answer lies over what is listed.
-    let choose = move |id: Tab| {
-        desk.why.set(None);
-        open.set(id);
+pub fn Sidebar(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
+    let active = viewer.tab;
+    // Close any explanation, which would cover the tab.
+    let select_tab = move |id: SidebarTab| {
+        viewer.question.set(None);
+        active.set(id);
     };
-    let tab = move |(id, name, words): (Tab, &'static str, &'static str)| {
+    let tab = move |(id, name, label): (SidebarTab, &'static str, &'static str)| {
         view! {
-            <button role="tab" data-tab=name aria-selected=move || (open.get() == id).to_string() on:click=move |_| choose(id)>{words}</button>
+            <button role="tab" data-tab=name aria-selected=move || (active.get() == id).to_string() on:click=move |_| select_tab(id)>{label}</button>
         }
     };
-    let page = move || {
+    let content = move || {
         let incident = Arc::clone(&incident);
-        match open.get() {
-            Tab::Story => view! { <Story desk incident/> }.into_any(),
-            Tab::Events => view! { <Log run=desk wanted=desk.wanted/> }.into_any(),
-            Tab::Sources => view! { <Sources incident/> }.into_any(),
+        match active.get() {
+            SidebarTab::Report => view! { <ReportTab viewer incident/> }.into_any(),
+            SidebarTab::Events => view! { <EventLog run=viewer filter=viewer.filter/> }.into_any(),
+            SidebarTab::Input => view! { <InputTab incident/> }.into_any(),
         }
     };
     view! {
         <aside class="logs-side">
             <div class="logs-tabs" role="tablist">{tabs().map(tab).collect_view()}</div>
-            <div class="logs-page" class:events=move || open.get() == Tab::Events role="tabpanel">{page}</div>
-            <Answers run=desk more=|_| view! { <p class="why-foot">{t!("logs-why-method")}</p> }.into_any()/>
+            <div class="logs-page" class:events=move || active.get() == SidebarTab::Events role="tabpanel">{content}</div>
+            <ExplanationPanel run=viewer footer=|_| view! { <p class="why-foot">{t!("logs-why-method")}</p> }.into_any()/>
         </aside>
     }
 }
 
 #[component]
-fn Story(desk: Desk, incident: Arc<Incident>) -> impl IntoView {
+fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let copied = RwSignal::new(None::<bool>);
-    let story = incident.run.story.join("\n");
+    let report = incident.run.report.join("\n");
     let copy = move |_| {
-        let story = story.clone();
-        spawn_local(async move { copied.set(Some(write_clipboard(&story).await.is_ok())) });
+        let report = report.clone();
+        spawn_local(async move { copied.set(Some(write_clipboard(&report).await.is_ok())) });
     };
-    let words = move || match copied.get() {
+    let label = move || match copied.get() {
         None => t!("logs-copy-report"),
         Some(true) => t!("logs-copied"),
         Some(false) => t!("logs-copy-failed"),
     };
     let run = &incident.run;
-    let changes = t!("logs-totals", elections = run.elections, leaderless = length(run.leaderless_ms as i64 * 1000));
-    let lines = run.story.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view();
-    let promises: Vec<Row> = run.promises().into_iter().enumerate().map(|promise| row(run, promise)).collect();
-    let promises = (!promises.is_empty())
-        .then(|| panel(desk, Memo::new(move |_| promises.clone()), || t!("logs-safety-scope").into()).view());
-    let onward = run.family().map(|algorithm| {
-        let shown = Arc::clone(&incident);
-        let go = move |_| {
-            let incident = Arc::clone(&shown);
+    let totals =
+        t!("logs-totals", elections = run.elections, leaderless = format_duration(run.leaderless_ms as i64 * 1000));
+    let lines = run.report.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view();
+    let invariants: Vec<PropertyRow> =
+        run.check_invariants().into_iter().enumerate().map(|invariant| invariant_row(run, invariant)).collect();
+    let invariants = (!invariants.is_empty()).then(|| {
+        safety_panel(viewer, Memo::new(move |_| invariants.clone()), || t!("logs-safety-scope").into()).view()
+    });
+    let simulation = run.algorithm().map(|algorithm| {
+        let shared = Arc::clone(&incident);
+        let simulate = move |_| {
+            let incident = Arc::clone(&shared);
             spawn_local(async move {
                 if parts::family(algorithm).await.is_ok()
-                    && let Some((recording, at)) = incident.run.onward()
+                    && let Some((recording, at)) = incident.run.to_recording()
                 {
-                    let _ =
-                        window().location().set_hash(&format!("/play?s={}", Link::of_recording(recording, at).write()));
+                    let _ = window()
+                        .location()
+                        .set_hash(&format!("/play?s={}", ShareLink::from_recording(recording, at).encode()));
                 }
             });
         };
         view! {
             <div class="logs-onward">
-                <button class="btn" data-act="Onward" on:click=go>{t!("logs-simulate")}</button>
+                <button class="btn" data-act="Onward" on:click=simulate>{t!("logs-simulate")}</button>
                 <p class="hint">{t!("logs-simulate-hint")}</p>
             </div>
-            <WhatIfs incident=Arc::clone(&incident) algorithm/>
+            <WhatIfPanel incident=Arc::clone(&incident) algorithm/>
         }
     });
     view! {
-        <p class="logs-sum">{changes}</p>
+        <p class="logs-sum">{totals}</p>
         <ol class="logs-story">{lines}</ol>
-        {promises}
+        {invariants}
         <div class="logs-acts">
-            <button class="btn primary" data-act="CopyStory" on:click=copy>{words}</button>
-            <button class="btn logs-again" data-act="OtherLogsToo" on:click=move |_| desk.put_away()>{t!("logs-open-other")}</button>
+            <button class="btn primary" data-act="CopyStory" on:click=copy>{label}</button>
+            <button class="btn logs-again" data-act="OtherLogsToo" on:click=move |_| viewer.clear()>{t!("logs-open-other")}</button>
         </div>
-        {onward}
-        <Picture desk incident/>
+        {simulation}
+        <ImageExport viewer incident/>
     }
 }
 
-fn row(run: &Observed, (index, promise): (usize, Promise)) -> Row {
-    let (class, icon, state) = match promise.broken {
+fn invariant_row(run: &ObservedRun, (index, invariant): (usize, ObservedInvariant)) -> PropertyRow {
+    let (class, icon, state) = match invariant.violation {
         Some(_) => ("broken", Glyph::Alarm, t!("panel-safety-violated").into()),
-        None => ("kept", Glyph::Kept, panels::checks(promise.checks)),
+        None => ("kept", Glyph::Check, panels::check_count(invariant.checks)),
     };
-    let moment =
-        |&event: &usize| Some((event as u64, t!("logs-safety-at", time = run.clock(run.events.get(event)?.at))));
-    let event = promise.broken_by.get(1).and_then(moment);
-    Row { class, icon, name: promise.text, state, more: promise.broken, event, order: 0, index }
+    let event_link =
+        |&event: &usize| Some((event as u64, t!("logs-safety-at", time = run.format_time(run.events.get(event)?.at))));
+    let event = invariant.violating_events.get(1).and_then(event_link);
+    PropertyRow {
+        class,
+        icon,
+        name: invariant.text,
+        status: state,
+        detail: invariant.violation,
+        event,
+        sort_key: 0,
+        index,
+    }
 }
 
 #[component]
-fn Sources(incident: Arc<Incident>) -> impl IntoView {
+fn InputTab(incident: Arc<Incident>) -> impl IntoView {
     let run = &incident.run;
-    let unread = (run.unread_lines > 0).then(|| {
-        let rest = run.unread_lines - (run.unread.len() as u64).min(run.unread_lines);
+    let skipped = (run.unparsed_lines > 0).then(|| {
+        let remaining = run.unparsed_lines - (run.unparsed_samples.len() as u64).min(run.unparsed_lines);
         view! {
-            <p>{t!("logs-skipped-lines", count = run.unread_lines)}</p>
+            <p>{t!("logs-skipped-lines", count = run.unparsed_lines)}</p>
             <ul class="logs-unread">
-                {run.unread.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view()}
-                {(rest > 0).then(|| view! { <li class="hint">{t!("logs-and-more", count = rest)}</li> })}
+                {run.unparsed_samples.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view()}
+                {(remaining > 0).then(|| view! { <li class="hint">{t!("logs-and-more", count = remaining)}</li> })}
             </ul>
         }
     });
-    let all_read = (run.unread_lines == 0).then(|| view! { <p>{t!("logs-all-lines-recognized")}</p> });
-    let many =
-        (run.members.len() > scene::MOST).then(|| view! { <p>{t!("logs-members-shown", count = scene::MOST)}</p> });
-    let text = incident.text.clone();
+    let all_recognized = (run.unparsed_lines == 0).then(|| view! { <p>{t!("logs-all-lines-recognized")}</p> });
+    let member_limit_note = (run.members.len() > scene::MAX_DRAWN_MEMBERS)
+        .then(|| view! { <p>{t!("logs-members-shown", count = scene::MAX_DRAWN_MEMBERS)}</p> });
+    let text = incident.trace.clone();
     let save = move |_| {
         let _ = download("incident.jsonl", &text, "application/x-ndjson");
     };
     view! {
-        <p><b>{run.recognised()}</b></p>
-        {many}
-        <p>{run.not_in_the_logs()}</p>
+        <p><b>{run.describe_cluster()}</b></p>
+        {member_limit_note}
+        <p>{run.describe_missing_data()}</p>
         <p>{t!("logs-privacy")}</p>
-        {all_read}
-        {unread}
+        {all_recognized}
+        {skipped}
         <div class="logs-onward">
             <button class="btn" data-act="SaveTrace" on:click=save>{t!("logs-export-trace")}</button>
             <p class="hint">{t!("logs-export-trace-hint")}</p>

@@ -1,7 +1,7 @@
-//! Gives logs to a worker: it may take a second, and the page stays usable meanwhile.
+//! Sends logs to a web worker, so that the page stays responsive while they are parsed.
 
-use super::entry::read_files;
-use crate::ui::lab::crew::{object, script_address};
+use super::entry::run_log_task;
+use crate::ui::lab::crew::{js_object, module_script_url};
 use js_sys::{Array, Function, Reflect};
 use leptos::task::spawn_local;
 use std::cell::RefCell;
@@ -9,94 +9,93 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
-pub enum News {
-    /// What part of them is read.
-    Part(f64),
-    /// A trace and its summary, or why nothing can be told from them.
+pub enum ParseUpdate {
+    /// The fraction of the input parsed so far.
+    Progress(f64),
+    /// A trace with its summary, or an error message.
     Done(Result<String, String>),
 }
 
-type Listener = Rc<dyn Fn(News)>;
+type Listener = Rc<dyn Fn(ParseUpdate)>;
 
 thread_local! {
-    /// Stands by while the page asks for logs.
-    static READY: RefCell<Option<Worker>> = const { RefCell::new(None) };
+    /// An idle worker that waits while the start screen is shown.
+    static WARM_WORKER: RefCell<Option<Worker>> = const { RefCell::new(None) };
 }
 
-/// Has a worker fetch what it needs before there are logs.
-pub fn stand_by() {
-    let Some(worker) = opened() else { return };
-    // Where workers are forbidden, as in a page opened from disk, that is found out again with the logs at hand.
-    let on_error = Closure::<dyn Fn()>::new(|| drop(READY.take()));
+/// Starts a worker early, so that its code is loaded by the time the user provides logs.
+pub fn warm_up_worker() {
+    let Some(worker) = spawn_worker() else { return };
+    // Workers may be blocked, as on `file:` URLs. `parse_in_worker` will then fail too, and fall back.
+    let on_error = Closure::<dyn Fn()>::new(|| drop(WARM_WORKER.take()));
     worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
     on_error.forget();
-    let _ = worker.post_message(&object(&[("logs", Array::new().into())]));
-    READY.set(Some(worker));
+    let _ = worker.post_message(&js_object(&[("logs", Array::new().into())]));
+    WARM_WORKER.set(Some(worker));
 }
 
-/// The page asks no more.
-pub fn stand_down() {
-    if let Some(worker) = READY.take() {
+pub fn stop_warm_worker() {
+    if let Some(worker) = WARM_WORKER.take() {
         worker.terminate();
     }
 }
 
-/// `files`: name and bytes in turns.
-pub fn read(files: Array, listener: impl Fn(News) + 'static) {
+/// Parses logs in a worker, or on the main thread if none can start. `entries` alternates file names and byte arrays.
+pub fn parse_logs(entries: Array, listener: impl Fn(ParseUpdate) + 'static) {
     let listener: Listener = Rc::new(listener);
-    if start(&files, &listener).is_none() {
-        read_here(files, listener);
+    if parse_in_worker(&entries, &listener).is_none() {
+        parse_on_main_thread(entries, listener);
     }
 }
 
-/// A worker that knows the program.
-fn opened() -> Option<Worker> {
-    let script = script_address()?;
+/// Starts a worker and sends it the app's WebAssembly module.
+fn spawn_worker() -> Option<Worker> {
+    let script = module_script_url()?;
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     options.set_name(&crate::ui::catalogs::folder());
     let worker = Worker::new_with_options("lab-worker.js", &options).ok()?;
-    worker.post_message(&object(&[("script", script.into()), ("module", wasm_bindgen::module())])).ok()?;
+    worker.post_message(&js_object(&[("script", script.into()), ("module", wasm_bindgen::module())])).ok()?;
     Some(worker)
 }
 
-fn start(files: &Array, listener: &Listener) -> Option<()> {
-    let worker = READY.take().or_else(opened)?;
-    let heard = Rc::clone(listener);
-    let done = worker.clone();
+fn parse_in_worker(entries: &Array, listener: &Listener) -> Option<()> {
+    let worker = WARM_WORKER.take().or_else(spawn_worker)?;
+    let notify = Rc::clone(listener);
+    let worker_handle = worker.clone();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
         let field = |name: &str| Reflect::get(&event.data(), &name.into()).unwrap_or(JsValue::UNDEFINED);
-        if let Some(part) = field("part").as_f64() {
-            return heard(News::Part(part));
+        if let Some(progress) = field("part").as_f64() {
+            return notify(ParseUpdate::Progress(progress));
         }
-        // Nothing comes of no logs, with which a worker stands by.
+        // Ignore the empty reply to the warm-up task.
         let text = field("text").as_string().filter(|text| !text.is_empty());
-        let answer = text.map(Ok).or_else(|| field("error").as_string().map(Err));
-        if let Some(answer) = answer {
-            done.terminate();
-            heard(News::Done(answer));
+        let result = text.map(Ok).or_else(|| field("error").as_string().map(Err));
+        if let Some(result) = result {
+            worker_handle.terminate();
+            notify(ParseUpdate::Done(result));
         }
     });
     worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
     on_message.forget();
-    // Where workers are forbidden, as in a page opened from disk, the page reads by itself.
-    let (again, heard) = (RefCell::new(Some(files.clone())), Rc::clone(listener));
-    let on_error = Closure::<dyn Fn()>::new(move || match again.take() {
-        Some(files) => read_here(files, Rc::clone(&heard)),
-        None => heard(News::Done(Err(t!("logs-error-parser-stopped").into()))),
+    // If workers are blocked, as on `file:` URLs, parse on the main thread.
+    let (fallback_input, notify) = (RefCell::new(Some(entries.clone())), Rc::clone(listener));
+    let on_error = Closure::<dyn Fn()>::new(move || match fallback_input.take() {
+        Some(entries) => parse_on_main_thread(entries, Rc::clone(&notify)),
+        None => notify(ParseUpdate::Done(Err(t!("logs-error-parser-stopped").into()))),
     });
     worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
     on_error.forget();
-    worker.post_message(&object(&[("logs", files.into())])).ok()
+    worker.post_message(&js_object(&[("logs", entries.into())])).ok()
 }
 
-fn read_here(files: Array, listener: Listener) {
+fn parse_on_main_thread(entries: Array, listener: Listener) {
     spawn_local(async move {
-        let task = object(&[("logs", files.into())]);
-        let answer = read_files(task.into(), Function::new_no_args(""))
+        let task = js_object(&[("logs", entries.into())]);
+        let result = run_log_task(task.into(), Function::new_no_args(""))
             .await
             .unwrap_or_else(|_| Err(t!("notice-load-failed").into()));
-        let text = |answer: JsValue| answer.as_string().unwrap_or_default();
-        listener(News::Done(answer.map(text).map_err(text)));
+        let to_string = |value: JsValue| value.as_string().unwrap_or_default();
+        listener(ParseUpdate::Done(result.map(to_string).map_err(to_string)));
     });
 }

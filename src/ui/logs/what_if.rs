@@ -1,159 +1,173 @@
-//! How it could have gone: the same faults a thousand times, beside what the logs say.
+//! What-if analysis: simulates the incident's faults 1,000 times per variant and compares the results with the logs.
 
 use super::desk::Incident;
-use crate::logs::observed::what_if::{Again, Outcome, RUNS, WhatIf};
-use crate::logs::times::length;
+use crate::logs::observed::what_if::{LeaderlessStats, RUNS, WhatIf, WhatIfRunner};
+use crate::logs::times::format_duration;
 use crate::scenarios::algorithm::Algorithm;
 use crate::sim::time::Micros;
-use crate::ui::clock::wall_clock;
+use crate::ui::clock::wall_clock_ms;
 use crate::ui::parts;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::sync::Arc;
 
-/// The page stays usable: between two pictures it runs for so long, and shows what it found so often, in milliseconds.
-const SLICE: f64 = 10.0;
-const REDRAW: f64 = 200.0;
+/// Wall-clock time spent simulating in each frame, which keeps the page responsive.
+const TIME_SLICE_MS: f64 = 10.0;
+const REDRAW_INTERVAL_MS: f64 = 200.0;
 
-/// What was asked, and what came of it.
-type Found = (WhatIf, Outcome);
+type VariantResult = (WhatIf, LeaderlessStats);
 
 #[component]
-pub fn WhatIfs(incident: Arc<Incident>, algorithm: Algorithm) -> impl IntoView {
-    let led_by_nobody = RwSignal::new(None::<Micros>);
-    let asked = RwSignal::new(Vec::<(WhatIf, String)>::new());
-    let found = RwSignal::new(Vec::<Found>::new());
+pub fn WhatIfPanel(incident: Arc<Incident>, algorithm: Algorithm) -> impl IntoView {
+    let leaderless = RwSignal::new(None::<Micros>);
+    let variants = RwSignal::new(Vec::<(WhatIf, String)>::new());
+    let results = RwSignal::new(Vec::<VariantResult>::new());
     let is_done = RwSignal::new(false);
-    let shown = Arc::clone(&incident);
+    let shared = Arc::clone(&incident);
     spawn_local(async move {
         if parts::family(algorithm).await.is_ok() {
-            let _ = asked.try_set(shown.run.what_if());
-            let _ = led_by_nobody.try_set(shown.run.to_compare());
+            let _ = variants.try_set(shared.run.what_if_options());
+            let _ = leaderless.try_set(shared.run.observed_leaderless());
         }
     });
-    let is_known = incident.run.patience.is_some();
-    let doubt = incident.run.has_silence().then_some(t!("what-if-pause-assumed"));
-    let play = move |_| {
-        let all = asked.with_untracked(|asked| {
-            let changes = asked.iter().map(|(what_if, _)| *what_if);
-            [WhatIf::AsItWas].into_iter().chain(changes).filter_map(|it| incident.run.again(it)).collect()
+    let has_actual_settings = incident.run.timeout.is_some();
+    let caveat = incident.run.has_unresponsive_member().then_some(t!("what-if-pause-assumed"));
+    let start = move |_| {
+        let batches = variants.with_untracked(|variants| {
+            let changes = variants.iter().map(|(what_if, _)| *what_if);
+            [WhatIf::Baseline].into_iter().chain(changes).filter_map(|item| incident.run.what_if_runner(item)).collect()
         });
-        run(StoredValue::new_local(all), found, is_done, 0.0);
+        run_batches(StoredValue::new_local(batches), results, is_done, 0.0);
     };
     let rows = move || {
-        let real = led_by_nobody.get().unwrap_or(0);
-        let found = found.get();
-        let usual = found.first().map(|(_, usual)| *usual);
-        let most = found.iter().map(|(_, outcome)| outcome.high).chain([real]).max().unwrap_or(1).max(1);
-        let row = |&(what_if, outcome): &Found| {
-            let name = name_of(what_if, is_known);
-            let lab =
-                asked.with_untracked(|all| all.iter().find(|(one, _)| *one == what_if).map(|(_, lab)| lab.clone()));
-            let name = match lab {
-                Some(lab) => view! { <a href=lab>{name}</a> }.into_any(),
+        let observed = leaderless.get().unwrap_or(0);
+        let results = results.get();
+        let baseline = results.first().map(|(_, baseline)| *baseline);
+        let max = results.iter().map(|(_, outcome)| outcome.high).chain([observed]).max().unwrap_or(1).max(1);
+        let row = |&(what_if, outcome): &VariantResult| {
+            let name = variant_label(what_if, has_actual_settings);
+            let lab_url = variants.with_untracked(|variants| {
+                variants.iter().find(|(variant, _)| *variant == what_if).map(|(_, lab_url)| lab_url.clone())
+            });
+            let name = match lab_url {
+                Some(lab_url) => view! { <a href=lab_url>{name}</a> }.into_any(),
                 None => name.into_any(),
             };
-            let apart = usual.filter(|_| what_if != WhatIf::AsItWas).map(|usual| match outcome.longer_than(usual) {
-                Some(apart @ ..0) => t!("what-if-shorter", duration = length(-apart)),
-                Some(apart) => t!("what-if-longer", duration = length(apart)),
-                None => t!("what-if-same").into(),
+            let difference = baseline.filter(|_| what_if != WhatIf::Baseline).map(|baseline| {
+                match outcome.significant_difference(baseline) {
+                    Some(difference @ ..0) => t!("what-if-shorter", duration = format_duration(-difference)),
+                    Some(difference) => t!("what-if-longer", duration = format_duration(difference)),
+                    None => t!("what-if-same").into(),
+                }
             });
-            let most_runs = t!("what-if-range", low = length(outcome.low as i64), high = length(outcome.high as i64));
+            let range_label = t!(
+                "what-if-range",
+                low = format_duration(outcome.low as i64),
+                high = format_duration(outcome.high as i64)
+            );
             view! {
                 <li>
                     <span>{name}</span>
-                    <b class="n">{length(outcome.middle as i64)}</b>
-                    <Bar outcome real most says=most_runs/>
-                    <span class="n hint">{apart}</span>
+                    <b class="n">{format_duration(outcome.median as i64)}</b>
+                    <RangeBar outcome observed max label=range_label/>
+                    <span class="n hint">{difference}</span>
                 </li>
             }
         };
-        (!found.is_empty()).then(|| {
+        (!results.is_empty()).then(|| {
             view! {
                 <ul class="logs-runs">
                     <li>
                         <span>{t!("what-if-observed")}</span>
-                        <b class="n">{length(real as i64)}</b>
-                        <span class="logs-bar"><i class="real" style=at(real, most)></i></span>
+                        <b class="n">{format_duration(observed as i64)}</b>
+                        <span class="logs-bar"><i class="real" style=left_style(observed, max)></i></span>
                         <span class="hint"></span>
                     </li>
-                    {found.iter().map(row).collect_view()}
+                    {results.iter().map(row).collect_view()}
                 </ul>
             }
         })
     };
-    let judged = move || {
-        let usual = found.with(|found| found.first().map(|(_, usual)| *usual)).filter(|_| is_done.get())?;
-        let like_it = usual.holds(led_by_nobody.get()?);
+    let verdict = move || {
+        let baseline =
+            results.with(|results| results.first().map(|(_, baseline)| *baseline)).filter(|_| is_done.get())?;
+        let matches_logs = baseline.is_consistent_with(leaderless.get()?);
         Some(t!(
             "what-if-baseline",
-            low = length(usual.low as i64),
-            high = length(usual.high as i64),
-            matches_logs = like_it
+            low = format_duration(baseline.low as i64),
+            high = format_duration(baseline.high as i64),
+            matches_logs = matches_logs
         ))
     };
-    let begun = move || found.with(|found| !found.is_empty());
+    let has_started = move || results.with(|results| !results.is_empty());
     view! {
-        <section class="logs-onward" hidden=move || led_by_nobody.get().is_none()>
+        <section class="logs-onward" hidden=move || leaderless.get().is_none()>
             <h2>{t!("what-if-title")}</h2>
-            <p class="hint">{move || led_by_nobody.get().map(|real| t!("what-if-intro", duration = length(real as i64)))}</p>
-            <div class="logs-if" hidden=begun><button class="btn" data-act="PlayAgain" on:click=play>{t!("what-if-start")}</button></div>
+            <p class="hint">{move || leaderless.get().map(|observed| t!("what-if-intro", duration = format_duration(observed as i64)))}</p>
+            <div class="logs-if" hidden=has_started><button class="btn" data-act="PlayAgain" on:click=start>{t!("what-if-start")}</button></div>
             {rows}
-            <p class="logs-judged" role="status">{judged}</p>
-            <p class="hint" hidden=move || !begun()>{t!("what-if-limits")}{doubt}</p>
+            <p class="logs-judged" role="status">{verdict}</p>
+            <p class="hint" hidden=move || !has_started()>{t!("what-if-limits")}{caveat}</p>
         </section>
     }
 }
 
-fn name_of(what_if: WhatIf, is_known: bool) -> String {
+fn variant_label(what_if: WhatIf, has_actual_settings: bool) -> String {
     match what_if {
-        WhatIf::AsItWas if is_known => t!("what-if-actual-settings").into(),
-        WhatIf::AsItWas => t!("what-if-typical-settings").into(),
+        WhatIf::Baseline if has_actual_settings => t!("what-if-actual-settings").into(),
+        WhatIf::Baseline => t!("what-if-typical-settings").into(),
         WhatIf::PreVote(true) => t!("what-if-with-pre-vote").into(),
         WhatIf::PreVote(false) => t!("what-if-without-pre-vote").into(),
-        WhatIf::HalfTheTimeouts => t!("what-if-half-timeouts").into(),
+        WhatIf::HalfTimeouts => t!("what-if-half-timeouts").into(),
         WhatIf::Members(count) => t!("what-if-members", count),
     }
 }
 
-/// Where most runs lie, the one in the middle, and the logs.
+/// A bar that shows the typical range, the median and the value observed in the logs.
 #[component]
-fn Bar(outcome: Outcome, real: Micros, most: Micros, says: String) -> impl IntoView {
-    let width = (outcome.high - outcome.low) as f64 * 100.0 / most as f64;
-    let span = format!("{};width:{width:.1}%", at(outcome.low, most));
+fn RangeBar(outcome: LeaderlessStats, observed: Micros, max: Micros, label: String) -> impl IntoView {
+    let width = (outcome.high - outcome.low) as f64 * 100.0 / max as f64;
+    let span = format!("{};width:{width:.1}%", left_style(outcome.low, max));
     view! {
-        <span class="logs-bar" role="img" aria-label=says.clone() title=says>
-            <i class="most" style=span></i><i class="middle" style=at(outcome.middle, most)></i><i class="real" style=at(real, most)></i>
+        <span class="logs-bar" role="img" aria-label=label.clone() title=label>
+            <i class="most" style=span></i><i class="middle" style=left_style(outcome.median, max)></i><i class="real" style=left_style(observed, max)></i>
         </span>
     }
 }
 
-fn at(length: Micros, most: Micros) -> String {
-    format!("left:{:.1}%", length as f64 * 100.0 / most as f64)
+fn left_style(duration: Micros, max: Micros) -> String {
+    format!("left:{:.1}%", duration as f64 * 100.0 / max as f64)
 }
 
-/// Goes on with the question of which the fewest runs are made, until there are enough of all.
-fn run(all: StoredValue<Vec<Again>, LocalStorage>, found: RwSignal<Vec<Found>>, is_done: RwSignal<bool>, drawn: f64) {
+/// Simulates one time slice per frame, always extending the batch with the fewest runs, until all are complete.
+fn run_batches(
+    batches: StoredValue<Vec<WhatIfRunner>, LocalStorage>,
+    results: RwSignal<Vec<VariantResult>>,
+    is_done: RwSignal<bool>,
+    last_redraw: f64,
+) {
     request_animation_frame(move || {
-        let began = wall_clock();
-        let work = |all: &mut Vec<Again>| {
-            while wall_clock() - began < SLICE {
-                let next = all.iter_mut().filter(|again| again.runs() < RUNS).min_by_key(|again| again.runs());
+        let start_ms = wall_clock_ms();
+        let work = |batches: &mut Vec<WhatIfRunner>| {
+            while wall_clock_ms() - start_ms < TIME_SLICE_MS {
+                let next = batches.iter_mut().filter(|batch| batch.runs() < RUNS).min_by_key(|batch| batch.runs());
                 let Some(next) = next else { return true };
-                next.run();
+                next.run_once();
             }
             false
         };
-        // The page may be gone by now.
-        let Some(ended) = all.try_update_value(work) else { return };
-        let is_due = ended || began - drawn > REDRAW;
+        // The component may have been unmounted.
+        let Some(finished) = batches.try_update_value(work) else { return };
+        let is_due = finished || start_ms - last_redraw > REDRAW_INTERVAL_MS;
         if is_due {
-            let outcomes = |all: &Vec<Again>| all.iter().filter_map(|it| Some((it.what_if, it.outcome()?))).collect();
-            let _ = found.try_set(all.with_value(outcomes));
+            let outcomes = |batches: &Vec<WhatIfRunner>| {
+                batches.iter().filter_map(|item| Some((item.what_if, item.stats()?))).collect()
+            };
+            let _ = results.try_set(batches.with_value(outcomes));
         }
-        match ended {
+        match finished {
             true => drop(is_done.try_set(true)),
-            false => run(all, found, is_done, if is_due { began } else { drawn }),
+            false => run_batches(batches, results, is_done, if is_due { start_ms } else { last_redraw }),
         }
     });
 }

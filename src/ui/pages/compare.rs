@@ -1,75 +1,75 @@
-//! Compare: two stages under one clock and one set of faults, and what was measured of each.
+//! The Compare page: two clusters that share a clock and the same faults, with metrics for each.
 
-use super::dialogs::later_keys;
-use crate::scenarios::pair::{ORDEALS, Ordeal};
+use super::dialogs::lazy_menu_and_shortcuts;
+use crate::scenarios::pair::{FAULT_SCHEDULES, FaultSchedule};
 use crate::share::address::Comparison;
 use crate::ui::closer::Panel;
-use crate::ui::compare::acts::PairActs;
+use crate::ui::compare::acts::CompareActionBar;
 use crate::ui::compare::bookmark;
-use crate::ui::compare::lane::Lane;
-use crate::ui::compare::measured::MeasuredTable;
-use crate::ui::compare::pair::{Asked, Pair};
-use crate::ui::controls::haste::haste;
+use crate::ui::compare::lane::SideView;
+use crate::ui::compare::measured::ResultsTable;
+use crate::ui::compare::pair::{CompareRequest, SessionPair};
+use crate::ui::controls::haste::fast_forward;
 use crate::ui::controls::header::header;
-use crate::ui::controls::transport::transport;
-use crate::ui::files::{complaints_bar, drop_veil};
-use crate::ui::navigation::Complaints;
+use crate::ui::controls::transport::playback_controls;
+use crate::ui::files::{alert_bar, drop_overlay};
+use crate::ui::navigation::Alerts;
 use crate::ui::overlays::Overlays;
-use crate::ui::panels::notice::notice;
-use crate::ui::parts::{later, part, styled};
+use crate::ui::panels::notice::toast;
+use crate::ui::parts::{lazy, part, with_style};
 use crate::ui::piece::{Piece, held};
 use crate::ui::session::Session;
 use crate::ui::timeline::scrubber;
 use crate::words::messages::comparing as say;
 use leptos::prelude::*;
 
-part! { compare: fn whole(session: Session, asked: Asked) -> Piece { held(view! { <Compare session asked/> }.into_any()) } }
+part! { compare: fn load_page(session: Session, request: CompareRequest) -> Piece { held(view! { <ComparePage session request/> }.into_any()) } }
 
-/// The one entry to the page: it is fetched when it is first wanted.
-pub fn later_compare(session: Session, asked: Asked) -> Piece {
-    later(
+/// The Compare page, loaded on demand.
+pub fn lazy_compare_page(session: Session, request: CompareRequest) -> Piece {
+    lazy(
         session,
         Box::new(|| true),
         Box::new(|| ()),
-        Box::new(move |session| styled("compare", Box::pin(whole(session, asked.clone())))),
+        Box::new(move |session| with_style("compare", Box::pin(load_page(session, request.clone())))),
     )
 }
 
 #[component]
-fn Compare(session: Session, asked: Asked) -> impl IntoView {
+fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     document().set_title(&t!("learn-tab-title", heading = t!("compare-title")));
-    let (pair, remarks) = Pair::of(session, asked);
-    Complaints::here().page.update(|lines| lines.extend(remarks));
-    bookmark::keep(pair);
-    bookmark::copy_at(Overlays::here().share, pair);
-    let chosen = move |event| {
-        if let Some(ordeal) = Ordeal::by_id(&event_target_value(&event)) {
-            pair.begin(Comparison { ordeal: Some(ordeal), ..pair.comparison.get_untracked() });
+    let (pair, warnings) = SessionPair::new(session, request);
+    Alerts::from_context().page.update(|lines| lines.extend(warnings));
+    bookmark::sync_url(pair);
+    bookmark::copy_url_on_share(Overlays::from_context().share, pair);
+    let on_plan_change = move |event| {
+        if let Some(plan) = FaultSchedule::by_id(&event_target_value(&event)) {
+            pair.restart(Comparison { schedule: Some(plan), ..pair.comparison.get_untracked() });
         }
     };
-    // Two runs that were sent with faults of their own.
-    let own = move || {
-        let is_own = pair.comparison.with(|comparison| comparison.ordeal.is_none());
-        is_own.then(|| view! { <option value="">{t!("compare-scenario-from-link")}</option> })
+    // A shared link can bring its own faults instead of a preset plan.
+    let custom_option = move || {
+        let is_custom = pair.comparison.with(|comparison| comparison.schedule.is_none());
+        is_custom.then(|| view! { <option value="">{t!("compare-scenario-from-link")}</option> })
     };
-    let option = |ordeal: &Ordeal| view! { <option value=ordeal.id>{say::comparison_scenario(ordeal.id)}</option> };
-    let panels = Overlays::here().panels;
-    let lane = move |side: usize| {
+    let option = |plan: &FaultSchedule| view! { <option value=plan.id>{say::scenario_label(plan.id)}</option> };
+    let panels = Overlays::from_context().panels;
+    let scrubber_row = move |side: usize| {
         let name = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
-        let line = scrubber(pair.sides[side]).with("aria-label", name);
-        view! { <div class="band"><b>{move || pair.name(side)}</b>{line.view()}</div> }
+        let bar = scrubber(pair.sides[side]).with("aria-label", name);
+        view! { <div class="band"><b>{move || pair.side_name(side)}</b>{bar.view()}</div> }
     };
     view! {
-        {complaints_bar().view()}
-        {drop_veil(session).view()}
+        {alert_bar().view()}
+        {drop_overlay(session).view()}
         <div class="compare">
-            <div class="compare-run" class:with-lanes=move || panels.shows(Panel::Messages)>
+            <div class="compare-run" class:with-lanes=move || panels.is_open(Panel::Messages)>
                 {header().view()}
                 <main class="lanes-room">
                     <h1 class="sr">{t!("compare-title")}</h1>
-                    <Lane pair side=0/>
-                    <Lane pair side=1/>
-                    {notice(session).view()}
+                    <SideView pair side=0/>
+                    <SideView pair side=1/>
+                    {toast(session).view()}
                 </main>
                 <section class="compare-acts" aria-label=t!("compare-faults")>
                     <label class="field">
@@ -77,24 +77,24 @@ fn Compare(session: Session, asked: Asked) -> impl IntoView {
                         <select
                             class="pick"
                             data-act="Ordeal"
-                            prop:value=move || pair.comparison.with(|comparison| comparison.ordeal.map_or("", |ordeal| ordeal.id))
-                            on:change=chosen
+                            prop:value=move || pair.comparison.with(|comparison| comparison.schedule.map_or("", |plan| plan.id))
+                            on:change=on_plan_change
                         >
-                            {own}
-                            {ORDEALS.iter().map(option).collect_view()}
+                            {custom_option}
+                            {FAULT_SCHEDULES.iter().map(option).collect_view()}
                         </select>
                     </label>
-                    <PairActs pair/>
+                    <CompareActionBar pair/>
                 </section>
                 <section class="compare-time" aria-label=t!("compare-playback")>
-                    <div class="trans">{transport(session).view()}</div>
-                    <div class="bands">{lane(0)}{lane(1)}</div>
-                    {haste(pair.sides.to_vec()).view()}
+                    <div class="trans">{playback_controls(session).view()}</div>
+                    <div class="bands">{scrubber_row(0)}{scrubber_row(1)}</div>
+                    {fast_forward(pair.sides.to_vec()).view()}
                 </section>
             </div>
-            <MeasuredTable pair/>
+            <ResultsTable pair/>
         </div>
-        {later_keys(session).view()}
+        {lazy_menu_and_shortcuts(session).view()}
     }
     .into_any()
 }

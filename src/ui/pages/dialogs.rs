@@ -1,160 +1,166 @@
-//! The dialogs and menus of a page: none of them is in the first load.
+//! Lazy loaders for dialogs and menus, none of which is in the initial download.
 
-use crate::ui::controls::keys::KeysDialog;
-use crate::ui::controls::page_menus::{closer_menu, more_menu};
-use crate::ui::controls::rules::RulesDialog;
+use crate::ui::controls::keys::ShortcutsDialog;
+use crate::ui::controls::page_menus::{inspect_menu, main_menu};
+use crate::ui::controls::rules::AdvancedSettingsDialog;
 use crate::ui::controls::setup_dialog::SetupDialog;
-use crate::ui::faults::lists::WiresDialog;
-use crate::ui::faults::menu::Menu;
+use crate::ui::faults::lists::NetworkDialog;
+use crate::ui::faults::menu::ContextMenu;
 use crate::ui::faults::partition::PartitionDialog;
-use crate::ui::files::{FilesDialog, TextDialog};
+use crate::ui::files::{EditorDialog, FilesDialog};
 use crate::ui::overlays::Overlays;
-use crate::ui::panels::log::LogDialog;
-use crate::ui::panels::logs::LogsView;
+use crate::ui::panels::log::EventLogDialog;
+use crate::ui::panels::logs::ReplicatedLogsView;
 use crate::ui::panels::presenting::{PointerRing, Subtitle};
-use crate::ui::panels::table::TableView;
+use crate::ui::panels::table::NodeTableView;
 use crate::ui::panels::why_chain::WhyPanel;
-use crate::ui::parts::{Made, Missing, behind, later, part, rules as switches, styled};
+use crate::ui::parts::{ChunkLoadError, ElementFuture, lazy, lazy_overlay, part, rules as switches, with_style};
 use crate::ui::piece::{Piece, held, html};
 use crate::ui::preferences::Preferences;
-use crate::ui::search::doors::{RulesDoor, SearchDoor};
+use crate::ui::search::doors::{RulesDialogState, SearchDialogState};
 use crate::ui::search::form::SearchDialog;
-use crate::ui::search::rules::RulesOut;
-use crate::ui::search::tale::TalePanel;
-use crate::ui::search::telling::{is_kept, tell_again};
+use crate::ui::search::rules::RulesDialog;
+use crate::ui::search::tale::CounterexamplePanel;
+use crate::ui::search::telling::{has_saved_result, restore_result};
 use crate::ui::session::Session;
 use crate::ui::share::dialog::ShareDialog;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-part! { dialogs: fn keys(_session: Session) -> Piece { held(view! { <KeysDialog/> }.into_any()) } }
-part! { dialogs: fn closer(_session: Session) -> Piece { closer_menu() } }
-part! { dialogs: fn more(session: Session) -> Piece { more_menu(session) } }
-part! { dialogs: fn rules(session: Session) -> Piece { held(view! { <RulesDialog session/> }.into_any()) } }
-part! { dialogs: fn setup(session: Session) -> Piece { held(view! { <SetupDialog session/> }.into_any()) } }
-part! { dialogs: fn partition(session: Session) -> Piece { held(view! { <PartitionDialog session/> }.into_any()) } }
-part! { dialogs: fn wires(session: Session) -> Piece { held(view! { <WiresDialog session/> }.into_any()) } }
-part! { dialogs: fn log(session: Session) -> Piece { held(view! { <LogDialog session/> }.into_any()) } }
-part! { dialogs: fn files(session: Session) -> Piece { held(view! { <FilesDialog session/> }.into_any()) } }
+part! { dialogs: fn load_shortcuts(_session: Session) -> Piece { held(view! { <ShortcutsDialog/> }.into_any()) } }
+part! { dialogs: fn load_inspect_menu(_session: Session) -> Piece { inspect_menu() } }
+part! { dialogs: fn load_main_menu(session: Session) -> Piece { main_menu(session) } }
+part! { dialogs: fn load_rules(session: Session) -> Piece { held(view! { <AdvancedSettingsDialog session/> }.into_any()) } }
+part! { dialogs: fn load_setup(session: Session) -> Piece { held(view! { <SetupDialog session/> }.into_any()) } }
+part! { dialogs: fn load_partition(session: Session) -> Piece { held(view! { <PartitionDialog session/> }.into_any()) } }
+part! { dialogs: fn load_network(session: Session) -> Piece { held(view! { <NetworkDialog session/> }.into_any()) } }
+part! { dialogs: fn load_event_log(session: Session) -> Piece { held(view! { <EventLogDialog session/> }.into_any()) } }
+part! { dialogs: fn load_files(session: Session) -> Piece { held(view! { <FilesDialog session/> }.into_any()) } }
 part! { search:
-    fn removable(session: Session, door: RulesDoor) -> Piece { held(view! { <RulesOut session door/> }.into_any()) }
+    fn load_disable_rules(session: Session, state: RulesDialogState) -> Piece { held(view! { <RulesDialog session dialog=state/> }.into_any()) }
 }
 part! { search:
-    fn find(session: Session, door: SearchDoor) -> Piece { held(view! { <SearchDialog session door/> }.into_any()) }
+    fn load_search(session: Session, state: SearchDialogState) -> Piece { held(view! { <SearchDialog session dialog=state/> }.into_any()) }
 }
 part! { search:
-    fn tale(session: Session, door: SearchDoor) -> Piece { held(view! { <TalePanel session door/> }.into_any()) }
+    fn load_counterexample(session: Session, state: SearchDialogState) -> Piece { held(view! { <CounterexamplePanel session dialog=state/> }.into_any()) }
 }
-part! { share: fn share(session: Session) -> Piece { held(view! { <ShareDialog session/> }.into_any()) } }
-part! { text: fn text(session: Session) -> Piece { held(view! { <TextDialog session/> }.into_any()) } }
-part! { dialogs: fn menu(session: Session) -> Piece { held(view! { <Menu session/> }.into_any()) } }
-part! { dialogs: fn table(session: Session) -> Piece { held(view! { <TableView session/> }.into_any()) } }
-part! { dialogs: fn logs(session: Session) -> Piece { held(view! { <LogsView session/> }.into_any()) } }
-part! { dialogs: fn subtitle(session: Session) -> Piece { held(view! { <Subtitle session/> }.into_any()) } }
-part! { dialogs: fn ring(_session: Session) -> Piece { held(view! { <PointerRing/> }.into_any()) } }
-part! { dialogs: fn why(session: Session) -> Piece { held(view! { <WhyPanel session/> }.into_any()) } }
+part! { share: fn load_share(session: Session) -> Piece { held(view! { <ShareDialog session/> }.into_any()) } }
+part! { text: fn load_editor(session: Session) -> Piece { held(view! { <EditorDialog session/> }.into_any()) } }
+part! { dialogs: fn load_context_menu(session: Session) -> Piece { held(view! { <ContextMenu session/> }.into_any()) } }
+part! { dialogs: fn load_node_table(session: Session) -> Piece { held(view! { <NodeTableView session/> }.into_any()) } }
+part! { dialogs: fn load_node_logs(session: Session) -> Piece { held(view! { <ReplicatedLogsView session/> }.into_any()) } }
+part! { dialogs: fn load_subtitle(session: Session) -> Piece { held(view! { <Subtitle session/> }.into_any()) } }
+part! { dialogs: fn load_pointer_ring(_session: Session) -> Piece { held(view! { <PointerRing/> }.into_any()) } }
+part! { dialogs: fn load_explanation(session: Session) -> Piece { held(view! { <WhyPanel session/> }.into_any()) } }
 
-/// The engine that is here first does not know every setting.
-async fn all_settings(session: Session) -> Result<Piece, Missing> {
+/// Loads the full engine before the rules dialog, because the initial engine lacks some settings.
+async fn load_rules_with_engine(session: Session) -> Result<Piece, ChunkLoadError> {
     switches().await?;
-    rules(session).await
+    load_rules(session).await
 }
 
-/// Everything that opens over the page.
-pub fn dialogs(session: Session) -> Piece {
-    let overlays = Overlays::here();
+/// All dialogs and menus of the Play page, each loaded when it first opens.
+pub fn lazy_dialogs(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
     html("div", "held").put_all([
-        later_menu(session),
-        behind(session, overlays.closer, |session| Box::pin(closer(session))),
-        behind(session, overlays.more, |session| Box::pin(more(session))),
-        behind(session, overlays.keys, |session| Box::pin(keys(session))),
-        behind(session, overlays.rules, |session| Box::pin(all_settings(session))),
-        behind(session, overlays.setup, |session| Box::pin(setup(session))),
-        behind(session, overlays.partition, |session| Box::pin(partition(session))),
-        behind(session, overlays.wires, |session| Box::pin(wires(session))),
-        behind(session, overlays.files, |session| Box::pin(files(session))),
-        behind(session, overlays.text, |session| styled("text", Box::pin(text(session)))),
-        behind(session, overlays.share, |session| styled("share", Box::pin(share(session)))),
-        behind(session, overlays.log, |session| Box::pin(log(session))),
-        projected(session, |session| Box::pin(ring(session))),
-        later_rules(session),
+        lazy_context_menu(session),
+        lazy_overlay(session, overlays.inspect_menu, |session| Box::pin(load_inspect_menu(session))),
+        lazy_overlay(session, overlays.main_menu, |session| Box::pin(load_main_menu(session))),
+        lazy_overlay(session, overlays.shortcuts, |session| Box::pin(load_shortcuts(session))),
+        lazy_overlay(session, overlays.rules, |session| Box::pin(load_rules_with_engine(session))),
+        lazy_overlay(session, overlays.setup, |session| Box::pin(load_setup(session))),
+        lazy_overlay(session, overlays.partition, |session| Box::pin(load_partition(session))),
+        lazy_overlay(session, overlays.network, |session| Box::pin(load_network(session))),
+        lazy_overlay(session, overlays.files, |session| Box::pin(load_files(session))),
+        lazy_overlay(session, overlays.editor, |session| with_style("text", Box::pin(load_editor(session)))),
+        lazy_overlay(session, overlays.share, |session| with_style("share", Box::pin(load_share(session)))),
+        lazy_overlay(session, overlays.event_log, |session| Box::pin(load_event_log(session))),
+        lazy_when_presenting(session, |session| Box::pin(load_pointer_ring(session))),
+        lazy_rules_and_search(session),
     ])
 }
 
-/// The rules that can be taken out, and the search for a run where that is offered. They need the engine with switches.
-fn later_rules(session: Session) -> Piece {
-    let door = RulesDoor::open();
-    let make = move |session| -> Made {
+/// The dialog for disabling rules, and the search dialog on pages that offer it. Both need the full engine.
+fn lazy_rules_and_search(session: Session) -> Piece {
+    let state = RulesDialogState::provide();
+    let load = move |session| -> ElementFuture {
         Box::pin(async move {
             switches().await?;
-            removable(session, door).await
+            load_disable_rules(session, state).await
         })
     };
-    let rules = later(session, Box::new(move || door.0.get()), Box::new(move || door.0.set(false)), Box::new(make));
-    let search = SearchDoor::here().map(|door| {
-        let make = move |session| -> Made {
+    let rules = lazy(session, Box::new(move || state.0.get()), Box::new(move || state.0.set(false)), Box::new(load));
+    let search = SearchDialogState::from_context().map(|state| {
+        let load = move |session| -> ElementFuture {
             Box::pin(async move {
                 switches().await?;
-                find(session, door).await
+                load_search(session, state).await
             })
         };
-        later(session, Box::new(move || door.open.get()), Box::new(move || door.open.set(false)), Box::new(make))
+        lazy(session, Box::new(move || state.open.get()), Box::new(move || state.open.set(false)), Box::new(load))
     });
     html("div", "held").put(rules).put_all(search)
 }
 
-/// The page's menu and the list of keys alone, for a page that has no other dialog.
-pub fn later_keys(session: Session) -> Piece {
-    let overlays = Overlays::here();
-    html("div", "held").put(behind(session, overlays.more, |session| Box::pin(more(session)))).put(behind(
+/// The main menu and the keyboard shortcuts dialog, for pages that have no other dialogs.
+pub fn lazy_menu_and_shortcuts(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
+    html("div", "held")
+        .put(lazy_overlay(session, overlays.main_menu, |session| Box::pin(load_main_menu(session))))
+        .put(lazy_overlay(session, overlays.shortcuts, |session| Box::pin(load_shortcuts(session))))
+}
+
+/// The context menu of a node or link.
+pub fn lazy_context_menu(session: Session) -> Piece {
+    let overlay = Overlays::from_context().context_menu;
+    let is_open = move || overlay.with(Option::is_some);
+    lazy(
         session,
-        overlays.keys,
-        |session| Box::pin(keys(session)),
-    ))
+        Box::new(is_open),
+        Box::new(move || overlay.set(None)),
+        Box::new(|session| Box::pin(load_context_menu(session))),
+    )
 }
 
-/// The menu beside a node or a link.
-pub fn later_menu(session: Session) -> Piece {
-    let overlay = Overlays::here().menu;
-    let wanted = move || overlay.with(Option::is_some);
-    later(session, Box::new(wanted), Box::new(move || overlay.set(None)), Box::new(|session| Box::pin(menu(session))))
+/// The node table and the side-by-side node logs, which cover the stage.
+pub fn lazy_node_views(session: Session) -> Piece {
+    let overlays = Overlays::from_context();
+    html("div", "held")
+        .put(lazy_overlay(session, overlays.node_table, |session| Box::pin(load_node_table(session))))
+        .put(lazy_overlay(session, overlays.node_logs, |session| Box::pin(load_node_logs(session))))
 }
 
-/// The nodes as a table, or their logs side by side, over the stage.
-pub fn later_table(session: Session) -> Piece {
-    let overlays = Overlays::here();
-    html("div", "held").put(behind(session, overlays.table, |session| Box::pin(table(session)))).put(behind(
-        session,
-        overlays.logs,
-        |session| Box::pin(logs(session)),
-    ))
+/// The latest event in large type, for presentation mode.
+pub fn lazy_subtitle(session: Session) -> Piece {
+    lazy_when_presenting(session, |session| Box::pin(load_subtitle(session)))
 }
 
-/// The newest event in large type, in projector mode.
-pub fn later_subtitle(session: Session) -> Piece {
-    projected(session, |session| Box::pin(subtitle(session)))
+/// Loads an element when presentation mode is first turned on.
+fn lazy_when_presenting(session: Session, load: fn(Session) -> ElementFuture) -> Piece {
+    let presentation = Preferences::from_context().presentation;
+    lazy(session, Box::new(move || presentation.get()), Box::new(|| ()), Box::new(load))
 }
 
-/// For projector mode only.
-fn projected(session: Session, make: fn(Session) -> Made) -> Piece {
-    let projector = Preferences::here().projector;
-    later(session, Box::new(move || projector.get()), Box::new(|| ()), Box::new(make))
-}
-
-/// The story of a run that was found, at the side of the picture.
-pub fn later_tale(session: Session) -> Piece {
-    let door = SearchDoor::open();
-    if is_kept() {
-        spawn_local(async move { drop(tell_again(session, door).await) });
+/// The side panel that walks through a counterexample found by a search.
+pub fn lazy_counterexample(session: Session) -> Piece {
+    let state = SearchDialogState::provide();
+    if has_saved_result() {
+        spawn_local(async move { drop(restore_result(session, state).await) });
     }
-    let make = move |session| -> Made { Box::pin(tale(session, door)) };
-    let wanted = move || door.tale.with(Option::is_some);
-    later(session, Box::new(wanted), Box::new(move || door.tale.set(None)), Box::new(make))
+    let load = move |session| -> ElementFuture { Box::pin(load_counterexample(session, state)) };
+    let is_open = move || state.counterexample.with(Option::is_some);
+    lazy(session, Box::new(is_open), Box::new(move || state.counterexample.set(None)), Box::new(load))
 }
 
-/// The answer to a question, over the rail.
-pub fn later_why(session: Session) -> Piece {
-    let overlay = Overlays::here().why;
-    let wanted = move || overlay.with(Option::is_some);
-    later(session, Box::new(wanted), Box::new(move || overlay.set(None)), Box::new(|session| Box::pin(why(session))))
+/// The panel that explains why something happened. It covers the sidebar.
+pub fn lazy_explanation(session: Session) -> Piece {
+    let overlay = Overlays::from_context().question;
+    let is_open = move || overlay.with(Option::is_some);
+    lazy(
+        session,
+        Box::new(is_open),
+        Box::new(move || overlay.set(None)),
+        Box::new(|session| Box::pin(load_explanation(session))),
+    )
 }

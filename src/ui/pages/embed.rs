@@ -1,113 +1,113 @@
-//! Embed: the stage in somebody else's page. It never takes the focus and never scrolls.
+//! The Embed page: the stage in an iframe on another site. It never takes focus and never scrolls.
 
-use super::dialogs::later_menu;
-use super::stage_mount::{Leave, stage_mount};
-use crate::share::address::{Controls, View, fragment};
+use super::dialogs::lazy_context_menu;
+use super::stage_mount::{StageMode, mount_stage};
+use crate::share::address::{Controls, ViewOptions, short_url};
 use crate::ui::bookmark;
 use crate::ui::controls::clock::clock;
-use crate::ui::controls::haste::haste;
+use crate::ui::controls::haste::fast_forward;
 use crate::ui::controls::transport::play_button;
-use crate::ui::embed::pieces::{self, FullScreen, LastEvents};
+use crate::ui::embed::pieces::{self, FullScreenButton, RecentEvents};
 use crate::ui::embed::post;
-use crate::ui::embed::try_this::try_this;
-use crate::ui::navigation::Complaints;
-use crate::ui::panels::headline::on_stage;
-use crate::ui::panels::notice::notice;
-use crate::ui::parts::{later, part, styled};
+use crate::ui::embed::try_this::suggestion_button;
+use crate::ui::navigation::Alerts;
+use crate::ui::panels::headline::headline_container;
+use crate::ui::panels::notice::toast;
+use crate::ui::parts::{lazy, part, with_style};
 use crate::ui::piece::{Piece, held, html, keep};
 use crate::ui::preferences::Preferences;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{lane_count, scrubber, timeline};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::words::headline::Gravity;
+use crate::words::headline::Severity;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use web_sys::MouseEvent;
 
-/// From this size on there is room for the run as a diagram, and for what the signs mean.
-const LARGE: (f64, f64) = (900.0, 640.0);
+/// Above this width and height, the timeline and legend are shown by default.
+const LARGE_SIZE_PX: (f64, f64) = (900.0, 640.0);
 
-part! { embed: fn whole(session: Session, view: View) -> Piece { held(view! { <Embed session view/> }.into_any()) } }
+part! { embed: fn load_page(session: Session, view: ViewOptions) -> Piece { held(view! { <EmbedPage session view/> }.into_any()) } }
 
 part! { keeping:
-    /// Where the whole page finds the run as it stands.
-    fn address_here(session: Session) -> String { bookmark::fragment(session) }
+    /// The URL fragment that opens the run in the full app at its current position.
+    fn current_fragment(session: Session) -> String { bookmark::url_fragment(session) }
 }
 
 part! { diagram:
-    /// The run as a diagram, where there is room for it.
-    fn large(session: Session, is_shown: Memo<bool>) -> Piece {
+    /// The timeline, for embeds that have room for it.
+    fn load_timeline(session: Session, is_shown: Memo<bool>) -> Piece {
         let lanes = html("div", "embed-lanes").put(timeline(session, t!("timeline-title"), false));
         lanes.only_while("hidden", move || !is_shown.get())
     }
 }
 
-/// The one entry to the page: it is fetched when it is first wanted.
-pub fn later_embed(session: Session, view: View) -> Piece {
-    later(
+/// The Embed page, loaded on demand.
+pub fn lazy_embed_page(session: Session, view: ViewOptions) -> Piece {
+    lazy(
         session,
         Box::new(|| true),
         Box::new(|| ()),
-        Box::new(move |session| styled("embed", Box::pin(whole(session, view.clone())))),
+        Box::new(move |session| with_style("embed", Box::pin(load_page(session, view.clone())))),
     )
 }
 
 #[component]
-fn Embed(session: Session, view: View) -> impl IntoView {
-    let preferences = Preferences::here();
-    let complaints = Complaints::here().page;
+fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
+    let preferences = Preferences::from_context();
+    let alerts = Alerts::from_context().page;
     Effect::new(move |_| {
-        // There is little room, and a reader can mend nothing: the first is enough.
-        if let Some(complaint) = complaints.with(|all| all.first().cloned()) {
-            session.remark(complaint);
+        // Show only the first error. Space is tight, and a reader can't fix the URL anyway.
+        if let Some(error) = alerts.with(|errors| errors.first().cloned()) {
+            session.show_notice(error);
         }
     });
     let (caption, locked) = (view.caption.clone(), view.locked);
     let title = Memo::new(move |_| {
-        let of_setup = session.setup.with(|setup| {
+        let default_title = session.setup.with(|setup| {
             let scenario = &setup.scenario;
             match scenario.title.is_empty() {
                 true => t!(
                     "settings-cluster-summary",
-                    algorithm = session.words().family_name(setup.algorithm().id()),
+                    algorithm = session.words().algorithm_name(setup.algorithm().id()),
                     nodes = scenario.nodes
                 ),
                 false => scenario.title.clone(),
             }
         });
-        caption.clone().unwrap_or(of_setup) + &session.modified()
+        caption.clone().unwrap_or(default_title) + &session.disabled_rules_suffix()
     });
     Effect::new(move |_| document().set_title(&title.get()));
-    pieces::keep_to_stop(session, &view);
-    pieces::leave_the_wheel();
-    pieces::take_letters_when_clicked(preferences);
+    pieces::enforce_stop_time(session, &view);
+    pieces::pass_wheel_to_host();
+    pieces::enable_shortcuts_on_click(preferences);
     post::connect(session, preferences, view.controls, title);
 
-    let whole = move || session.setup.with(fragment);
-    // Whoever goes to the whole page finds the run there as it stands here.
-    let go = move |event: MouseEvent| {
+    let setup_url = move || session.setup.with(short_url);
+    // Open the full app at the embed's current position.
+    let open_full_app = move |event: MouseEvent| {
         event.prevent_default();
         session.pause();
         spawn_local(async move {
-            let address = address_here(session).await.unwrap_or_else(|_| whole());
-            let _ = window().open_with_url_and_target_and_features(&address, "_blank", "noopener");
+            let url = current_fragment(session).await.unwrap_or_else(|_| setup_url());
+            let _ = window().open_with_url_and_target_and_features(&url, "_blank", "noopener");
         });
     };
-    let alarmed = move || session.headline.with(|headline| headline.gravity > Gravity::Calm);
+    let has_warning = move || session.headline.with(|headline| headline.severity > Severity::Normal);
     let signals = StageSignals::new();
     let size = pieces::frame_size();
-    let key = [view.shows("key", false), view.shows("key", true)];
-    let (controls, shows) = (view.controls, move |part: &str, by_size: bool| view.shows(part, by_size));
-    let (store, log, say) = (shows("store", true), shows("log", false), shows("say", true));
-    signals.words_from.set(if say { 0.0 } else { f64::MAX });
+    let show_legend = [view.shows("key", false), view.shows("key", true)];
+    let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
+    let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));
+    signals.headline_min_width.set(if show_headline { 0.0 } else { f64::MAX });
     keep(move || {
         let (width, height) = size.get();
-        signals.with_key.renew(key[usize::from(width > LARGE.0 && height > LARGE.1)]);
+        signals.force_legend.renew(show_legend[usize::from(width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)]);
     });
-    let with_diagram = Memo::new(move |_| {
+    let show_timeline = Memo::new(move |_| {
         let (width, height) = size.get();
-        shows("timeline", width > LARGE.0 && height > LARGE.1)
+        shows("timeline", width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)
     });
     let class = format!(
         "embed controls-{} {}",
@@ -116,46 +116,46 @@ fn Embed(session: Session, view: View) -> impl IntoView {
             Controls::Minimal => "minimal",
             Controls::None => "none",
         },
-        if store { "" } else { "no-store" },
+        if show_store { "" } else { "no-store" },
     );
-    let lanes = move || format!("--lanes:{}", session.setup.with(lane_count));
-    let words = on_stage(signals.layout)
+    let lane_style = move || format!("--lanes:{}", session.setup.with(lane_count));
+    let headline_text = headline_container(signals.layout)
         .with("class", "headline embed-words")
         .put(html("p", "embed-line").says(move || session.headline.with(|headline| headline.title.clone())))
-        .put(html("p", "headline-why").says(move || session.headline.with(|headline| headline.why.clone())));
+        .put(html("p", "headline-why").says(move || session.headline.with(|headline| headline.details.clone())));
     view! {
-        <div class=class style=lanes>
+        <div class=class style=lane_style>
             <header class="embed-top">
                 <h1 title=title>{title}</h1>
-                <a href=whole target="_blank" rel="noopener" aria-label=t!("embed-open-in-conclave") on:click=go>
+                <a href=setup_url target="_blank" rel="noopener" aria-label=t!("embed-open-in-conclave") on:click=open_full_app>
                     <span class="embed-open">{t!("embed-open-in-conclave")}</span>
                     <Icon glyph=Glyph::Open/>
                 </a>
             </header>
-            <main class="stage-area" class:alarmed=alarmed>
-                {say.then(|| words.view())}
-                {stage_mount(session, signals, Leave::unless(locked), "stage").map(Piece::view)}
-                {notice(session).view()}
+            <main class="stage-area" class:alarmed=has_warning>
+                {show_headline.then(|| headline_text.view())}
+                {mount_stage(session, signals, StageMode::from_locked(locked), "stage").map(Piece::view)}
+                {toast(session).view()}
             </main>
-            {log.then(|| view! { <LastEvents session/> })}
+            {show_log.then(|| view! { <RecentEvents session/> })}
             {(controls != Controls::None).then(|| view! {
                 <section class="embed-time" aria-label=t!("playback-controls")>
-                    {(controls == Controls::Full && !locked).then(|| try_this(session).view())}
+                    {(controls == Controls::Full && !locked).then(|| suggestion_button(session).view())}
                     <button class="btn icon quiet embed-step embed-back" data-act="StepBack" aria-label=t!("playback-step-back") on:click=move |_| session.step_back()><Icon glyph=Glyph::StepBack/></button>
                     {play_button(session).view()}
                     <button class="btn embed-step" data-act="Step" title=t!("playback-step-forward") on:click=move |_| session.step()>{t!("playback-next")}<Icon glyph=Glyph::StepForward/></button>
-                    {scrubber(session).put(haste(vec![session])).view()}
+                    {scrubber(session).put(fast_forward(vec![session])).view()}
                     {clock(session).view()}
-                    <FullScreen session/>
+                    <FullScreenButton session/>
                 </section>
             })}
-            {later(
+            {lazy(
                 session,
-                Box::new(move || with_diagram.get()),
+                Box::new(move || show_timeline.get()),
                 Box::new(|| ()),
-                Box::new(move |session| Box::pin(large(session, with_diagram))),
+                Box::new(move |session| Box::pin(load_timeline(session, show_timeline))),
             ).view()}
         </div>
-        {later_menu(session).view()}
+        {lazy_context_menu(session).view()}
     }
 }

@@ -1,33 +1,33 @@
-//! Learn: lessons that ask, interview cards, systems in the wild. One stage serves them all.
+//! The Learn page: interactive lessons, interview questions and real-world systems, all sharing one stage.
 
 use crate::scenarios::algorithm::Algorithm;
-use crate::share::address::Place;
+use crate::share::address::LearnPage;
 use crate::share::setup::Setup;
 use crate::ui::frame;
 use crate::ui::keyboard;
-use crate::ui::learn::exercises::list::Exercises;
-use crate::ui::learn::exercises::making::NewExercise;
-use crate::ui::learn::exercises::page::{ExercisePage, HandedOut};
-use crate::ui::learn::guide::{Guide, Mode};
+use crate::ui::learn::exercises::list::ExerciseListPage;
+use crate::ui::learn::exercises::making::NewExercisePage;
+use crate::ui::learn::exercises::page::{ExercisePage, SharedExercisePage};
+use crate::ui::learn::guide::{Guide, GuideMode};
 use crate::ui::learn::incident::IncidentPage;
-use crate::ui::learn::index::Index;
-use crate::ui::learn::interview::{CardPage, Questions};
+use crate::ui::learn::index::IndexPage;
+use crate::ui::learn::interview::{InterviewCardPage, InterviewIndexPage};
 use crate::ui::learn::keys;
 use crate::ui::learn::lesson::LessonPage;
-use crate::ui::learn::mock::MockPage;
+use crate::ui::learn::mock::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
-use crate::ui::learn::route::{self, Route};
-use crate::ui::learn::scenes::page::later_scenes;
-use crate::ui::learn::sheet::Sheet;
+use crate::ui::learn::route::{self, LearnRoute};
+use crate::ui::learn::scenes::page::lazy_scenes_page;
+use crate::ui::learn::sheet::CheatSheetPage;
 use crate::ui::learn::stage_pane::StagePane;
-use crate::ui::learn::tab_name::name_tab;
-use crate::ui::learn::teach::Notes;
-use crate::ui::learn::top::{self, Top};
+use crate::ui::learn::tab_name::update_tab_title;
+use crate::ui::learn::teach::TeacherNotesPage;
+use crate::ui::learn::top::{self, LearnHeader};
 use crate::ui::learn::trainer::desk::TrainerPage;
 use crate::ui::learn::trainer::keeping;
-use crate::ui::learn::wild::{SystemPage, Systems};
-use crate::ui::learn::worksheet::Worksheet;
-use crate::ui::navigation::Complaints;
+use crate::ui::learn::wild::{SystemListPage, SystemPage};
+use crate::ui::learn::worksheet::WorksheetPage;
+use crate::ui::navigation::Alerts;
 use crate::ui::overlays::Overlays;
 use crate::ui::panels::announcer::live_regions;
 use crate::ui::parts::part;
@@ -37,80 +37,84 @@ use crate::ui::rescue;
 use crate::ui::session::Session;
 use leptos::prelude::*;
 
-part! { learn: pub fn whole() -> Piece { held(view! { <Whole/> }.into_any()) } }
+part! { learn: pub fn load_page() -> Piece { held(view! { <LearnApp/> }.into_any()) } }
 
 #[component]
-fn Whole() -> impl IntoView {
-    let Some(first) = Algorithm::all().next() else {
+fn LearnApp() -> impl IntoView {
+    let Some(algorithm) = Algorithm::all().next() else {
         return view! { <p class="empty">{t!("learn-no-algorithms")}</p> }.into_any();
     };
-    let route = route::follow();
-    let looks = route.with_untracked(|route: &Route| (route.view.theme, route.view.present, route.view.locked));
-    let setup = Setup { scenario: crate::scenarios::scenario::Scenario::new(first), story: None };
-    // At its very start, where there is nothing to tell yet: the page's own run comes with its text.
-    let session = Session::open(setup, true);
+    let route = route::watch();
+    let options =
+        route.with_untracked(|route: &LearnRoute| (route.view.theme, route.view.presentation, route.view.locked));
+    let setup = Setup { scenario: crate::scenarios::scenario::Scenario::new(algorithm), builtin: None };
+    // Start paused at time zero, so that nothing is announced. Each lesson loads its own run.
+    let session = Session::new(setup, true);
     session.playing.set(false);
-    let preferences = Preferences::open(looks.0, looks.1, true);
+    let preferences = Preferences::load(options.0, options.1, true);
     let overlays = Overlays::new();
     let guide = Guide::new(session);
     provide_context(overlays);
-    provide_context(Complaints::new());
+    provide_context(Alerts::new());
     provide_context(preferences);
     keys::listen(guide, route);
-    keyboard::listen(session, overlays, preferences, looks.2);
-    rescue::note(session);
-    top::project(session, preferences);
-    // Not the stage: the text waits for the run's answer even where the stage is scrolled away.
-    frame::drive(session, "learn");
-    let place = Memo::new(move |_| route.with(|route| route.place.clone()));
-    // A page that has left the stage leaves nothing running behind it.
+    keyboard::listen(session, overlays, preferences, options.2);
+    rescue::track_run(session);
+    top::sync_full_screen(session, preferences);
+    // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
+    frame::start(session, "learn");
+    let location = Memo::new(move |_| route.with(|route| route.page.clone()));
+    // Stop playback on pages that have no stage.
     Effect::new(move |_| {
-        if !place.with(Place::has_stage) {
+        if !location.with(LearnPage::has_stage) {
             session.pause();
         }
-        guide.forget();
+        guide.reset();
     });
     Effect::new(move |_| {
-        place.track();
-        name_tab();
+        location.track();
+        update_tab_title();
     });
-    // What was read is remembered on this device.
+    // Remember on this device which lessons were read.
     Effect::new(move |_| {
-        if let Place::Lesson(id) = place.get() {
-            keeping::note_read(&format!("lesson/{id}"));
+        if let LearnPage::Lesson(id) = location.get() {
+            keeping::record_read(&format!("lesson/{id}"));
         }
     });
-    let page = move || match place.get() {
-        Place::Index => view! { <Index/> }.into_any(),
-        Place::Lesson(id) => view! { <LessonPage id guide route locked=looks.2/> }.into_any(),
-        Place::Notes(id) => view! { <Notes id/> }.into_any(),
-        Place::Practice => view! { <PracticePage guide/> }.into_any(),
-        Place::Questions => view! { <Questions/> }.into_any(),
-        Place::Question(id) => view! { <CardPage id guide/> }.into_any(),
-        Place::Mock(id) => view! { <MockPage id/> }.into_any(),
-        Place::Sheet => view! { <Sheet/> }.into_any(),
-        Place::Systems => view! { <Systems/> }.into_any(),
-        Place::System(id) => view! { <SystemPage id guide/> }.into_any(),
-        Place::Exercises => view! { <Exercises/> }.into_any(),
-        Place::Exercise(id, seed) => view! { <ExercisePage id seed guide/> }.into_any(),
-        Place::HandedOut(exercise) => view! { <HandedOut exercise guide/> }.into_any(),
-        Place::NewExercise(run) => view! { <NewExercise run guide/> }.into_any(),
-        Place::Trainer => view! { <TrainerPage/> }.into_any(),
-        Place::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
-        Place::Worksheet(id) => view! { <Worksheet id/> }.into_any(),
-        place @ (Place::MyScenes | Place::Scenes(_) | Place::Handout(_)) => later_scenes(guide, route, place),
+    let page = move || match location.get() {
+        LearnPage::Index => view! { <IndexPage/> }.into_any(),
+        LearnPage::Lesson(id) => view! { <LessonPage id guide route locked=options.2/> }.into_any(),
+        LearnPage::TeachingNotes(id) => view! { <TeacherNotesPage id/> }.into_any(),
+        LearnPage::Practice => view! { <PracticePage guide/> }.into_any(),
+        LearnPage::Questions => view! { <InterviewIndexPage/> }.into_any(),
+        LearnPage::Question(id) => view! { <InterviewCardPage id guide/> }.into_any(),
+        LearnPage::MockInterview(id) => view! { <MockInterviewPage id/> }.into_any(),
+        LearnPage::CheatSheet => view! { <CheatSheetPage/> }.into_any(),
+        LearnPage::Systems => view! { <SystemListPage/> }.into_any(),
+        LearnPage::System(id) => view! { <SystemPage id guide/> }.into_any(),
+        LearnPage::Exercises => view! { <ExerciseListPage/> }.into_any(),
+        LearnPage::Exercise(id, seed) => view! { <ExercisePage id seed guide/> }.into_any(),
+        LearnPage::SharedExercise(exercise) => view! { <SharedExercisePage exercise guide/> }.into_any(),
+        LearnPage::NewExercise(run) => view! { <NewExercisePage run guide/> }.into_any(),
+        LearnPage::Trainer => view! { <TrainerPage/> }.into_any(),
+        LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
+        LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),
+        location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
+            lazy_scenes_page(guide, route, location)
+        }
     };
-    let is_lesson = Memo::new(move |_| place.with(|place| matches!(place, Place::Lesson(_) | Place::Scenes(_))));
-    let shape = move || match place.with(Place::has_stage) {
+    let is_lesson =
+        Memo::new(move |_| location.with(|location| matches!(location, LearnPage::Lesson(_) | LearnPage::Scenes(_))));
+    let layout = move || match location.with(LearnPage::has_stage) {
         true if is_lesson.get() => "lesson",
         true => "walk",
         false => "paper",
     };
     view! {
-        <div class="learn" id="learn" data-shape=shape data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.projector.get() class:free=move || guide.mode.get() == Mode::Free>
-            <Top/>
+        <div class="learn" id="learn" data-shape=layout data-controls=move || route.with(|route| route.view.controls.name()) class:projecting=move || preferences.presentation.get() class:free=move || guide.mode.get() == GuideMode::Free>
+            <LearnHeader/>
             <main class="learn-text" id="learn-text" tabindex="-1">{page}</main>
-            <StagePane session guide locked=looks.2 is_lesson/>
+            <StagePane session guide locked=options.2 is_lesson/>
         </div>
         {live_regions(session.announcer).map(Piece::view)}
     }

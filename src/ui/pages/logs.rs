@@ -1,16 +1,16 @@
-//! Logs: what happened to a real cluster, as its own logs tell it.
+//! The Logs page, which reconstructs an incident from a real cluster's logs.
 
 use crate::ui::address;
 use crate::ui::controls::header::brand;
-use crate::ui::controls::nav::pages;
-use crate::ui::logs::asking::{Asking, Reading};
-use crate::ui::logs::band::Band;
-use crate::ui::logs::bringing::listen;
-use crate::ui::logs::desk::{Desk, Read};
+use crate::ui::controls::nav::page_nav;
+use crate::ui::logs::asking::{ParseProgress, StartScreen};
+use crate::ui::logs::band::LeadershipTimeline;
+use crate::ui::logs::bringing::listen_for_drop_and_paste;
+use crate::ui::logs::desk::{LoadState, LogViewer};
 use crate::ui::logs::framed;
-use crate::ui::logs::lists::Lists;
-use crate::ui::logs::sight::Sight;
-use crate::ui::logs::time::Time;
+use crate::ui::logs::lists::Sidebar;
+use crate::ui::logs::sight::IncidentStage;
+use crate::ui::logs::time::PlaybackControls;
 use crate::ui::parts::part;
 use crate::ui::piece::{Piece, held, html};
 use crate::ui::preferences::Preferences;
@@ -19,83 +19,85 @@ use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 use std::sync::Arc;
 
-part! { logs: fn whole() -> Piece { held(view! { <LogsPage/> }.into_any()) } }
+part! { logs: fn load_page() -> Piece { held(view! { <LogsPage/> }.into_any()) } }
 
-/// The one entry to the page: it is fetched when it is first wanted.
-pub fn later_logs() -> Piece {
-    let place = html("div", "held");
-    let made = place.clone();
+/// The Logs page, loaded on demand.
+pub fn lazy_logs_page() -> Piece {
+    let root = html("div", "held");
+    let container = root.clone();
     spawn_local_scoped(async move {
-        let page = whole().await.unwrap_or_else(|_| html("p", "empty").text(t!("notice-load-failed")));
-        let _ = made.put(page);
+        let page = load_page().await.unwrap_or_else(|_| html("p", "empty").text(t!("notice-load-failed")));
+        let _ = container.put(page);
     });
-    place
+    root
 }
 
 #[component]
 fn LogsPage() -> impl IntoView {
-    let preferences = Preferences::open(address::read().view.theme, false, false);
+    let preferences = Preferences::load(address::current_route().view.theme, false, false);
     provide_context(preferences);
-    load_own_style();
+    load_style_sheet();
     document().set_title(t!("logs-page-title"));
-    let is_framed = framed::is_asked();
-    let desk = Desk::open(is_framed);
-    let over = RwSignal::new(false);
-    match is_framed {
-        true => framed::connect(desk, preferences),
-        false => listen(desk, over),
+    let is_embedded = framed::is_embedded();
+    let viewer = LogViewer::new(is_embedded);
+    let is_dragging = RwSignal::new(false);
+    match is_embedded {
+        true => framed::connect(viewer, preferences),
+        false => listen_for_drop_and_paste(viewer, is_dragging),
     }
-    let theme = move || t!("learn-theme", name = preferences.theme.get().name());
-    // Each of these is made anew only when another one is there, not at every step of the reading.
-    let kind = Memo::new(move |_| {
-        desk.read.with(|read| match read {
-            Read::Nothing | Read::Wrong(_) => (None, None),
-            Read::Reading(what, _) => (Some(what.clone()), None),
-            Read::Run(incident) => (None, Some(Arc::clone(incident))),
+    let theme_label = move || t!("learn-theme", name = preferences.theme.get().name());
+    // Memoized, so that progress updates don't rebuild the screen.
+    let screen = Memo::new(move |_| {
+        viewer.state.with(|state| match state {
+            LoadState::Empty | LoadState::Failed(_) => (None, None),
+            LoadState::Parsing(description, _) => (Some(description.clone()), None),
+            LoadState::Loaded(incident) => (None, Some(Arc::clone(incident))),
         })
     });
-    let inside = move || match kind.get() {
+    let content = move || match screen.get() {
         (_, Some(incident)) => view! {
             <main class="logs-main" id="logs-main" tabindex="-1">
-                <Sight desk incident=Arc::clone(&incident)/>
-                <Lists desk incident=Arc::clone(&incident)/>
+                <IncidentStage viewer incident=Arc::clone(&incident)/>
+                <Sidebar viewer incident=Arc::clone(&incident)/>
                 <section class="logs-foot">
-                    <Time desk incident=Arc::clone(&incident)/>
-                    <Band desk incident/>
+                    <PlaybackControls viewer incident=Arc::clone(&incident)/>
+                    <LeadershipTimeline viewer incident/>
                 </section>
             </main>
         }
         .into_any(),
-        (Some(what), None) => view! { <Reading what desk/> }.into_any(),
-        (None, None) if is_framed => {
-            let wrong =
-                move || desk.read.with(|read| if let Read::Wrong(why) = read { why.clone() } else { String::new() });
-            view! { <main class="logs-reading"><p role="alert">{wrong}</p></main> }.into_any()
+        (Some(description), None) => view! { <ParseProgress description viewer/> }.into_any(),
+        (None, None) if is_embedded => {
+            let error = move || {
+                viewer
+                    .state
+                    .with(|state| if let LoadState::Failed(message) = state { message.clone() } else { String::new() })
+            };
+            view! { <main class="logs-reading"><p role="alert">{error}</p></main> }.into_any()
         }
-        (None, None) => view! { <Asking desk/> }.into_any(),
+        (None, None) => view! { <StartScreen viewer/> }.into_any(),
     };
-    let recognised = move || desk.incident().map(|incident| incident.run.recognised());
-    let has_run = move || desk.incident().is_some();
+    let input_summary = move || viewer.incident().map(|incident| incident.run.describe_cluster());
+    let has_run = move || viewer.incident().is_some();
     view! {
-        <div class="logs" class:framed=is_framed>
+        <div class="logs" class:framed=is_embedded>
             <header class="top">
                 {brand().view()}
-                {pages().view()}
+                {page_nav().view()}
                 <span class="grow"></span>
-                <p class="logs-what">{recognised}</p>
-                <button class="btn" data-act="OtherLogs" hidden=move || !has_run() on:click=move |_| desk.put_away()>{t!("logs-open-other")}</button>
-                <button class="btn icon quiet" data-act="Theme" aria-label=theme title=theme on:click=move |_| preferences.next_theme()>
+                <p class="logs-what">{input_summary}</p>
+                <button class="btn" data-act="OtherLogs" hidden=move || !has_run() on:click=move |_| viewer.clear()>{t!("logs-open-other")}</button>
+                <button class="btn icon quiet" data-act="Theme" aria-label=theme_label title=theme_label on:click=move |_| preferences.cycle_theme()>
                     <Icon glyph=Glyph::Theme/>
                 </button>
             </header>
-            {inside}
-            <div class="drop-veil" aria-hidden="true" hidden=move || !over.get()><p>{t!("logs-drop")}</p></div>
+            {content}
+            <div class="drop-veil" aria-hidden="true" hidden=move || !is_dragging.get()><p>{t!("logs-drop")}</p></div>
         </div>
     }
 }
 
-/// The page's style sheet comes with the page.
-fn load_own_style() {
+fn load_style_sheet() {
     let Some(head) = document().head() else { return };
     if let Ok(link) = document().create_element("link") {
         let _ = link.set_attribute("rel", "stylesheet");

@@ -1,4 +1,4 @@
-//! One file per page.
+//! The top-level pages, and the dialogs and stage setup that they share.
 
 pub mod compare;
 pub mod dialogs;

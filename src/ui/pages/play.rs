@@ -1,161 +1,163 @@
-//! Play: one cluster, any fault, any moment.
+//! The Play page, where the user injects faults into one cluster and moves through time.
 //!
-//! The picture comes first, with what lets it play. What stands around it is fetched meanwhile, and finds its places kept.
+//! The stage renders first. The surrounding controls load in the background and replace their placeholders.
 
-use super::dialogs::{dialogs, later_subtitle, later_table, later_tale, later_why};
-use super::stage_mount::{Leave, stage_mount};
+use super::dialogs::{lazy_counterexample, lazy_dialogs, lazy_explanation, lazy_node_views, lazy_subtitle};
+use super::stage_mount::{StageMode, mount_stage};
 use crate::ui::address;
 use crate::ui::bookmark;
 use crate::ui::closer::Panel;
-use crate::ui::controls::haste::haste;
+use crate::ui::controls::haste::fast_forward;
 use crate::ui::controls::header::header;
-use crate::ui::controls::setup_bar::what_runs;
-use crate::ui::controls::transport::transport;
+use crate::ui::controls::setup_bar::setup_summary;
+use crate::ui::controls::transport::playback_controls;
 use crate::ui::fact::Fact;
-use crate::ui::faults::network::network_row;
-use crate::ui::files::{complaints_bar, drop_veil};
+use crate::ui::faults::network::network_toolbar;
+use crate::ui::files::{alert_bar, drop_overlay};
 use crate::ui::first_acts;
 use crate::ui::frame;
-use crate::ui::glossary::explain_words;
+use crate::ui::glossary::glossary_tooltips;
 use crate::ui::keyboard;
-use crate::ui::navigation::{self, Complaints};
+use crate::ui::navigation::{self, Alerts};
 use crate::ui::overlays::Overlays;
 use crate::ui::panels::announcer::live_regions;
-use crate::ui::panels::headline::headline_view;
-use crate::ui::panels::notice::notice;
-use crate::ui::panels::rail::later_rail;
-use crate::ui::parts::{Made, later, load_style, part};
+use crate::ui::panels::headline::session_headline;
+use crate::ui::panels::notice::toast;
+use crate::ui::panels::rail::lazy_sidebar;
+use crate::ui::parts::{ElementFuture, lazy, load_style, part};
 use crate::ui::piece::{Piece, html};
 use crate::ui::preferences::Preferences;
 use crate::ui::rescue;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{lane_count, scrubber, timeline};
-use crate::words::headline::Gravity;
+use crate::words::headline::Severity;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 use wasm_bindgen::prelude::*;
 
-/// How the page is opened besides its run.
-pub struct Looks {
+/// Everything that the Play page needs besides its session.
+pub struct PlayOptions {
     pub preferences: Preferences,
-    pub complaints: Complaints,
-    /// What the address says of looks, to be kept in it: `&theme=dark`.
-    pub in_address: String,
-    /// Keys do nothing to the run.
+    pub alerts: Alerts,
+    /// URL parameters for autosave to preserve, such as `&theme=dark`.
+    pub appearance_query: String,
+    /// Disables the shortcuts that change the run.
     pub locked: bool,
-    /// The address asked for nothing.
-    pub is_first: bool,
+    pub is_default_route: bool,
 }
 
-pub fn play(session: Session, looks: Looks) -> Vec<Piece> {
+pub fn play_page(session: Session, options: PlayOptions) -> Vec<Piece> {
     let overlays = Overlays::new();
-    let preferences = looks.preferences;
+    let preferences = options.preferences;
     provide_context(overlays);
     provide_context(preferences);
-    provide_context(looks.complaints);
+    provide_context(options.alerts);
     let signals = StageSignals::new();
-    signals.words_from.set(0.0);
-    let alarmed = move || session.headline.with(|headline| headline.gravity > Gravity::Calm);
-    // What is to come, by where it will stand.
-    let place = |tag, class| html(tag, class).with("data-coming", "");
-    let places = [
-        place("div", "complaints"),
-        place("div", "setup"),
-        place("div", "held"),
-        place("div", "network"),
-        place("aside", "rail"),
-        place("div", "held"),
-        place("section", "trans"),
-        place("section", "scrub"),
-        place("section", "time"),
-        place("div", "held"),
+    signals.headline_min_width.set(0.0);
+    let has_warning = move || session.headline.with(|headline| headline.severity > Severity::Normal);
+    // Placeholders for the elements that `load_controls` returns.
+    let placeholder = |tag, class| html(tag, class).with("data-coming", "");
+    let placeholders = [
+        placeholder("div", "complaints"),
+        placeholder("div", "setup"),
+        placeholder("div", "held"),
+        placeholder("div", "network"),
+        placeholder("aside", "rail"),
+        placeholder("div", "held"),
+        placeholder("section", "trans"),
+        placeholder("section", "scrub"),
+        placeholder("section", "time"),
+        placeholder("div", "held"),
     ];
-    let [complaints, setup, over, network, aside, answers, time, line, lanes, dialogs] = places.clone();
-    let [picture, store] = stage_mount(session, signals, Leave::Arrange, "stage");
+    let [alert_slot, setup, stage_overlays, network, sidebar, side_panels, playback, seek_bar, lanes, dialogs] =
+        placeholders.clone();
+    let [cluster, store] = mount_stage(session, signals, StageMode::Draggable, "stage");
     let stage = html("main", "stage-area")
-        .class_while("alarmed", alarmed)
-        .class_while("roomy", move || signals.layout.with(|layout| layout.view.has_margins()))
+        .class_while("alarmed", has_warning)
+        .class_while("roomy", move || signals.layout.with(|layout| layout.config.has_margins()))
         .put(setup)
-        .put(headline_view(session, signals))
-        .put(picture.put(notice(session)))
+        .put(session_headline(session, signals))
+        .put(cluster.put(toast(session)))
         .put(store)
         .put(network)
-        .put(over);
+        .put(stage_overlays);
     let page = html("div", "play")
         .keep("style", move || format!("--lanes:{}", session.setup.with(lane_count)))
-        .class_while("projecting", move || preferences.projector.get())
-        .class_while("with-lanes", move || overlays.panels.shows(Panel::Messages))
+        .class_while("projecting", move || preferences.presentation.get())
+        .class_while("with-lanes", move || overlays.panels.is_open(Panel::Messages))
         .class_while("with-store", move || signals.layout.with(|layout| layout.store.is_some()))
-        .class_while("with-panels", move || overlays.panels.any())
+        .class_while("with-panels", move || overlays.panels.any_open())
         .keep("data-tab", move || overlays.tab.get().id().into())
         .put(header())
         .put(stage)
-        .put(aside)
-        .put(answers)
-        .put(time)
-        .put(line)
+        .put(sidebar)
+        .put(side_panels)
+        .put(playback)
+        .put(seek_bar)
         .put(lanes);
     spawn_local_scoped(async move {
-        let pieces = around(session, signals, looks).await;
+        let elements = load_controls(session, signals, options).await;
         load_style("controls").await;
-        match pieces {
-            Ok(pieces) => places.iter().zip(&pieces).for_each(|(place, piece)| place.make_way_for(piece)),
-            Err(_) => session.remark(t!("notice-load-failed").into()),
+        match elements {
+            Ok(elements) => {
+                placeholders.iter().zip(&elements).for_each(|(placeholder, element)| placeholder.make_way_for(element))
+            }
+            Err(_) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
-    frame::drive(session, "stage");
-    [complaints, page, dialogs].into_iter().chain(live_regions(session.announcer)).collect()
+    frame::start(session, "stage");
+    [alert_slot, page, dialogs].into_iter().chain(live_regions(session.announcer)).collect()
 }
 
 part! { keeping:
-    /// Keeps the run in the address from now on; there is nothing to see of it.
-    fn keeper(session: Session, is_first: bool) -> Piece {
-        if is_first {
-            first_acts::take_up(session);
-            bookmark::keep_once_touched(session);
+    /// Starts autosave. The returned element is empty.
+    fn start_autosave(session: Session, is_default_route: bool) -> Piece {
+        if is_default_route {
+            first_acts::restore(session);
+            bookmark::start_on_interaction(session);
         } else {
-            bookmark::keep(session);
+            bookmark::start(session);
         }
         html("div", "held")
     }
 }
 
 part! { controls:
-    /// What stands around the picture, in the order of its places.
-    fn around(session: Session, signals: StageSignals, looks: Looks) -> [Piece; 10] {
-        let overlays = Overlays::here();
-        keyboard::listen(session, overlays, looks.preferences, looks.locked);
-        rescue::note(session);
-        navigation::listen(session, looks.complaints, true);
-        if looks.is_first && !address::asks_for_nothing() {
-            // It was given another address while this was on its way.
+    /// Builds the controls around the stage, in the order of their placeholders.
+    fn load_controls(session: Session, signals: StageSignals, options: PlayOptions) -> [Piece; 10] {
+        let overlays = Overlays::from_context();
+        keyboard::listen(session, overlays, options.preferences, options.locked);
+        rescue::track_run(session);
+        navigation::listen(session, options.alerts, true);
+        if options.is_default_route && !address::is_default_route() {
+            // The URL changed while this chunk was loading.
             let _ = window().location().reload();
         }
-        bookmark::keep_looks(looks.in_address);
-        // A run that nobody has touched is what the address says already. A hand that comes near may be about to.
-        let is_first = looks.is_first;
-        let is_near = Fact::new(!is_first || first_acts::note(session));
-        let near = Closure::<dyn FnMut()>::new(move || is_near.renew(true));
+        bookmark::set_appearance_query(options.appearance_query);
+        // The untouched default run needs no autosave, so load it at the first sign of interaction.
+        let is_default_route = options.is_default_route;
+        let needs_autosave = Fact::new(!is_default_route || first_acts::save_on_unload(session));
+        let on_interaction = Closure::<dyn FnMut()>::new(move || needs_autosave.renew(true));
         for event in ["pointerover", "keydown", "click"] {
-            let _ = window().add_event_listener_with_callback(event, near.as_ref().unchecked_ref());
+            let _ = window().add_event_listener_with_callback(event, on_interaction.as_ref().unchecked_ref());
         }
-        near.forget();
-        let wanted = move || is_near.get();
-        let keeper = move |session| -> Made { Box::pin(keeper(session, is_first)) };
-        let bookmark = later(session, Box::new(wanted), Box::new(|| ()), Box::new(keeper));
-        let held = |pieces: Vec<Piece>| html("div", "held").put_all(pieces);
+        on_interaction.forget();
+        let should_load = move || needs_autosave.get();
+        let load_autosave = move |session| -> ElementFuture { Box::pin(start_autosave(session, is_default_route)) };
+        let autosave = lazy(session, Box::new(should_load), Box::new(|| ()), Box::new(load_autosave));
+        let group = |elements: Vec<Piece>| html("div", "held").put_all(elements);
         [
-            complaints_bar(),
-            what_runs(session),
-            held(vec![later_subtitle(session), later_table(session)]),
-            network_row(session, signals),
-            later_rail(session),
-            held(vec![later_why(session), later_tale(session), haste(vec![session])]),
-            html("section", "trans").with("aria-label", t!("stage-controls-label")).put(transport(session)),
+            alert_bar(),
+            setup_summary(session),
+            group(vec![lazy_subtitle(session), lazy_node_views(session)]),
+            network_toolbar(session, signals),
+            lazy_sidebar(session),
+            group(vec![lazy_explanation(session), lazy_counterexample(session), fast_forward(vec![session])]),
+            html("section", "trans").with("aria-label", t!("stage-controls-label")).put(playback_controls(session)),
             scrubber(session),
             timeline(session, t!("timeline-title"), false),
-            held(vec![dialogs(session), drop_veil(session), bookmark, explain_words(move || session.headline.track())]),
+            group(vec![lazy_dialogs(session), drop_overlay(session), autosave, glossary_tooltips(move || session.headline.track())]),
         ]
     }
 }

@@ -1,65 +1,74 @@
-//! Puts the stage on a page, with the store beside it or the offer of work.
+//! Mounts the stage on a page, along with the store or the prompt to add a workload.
 
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::ui::fact::Fact;
 use crate::ui::overlays::Overlays;
 use crate::ui::piece::{Piece, html};
 use crate::ui::preferences::Preferences;
 use crate::ui::session::Session;
 use crate::ui::stage::geometry::Rect;
-use crate::ui::stage::{Hands, StageSignals, in_room, stage};
-use crate::ui::store::ledger::{has_work, later_ledger};
-use crate::ui::store::strip::later_strip;
-use crate::ui::store::work::later_offer;
+use crate::ui::stage::{StageContext, StageSignals, position_at, stage};
+use crate::ui::store::ledger::{has_workload, lazy_ledger};
+use crate::ui::store::strip::lazy_ledger_strip;
+use crate::ui::store::work::lazy_workload_card;
 
-/// What may be done to the cluster on the stage.
+/// How the user may interact with the stage.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Leave {
-    /// Nothing: it is only looked at.
-    Look,
-    Act,
-    /// And nodes can be moved on the picture.
-    Arrange,
+pub enum StageMode {
+    ReadOnly,
+    Interactive,
+    /// Interactive, and nodes can also be dragged.
+    Draggable,
 }
 
-impl Leave {
-    pub fn unless(locked: bool) -> Leave {
-        if locked { Leave::Look } else { Leave::Act }
+impl StageMode {
+    pub fn from_locked(locked: bool) -> StageMode {
+        if locked { StageMode::ReadOnly } else { StageMode::Interactive }
     }
 }
 
-/// `id` is the stage's own; a second one of a page has another than `stage`.
-pub fn stage_mount(session: Session, signals: StageSignals, leave: Leave, id: &'static str) -> [Piece; 2] {
-    let preferences = Preferences::here();
-    session.watch(move |sim, touched| signals.draw(sim, sim.now(), touched));
-    let locked = leave == Leave::Look;
-    let hands = Hands {
+/// Returns the stage and the store's compact strip. `id` is `stage` for a page's first stage and must differ for a
+/// second.
+pub fn mount_stage(session: Session, signals: StageSignals, mode: StageMode, id: &'static str) -> [Piece; 2] {
+    let preferences = Preferences::from_context();
+    session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
+    let locked = mode == StageMode::ReadOnly;
+    let input = StageContext {
         session,
         signals,
-        overlays: Overlays::here(),
-        roving: Fact::new(0),
+        overlays: Overlays::from_context(),
+        tab_stop_slot: Fact::new(0),
         locked,
-        movable: leave == Leave::Arrange,
+        movable: mode == StageMode::Draggable,
     };
-    let works = move || has_work(session);
-    let name = if id == "stage" { t!("stage-store-label") } else { t!("stage-store-label-right") };
-    let panels = hands.overlays.panels;
-    // Offered once a second leader has come: then it is worth asking what two of them would do.
-    let has_been_replaced = move || session.look_now_and_then(|sim| sim.kernel().measures.tenures.len() > 1);
-    let offer_room = move || {
-        let (key, view) = signals.layout.with(|layout| Some((layout.key?, layout.view)))?;
-        // In a margin it stands where nothing hangs at the leader, and gives way to panels.
-        let is_low = |place: Place| {
-            let slot = usize::from(place.number()).saturating_sub(1);
-            signals.layout.with(|layout| layout.spots.get(slot).is_some_and(|spot| spot.at.y > layout.centre.y))
+    let has_workload = move || has_workload(session);
+    let store_label = if id == "stage" { t!("stage-store-label") } else { t!("stage-store-label-right") };
+    let panels = input.overlays.panels;
+    // Offer a workload after the first failover, when it becomes interesting what two leaders would write.
+    let has_failed_over = move || session.with_sim_tracked(|sim| sim.kernel().metrics.tenures.len() > 1);
+    let offer_bounds = move || {
+        let (legend, view) = signals.layout.with(|layout| Some((layout.legend?, layout.config)))?;
+        // In a margin, the prompt avoids the leader's action buttons. It is hidden while side panels are open.
+        let is_in_lower_half = |process: ProcessId| {
+            let slot = usize::from(process.number()).saturating_sub(1);
+            signals
+                .layout
+                .with(|layout| layout.spots.get(slot).is_some_and(|position| position.center.y > layout.center.y))
         };
-        let y = if view.has_margins() && !session.target().is_some_and(is_low) { view.height - 212.0 } else { 70.0 };
-        let is_free =
-            !works() && hands.movable && has_been_replaced() && !preferences.projector.get() && !panels.any_beside();
-        is_free.then(|| Rect::new(view.width - 246.0, y, key.w, 200.0))
+        let y = if view.has_margins() && !session.target().is_some_and(is_in_lower_half) {
+            view.height - 212.0
+        } else {
+            70.0
+        };
+        let show_offer = !has_workload()
+            && input.movable
+            && has_failed_over()
+            && !preferences.presentation.get()
+            && !panels.any_side_panel();
+        show_offer.then(|| Rect::new(view.width - 246.0, y, legend.w, 200.0))
     };
-    let on_stage = stage(hands, preferences.projector, works)
-        .put(later_ledger(session, signals, locked, name))
-        .put(in_room(html("div", "").put(later_offer(session, offer_room)), offer_room));
-    [html("div", "stage-room").with("id", id).put(on_stage), later_strip(session, signals, locked)]
+    let content = stage(input, preferences.presentation, has_workload)
+        .put(lazy_ledger(session, signals, locked, store_label))
+        .put(position_at(html("div", "").put(lazy_workload_card(session, offer_bounds)), offer_bounds));
+    [html("div", "stage-room").with("id", id).put(content), lazy_ledger_strip(session, signals, locked)]
 }

@@ -1,77 +1,77 @@
-//! What the list of events, the answers to "Why?" and the promises ask of a run, be it simulated or observed in the logs of a real
-//! cluster.
+//! The interface through which the event log, the "Why?" panel and the safety property panel read a run.
 
 use crate::sim::event::EventId;
 use crate::sim::time::Micros;
-use crate::words::event_line::{Line, Topic};
-use crate::words::why::{Answer, Question};
+use crate::words::event_line::{EventLine, Topic};
+use crate::words::why::{Explanation, Question};
 use leptos::prelude::*;
 
-pub trait Annals: Copy + Send + Sync + 'static {
-    /// What events are about, as far as they can be chosen by it.
+/// A run that the panels can display: either a simulation or a real cluster's logs.
+pub trait EventSource: Copy + Send + Sync + 'static {
+    /// The topics that events can be filtered by, with their labels.
     fn topics() -> Vec<(Topic, &'static str)>;
-    /// What happens all the time while all is well.
+    /// Label of the toggle for routine events, such as heartbeats.
     fn routine_label() -> &'static str;
 
-    /// The events that are wanted, kept up to date.
-    fn listed(self, wanted: RwSignal<Wanted>) -> Memo<Listed>;
+    /// The events that match `filter`, updated reactively.
+    fn filtered_events(self, filter: RwSignal<EventFilter>) -> Memo<EventPage>;
 
-    /// How many events have happened.
-    fn happened(self) -> EventId;
+    /// Number of events up to the current playback position.
+    fn event_count(self) -> EventId;
 
-    /// As it stands beside what happened; None: beside what no event tells.
-    fn time(self, at: Option<Micros>) -> String;
+    /// Formats an event's timestamp. `None` stands for a step that has no event.
+    fn format_time(self, at: Option<Micros>) -> String;
 
-    fn go_to(self, event: EventId);
+    fn go_to_event(self, event: EventId);
 
-    /// What was asked last, while its answer is open.
-    fn asked(self) -> Option<Question>;
+    /// The question whose explanation is currently open.
+    fn open_question(self) -> Option<Question>;
 
-    fn ask(self, question: Option<Question>);
+    fn set_question(self, question: Option<Question>);
 
-    /// As things stand. What is not known is said to be so.
-    fn answer(self, question: Question) -> Answer;
+    /// Explains `question` as of the current time. The explanation says so where the cause is unknown.
+    fn explain(self, question: Question) -> Explanation;
 }
 
-/// So many lines at a time.
-pub const PAGE: usize = 200;
+/// Number of lines that the event log loads at a time.
+pub const PAGE_SIZE: usize = 200;
 
-/// What somebody looks for among the events.
+/// The event log's filter settings.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Wanted {
-    pub without: Vec<Topic>,
-    pub routine: bool,
+pub struct EventFilter {
+    pub hidden_topics: Vec<Topic>,
+    pub show_routine: bool,
     pub text: String,
-    pub most: usize,
+    pub limit: usize,
 }
 
-impl Default for Wanted {
-    fn default() -> Wanted {
-        Wanted { without: Vec::new(), routine: false, text: String::new(), most: PAGE }
+impl Default for EventFilter {
+    fn default() -> EventFilter {
+        EventFilter { hidden_topics: Vec::new(), show_routine: false, text: String::new(), limit: PAGE_SIZE }
     }
 }
 
-impl Wanted {
-    /// `text` is asked for only if that matters.
-    pub fn fits(&self, topic: Topic, routine: bool, text: impl FnOnce() -> String) -> bool {
-        (self.routine || !routine)
-            && !self.without.contains(&topic)
+impl EventFilter {
+    /// Whether an event passes the filter. Calls `text` only if there is a search string.
+    pub fn matches(&self, topic: Topic, is_routine: bool, text: impl FnOnce() -> String) -> bool {
+        (self.show_routine || !is_routine)
+            && !self.hidden_topics.contains(&topic)
             && (self.text.is_empty() || text().to_ascii_lowercase().contains(&self.text.to_ascii_lowercase()))
     }
 
-    /// Whatever is not routine.
-    pub fn is_all_news(&self) -> bool {
-        *self == Wanted { most: self.most, ..Wanted::default() }
+    /// Whether the filter hides only routine events, ignoring `limit`.
+    pub fn is_default(&self) -> bool {
+        *self == EventFilter { limit: self.limit, ..EventFilter::default() }
     }
 }
 
-/// The part of the events that is on the page.
+/// The events that the event log currently displays.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Listed {
-    pub lines: Vec<Line>,
-    /// How many there are, and in which order.
-    pub about: String,
+pub struct EventPage {
+    pub lines: Vec<EventLine>,
+    /// Describes the number and order of the events.
+    pub caption: String,
     pub has_older: bool,
-    /// The line of the moment, to be kept in view.
-    pub now: Option<EventId>,
+    /// The event at the playback position, which is kept scrolled into view.
+    pub current: Option<EventId>,
 }

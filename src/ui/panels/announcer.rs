@@ -1,25 +1,25 @@
-//! Speaks what happens: one polite sentence after the other while playing, alarms at once.
+//! Screen reader announcements through ARIA live regions. Updates are queued, and alerts interrupt.
 
 use crate::playback::milestones::{Milestone, MilestoneKind};
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html, keep};
 use crate::words::lookup::Words;
-use crate::words::spoken::{merged, spoken};
+use crate::words::spoken::{merge_announcements, to_speech};
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 
-/// So long a sentence takes at least, and each of its letters, in milliseconds.
-const SENTENCE: u32 = 1_500;
-const LETTER: u32 = 60;
-/// So many sentences stay in the page: a screen reader may come to them late.
-const KEPT: u32 = 4;
+/// Estimated speaking time: the minimum per announcement, and the time per character.
+const MIN_ANNOUNCEMENT_MS: u32 = 1_500;
+const MS_PER_CHAR: u32 = 60;
+/// Number of announcements kept in the DOM, because a screen reader may lag behind.
+const MAX_RETAINED: u32 = 4;
 
 #[derive(Clone, Copy)]
 pub struct Announcer {
     polite: Fact<String>,
-    alarm: Fact<String>,
-    waiting: StoredValue<Vec<String>, LocalStorage>,
-    /// Runs while the last sentence is being read.
+    assertive: Fact<String>,
+    queue: StoredValue<Vec<String>, LocalStorage>,
+    /// Pending while the previous announcement is being read.
     timer: StoredValue<Option<Timeout>, LocalStorage>,
 }
 
@@ -28,70 +28,70 @@ impl Announcer {
     pub fn new() -> Announcer {
         Announcer {
             polite: Fact::new(String::new()),
-            alarm: Fact::new(String::new()),
-            waiting: StoredValue::new_local(Vec::new()),
+            assertive: Fact::new(String::new()),
+            queue: StoredValue::new_local(Vec::new()),
             timer: StoredValue::new_local(None),
         }
     }
 
-    /// Soon, together with what else waits.
-    pub fn say(&self, sentence: &str) {
-        self.waiting.update_value(|waiting| waiting.push(spoken(sentence)));
+    /// Queues a polite announcement, which is merged with any others that are waiting.
+    pub fn announce(&self, sentence: &str) {
+        self.queue.update_value(|queue| queue.push(to_speech(sentence)));
         if self.timer.with_value(Option::is_none) {
-            self.speak();
+            self.flush();
         }
     }
 
-    /// At once.
-    pub fn warn(&self, sentence: &str) {
-        self.alarm.set(spoken(sentence));
+    /// Announces `sentence` immediately.
+    pub fn alert(&self, sentence: &str) {
+        self.assertive.set(to_speech(sentence));
     }
 
-    /// Elections and new leaders.
-    pub fn tell(&self, words: &Words, news: &[Milestone]) {
-        for mark in news {
+    /// Announces elections and new leaders.
+    pub fn announce_milestones(&self, words: &Words, milestones: &[Milestone]) {
+        for milestone in milestones {
             // A candidate does not hold a lease or token yet.
-            let applies = mark.kind == MilestoneKind::Leader || words.find("term.held").is_none();
-            let reign = words.in_reign(mark.reign.filter(|_| applies));
-            match mark.kind {
-                MilestoneKind::Leader => self.say(&t!("announce-leader", node = mark.place, in_term = reign)),
-                MilestoneKind::Election => self.say(&t!("announce-election", node = mark.place, in_term = reign)),
+            let shows_term = milestone.kind == MilestoneKind::Leader || words.find("term.held").is_none();
+            let in_term = words.in_term(milestone.term.filter(|_| shows_term));
+            match milestone.kind {
+                MilestoneKind::Leader => self.announce(&t!("announce-leader", node = milestone.process, in_term)),
+                MilestoneKind::Election => self.announce(&t!("announce-election", node = milestone.process, in_term)),
                 _ => {}
             }
         }
     }
 
-    fn speak(self) {
-        let Some(sentence) = self.waiting.with_value(|waiting| merged(waiting)) else {
+    fn flush(self) {
+        let Some(sentence) = self.queue.with_value(|queue| merge_announcements(queue)) else {
             self.timer.set_value(None);
             return;
         };
-        self.waiting.update_value(Vec::clear);
-        let takes = SENTENCE.max(LETTER * sentence.len() as u32);
+        self.queue.update_value(Vec::clear);
+        let duration_ms = MIN_ANNOUNCEMENT_MS.max(MS_PER_CHAR * sentence.len() as u32);
         self.polite.set(sentence);
-        self.timer.set_value(Some(Timeout::new(takes, move || self.speak())));
+        self.timer.set_value(Some(Timeout::new(duration_ms, move || self.flush())));
     }
 }
 
-/// The two live regions. They stay in the page, empty or not.
+/// The polite and assertive live regions. They stay mounted even when empty.
 pub fn live_regions(announcer: Announcer) -> [Piece; 2] {
     let region = |id, role, text: Fact<String>| {
         let region = html("div", "sr").with("role", role).with("aria-atomic", "false").with("id", id);
-        let said = region.clone();
+        let container = region.clone();
         keep(move || {
             let text = text.get();
             if text.is_empty() {
                 return;
             }
-            let lines = said.element();
-            if lines.child_element_count() == KEPT
+            let lines = container.element();
+            if lines.child_element_count() == MAX_RETAINED
                 && let Some(first) = lines.first_element_child()
             {
                 first.remove();
             }
-            said.clone().put(html("p", "").text(&text));
+            container.clone().put(html("p", "").text(&text));
         });
         region
     };
-    [region("spoken", "status", announcer.polite), region("alarms", "alert", announcer.alarm)]
+    [region("spoken", "status", announcer.polite), region("alarms", "alert", announcer.assertive)]
 }

@@ -1,49 +1,55 @@
-//! The state of a run in one sentence, and one line why: of a simulated one as of one that was observed in logs.
+//! The headline: a run's state in one sentence, with a one-line explanation. Used for simulations and for imported
+//! logs.
 
-use super::hint::later_hint;
-use super::why::why_run;
+use super::hint::lazy_hint;
+use super::why::why_headline_button;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::layout::Layout;
-use crate::ui::stage::{StageSignals, room_style};
+use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, icon};
-use crate::words::headline::{Gravity, Headline};
+use crate::words::headline::{Headline, Severity};
 
-/// Words on the stage where there is room, else above it.
-pub fn on_stage(layout: Fact<Layout>) -> Piece {
-    let room = move || layout.with(|layout| layout.headline);
+/// The headline's container, placed on the stage if it fits and above the stage otherwise.
+pub fn headline_container(layout: Fact<Layout>) -> Piece {
+    let rect = move || layout.with(|layout| layout.headline);
     html("div", "headline")
-        .class_while("above", move || room().is_none())
-        .keep("style", move || room().map_or_else(String::new, |room| room_style(room) + ";max-width:none"))
+        .class_while("above", move || rect().is_none())
+        .keep("style", move || rect().map_or_else(String::new, |rect| position_style(rect) + ";max-width:none"))
 }
 
-pub fn headline_view(session: Session, signals: StageSignals) -> Piece {
-    told(session.headline, signals.layout, why_run()).put(later_hint(session, signals))
+pub fn session_headline(session: Session, signals: StageSignals) -> Piece {
+    headline_view(session.headline, signals.layout, why_headline_button()).put(lazy_hint(session, signals))
 }
 
-/// `ask` asks why it is so.
-pub fn told(headline: Fact<Headline>, layout: Fact<Layout>, ask: Piece) -> Piece {
-    let gravity = move || headline.with(|headline| headline.gravity);
-    let tag = move || {
-        let text = match gravity() {
-            Gravity::Calm => "",
-            Gravity::TwoLeaders => t!("panel-badge-split-brain"),
-            Gravity::Corrupted => t!("panel-badge-corruption"),
-            Gravity::Broken => t!("panel-badge-violation"),
+/// Renders `headline`, with `why_button` after the explanation.
+pub fn headline_view(headline: Fact<Headline>, layout: Fact<Layout>, why_button: Piece) -> Piece {
+    let severity = move || headline.with(|headline| headline.severity);
+    let badge = move || {
+        let text = match severity() {
+            Severity::Normal => "",
+            Severity::SplitBrain => t!("panel-badge-split-brain"),
+            Severity::Corruption => t!("panel-badge-corruption"),
+            Severity::Violation => t!("panel-badge-violation"),
         };
         text.into()
     };
     let title = move || headline.with(|headline| headline.title.clone());
-    let why = move || headline.with(|headline| headline.why.clone());
-    on_stage(layout)
-        .keep("data-gravity", move || format!("{:?}", gravity()))
+    let explanation = move || headline.with(|headline| headline.details.clone());
+    headline_container(layout)
+        .keep("data-gravity", move || format!("{:?}", severity()))
         .put(
             html("p", "bang")
-                .only_while("hidden", move || gravity() == Gravity::Calm)
+                .only_while("hidden", move || severity() == Severity::Normal)
                 .put(icon(Glyph::Alarm))
-                .put(html("span", "").says(tag)),
+                .put(html("span", "").says(badge)),
         )
         .put(html("h1", "").says(title))
-        .put(html("p", "headline-why").put(html("span", "").with("data-words", "").says(why)).text(" ").put(ask))
+        .put(
+            html("p", "headline-why")
+                .put(html("span", "").with("data-words", "").says(explanation))
+                .text(" ")
+                .put(why_button),
+        )
 }

@@ -1,55 +1,55 @@
-//! What to try next, in words, until the visitor wants no more of it.
+//! A dismissible hint below the headline that suggests what to try next.
 
 use crate::ui::fact::Fact;
-use crate::ui::faults::trial::{Trial, hint_at_the_store, next_trial};
-use crate::ui::parts::{Made, later, part};
+use crate::ui::faults::trial::{Suggestion, next_suggestion, store_hint};
+use crate::ui::parts::{ElementFuture, lazy, part};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::widgets::button::link_button;
-use crate::words::headline::{Gravity, Headline};
+use crate::words::headline::{Headline, Severity};
 
-/// The title, two lines of why and the hint, in square units of the stage: the narrower, the more lines.
-const NEEDS: f64 = 27_000.0;
+/// Area needed for the title, two lines of explanation and the hint, in square layout units.
+const MIN_HEADLINE_AREA: f64 = 27_000.0;
 
-/// Whether a headline leaves room for what a story is about. Letters of the title are twice as large, and an alarm has a line of its
-/// own.
-fn leaves_room(said: &Headline) -> bool {
-    let alarm = if said.gravity > Gravity::Calm { 30 } else { 0 };
-    2 * said.title.len() + said.why.len() + alarm < 130
+/// Whether `headline` is short enough to leave space for the scenario's description. Title characters count double, and
+/// a warning badge takes a line.
+fn fits_description(headline: &Headline) -> bool {
+    let badge_chars = if headline.severity > Severity::Normal { 30 } else { 0 };
+    2 * headline.title.len() + headline.details.len() + badge_chars < 130
 }
 
-pub fn later_hint(session: Session, signals: StageSignals) -> Piece {
-    let make = move |_| -> Made { Box::pin(hint(session, signals)) };
-    later(session, Box::new(|| true), Box::new(|| ()), Box::new(make))
+pub fn lazy_hint(session: Session, signals: StageSignals) -> Piece {
+    let make = move |_| -> ElementFuture { Box::pin(hint(session, signals)) };
+    lazy(session, Box::new(|| true), Box::new(|| ()), Box::new(make))
 }
 
 part! { controls:
     fn hint(session: Session, signals: StageSignals) -> Piece {
-        let hidden = Fact::new(false);
-        let about = move || session.setup.with(|setup| setup.scenario.about.clone());
-        let text = move || match next_trial(session) {
-            // A story says what to look at, until the visitor makes it his own; words that take its room are news.
-            _ if session.undoable.with(Option::is_none) && !about().is_empty() => {
-                if session.headline.with(leaves_room) { about() } else { String::new() }
+        let dismissed = Fact::new(false);
+        let description = move || session.setup.with(|setup| setup.scenario.description.clone());
+        let text = move || match next_suggestion(session) {
+            // Show the scenario's description until the user acts, unless the headline needs the space.
+            _ if session.undoable_action.with(Option::is_none) && !description().is_empty() => {
+                if session.headline.with(fits_description) { description() } else { String::new() }
             }
-            // With a rule taken out he has a question of his own, and the headline needs the room.
-            _ if !session.modified().is_empty() => String::new(),
-            Trial::Crash => t!("controls-try-crash").into(),
-            Trial::Partition => t!("controls-try-partition").into(),
-            Trial::SplitVote => t!("controls-try-split-vote").into(),
-            Trial::Heal => t!("controls-try-heal").into(),
-            Trial::Restart => t!("controls-try-restart").into(),
-            Trial::Watch if session.undoable.with(Option::is_some) || session.leader().is_some() => String::new(),
-            Trial::Watch => session.words().find("headline.before").unwrap_or_default().to_owned(),
-            trial => hint_at_the_store(session, trial).into(),
+            // A user who disabled a rule needs no suggestion, and the headline is longer then.
+            _ if !session.disabled_rules_suffix().is_empty() => String::new(),
+            Suggestion::Crash => t!("controls-try-crash").into(),
+            Suggestion::Partition => t!("controls-try-partition").into(),
+            Suggestion::SplitVote => t!("controls-try-split-vote").into(),
+            Suggestion::Heal => t!("controls-try-heal").into(),
+            Suggestion::Restart => t!("controls-try-restart").into(),
+            Suggestion::Watch if session.undoable_action.with(Option::is_some) || session.leader().is_some() => String::new(),
+            Suggestion::Watch => session.words().find("headline.before").unwrap_or_default().to_owned(),
+            suggestion => store_hint(session, suggestion).into(),
         };
-        let has_room = move || signals.layout.with(|layout| layout.headline.is_none_or(|room| room.w * room.h >= NEEDS));
+        let has_space = move || signals.layout.with(|layout| layout.headline.is_none_or(|rect| rect.w * rect.h >= MIN_HEADLINE_AREA));
         html("p", "first-hint")
-            .class_while("gone", move || hidden.get() || text().is_empty())
-            .only_while("hidden", move || !has_room())
+            .class_while("gone", move || dismissed.get() || text().is_empty())
+            .only_while("hidden", move || !has_space())
             .put(html("span", "").says(text))
             .text(" ")
-            .put(link_button("Hint", t!("controls-hide-hint"), move || hidden.set(true)))
+            .put(link_button("Hint", t!("controls-hide-hint"), move || dismissed.set(true)))
     }
 }

@@ -1,84 +1,86 @@
-//! Every event that is still remembered, filtered, each line a way to its moment and to what led to it.
+//! The event log: a filterable list of all retained events. Each row seeks to its event and can explain its cause.
 
-use super::annals::{Annals, PAGE, Wanted};
-use super::simulated::Simulated;
+use super::annals::{EventFilter, EventSource, PAGE_SIZE};
+use super::simulated::SimulatedRun;
 use crate::ui::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::words::event_line::{Line, Topic};
+use crate::words::event_line::{EventLine, Topic};
 use crate::words::why::Question;
 use leptos::html;
 use leptos::prelude::*;
 
 #[component]
-pub fn LogDialog(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    let run = Simulated::here(session);
+pub fn EventLogDialog(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let run = SimulatedRun::new(session);
     view! {
-        <Dialog open=overlays.log title=t!("panel-event-log") class="wide">
-            <Log run wanted=RwSignal::new(Wanted::default())/>
+        <Dialog open=overlays.event_log title=t!("panel-event-log") class="wide">
+            <EventLog run filter=RwSignal::new(EventFilter::default())/>
         </Dialog>
     }
 }
 
 #[component]
-pub fn Log<A: Annals>(run: A, wanted: RwSignal<Wanted>) -> impl IntoView {
-    let listed = run.listed(wanted);
-    let filter = move |&(topic, name): &(Topic, &'static str)| {
-        let on = move || wanted.with(|wanted| !wanted.without.contains(&topic));
+pub fn EventLog<A: EventSource>(run: A, filter: RwSignal<EventFilter>) -> impl IntoView {
+    let page = run.filtered_events(filter);
+    let topic_toggle = move |&(topic, name): &(Topic, &'static str)| {
+        let is_enabled = move || filter.with(|filter| !filter.hidden_topics.contains(&topic));
         let toggle = move |_| {
-            wanted.update(|Wanted { without, .. }| match without.iter().position(|other| *other == topic) {
-                Some(index) => drop(without.remove(index)),
-                None => without.push(topic),
+            filter.update(|EventFilter { hidden_topics, .. }| {
+                match hidden_topics.iter().position(|other| *other == topic) {
+                    Some(index) => drop(hidden_topics.remove(index)),
+                    None => hidden_topics.push(topic),
+                }
             });
         };
-        view! { <button class="chip-button" aria-pressed=move || on().to_string() on:click=toggle>{name}</button> }
+        view! { <button class="chip-button" aria-pressed=move || is_enabled().to_string() on:click=toggle>{name}</button> }
     };
-    let lines = Memo::new(move |_| listed.with(|listed| listed.lines.clone()));
-    let now = Memo::new(move |_| listed.with(|listed| listed.now));
-    let row = move |line: Line| {
+    let lines = Memo::new(move |_| page.with(|page| page.lines.clone()));
+    let current = Memo::new(move |_| page.with(|page| page.current));
+    let row = move |line: EventLine| {
         let event = line.event;
-        let is_now = move || now.get() == Some(event);
-        let why = t!("panel-why-label", subject = line.text);
+        let is_current = move || current.get() == Some(event);
+        let why_label = t!("panel-why-label", subject = line.text);
         view! {
             <li class="log-row">
-                <button class="ev" class:now=is_now class:to-come=move || run.happened() <= event aria-current=move || is_now().then_some("true") on:click=move |_| run.go_to(event)>
-                    <span class="ev-at">{run.time(Some(line.at))}</span>
+                <button class="ev" class:now=is_current class:to-come=move || run.event_count() <= event aria-current=move || is_current().then_some("true") on:click=move |_| run.go_to_event(event)>
+                    <span class="ev-at">{run.format_time(Some(line.at))}</span>
                     <span class="ev-text">{line.text}</span>
                 </button>
-                <button class="linkish" aria-label=why on:click=move |_| run.ask(Some(Question::Event(event)))>{t!("panel-why")}</button>
+                <button class="linkish" aria-label=why_label on:click=move |_| run.set_question(Some(Question::Event(event)))>{t!("panel-why")}</button>
             </li>
         }
     };
     let list: NodeRef<html::Ol> = NodeRef::new();
     Effect::new(move |_| {
-        if now.get().is_some() {
-            // Once it is marked.
-            request_animation_frame(move || keep_in_view(list));
+        if current.get().is_some() {
+            // Wait one frame, until the row has its `now` class.
+            request_animation_frame(move || scroll_to_current(list));
         }
     });
     view! {
         <div class="log-filters" role="group" aria-label=t!("panel-filter")>
-            {A::topics().iter().map(filter).collect_view()}
-            <button class="chip-button" aria-pressed=move || wanted.with(|wanted| wanted.routine).to_string() on:click=move |_| wanted.update(|wanted| wanted.routine = !wanted.routine)>
+            {A::topics().iter().map(topic_toggle).collect_view()}
+            <button class="chip-button" aria-pressed=move || filter.with(|filter| filter.show_routine).to_string() on:click=move |_| filter.update(|filter| filter.show_routine = !filter.show_routine)>
                 {A::routine_label()}
             </button>
-            <input class="pick log-search" type="search" prop:value=wanted.with_untracked(|wanted| wanted.text.clone()) placeholder=t!("panel-log-search-placeholder") aria-label=t!("panel-log-search") on:input=move |event| wanted.update(|wanted| wanted.text = event_target_value(&event))/>
+            <input class="pick log-search" type="search" prop:value=filter.with_untracked(|filter| filter.text.clone()) placeholder=t!("panel-log-search-placeholder") aria-label=t!("panel-log-search") on:input=move |event| filter.update(|filter| filter.text = event_target_value(&event))/>
         </div>
-        <p class="hint" role="status">{move || listed.with(|listed| listed.about.clone())}</p>
+        <p class="hint" role="status">{move || page.with(|page| page.caption.clone())}</p>
         <ol class="log-list" node_ref=list>
             <For each=move || lines.get() key=|line| (line.event, line.text.len()) children=row/>
         </ol>
-        <button class="btn" hidden=move || !listed.with(|listed| listed.has_older) on:click=move |_| wanted.update(|wanted| wanted.most += PAGE)>{t!("panel-log-show-older")}</button>
+        <button class="btn" hidden=move || !page.with(|page| page.has_older) on:click=move |_| filter.update(|filter| filter.limit += PAGE_SIZE)>{t!("panel-log-show-older")}</button>
     }
 }
 
-/// The line of the moment. The list alone scrolls, not the page.
-fn keep_in_view(list: NodeRef<html::Ol>) {
+/// Scrolls the current event into view without scrolling the page.
+fn scroll_to_current(list: NodeRef<html::Ol>) {
     let Some(list) = list.try_get_untracked().flatten() else { return };
     let Some(row) = list.query_selector(".now").ok().flatten() else { return };
-    let (row, room) = (row.get_bounding_client_rect(), list.get_bounding_client_rect());
-    if row.top() < room.top() || row.bottom() > room.bottom() {
-        list.set_scroll_top(list.scroll_top() + (row.top() - room.top() - room.height() / 2.0) as i32);
+    let (row, viewport) = (row.get_bounding_client_rect(), list.get_bounding_client_rect());
+    if row.top() < viewport.top() || row.bottom() > viewport.bottom() {
+        list.set_scroll_top(list.scroll_top() + (row.top() - viewport.top() - viewport.height() / 2.0) as i32);
     }
 }

@@ -1,4 +1,4 @@
-//! What the page says in words beside the picture.
+//! The text panels around the stage, such as the headline, inspector, event log and safety properties.
 
 pub mod annals;
 pub mod announcer;

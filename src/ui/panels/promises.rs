@@ -1,141 +1,148 @@
-//! What the algorithm promises, and how each promise stands. What it does not promise is shown too: misbelief
-//! starts there.
+//! The safety property panel: the status of each invariant. It also lists properties that the protocol does not
+//! guarantee, because those are a common source of misconceptions.
 
-use super::annals::Annals;
-use super::simulated::Simulated;
+use super::annals::EventSource;
+use super::simulated::SimulatedRun;
 use crate::sim::event::EventId;
-use crate::sim::order::put_in_order;
-use crate::sim::property::{Break, Property, Verdict};
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::property::{InvariantStatus, Verdict, Violation};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::icon::{Glyph, changing_icon};
-use crate::words::headline::broken_line;
+use crate::ui::widgets::icon::{Glyph, dynamic_icon};
+use crate::words::headline::describe_violation;
 use crate::words::lookup::Words;
 use crate::words::messages::panels as say;
 use crate::words::why::Question;
 use leptos::prelude::*;
 
-/// A line of the panel.
+/// One row of the safety property panel.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Row {
+pub struct PropertyRow {
     pub class: &'static str,
     pub icon: Glyph,
     pub name: String,
-    pub state: String,
-    pub more: Option<String>,
-    /// The event to go to, and when that was.
+    pub status: String,
+    pub detail: Option<String>,
+    /// The violating event and its formatted time.
     pub event: Option<(EventId, String)>,
-    pub order: u8,
-    /// Its place among the promises.
+    pub sort_key: u8,
+    /// Index of the invariant before sorting.
     pub index: usize,
 }
 
-pub fn promises(session: Session) -> Piece {
+pub fn session_safety_panel(session: Session) -> Piece {
     let rows = Memo::new(move |_| {
         let words = session.words();
-        let mut rows: Vec<Row> = session.look_now_and_then(|sim| {
-            sim.properties()
+        let mut rows: Vec<PropertyRow> = session.with_sim_tracked(|sim| {
+            sim.invariants()
                 .iter()
                 .enumerate()
-                .map(|(index, property)| Row { index, ..row(&words, property) })
+                .map(|(index, invariant)| PropertyRow { index, ..property_row(&words, invariant) })
                 .collect()
         });
-        put_in_order(&mut rows, |row| row.order);
+        insertion_sort_by_key(&mut rows, |row| row.sort_key);
         rows
     });
-    let assumes = move || session.words().find("algorithm.assumes").unwrap_or_default().into();
-    panel(Simulated::here(session), rows, assumes)
+    let assumptions = move || session.words().find("algorithm.assumes").unwrap_or_default().into();
+    safety_panel(SimulatedRun::new(session), rows, assumptions)
 }
 
-/// `assumes`: what all of them rest on.
-pub fn panel<A: Annals>(run: A, rows: Memo<Vec<Row>>, assumes: impl Fn() -> String + 'static) -> Piece {
+/// Renders the panel for any event source. `assumptions` describes the fault model that the guarantees depend on.
+pub fn safety_panel<A: EventSource>(
+    run: A,
+    rows: Memo<Vec<PropertyRow>>,
+    assumptions: impl Fn() -> String + 'static,
+) -> Piece {
     let summary = move || {
         rows.with(|rows| {
             let count = |class: &str| rows.iter().filter(|row| row.class == class).count();
             match count("broken") {
                 0 => t!("panel-safety-holding", count = count("kept")),
-                broken => t!("panel-safety-violated-count", count = broken),
+                violated => t!("panel-safety-violated-count", count = violated),
             }
         })
     };
-    let head = html("header", "")
+    let header = html("header", "")
         .put(html("h2", "").with("id", "promises-title").text(t!("menu-safety-properties")))
         .put(html("span", "aside").says(summary));
     html("section", "panel promises")
         .with("data-panel", "promises")
         .with("aria-labelledby", "promises-title")
-        .put(head)
-        .put(html("p", "assumes").says(assumes))
-        .put(list(run, rows))
+        .put(header)
+        .put(html("p", "assumes").says(assumptions))
+        .put(property_list(run, rows))
 }
 
-/// Each can be asked about, and leads to the moment at which it broke.
-fn list<A: Annals>(run: A, rows: Memo<Vec<Row>>) -> Piece {
-    let line = move |index: usize| {
-        let of =
-            move |tell: fn(&Row) -> String| move || rows.with(|rows| rows.get(index).map(tell).unwrap_or_default());
+/// The list of properties. Each name opens an explanation, and each violation links to its event.
+fn property_list<A: EventSource>(run: A, rows: Memo<Vec<PropertyRow>>) -> Piece {
+    let item = move |index: usize| {
+        let text_of = move |get: fn(&PropertyRow) -> String| {
+            move || rows.with(|rows| rows.get(index).map(get).unwrap_or_default())
+        };
         let event = move || rows.with(|rows| rows.get(index)?.event.clone());
-        let go = move || {
+        let on_click = move || {
             if let Some((event, _)) = event() {
-                run.go_to(event);
+                run.go_to_event(event);
             }
         };
-        let more = of(|row| row.more.clone().unwrap_or_default());
-        let (called, which) = (of(|row| row.name.clone()), move || rows.with(|rows| rows[index].index));
-        let why = button("prom-why", "WhyPromise", move || run.ask(Some(Question::Promise(which()))))
-            .keep("aria-label", move || t!("panel-why-label", subject = called()))
-            .with("title", t!("panel-why"))
-            .says(called);
+        let detail = text_of(|row| row.detail.clone().unwrap_or_default());
+        let (name_text, invariant_index) =
+            (text_of(|row| row.name.clone()), move || rows.with(|rows| rows[index].index));
+        let why_button =
+            button("prom-why", "WhyPromise", move || run.set_question(Some(Question::Invariant(invariant_index()))))
+                .keep("aria-label", move || t!("panel-why-label", subject = name_text()))
+                .with("title", t!("panel-why"))
+                .says(name_text);
         let name = html("span", "prom-name")
-            .put(why)
-            .put(html("span", "prom-more").only_while("hidden", move || more().is_empty()).says(more));
-        let when = html("button", "linkish")
+            .put(why_button)
+            .put(html("span", "prom-more").only_while("hidden", move || detail().is_empty()).says(detail));
+        let time_link = html("button", "linkish")
             .only_while("hidden", move || event().is_none())
             .says(move || event().map_or_else(String::new, |(_, at)| at))
-            .on_click(go);
+            .on_click(on_click);
         html("li", "")
-            .keep("class", of(|row| row.class.into()))
-            .put(changing_icon(move || rows.with(|rows| rows.get(index).map_or(Glyph::Kept, |row| row.icon))))
+            .keep("class", text_of(|row| row.class.into()))
+            .put(dynamic_icon(move || rows.with(|rows| rows.get(index).map_or(Glyph::Check, |row| row.icon))))
             .put(name)
-            .put(html("span", "n").put(html("span", "").says(of(|row| row.state.clone()))).put(when))
+            .put(html("span", "n").put(html("span", "").says(text_of(|row| row.status.clone()))).put(time_link))
     };
     html("ul", "prom")
         .with("tabindex", "0")
         .with("aria-labelledby", "promises-title")
-        .rows(move || rows.with(Vec::len), line)
+        .rows(move || rows.with(Vec::len), item)
 }
 
-fn row(words: &Words, property: &Property) -> Row {
-    let name = words.name("property", property.promise.id);
-    let moment = |found: Break| (found.event, say::at_time(found.at));
-    let plain = |class, icon, state: String, order| Row {
+fn property_row(words: &Words, invariant: &InvariantStatus) -> PropertyRow {
+    let name = words.name("property", invariant.invariant.id);
+    let event_and_time = |violation: Violation| (violation.event, say::at_time(violation.at));
+    let base_row = |class, icon, status: String, sort_key| PropertyRow {
         class,
         icon,
         name: name.clone(),
-        state,
-        more: None,
+        status,
+        detail: None,
         event: None,
-        order,
+        sort_key,
         index: 0,
     };
-    match property.verdict {
-        Verdict::Kept => plain("kept", Glyph::Kept, say::checks(property.checks), 2),
-        Verdict::Broken(found) => Row {
-            more: broken_line(words, property),
-            event: Some(moment(found)),
-            ..plain("broken", Glyph::Alarm, t!("panel-safety-violated").into(), 0)
+    match invariant.verdict {
+        Verdict::Holds => base_row("kept", Glyph::Check, say::check_count(invariant.checks), 2),
+        Verdict::Violated(violation) => PropertyRow {
+            detail: describe_violation(words, invariant),
+            event: Some(event_and_time(violation)),
+            ..base_row("broken", Glyph::Alarm, t!("panel-safety-violated").into(), 0)
         },
-        Verdict::Withdrawn { place, then, .. } => Row {
-            more: then.and_then(|_| broken_line(words, property)),
-            event: then.map(moment),
-            ..plain("no", Glyph::NotPromised, t!("panel-safety-disk-lost", node = place), 1)
+        Verdict::Voided { process, violation: later_violation, .. } => PropertyRow {
+            detail: later_violation.and_then(|_| describe_violation(words, invariant)),
+            event: later_violation.map(event_and_time),
+            ..base_row("no", Glyph::DashedCircle, t!("panel-safety-disk-lost", node = process), 1)
         },
-        Verdict::Suspended { why, then, .. } => Row {
-            more: Some(words.risk(why)),
-            event: then.map(moment),
-            ..plain("no", Glyph::NotPromised, t!("panel-safety-suspended").into(), 1)
+        Verdict::Suspended { reason, violation: later_violation, .. } => PropertyRow {
+            detail: Some(words.suspension_reason(reason)),
+            event: later_violation.map(event_and_time),
+            ..base_row("no", Glyph::DashedCircle, t!("panel-safety-suspended").into(), 1)
         },
-        Verdict::NotPromised => plain("no", Glyph::NotPromised, t!("panel-safety-not-guaranteed").into(), 4),
+        Verdict::NotGuaranteed => base_row("no", Glyph::DashedCircle, t!("panel-safety-not-guaranteed").into(), 4),
     }
 }

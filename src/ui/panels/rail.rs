@@ -1,62 +1,62 @@
-//! The column beside the stage; on a narrow screen a sheet below it, one tab at a time.
+//! The sidebar of panels beside the stage. On narrow screens, it is a tabbed sheet below the stage.
 
-use super::events::events;
-use super::promises::promises;
-use super::selected::selected;
+use super::events::recent_events_panel;
+use super::promises::session_safety_panel;
+use super::selected::inspector;
 use crate::ui::closer::Panel;
 use crate::ui::controls::setup_bar::setup_panel;
-use crate::ui::overlays::{Overlays, Tab};
-use crate::ui::parts::{Made, later_in, part};
+use crate::ui::overlays::{MobileTab, Overlays};
+use crate::ui::parts::{ElementFuture, lazy_in, part};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::roving::rove;
+use crate::ui::widgets::roving::move_roving_focus;
 use web_sys::KeyboardEvent;
 
-/// Comes when somebody first looks closer.
-pub fn later_rail(session: Session) -> Piece {
-    let panels = Overlays::here().panels;
-    let place = html("aside", "rail").with("aria-label", t!("panel-sidebar"));
-    let make = |session| -> Made { Box::pin(rail(session)) };
-    later_in(place, session, Box::new(move || panels.any()), Box::new(|| ()), Box::new(make))
+/// The sidebar. Its code loads when the user first opens a panel.
+pub fn lazy_sidebar(session: Session) -> Piece {
+    let panels = Overlays::from_context().panels;
+    let container = html("aside", "rail").with("aria-label", t!("panel-sidebar"));
+    let make = |session| -> ElementFuture { Box::pin(sidebar(session)) };
+    lazy_in(container, session, Box::new(move || panels.any_open()), Box::new(|| ()), Box::new(make))
 }
 
 part! { panels:
-    fn rail(session: Session) -> Piece {
+    fn sidebar(session: Session) -> Piece {
         html("div", "held")
             .put(tabs())
-            .put(panel(Panel::Events, events(session)))
-            .put(panel(Panel::Facts, selected(session)))
-            .put(panel(Panel::Promises, promises(session)))
-            .put(panel(Panel::Setup, setup_panel(session)))
+            .put(closable_panel(Panel::Events, recent_events_panel(session)))
+            .put(closable_panel(Panel::NodeState, inspector(session)))
+            .put(closable_panel(Panel::Invariants, session_safety_panel(session)))
+            .put(closable_panel(Panel::Settings, setup_panel(session)))
     }
 }
 
-/// Beside the picture a panel is there while the visitor wants it, and can be put away where it stands.
-fn panel(which: Panel, piece: Piece) -> Piece {
-    let panels = Overlays::here().panels;
-    let close = button("linkish put-away", "PutAway", move || panels.show(which, false))
-        .named(&t!("panel-close", panel = which.name()))
+/// Adds a close button to `content` and hides it while `panel` is closed.
+fn closable_panel(panel: Panel, content: Piece) -> Piece {
+    let panels = Overlays::from_context().panels;
+    let close = button("linkish put-away", "PutAway", move || panels.set_open(panel, false))
+        .named(&t!("panel-close", panel = panel.label()))
         .text(t!("controls-close"));
-    piece.class_while("closed", move || !panels.shows(which)).put(close)
+    content.class_while("closed", move || !panels.is_open(panel)).put(close)
 }
 
-/// Shown on narrow screens only.
+/// The tab bar, which is visible only on narrow screens.
 fn tabs() -> Piece {
-    let overlays = Overlays::here();
-    let tab = |tab: Tab| {
-        let chosen = move || overlays.tab.get() == tab;
+    let overlays = Overlays::from_context();
+    let tab = |tab: MobileTab| {
+        let is_selected = move || overlays.tab.get() == tab;
         html("button", "")
             .with("role", "tab")
             .with("data-tab", tab.id())
-            .flag("aria-selected", chosen)
-            .tab_stop(chosen)
-            .text(tab.name())
+            .flag("aria-selected", is_selected)
+            .tab_stop(is_selected)
+            .text(tab.label())
             .on_click(move || overlays.tab.set(tab))
     };
     html("div", "tabs")
         .with("role", "tablist")
         .with("aria-label", t!("panel-tabs"))
-        .put_all(Tab::ALL.map(tab))
-        .on("keydown", |event: KeyboardEvent| rove(&event, "[role=tab]", true))
+        .put_all(MobileTab::ALL.map(tab))
+        .on("keydown", |event: KeyboardEvent| move_roving_focus(&event, "[role=tab]", true))
 }

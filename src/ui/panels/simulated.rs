@@ -1,37 +1,37 @@
-//! A simulated run as its events are listed, asked about and gone to.
+//! Implements `EventSource` for a simulated run.
 
-use super::annals::{Annals, Listed, Wanted};
+use super::annals::{EventFilter, EventPage, EventSource};
 use crate::sim::event::EventId;
 use crate::sim::time::Micros;
 use crate::ui::overlays::Overlays;
 use crate::ui::session::Session;
-use crate::words::event_line::{Line, Topic, event_line};
+use crate::words::event_line::{EventLine, Topic, describe_event};
 use crate::words::messages::panels as say;
-use crate::words::numbers::instant;
-use crate::words::why::{Answer, Question, answer};
+use crate::words::numbers::format_instant;
+use crate::words::why::{Explanation, Question, explain};
 use leptos::prelude::*;
 
 #[derive(Clone, Copy)]
-pub struct Simulated {
+pub struct SimulatedRun {
     session: Session,
     overlays: Overlays,
 }
 
-impl Simulated {
-    /// The run of this page.
-    pub fn here(session: Session) -> Simulated {
-        Simulated { session, overlays: Overlays::here() }
+impl SimulatedRun {
+    /// Wraps `session`, using the overlays from the reactive context.
+    pub fn new(session: Session) -> SimulatedRun {
+        SimulatedRun { session, overlays: Overlays::from_context() }
     }
 }
 
-impl Annals for Simulated {
+impl EventSource for SimulatedRun {
     fn topics() -> Vec<(Topic, &'static str)> {
         vec![
-            (Topic::Acts, t!("panel-filter-actions")),
+            (Topic::Actions, t!("panel-filter-actions")),
             (Topic::Leadership, t!("panel-filter-leadership")),
             (Topic::Clients, t!("panel-filter-clients")),
             (Topic::Messages, t!("menu-messages")),
-            (Topic::Inner, t!("panel-filter-timers")),
+            (Topic::Internal, t!("panel-filter-timers")),
         ]
     }
 
@@ -39,52 +39,52 @@ impl Annals for Simulated {
         t!("panel-filter-routine")
     }
 
-    /// The newest first.
-    fn listed(self, wanted: RwSignal<Wanted>) -> Memo<Listed> {
+    /// Lists the newest events first.
+    fn filtered_events(self, filter: RwSignal<EventFilter>) -> Memo<EventPage> {
         Memo::new(move |_| {
-            let (wanted, words) = (wanted.get(), self.session.words());
-            self.session.look_now_and_then(|sim| {
-                let told = sim.history().events().rev().map(|event| event_line(&words, sim, event));
-                let fit = told.filter(|line| wanted.fits(line.topic, line.routine, || line.text.clone()));
-                let mut lines: Vec<Line> = fit.take(wanted.most + 1).collect();
-                let has_older = lines.len() > wanted.most;
-                lines.truncate(wanted.most);
-                let about = match lines.len() {
-                    // After a long calm the last of it is all that is kept.
-                    0 if wanted.is_all_news() && sim.history().events().next().is_some() => {
+            let (filter, words) = (filter.get(), self.session.words());
+            self.session.with_sim_tracked(|sim| {
+                let all_lines = sim.history().events().rev().map(|event| describe_event(&words, sim, event));
+                let matching = all_lines.filter(|line| filter.matches(line.topic, line.routine, || line.text.clone()));
+                let mut lines: Vec<EventLine> = matching.take(filter.limit + 1).collect();
+                let has_older = lines.len() > filter.limit;
+                lines.truncate(filter.limit);
+                let caption = match lines.len() {
+                    // After a long quiet period, the history retains only routine events.
+                    0 if filter.is_default() && sim.history().events().next().is_some() => {
                         t!("panel-log-only-routine").into()
                     }
                     0 => t!("panel-log-no-matches").into(),
                     count if has_older => say::recent_events_caption(count as u64),
                     count => say::all_events_caption(count as u64),
                 };
-                Listed { lines, about, has_older, now: None }
+                EventPage { lines, caption, has_older, current: None }
             })
         })
     }
 
-    fn happened(self) -> EventId {
-        self.session.look_now_and_then(|sim| sim.events())
+    fn event_count(self) -> EventId {
+        self.session.with_sim_tracked(|sim| sim.event_count())
     }
 
-    fn time(self, at: Option<Micros>) -> String {
-        at.map_or_else(|| t!("panel-now").into(), instant)
+    fn format_time(self, at: Option<Micros>) -> String {
+        at.map_or_else(|| t!("panel-now").into(), format_instant)
     }
 
-    fn go_to(self, event: EventId) {
+    fn go_to_event(self, event: EventId) {
         self.session.go_to_event(event);
     }
 
-    fn asked(self) -> Option<Question> {
-        self.overlays.why.get()
+    fn open_question(self) -> Option<Question> {
+        self.overlays.question.get()
     }
 
-    fn ask(self, question: Option<Question>) {
-        self.overlays.log.renew(false);
-        self.overlays.why.set(question);
+    fn set_question(self, question: Option<Question>) {
+        self.overlays.event_log.renew(false);
+        self.overlays.question.set(question);
     }
 
-    fn answer(self, question: Question) -> Answer {
-        self.session.look(|sim| answer(&self.session.words(), sim, question))
+    fn explain(self, question: Question) -> Explanation {
+        self.session.with_sim(|sim| explain(&self.session.words(), sim, question))
     }
 }

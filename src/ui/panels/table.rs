@@ -1,41 +1,41 @@
-//! The nodes as a table: the same facts as the picture, for whoever reads better than looks.
+//! The nodes as a table: an accessible text alternative to the stage.
 
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::simulation::Simulation;
 use crate::ui::overlays::Overlays;
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::words::asides;
-use crate::words::event_line::title;
-use crate::words::inspect_line::{counted, shown};
+use crate::words::event_line::role_title;
+use crate::words::inspect_line::{format_tally, format_value};
 use crate::words::lookup::{Words, sentence_case};
-use crate::words::numbers::span;
+use crate::words::numbers::format_duration;
 use leptos::prelude::*;
 
 #[derive(Clone, PartialEq, Eq)]
-struct Row {
-    place: Place,
+struct NodeRow {
+    process: ProcessId,
     cells: [String; 6],
 }
 
 #[component]
-pub fn TableView(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    move || overlays.table.get().then(|| view! { <OpenTable session/> })
+pub fn NodeTableView(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    move || overlays.node_table.get().then(|| view! { <NodeTable session/> })
 }
 
 #[component]
-fn OpenTable(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    let rows = Memo::new(move |_| session.look_now_and_then(|sim| rows(&session.words(), sim)));
-    let reign = sentence_case(session.words().reign_word());
-    let row = move |row: Row| {
-        let place = row.place;
+fn NodeTable(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let rows = Memo::new(move |_| session.with_sim_tracked(|sim| node_rows(&session.words(), sim)));
+    let term_heading = sentence_case(session.words().term_word());
+    let row = move |row: NodeRow| {
+        let process = row.process;
         view! {
             <tr>
                 <th scope="row">
-                    <button class="linkish" on:click=move |_| session.select(Some(Selection::Place(place)))>{place.to_string()}</button>
+                    <button class="linkish" on:click=move |_| session.select(Some(Selection::Process(process)))>{process.to_string()}</button>
                 </th>
                 {row.cells.map(|cell| view! { <td>{cell}</td> }).collect_view()}
             </tr>
@@ -43,13 +43,13 @@ fn OpenTable(session: Session) -> impl IntoView {
     };
     view! {
         <div class="table-view" role="region" aria-label=t!("menu-node-table") tabindex="0">
-            <button class="btn table-close" on:click=move |_| overlays.table.set(false)>{t!("panel-back-to-cluster")}</button>
+            <button class="btn table-close" on:click=move |_| overlays.node_table.set(false)>{t!("panel-back-to-cluster")}</button>
             <table>
                 <thead>
                     <tr>
                         <th scope="col">{t!("panel-column-node")}</th>
                         <th scope="col">{t!("panel-column-state")}</th>
-                        <th scope="col">{reign}</th>
+                        <th scope="col">{term_heading}</th>
                         <th scope="col">{t!("panel-column-follows")}</th>
                         <th scope="col">{t!("panel-column-timer")}</th>
                         <th scope="col">{t!("panel-column-tally")}</th>
@@ -62,28 +62,30 @@ fn OpenTable(session: Session) -> impl IntoView {
     }
 }
 
-fn rows(words: &Words, sim: &dyn Simulation) -> Vec<Row> {
+fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
     let kernel = sim.kernel();
     let row = |slot: usize| {
-        let place = kernel.census.place(slot);
-        let page = sim.inspect(place);
-        let standing = kernel.standings[slot];
+        let process = kernel.topology.process_at(slot);
+        let inspection = sim.inspect(process);
+        let role_state = kernel.role_states[slot];
         let state = match kernel.statuses[slot] {
             Status::Down => t!("panel-crashed").into(),
-            Status::Paused => t!("panel-paused", role = title(words, &standing)),
-            Status::Up => title(words, &standing),
+            Status::Paused => t!("panel-paused", role = role_title(words, &role_state)),
+            Status::Up => role_title(words, &role_state),
         };
-        let timer = page.ring.map_or_else(String::new, |ring| {
-            t!("panel-time-left", time = span(ring.due_at.saturating_sub(kernel.now)))
+        let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
+            t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
         });
-        let both = asides::brought().and_then(|it| (it.majorities)(&page));
-        let count = both.unwrap_or_else(|| page.bench.map_or_else(String::new, |bench| counted(words, &bench)));
-        let disk = page.rows.iter().filter(|row| row.durable);
-        let disk =
-            disk.map(|row| format!("{} {}", words.name("row", row.id), shown(words, &row.value))).collect::<Vec<_>>();
-        let reign = standing.reign.map_or_else(String::new, |reign| reign.to_string());
-        let follows = standing.follows.map_or_else(String::new, |leader| leader.to_string());
-        Row { place, cells: [state, reign, follows, timer, count, disk.join("; ")] }
+        let joint_tally = asides::installed().and_then(|extras| (extras.joint_tally)(&inspection));
+        let tally_text = joint_tally
+            .unwrap_or_else(|| inspection.quorum.map_or_else(String::new, |tally| format_tally(words, &tally)));
+        let disk = inspection.rows.iter().filter(|row| row.durable);
+        let disk = disk
+            .map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value)))
+            .collect::<Vec<_>>();
+        let term = role_state.term.map_or_else(String::new, |term| term.to_string());
+        let follows = role_state.leader.map_or_else(String::new, |leader| leader.to_string());
+        NodeRow { process, cells: [state, term, follows, timer, tally_text, disk.join("; ")] }
     };
-    (0..kernel.census.processes()).map(row).collect()
+    (0..kernel.topology.process_count()).map(row).collect()
 }

@@ -1,54 +1,57 @@
-//! Why, and why not: the chain of causes as steps, each a way to its moment.
+//! The "Why?" panel: a chain of causes in which each step links to its event.
 
-use super::annals::Annals;
-use super::simulated::Simulated;
-use crate::playback::arrival::Arrival;
+use super::annals::EventSource;
+use super::simulated::SimulatedRun;
+use crate::playback::arrival::SeekTarget;
 use crate::ui::bookmark;
 use crate::ui::overlays::Overlays;
-use crate::ui::search::doors::SearchDoor;
+use crate::ui::search::doors::SearchDialogState;
 use crate::ui::selection::Selection;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::rule_link::rule_link;
 use crate::words::rule_text::RuleText;
-use crate::words::why::{Answer, Question, Step, asked, of_place, of_run};
+use crate::words::why::{Explanation, Question, Step, node_questions, question_text, run_question};
 use leptos::html;
 use leptos::prelude::*;
 
-/// The answers about a simulated run, with what else can be asked.
+/// The "Why?" panel for a simulated run, with related questions.
 #[component]
 pub fn WhyPanel(session: Session) -> impl IntoView {
-    let overlays = Overlays::here();
-    // Another run has other events.
-    Effect::new(move |before: Option<u32>| {
-        let run = session.run.get();
-        if before.is_some_and(|before| before != run) {
-            overlays.why.set(None);
+    let overlays = Overlays::from_context();
+    // Close the panel when a new run starts, because its event IDs no longer apply.
+    Effect::new(move |previous: Option<u32>| {
+        let run = session.generation.get();
+        if previous.is_some_and(|previous| previous != run) {
+            overlays.question.set(None);
         }
         run
     });
-    let more = move |found: &Answer| {
-        session.announcer.say(&found.question);
-        more(session, &found.question).into_any()
+    let footer = move |explanation: &Explanation| {
+        session.announcer.announce(&explanation.question);
+        follow_ups(session, &explanation.question).into_any()
     };
-    view! { <Answers run=Simulated::here(session) more/> }
+    view! { <ExplanationPanel run=SimulatedRun::new(session) footer/> }
 }
 
-/// Lies at the side of the picture while an answer is open. It keeps the answer of the moment at which it was asked, so that the
-/// steps can be walked. `more` stands below the steps.
+/// Shows the explanation for the open question, with `footer` below the steps. The explanation is computed once, so
+/// that it stays the same while the user seeks through its steps.
 #[component]
-pub fn Answers<A: Annals>(run: A, more: impl Fn(&Answer) -> AnyView + Send + 'static) -> impl IntoView {
-    let found = Memo::new(move |_| run.asked().map(|question| run.answer(question)));
+pub fn ExplanationPanel<A: EventSource>(
+    run: A,
+    footer: impl Fn(&Explanation) -> AnyView + Send + 'static,
+) -> impl IntoView {
+    let explanation = Memo::new(move |_| run.open_question().map(|question| run.explain(question)));
     move || {
-        found.get().map(|found| {
-            let more = more(&found);
-            view! { <Chain run found more/> }
+        explanation.get().map(|explanation| {
+            let footer = footer(&explanation);
+            view! { <CausalChain run explanation footer/> }
         })
     }
 }
 
 #[component]
-fn Chain<A: Annals>(run: A, found: Answer, more: AnyView) -> impl IntoView {
+fn CausalChain<A: EventSource>(run: A, explanation: Explanation, footer: AnyView) -> impl IntoView {
     let title: NodeRef<html::H2> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
     Effect::new(move |_| {
@@ -57,11 +60,11 @@ fn Chain<A: Annals>(run: A, found: Answer, more: AnyView) -> impl IntoView {
         }
     });
     let close = move || {
-        run.ask(None);
+        run.set_question(None);
         use wasm_bindgen::JsCast;
-        let back = opener.get_value().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
-        if let Some(back) = back.filter(|back| back.is_connected()) {
-            let _ = back.focus();
+        let element = opener.get_value().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
+        if let Some(element) = element.filter(|element| element.is_connected()) {
+            let _ = element.focus();
         }
     };
     let on_key = move |event: web_sys::KeyboardEvent| {
@@ -72,67 +75,68 @@ fn Chain<A: Annals>(run: A, found: Answer, more: AnyView) -> impl IntoView {
         }
     };
     let step = move |step: Step| {
-        let source = step.rule.map(cited);
-        let told = view! { <span class="ev-at">{run.time(step.at)}</span><span>{step.text}</span> };
-        let inside = match step.event {
+        let source = step.rule.map(rule_citation);
+        let content = view! { <span class="ev-at">{run.format_time(step.at)}</span><span>{step.text}</span> };
+        let body = match step.event {
             Some(event) => {
-                let current = move || (run.happened() == event + 1).then_some("step");
-                view! { <button class="why-step" aria-current=current on:click=move |_| run.go_to(event)>{told}</button> }
+                let current = move || (run.event_count() == event + 1).then_some("step");
+                view! { <button class="why-step" aria-current=current on:click=move |_| run.go_to_event(event)>{content}</button> }
                     .into_any()
             }
-            None => view! { <p class="why-step">{told}</p> }.into_any(),
+            None => view! { <p class="why-step">{content}</p> }.into_any(),
         };
-        view! { <li>{inside}{source}</li> }
+        view! { <li>{body}{source}</li> }
     };
     view! {
         <section class="why-panel" role="dialog" aria-labelledby="why-title" on:keydown=on_key>
             <div class="why-head">
-                <h2 id="why-title" node_ref=title tabindex="-1">{found.question}</h2>
+                <h2 id="why-title" node_ref=title tabindex="-1">{explanation.question}</h2>
                 <button class="btn icon quiet" aria-label=t!("panel-why-close") on:click=move |_| close()><Icon glyph=Glyph::Close/></button>
             </div>
-            <ol class="why-chain" tabindex="0" aria-labelledby="why-title">{found.steps.into_iter().map(step).collect_view()}</ol>
-            {more}
+            <ol class="why-chain" tabindex="0" aria-labelledby="why-title">{explanation.steps.into_iter().map(step).collect_view()}</ol>
+            {footer}
         </section>
     }
 }
 
-/// What else can be asked, and a way to see it go otherwise.
-fn more(session: Session, question: &str) -> impl IntoView {
-    let overlays = Overlays::here();
-    let other = move |(question, text): (Question, String)| {
-        view! { <button class="linkish" data-act="WhyElse" on:click=move |_| overlays.why.set(Some(question))>{text}</button> }
+/// Related questions and, if a rule is disabled, a button that replays the run with all rules.
+fn follow_ups(session: Session, question: &str) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let question_link = move |(question, text): (Question, String)| {
+        view! { <button class="linkish" data-act="WhyElse" on:click=move |_| overlays.question.set(Some(question))>{text}</button> }
     };
-    // Where a rule is taken out that is often the whole answer.
-    let again = move |_: SearchDoor| {
+    // A disabled rule is often the entire explanation.
+    let replay_button = move |_: SearchDialogState| {
         let play = move |_| {
-            overlays.why.set(None);
-            let recording = session.recording().with_every_rule();
-            let opened = bookmark::turn(session, || session.open_recording(recording, Arrival::START));
+            overlays.question.set(None);
+            let recording = session.recording().with_all_rules();
+            let opened = bookmark::with_history_entry(session, || session.open_recording(recording, SeekTarget::START));
             session.playing.set(opened.is_ok());
         };
         view! { <p class="why-foot"><button class="btn" data-act="WithEveryRule" on:click=play>{t!("panel-why-replay-all-rules")}</button></p> }
     };
-    let again = SearchDoor::here().filter(|_| !session.modified().is_empty()).map(again);
+    let replay_button =
+        SearchDialogState::from_context().filter(|_| !session.disabled_rules_suffix().is_empty()).map(replay_button);
     view! {
-        <div class="why-asks" role="group" aria-label=t!("panel-why-related")>{related(session, question).into_iter().map(other).collect_view()}</div>
-        {again}
+        <div class="why-asks" role="group" aria-label=t!("panel-why-related")>{related_questions(session, question).into_iter().map(question_link).collect_view()}</div>
+        {replay_button}
         <p class="why-foot">{t!("panel-why-hint")}</p>
     }
 }
 
-fn cited(rule: RuleText) -> impl IntoView {
+fn rule_citation(rule: RuleText) -> impl IntoView {
     view! { <p class="why-rule">{rule.text}{rule_link(move || Some(rule)).view()}</p> }
 }
 
-/// What else can be asked of the chosen node, or of the run.
-fn related(session: Session, but: &str) -> Vec<(Question, String)> {
+/// Other questions about the selected node, or about the run if no node is selected.
+fn related_questions(session: Session, except: &str) -> Vec<(Question, String)> {
     let words = session.words();
-    session.look(|sim| {
+    session.with_sim(|sim| {
         let questions = match session.selected.get_untracked() {
-            Some(Selection::Place(place)) => of_place(&words, sim, place),
-            _ => vec![of_run(sim)],
+            Some(Selection::Process(process)) => node_questions(&words, sim, process),
+            _ => vec![run_question(sim)],
         };
-        let named = questions.into_iter().map(|question| (question, asked(&words, sim, question)));
-        named.filter(|(_, text)| text != but).collect()
+        let labeled = questions.into_iter().map(|question| (question, question_text(&words, sim, question)));
+        labeled.filter(|(_, text)| text != except).collect()
     })
 }

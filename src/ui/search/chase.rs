@@ -1,189 +1,193 @@
-//! A search on its way: every worker does one round after the other, until one of them finds something, the time is over, or
-//! the visitor stops it. A handle: copy it into every component.
+//! Coordinates a search. Each worker runs rounds until one finds a counterexample, time runs out or the user stops it.
 
-use super::doors::SearchDoor;
-use super::entry::FOUND;
-use super::telling::{keep, read_tale};
-use crate::playback::arrival::Arrival;
+use super::doors::SearchDialogState;
+use super::entry::FOUND_SENTINEL;
+use super::telling::{parse_result, save_result};
+use crate::playback::arrival::SeekTarget;
 use crate::playback::recording::Recording;
-use crate::share::document::goals::{read_goal, why_never};
-use crate::share::document::write_document;
+use crate::share::document::format_scenario_json;
+use crate::share::document::goals::{parse_search_goal, why_unreachable};
 use crate::ui::bookmark;
-use crate::ui::lab::crew::{MOST, hire, object};
+use crate::ui::lab::crew::{MAX_WORKERS, js_object, spawn_worker};
 use crate::ui::session::Session;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use crate::words::messages::search as say;
 use js_sys::Reflect;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 use web_sys::Worker;
 
-/// So long it searches at a time, in milliseconds.
-const PATIENCE: f64 = 60_000.0;
+/// Time limit for one search. The user can extend it by the same amount.
+const SEARCH_BUDGET_MS: f64 = 60_000.0;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Phase {
+pub enum SearchPhase {
     Idle,
     Searching,
-    /// Something was found, and is made short.
-    Shortening,
-    /// Not in time.
+    /// A worker found a counterexample and is minimizing it.
+    Minimizing,
+    /// The time limit expired.
     NotFound,
     Failed(String),
 }
 
-/// What is searched, and where.
+/// The scenario, goal and allowed faults that are sent to the workers.
 #[derive(Clone, Default)]
-struct Task {
+struct SearchTask {
     document: String,
     goal: String,
     faults: String,
 }
 
+/// A copyable handle to the state of a search.
 #[derive(Clone, Copy)]
-pub struct Chase {
+pub struct SearchState {
     session: Session,
-    door: SearchDoor,
-    pub phase: RwSignal<Phase>,
-    /// How many runs were tried, and for how many milliseconds.
-    pub tried: RwSignal<(u64, f64)>,
-    /// What is to happen, in the words of documents.
+    dialog: SearchDialogState,
+    pub phase: RwSignal<SearchPhase>,
+    /// The number of runs tried and the elapsed milliseconds.
+    pub progress: RwSignal<(u64, f64)>,
+    /// The condition to search for, in scenario file syntax.
     pub goal: RwSignal<String>,
-    /// The acts that may befall the cluster; empty if all may.
+    /// Comma-separated actions that the search may inject. Empty allows all.
     pub faults: RwSignal<String>,
-    hands: StoredValue<Vec<Worker>, LocalStorage>,
-    task: StoredValue<Task>,
+    workers: StoredValue<Vec<Worker>, LocalStorage>,
+    task: StoredValue<SearchTask>,
     next_round: StoredValue<u64>,
-    began: StoredValue<f64>,
-    /// When its patience ends, in milliseconds since it began.
-    until: StoredValue<f64>,
+    started_ms: StoredValue<f64>,
+    /// The time limit, measured from `started_ms`.
+    deadline_ms: StoredValue<f64>,
 }
 
-impl Chase {
-    pub fn new(session: Session, door: SearchDoor) -> Chase {
-        Chase {
+impl SearchState {
+    pub fn new(session: Session, dialog: SearchDialogState) -> SearchState {
+        SearchState {
             session,
-            door,
-            phase: RwSignal::new(Phase::Idle),
-            tried: RwSignal::new((0, 0.0)),
+            dialog,
+            phase: RwSignal::new(SearchPhase::Idle),
+            progress: RwSignal::new((0, 0.0)),
             goal: RwSignal::new(say::goals()[0].0.to_owned()),
             faults: RwSignal::new(String::new()),
-            hands: StoredValue::new_local(Vec::new()),
-            task: StoredValue::new(Task::default()),
+            workers: StoredValue::new_local(Vec::new()),
+            task: StoredValue::new(SearchTask::default()),
             next_round: StoredValue::new(0),
-            began: StoredValue::new(0.0),
-            until: StoredValue::new(0.0),
+            started_ms: StoredValue::new(0.0),
+            deadline_ms: StoredValue::new(0.0),
         }
     }
 
-    /// Searches for what is wanted now, in the cluster as it is tuned now.
-    pub fn begin(&self) {
+    /// Starts searching for the selected goal, using the cluster's current settings.
+    pub fn start(&self) {
         let goal = self.goal.get_untracked();
-        let never = read_goal(&goal).map(|goal| why_never(goal, &self.session.words()));
-        if let Some(problem) = never.unwrap_or_else(Some) {
-            return self.phase.set(Phase::Failed(problem));
+        let unreachable = parse_search_goal(&goal).map(|goal| why_unreachable(goal, &self.session.words()));
+        if let Some(error) = unreachable.unwrap_or_else(Some) {
+            return self.phase.set(SearchPhase::Failed(error));
         }
-        let document = write_document(&Recording::new(self.session.recording().cluster()));
-        self.task.set_value(Task { document, goal, faults: self.faults.get_untracked() });
+        let document = format_scenario_json(&Recording::new(self.session.recording().tuned_scenario()));
+        self.task.set_value(SearchTask { document, goal, faults: self.faults.get_untracked() });
         self.next_round.set_value(0);
-        self.tried.set((0, 0.0));
-        self.go_on();
+        self.progress.set((0, 0.0));
+        self.resume();
     }
 
-    /// The same search, from where it was left.
-    pub fn go_on(&self) {
-        self.dismiss();
-        let chase = *self;
-        let before = self.tried.get_untracked().1;
-        self.began.set_value(js_sys::Date::now() - before);
-        self.until.set_value(before + PATIENCE);
-        self.phase.set(Phase::Searching);
+    /// Continues the search from the next round, with a fresh time limit.
+    pub fn resume(&self) {
+        self.terminate_workers();
+        let search = *self;
+        let elapsed_ms = self.progress.get_untracked().1;
+        self.started_ms.set_value(js_sys::Date::now() - elapsed_ms);
+        self.deadline_ms.set_value(elapsed_ms + SEARCH_BUDGET_MS);
+        self.phase.set(SearchPhase::Searching);
         let cores = window().navigator().hardware_concurrency() as usize;
-        for hand in 0..cores.clamp(1, MOST) {
-            let failed = move || chase.end(Phase::Failed(t!("search-no-workers").into()));
-            match hire(move |data| chase.heard(hand, &data), failed) {
-                Ok(worker) => self.hands.update_value(|hands| hands.push(worker)),
-                Err(_) => return self.end(Phase::Failed(t!("search-no-workers").into())),
+        for index in 0..cores.clamp(1, MAX_WORKERS) {
+            let on_failure = move || search.finish(SearchPhase::Failed(t!("search-no-workers").into()));
+            match spawn_worker(move |data| search.on_message(index, &data), on_failure) {
+                Ok(worker) => self.workers.update_value(|workers| workers.push(worker)),
+                Err(_) => return self.finish(SearchPhase::Failed(t!("search-no-workers").into())),
             }
         }
     }
 
     pub fn stop(&self) {
-        self.end(Phase::Idle);
+        self.finish(SearchPhase::Idle);
     }
 
-    fn end(&self, phase: Phase) {
-        self.dismiss();
+    fn finish(&self, phase: SearchPhase) {
+        self.terminate_workers();
         let _ = self.phase.try_set(phase);
     }
 
-    fn dismiss(&self) {
-        let _ = self.hands.try_update_value(|hands| hands.drain(..).for_each(|hand| hand.terminate()));
+    fn terminate_workers(&self) {
+        let _ = self.workers.try_update_value(|workers| workers.drain(..).for_each(|worker| worker.terminate()));
     }
 
-    fn heard(&self, hand: usize, data: &JsValue) {
+    fn on_message(&self, index: usize, data: &JsValue) {
         let field = |name: &str| Reflect::get(data, &name.into()).unwrap_or_default();
         if let Some(tried) = field("part").as_f64() {
-            self.count(hand, tried);
-        } else if let Some(problem) = field("error").as_string() {
-            self.end(Phase::Failed(problem));
+            self.on_progress(index, tried);
+        } else if let Some(error) = field("error").as_string() {
+            self.finish(SearchPhase::Failed(error));
         } else {
             match field("text").as_string() {
-                Some(answer) if !answer.is_empty() => self.show(&answer),
-                // Ready for its first round, or for another one.
-                _ => self.give(hand),
+                Some(reply) if !reply.is_empty() => self.open_counterexample(&reply),
+                // The worker is ready for a round.
+                _ => self.send_round(index),
             }
         }
     }
 
-    fn count(&self, hand: usize, tried: f64) {
-        if tried == FOUND {
-            self.phase.set(Phase::Shortening);
-            // The first that finds something does the rest alone.
-            self.hands.update_value(|hands| {
-                hands.iter().enumerate().filter(|&(other, _)| other != hand).for_each(|(_, other)| other.terminate());
+    fn on_progress(&self, index: usize, tried: f64) {
+        if tried == FOUND_SENTINEL {
+            self.phase.set(SearchPhase::Minimizing);
+            // The worker that found the counterexample minimizes it alone.
+            self.workers.update_value(|workers| {
+                workers
+                    .iter()
+                    .enumerate()
+                    .filter(|&(other, _)| other != index)
+                    .for_each(|(_, other)| other.terminate());
             });
             return;
         }
-        let took = js_sys::Date::now() - self.began.get_value();
-        self.tried.update(|(all, time)| (*all, *time) = (*all + tried as u64, took));
-        if took > self.until.get_value() && self.phase.get_untracked() == Phase::Searching {
-            self.end(Phase::NotFound);
+        let elapsed_ms = js_sys::Date::now() - self.started_ms.get_value();
+        self.progress.update(|(total, time)| (*total, *time) = (*total + tried as u64, elapsed_ms));
+        if elapsed_ms > self.deadline_ms.get_value() && self.phase.get_untracked() == SearchPhase::Searching {
+            self.finish(SearchPhase::NotFound);
         }
     }
 
-    fn give(&self, hand: usize) {
+    fn send_round(&self, index: usize) {
         let round = self.next_round.try_update_value(|next| {
             *next += 1;
             *next - 1
         });
         let Some(task) = self.task.try_get_value() else { return };
-        let message = object(&[
+        let message = js_object(&[
             ("search", task.goal.into()),
             ("document", task.document.into()),
             ("faults", task.faults.into()),
             ("seed", 1.into()),
             ("round", (round.unwrap_or(0) as f64).into()),
         ]);
-        self.hands.with_value(|hands| hands.get(hand).map(|hand| hand.post_message(&message)));
+        self.workers.with_value(|workers| workers.get(index).map(|worker| worker.post_message(&message)));
     }
 
-    /// The run that was found takes the place of the one on the page, and is told.
-    fn show(&self, answer: &str) {
-        self.end(Phase::Idle);
+    /// Replaces the current run with the counterexample and opens its panel.
+    fn open_counterexample(&self, reply: &str) {
+        self.finish(SearchPhase::Idle);
         let goal = self.task.with_value(|task| task.goal.clone());
-        let opened = read_tale(&goal, answer).and_then(|(tale, recording)| {
-            bookmark::turn(self.session, || self.session.open_recording(recording, Arrival::START))
-                .map_err(|error| cannot_open(&error))?;
-            Ok(tale)
+        let opened = parse_result(&goal, reply).and_then(|(counterexample, recording)| {
+            bookmark::with_history_entry(self.session, || self.session.open_recording(recording, SeekTarget::START))
+                .map_err(|error| describe_scenario_error(&error))?;
+            Ok(counterexample)
         });
         match opened {
-            Ok(tale) => {
-                keep(&goal, answer);
-                self.door.open.set(false);
-                self.door.tale.set(Some(tale));
+            Ok(counterexample) => {
+                save_result(&goal, reply);
+                self.dialog.open.set(false);
+                self.dialog.counterexample.set(Some(counterexample));
             }
-            Err(problem) => self.phase.set(Phase::Failed(problem)),
+            Err(error) => self.phase.set(SearchPhase::Failed(error)),
         }
     }
 }

@@ -1,63 +1,64 @@
-//! What of this is open.
+//! Open/closed state of the search and rules dialogs, shared through context.
 
-use crate::lab::search::odds::Odds;
+use crate::lab::search::odds::Likelihood;
 use crate::sim::time::Micros;
 use crate::ui::fact::Fact;
 use leptos::prelude::*;
 
-/// The rules that can be taken out.
+/// Whether the dialog for disabling rules is open.
 #[derive(Clone, Copy)]
-pub struct RulesDoor(pub Fact<bool>);
+pub struct RulesDialogState(pub Fact<bool>);
 
-impl RulesDoor {
-    /// That of this page, from now on.
-    pub fn open() -> RulesDoor {
-        let door = RulesDoor(Fact::new(false));
-        provide_context(door);
-        door
+impl RulesDialogState {
+    /// Creates the state and provides it as context.
+    pub fn provide() -> RulesDialogState {
+        let state = RulesDialogState(Fact::new(false));
+        provide_context(state);
+        state
     }
 
-    /// `None` where no rule can be taken out, as beside another run.
-    pub fn here() -> Option<RulesDoor> {
+    /// Returns `None` on pages where rules can't be disabled, such as Compare.
+    pub fn from_context() -> Option<RulesDialogState> {
         use_context()
     }
 }
 
-/// The search for a run, and what it found. Only where another run may take the place of the one on the page.
+/// State of the search dialog and its result. Provided only on pages whose run can be replaced.
 #[derive(Clone, Copy)]
-pub struct SearchDoor {
+pub struct SearchDialogState {
     pub open: Fact<bool>,
-    /// It begins as soon as it is open.
-    pub at_once: Fact<bool>,
-    pub tale: Fact<Option<Tale>>,
+    /// Starts the search as soon as the dialog opens.
+    pub auto_start: Fact<bool>,
+    pub counterexample: Fact<Option<Counterexample>>,
 }
 
-impl SearchDoor {
-    /// That of this page, from now on.
-    pub fn open() -> SearchDoor {
-        let door = SearchDoor { open: Fact::new(false), at_once: Fact::new(false), tale: Fact::new(None) };
-        provide_context(door);
-        door
+impl SearchDialogState {
+    /// Creates the state and provides it as context.
+    pub fn provide() -> SearchDialogState {
+        let state =
+            SearchDialogState { open: Fact::new(false), auto_start: Fact::new(false), counterexample: Fact::new(None) };
+        provide_context(state);
+        state
     }
 
-    pub fn here() -> Option<SearchDoor> {
+    pub fn from_context() -> Option<SearchDialogState> {
         use_context()
     }
 }
 
-/// A run that was found, to be told step by step.
+/// A run that the search found, with a step-by-step explanation.
 #[derive(Clone, Debug)]
-pub struct Tale {
+pub struct Counterexample {
     pub title: String,
-    pub steps: Vec<TaleStep>,
-    /// When it ends, and how.
+    pub steps: Vec<CounterexampleStep>,
+    /// The time at which the goal is reached.
     pub end: Micros,
-    pub ending: String,
-    pub odds: Vec<Odds>,
+    pub conclusion: String,
+    pub likelihoods: Vec<Likelihood>,
 }
 
 #[derive(Clone, Debug)]
-pub struct TaleStep {
+pub struct CounterexampleStep {
     pub event: u64,
     pub at: Micros,
     pub text: String,

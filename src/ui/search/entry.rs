@@ -1,56 +1,57 @@
-//! What a worker does for a search: one round of it. What it finds it makes short, and looks until when it could have gone well.
+//! The worker side of a search. It runs one round, minimizes any counterexample and estimates when the outcome became
+//! unavoidable.
 
-use crate::lab::search::odds::odds;
+use crate::lab::search::odds::estimate_likelihoods;
 use crate::lab::search::round::Search;
 use crate::playback::recording::Recording;
-use crate::share::document::goals::{read_faults, read_goal};
-use crate::share::document::{read_document, write_document};
+use crate::share::document::goals::{parse_search_faults, parse_search_goal};
+use crate::share::document::{format_scenario_json, parse_scenario};
 use crate::ui::parts::part;
 use js_sys::{Date, Function, Reflect};
 use std::cell::Cell;
 use std::fmt::Write;
 use wasm_bindgen::prelude::*;
 
-/// So often it tells how many runs it has tried, in milliseconds.
-const NEWS: f64 = 200.0;
-/// A round asks so seldom whether it is to go on, in runs.
-const BETWEEN: f64 = 64.0;
-/// Told in place of a number when something was found.
-pub const FOUND: f64 = -1.0;
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
+/// The number of runs that a round tries between calls to its callback.
+const RUNS_PER_CALLBACK: f64 = 64.0;
+/// Reported instead of a run count when a counterexample has been found.
+pub const FOUND_SENTINEL: f64 = -1.0;
 
-part! { search: pub fn search(task: JsValue, tell: Function) -> Result<JsValue, JsValue> { round_of(&task, &tell) } }
+part! { search: pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { run_round(&task, &on_progress) } }
 
-/// Answers with an empty text if the round found nothing, else with a line of numbers and the document: when it happens, then
-/// a moment and the odds at it, in turns.
-fn round_of(task: &JsValue, tell: &Function) -> Result<JsValue, JsValue> {
+/// Runs one round, and returns an empty string if it finds nothing. Otherwise it returns a line of numbers followed by
+/// a scenario file. The line holds the time at which the goal is reached, then pairs of a time and its rollout hits.
+fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValue> {
     let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
     let text = |name: &str| field(name).as_string().unwrap_or_default();
     let number = |name: &str| field(name).as_f64().unwrap_or(0.0) as u64;
-    let one =
-        |problems: Vec<crate::share::document::Problem>| problems.first().map(ToString::to_string).unwrap_or_default();
-    let scenario = read_document(&text("document")).map_err(one)?.scenario;
-    let goal = read_goal(&text("search"))?;
+    let first_error = |errors: Vec<crate::share::document::DocumentError>| {
+        errors.first().map(ToString::to_string).unwrap_or_default()
+    };
+    let scenario = parse_scenario(&text("document")).map_err(first_error)?.scenario;
+    let goal = parse_search_goal(&text("search"))?;
     let faults = match text("faults").as_str() {
         "" => Vec::new(),
-        listed => read_faults(&format!("faults: [{listed}]")).map_err(one)?,
+        list => parse_search_faults(&format!("faults: [{list}]")).map_err(first_error)?,
     };
-    let say = |number: f64| drop(tell.call1(&JsValue::NULL, &number.into()));
-    let (tried, told_at) = (Cell::new(0.0), Cell::new(Date::now()));
-    let goes_on = || {
-        tried.set(tried.get() + BETWEEN);
-        if Date::now() - told_at.get() > NEWS {
-            told_at.set(Date::now());
-            say(tried.take());
+    let report = |number: f64| drop(on_progress.call1(&JsValue::NULL, &number.into()));
+    let (tried, reported_at) = (Cell::new(0.0), Cell::new(Date::now()));
+    let should_continue = || {
+        tried.set(tried.get() + RUNS_PER_CALLBACK);
+        if Date::now() - reported_at.get() > PROGRESS_INTERVAL_MS {
+            reported_at.set(Date::now());
+            report(tried.take());
         }
         true
     };
     let search = Search::new(scenario, goal, faults, number("seed"));
-    let Some(found) = search.round(number("round"), &goes_on) else { return Ok("".into()) };
-    say(FOUND);
-    let (short, at) = search.shorten(found);
-    let mut answer = at.to_string();
-    for moment in odds(&short, goal, at) {
-        let _ = write!(answer, " {} {}", moment.at, moment.happens);
+    let Some(counterexample) = search.round(number("round"), &should_continue) else { return Ok("".into()) };
+    report(FOUND_SENTINEL);
+    let (minimized, at) = search.minimize(counterexample);
+    let mut reply = at.to_string();
+    for likelihood in estimate_likelihoods(&minimized, goal, at) {
+        let _ = write!(reply, " {} {}", likelihood.at, likelihood.hits);
     }
-    Ok(format!("{answer}\n{}", write_document(&Recording::new(short))).into())
+    Ok(format!("{reply}\n{}", format_scenario_json(&Recording::new(minimized))).into())
 }

@@ -1,132 +1,139 @@
-//! What to search for, and what may befall the cluster; then how far the search is.
+//! The search dialog: a form for the goal and the allowed faults, and a progress view.
 
-use super::chase::{Chase, Phase};
-use super::doors::SearchDoor;
+use super::chase::{SearchPhase, SearchState};
+use super::doors::SearchDialogState;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
 use crate::words::messages::search as say;
 use leptos::prelude::*;
 
-/// Closing it stops the search.
+/// Closing this dialog stops the search.
 #[component]
-pub fn SearchDialog(session: Session, door: SearchDoor) -> impl IntoView {
-    let chase = Chase::new(session, door);
+pub fn SearchDialog(session: Session, dialog: SearchDialogState) -> impl IntoView {
+    let search = SearchState::new(session, dialog);
     Effect::new(move |_| {
-        if !door.open.get() {
-            chase.stop();
+        if !dialog.open.get() {
+            search.stop();
         }
     });
     view! {
-        <Dialog open=door.open title=t!("search-title") class="narrow">
-            <Search session door chase/>
+        <Dialog open=dialog.open title=t!("search-title") class="narrow">
+            <SearchDialogBody session dialog search/>
         </Dialog>
     }
 }
 
 #[component]
-fn Search(session: Session, door: SearchDoor, chase: Chase) -> impl IntoView {
-    if door.at_once.get_untracked() {
-        door.at_once.set(false);
-        chase.goal.set(say::goals()[0].0.into());
-        chase.begin();
+fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchState) -> impl IntoView {
+    if dialog.auto_start.get_untracked() {
+        dialog.auto_start.set(false);
+        search.goal.set(say::goals()[0].0.into());
+        search.start();
     }
     let cluster = session.setup.with_untracked(|setup| {
         t!(
             "settings-cluster-summary",
-            algorithm = session.words().family_name(setup.algorithm().id()),
+            algorithm = session.words().algorithm_name(setup.algorithm().id()),
             nodes = setup.scenario.nodes
         )
     });
-    let inside = t!("search-intro", cluster, modified = session.modified());
+    let intro = t!("search-intro", cluster, modified = session.disabled_rules_suffix());
     view! {
-        <p class="hint">{inside}</p>
-        {move || match chase.phase.get() {
-            Phase::Searching | Phase::Shortening => view! { <Progress chase/> }.into_any(),
-            phase => view! { <Form chase phase/> }.into_any(),
+        <p class="hint">{intro}</p>
+        {move || match search.phase.get() {
+            SearchPhase::Searching | SearchPhase::Minimizing => view! { <SearchProgress search/> }.into_any(),
+            phase => view! { <SearchForm search phase/> }.into_any(),
         }}
     }
 }
 
 #[component]
-fn Form(chase: Chase, phase: Phase) -> impl IntoView {
-    // None of those that are offered.
-    let is_own = RwSignal::new(say::goals().iter().all(|(goal, _)| *goal != chase.goal.get_untracked()));
-    let chosen = move |event| {
+fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
+    // The goal is custom if it matches none of the presets.
+    let is_custom = RwSignal::new(say::goals().iter().all(|(goal, _)| *goal != search.goal.get_untracked()));
+    let on_goal_change = move |event| {
         let goal = event_target_value(&event);
-        is_own.set(goal.is_empty());
+        is_custom.set(goal.is_empty());
         if !goal.is_empty() {
-            chase.goal.set(goal);
+            search.goal.set(goal);
         }
     };
-    let option = |&(goal, words): &(&'static str, &'static str)| {
-        view! { <option value=goal selected=chase.goal.get_untracked() == goal>{words}</option> }
+    let render_option = |&(goal, label): &(&'static str, &'static str)| {
+        view! { <option value=goal selected=search.goal.get_untracked() == goal>{label}</option> }
     };
-    let said = match &phase {
-        Phase::NotFound => say::not_found_in(chase.tried.get_untracked()),
-        Phase::Failed(problem) => problem.clone(),
+    let status = match &phase {
+        SearchPhase::NotFound => say::search_not_found(search.progress.get_untracked()),
+        SearchPhase::Failed(error) => error.clone(),
         _ => String::new(),
     };
-    let is_left = phase == Phase::NotFound;
+    let can_resume = phase == SearchPhase::NotFound;
     view! {
-        <p class="search-said" role="status">{said}</p>
+        <p class="search-said" role="status">{status}</p>
         <label class="search-field">
             <span>{t!("search-goal")}</span>
-            <select class="pick" data-act="Goal" on:change=chosen>
-                {say::goals().iter().map(option).collect_view()}
-                <option value="" selected=is_own.get_untracked()>{t!("search-goal-custom")}</option>
+            <select class="pick" data-act="Goal" on:change=on_goal_change>
+                {say::goals().iter().map(render_option).collect_view()}
+                <option value="" selected=is_custom.get_untracked()>{t!("search-goal-custom")}</option>
             </select>
         </label>
-        {move || is_own.get().then(|| view! {
+        {move || is_custom.get().then(|| view! {
             <label class="search-field">
                 <span>{t!("search-goal-custom-hint")}</span>
-                <input class="pick" data-act="OwnGoal" prop:value=chase.goal.get_untracked() on:change=move |event| chase.goal.set(event_target_value(&event))/>
+                <input class="pick" data-act="OwnGoal" prop:value=search.goal.get_untracked() on:change=move |event| search.goal.set(event_target_value(&event))/>
             </label>
         })}
-        <Faults chase/>
+        <FaultPicker search/>
         <div class="dialog-foot">
-            {is_left.then(|| view! { <button class="btn" data-act="SearchOn" on:click=move |_| chase.go_on()>{t!("search-continue")}</button> })}
-            <button class="btn primary" data-act="Search" on:click=move |_| chase.begin()>{t!("search-start")}</button>
+            {can_resume.then(|| view! { <button class="btn" data-act="SearchOn" on:click=move |_| search.resume()>{t!("search-continue")}</button> })}
+            <button class="btn primary" data-act="Search" on:click=move |_| search.start()>{t!("search-start")}</button>
         </div>
     }
 }
 
-/// What may befall the cluster. Nobody need open it.
+/// A collapsed section for restricting the faults that the search may inject.
 #[component]
-fn Faults(chase: Chase) -> impl IntoView {
-    let allows = move |acts: &str| chase.faults.with(|faults| faults.is_empty() || faults.contains(acts));
-    let turn = move |acts: &'static str| {
-        let kept =
-            say::faults().into_iter().filter(|(_, other)| allows(other) != (*other == acts)).map(|(_, acts)| acts);
-        let kept: Vec<&str> = kept.collect();
-        // Clients ask in any case.
-        let all = kept.len() == say::faults().len();
-        chase.faults.set(if all { String::new() } else { [&["request"], kept.as_slice()].concat().join(", ") });
+fn FaultPicker(search: SearchState) -> impl IntoView {
+    let allows = move |actions: &str| search.faults.with(|faults| faults.is_empty() || faults.contains(actions));
+    let toggle = move |actions: &'static str| {
+        let allowed = say::fault_groups()
+            .into_iter()
+            .filter(|(_, other)| allows(other) != (*other == actions))
+            .map(|(_, actions)| actions);
+        let allowed: Vec<&str> = allowed.collect();
+        // Client requests are always allowed.
+        let allows_all = allowed.len() == say::fault_groups().len();
+        search.faults.set(if allows_all {
+            String::new()
+        } else {
+            [&["request"], allowed.as_slice()].concat().join(", ")
+        });
     };
-    let row = move |&(name, acts): &(&'static str, &'static str)| {
+    let render_row = move |&(name, actions): &(&'static str, &'static str)| {
         view! {
             <label class="switch-row">
-                <input type="checkbox" role="switch" prop:checked=move || allows(acts) on:change=move |_| turn(acts)/>
+                <input type="checkbox" role="switch" prop:checked=move || allows(actions) on:change=move |_| toggle(actions)/>
                 {name}
             </label>
         }
     };
     view! {
         <details class="search-faults">
-            <summary>{move || if chase.faults.with(String::is_empty) { t!("search-faults-all") } else { t!("search-faults-some") }}</summary>
-            {say::faults().iter().map(row).collect_view()}
+            <summary>{move || if search.faults.with(String::is_empty) { t!("search-faults-all") } else { t!("search-faults-some") }}</summary>
+            {say::fault_groups().iter().map(render_row).collect_view()}
         </details>
     }
 }
 
 #[component]
-fn Progress(chase: Chase) -> impl IntoView {
-    let shortens = move || chase.phase.get() == Phase::Shortening;
-    let said =
-        move || if shortens() { t!("search-minimizing").into() } else { say::search_progress(chase.tried.get()) };
+fn SearchProgress(search: SearchState) -> impl IntoView {
+    let is_minimizing = move || search.phase.get() == SearchPhase::Minimizing;
+    let status = move || {
+        if is_minimizing() { t!("search-minimizing").into() } else { say::search_progress(search.progress.get()) }
+    };
     view! {
-        <p class="search-said" role="status">{move || if shortens() { t!("search-minimizing") } else { t!("search-searching") }}</p>
+        <p class="search-said" role="status">{move || if is_minimizing() { t!("search-minimizing") } else { t!("search-searching") }}</p>
         <progress class="search-bar" aria-label=t!("search-searching")></progress>
-        <p class="hint">{said}</p>
-        <div class="dialog-foot"><button class="btn" data-act="StopSearch" on:click=move |_| chase.stop()>{t!("search-stop")}</button></div>
+        <p class="hint">{status}</p>
+        <div class="dialog-foot"><button class="btn" data-act="StopSearch" on:click=move |_| search.stop()>{t!("search-stop")}</button></div>
     }
 }

@@ -1,7 +1,6 @@
-//! Taking rules out, and looking for the run that shows what they are for. All but [`doors`] is fetched when first wanted.
+//! Lets the user disable protocol rules and search for a counterexample that shows why they are needed.
 //!
-//! [`chase`] lets the lab's workers search, and [`entry`] is what each of them does; what was found is read by
-//! [`telling`] and told by [`tale`].
+//! The search runs in web workers. Everything except `dialog_state` is loaded on demand.
 
 pub mod chase;
 pub mod doors;

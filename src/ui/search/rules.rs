@@ -1,9 +1,10 @@
-//! The rules of the algorithm, each with what it is for and a switch that takes it out. Doing so is an act like others.
+//! A dialog that lists the algorithm's rules, each with its purpose and a switch to disable it. Toggling one is an
+//! ordinary user action.
 
-use super::doors::{RulesDoor, SearchDoor};
-use crate::sim::fault::{Fault, Scope};
-use crate::sim::place::Place;
-use crate::sim::settings::{Removable, Value, WITHOUT};
+use super::doors::{RulesDialogState, SearchDialogState};
+use crate::sim::fault::{Fault, SettingScope};
+use crate::sim::place::ProcessId;
+use crate::sim::settings::{DISABLED_RULES_KEY, DisableableRule, Value};
 use crate::sim::simulation::Simulation;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
@@ -11,62 +12,62 @@ use crate::ui::widgets::rule_link::rule_link;
 use leptos::prelude::*;
 
 #[component]
-pub fn RulesOut(session: Session, door: RulesDoor) -> impl IntoView {
-    view! { <Dialog open=door.0 title=t!("search-disable-rule") class="wide"><Rules session door/></Dialog> }
+pub fn RulesDialog(session: Session, dialog: RulesDialogState) -> impl IntoView {
+    view! { <Dialog open=dialog.0 title=t!("search-disable-rule") class="wide"><RuleList session dialog/></Dialog> }
 }
 
-/// A bit for each rule that is not followed now.
-fn taken_out(sim: &dyn Simulation) -> u64 {
-    match sim.setting(Place::Node(1), WITHOUT) {
-        Value::Count(bits) => bits,
+/// Returns a mask with one bit set for each disabled rule.
+fn disabled_mask(sim: &dyn Simulation) -> u64 {
+    match sim.setting(ProcessId::Node(1), DISABLED_RULES_KEY) {
+        Value::Count(mask) => mask,
         _ => 0,
     }
 }
 
 #[component]
-fn Rules(session: Session, door: RulesDoor) -> impl IntoView {
-    session.let_rules_go();
-    let out = Memo::new(move |_| session.look_now_and_then(taken_out));
-    let family = session.words().family_name(session.setup.with_untracked(|setup| setup.algorithm().id()));
-    let switches = session.look(|sim| sim.switches());
-    let rows = switches.iter().enumerate().map(|(place, switch)| view! { <Row session out place switch/> });
-    let find = move |search: SearchDoor| {
-        let go = move |_| {
-            door.0.set(false);
-            search.at_once.set(true);
+fn RuleList(session: Session, dialog: RulesDialogState) -> impl IntoView {
+    session.switch_to_full_engine();
+    let disabled = Memo::new(move |_| session.with_sim_tracked(disabled_mask));
+    let algorithm = session.words().algorithm_name(session.setup.with_untracked(|setup| setup.algorithm().id()));
+    let rules = session.with_sim(|sim| sim.switches());
+    let rows = rules.iter().enumerate().map(|(index, rule)| view! { <RuleRow session disabled index rule/> });
+    let search_button = move |search: SearchDialogState| {
+        let start_search = move |_| {
+            dialog.0.set(false);
+            search.auto_start.set(true);
             search.open.set(true);
         };
-        let is_whole = move || out.get() == 0;
-        view! { <button class="btn primary" data-act="FindWithout" hidden=is_whole on:click=go>{t!("search-title")}</button> }
+        let none_disabled = move || disabled.get() == 0;
+        view! { <button class="btn primary" data-act="FindWithout" hidden=none_disabled on:click=start_search>{t!("search-title")}</button> }
     };
     view! {
-        <p>{t!("search-rules-intro", algorithm = family)}</p>
+        <p>{t!("search-rules-intro", algorithm)}</p>
         <ul class="removable">{rows.collect_view()}</ul>
         <div class="removed">
-            <p role="status">{move || t!("search-disabled-count", count = out.get().count_ones())}</p>
-            {SearchDoor::here().map(find)}
+            <p role="status">{move || t!("search-disabled-count", count = disabled.get().count_ones())}</p>
+            {SearchDialogState::from_context().map(search_button)}
         </div>
     }
 }
 
 #[component]
-fn Row(session: Session, out: Memo<u64>, place: usize, switch: &'static Removable) -> impl IntoView {
+fn RuleRow(session: Session, disabled: Memo<u64>, index: usize, rule: &'static DisableableRule) -> impl IntoView {
     let words = session.words();
-    let is_out = move || out.get() >> place & 1 == 1;
-    let turn = move |event| {
-        let others = out.get_untracked() & !(1 << place);
-        let bits = if event_target_checked(&event) { others } else { others | 1 << place };
-        session.act(Fault::Tune(Scope::Protocol, WITHOUT, Value::Count(bits)));
+    let is_disabled = move || disabled.get() >> index & 1 == 1;
+    let on_toggle = move |event| {
+        let others = disabled.get_untracked() & !(1 << index);
+        let mask = if event_target_checked(&event) { others } else { others | 1 << index };
+        session.apply_action(Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(mask)));
     };
-    let rule = words.rule(switch.rule);
+    let rule_text = words.rule(rule.rule);
     view! {
-        <li class:out=is_out>
+        <li class:out=is_disabled>
             <label>
-                <input type="checkbox" role="switch" data-rule=switch.id prop:checked=move || !is_out() on:change=turn/>
-                {words.name("for", switch.id)}
+                <input type="checkbox" role="switch" data-rule=rule.id prop:checked=move || !is_disabled() on:change=on_toggle/>
+                {words.name("for", rule.id)}
             </label>
-            {rule_link(move || rule).view()}
-            <p hidden=move || !is_out()>{t!("search-rule-disabled", effect = words.name("without", switch.id))}</p>
+            {rule_link(move || rule_text).view()}
+            <p hidden=move || !is_disabled()>{t!("search-rule-disabled", effect = words.name("without", rule.id))}</p>
         </li>
     }
 }

@@ -1,82 +1,84 @@
-//! The story of a run that was found: read from what a worker answers, and kept in the tab for the page to be loaded again.
+//! Parses a worker's search result and keeps it in session storage, so that it survives a reload.
 
-use super::doors::{SearchDoor, Tale, TaleStep};
-use crate::lab::search::odds::Odds;
+use super::doors::{Counterexample, CounterexampleStep, SearchDialogState};
+use crate::lab::search::odds::Likelihood;
 use crate::playback::recording::Recording;
-use crate::share::document::read_document;
-use crate::share::found::Found;
-use crate::share::link::Link;
+use crate::share::document::parse_scenario;
+use crate::share::found::CounterexampleReport;
+use crate::share::link::ShareLink;
 use crate::ui::parts::part;
 use crate::ui::session::Session;
-use crate::words::event_line::Line;
-use crate::words::messages::misfits::cannot_open;
+use crate::words::event_line::EventLine;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 use web_sys::Storage;
 
-const KEPT: &str = "conclave.tale";
+const STORAGE_KEY: &str = "conclave.tale";
 
-/// The run, and what there is to tell of it. The answer is a line of numbers and a document (`search/entry.rs`).
+/// Parses a reply from the worker's `run_round` into a counterexample and its recording.
 ///
 /// # Errors
-/// What a visitor is to read: it cannot be played here.
-pub fn read_tale(goal: &str, answer: &str) -> Result<(Tale, Recording), String> {
-    let (numbers, document) = answer.split_once('\n').unwrap_or_default();
+/// Returns a message for the user if the reply is invalid or the run can't be played.
+pub fn parse_result(goal: &str, reply: &str) -> Result<(Counterexample, Recording), String> {
+    let (numbers, document) = reply.split_once('\n').unwrap_or_default();
     let numbers: Vec<u64> = numbers.split(' ').filter_map(|number| number.parse().ok()).collect();
-    let (end, odds) = numbers.split_first().ok_or(t!("search-no-workers"))?;
-    let odds = odds.chunks_exact(2).map(|pair| Odds { at: pair[0], happens: pair[1] as u32 }).collect();
-    let recording = read_document(document).map_err(|problems| problems[0].to_string())?;
-    let found = Found::tell(recording.scenario, *end, goal).map_err(|error| cannot_open(&error))?;
-    let step = |line: Line| TaleStep { event: line.event, at: line.at, text: line.text };
-    let tale = Tale {
-        title: found.recording.scenario.title.clone(),
-        steps: found.steps.into_iter().map(step).collect(),
+    let (end, likelihoods) = numbers.split_first().ok_or(t!("search-no-workers"))?;
+    let likelihoods =
+        likelihoods.chunks_exact(2).map(|pair| Likelihood { at: pair[0], hits: pair[1] as u32 }).collect();
+    let recording = parse_scenario(document).map_err(|errors| errors[0].to_string())?;
+    let report =
+        CounterexampleReport::new(recording.scenario, *end, goal).map_err(|error| describe_scenario_error(&error))?;
+    let to_step = |line: EventLine| CounterexampleStep { event: line.event, at: line.at, text: line.text };
+    let counterexample = Counterexample {
+        title: report.recording.scenario.title.clone(),
+        steps: report.steps.into_iter().map(to_step).collect(),
         end: *end,
-        ending: format!("{}. {}", found.end.title, found.end.why),
-        odds,
+        conclusion: format!("{}. {}", report.outcome.title, report.outcome.details),
+        likelihoods,
     };
-    Ok((tale, found.recording))
+    Ok((counterexample, report.recording))
 }
 
-fn storage() -> Option<Storage> {
+fn session_storage() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }
 
-fn kept() -> Option<String> {
-    storage()?.get_item(KEPT).ok().flatten()
+fn load_result() -> Option<String> {
+    session_storage()?.get_item(STORAGE_KEY).ok().flatten()
 }
 
-pub fn keep(goal: &str, answer: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(KEPT, &format!("{goal}\n{answer}"));
+pub fn save_result(goal: &str, reply: &str) {
+    if let Some(storage) = session_storage() {
+        let _ = storage.set_item(STORAGE_KEY, &format!("{goal}\n{reply}"));
     }
 }
 
-pub fn forget() {
-    if let Some(storage) = storage() {
-        let _ = storage.remove_item(KEPT);
+pub fn clear_result() {
+    if let Some(storage) = session_storage() {
+        let _ = storage.remove_item(STORAGE_KEY);
     }
 }
 
-/// Whether there may be a story to go on with.
-pub fn is_kept() -> bool {
-    kept().is_some()
+/// Whether session storage holds a result that `restore_result` might be able to restore.
+pub fn has_saved_result() -> bool {
+    load_result().is_some()
 }
 
 part! { search:
-    /// Goes on with the story if the run on the page is the one that it is about.
-    pub fn tell_again(session: Session, door: SearchDoor) -> () {
-        let kept = kept().unwrap_or_default();
-        let (goal, answer) = kept.split_once('\n').unwrap_or_default();
+    /// Reopens the saved counterexample if it matches the current run.
+    pub fn restore_result(session: Session, dialog: SearchDialogState) -> () {
+        let saved = load_result().unwrap_or_default();
+        let (goal, reply) = saved.split_once('\n').unwrap_or_default();
         // The title and description are generated text, so they depend on the language and the version.
-        let run = |Recording { mut scenario, .. }: Recording| {
+        let to_comparable = |Recording { mut scenario, .. }: Recording| {
             scenario.title.clear();
-            scenario.about.clear();
-            Link::of_recording(Recording::new(scenario), 0).write()
+            scenario.description.clear();
+            ShareLink::from_recording(Recording::new(scenario), 0).encode()
         };
-        if let Ok((tale, recording)) = read_tale(goal, answer)
-            && run(recording) == run(session.recording())
+        if let Ok((counterexample, recording)) = parse_result(goal, reply)
+            && to_comparable(recording) == to_comparable(session.recording())
         {
-            door.tale.set(Some(tale));
+            dialog.counterexample.set(Some(counterexample));
         }
     }
 }

@@ -1,267 +1,268 @@
-//! Opening any run, sharing the one on the page, and returning to those that were left.
+//! Opens recordings and links, creates links, and saves and switches between the session's branches.
 
 use super::{SPEEDS, Session};
-use crate::playback::arrival::Arrival;
-use crate::playback::forks::Fork;
-use crate::playback::news::News;
+use crate::playback::arrival::SeekTarget;
+use crate::playback::forks::Branch;
+use crate::playback::news::RoleChange;
 use crate::playback::player::{Moment, Player};
 use crate::playback::recording::Recording;
-use crate::scenarios::scenario::OpenError;
-use crate::share::link::{Chosen, Link, Shared};
+use crate::scenarios::scenario::ScenarioError;
+use crate::share::link::{ShareLink, SharedRun, SharedSelection};
 use crate::share::parameters::nearest_speed;
 use crate::share::setup::Setup;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 use crate::ui::selection::Selection;
 use crate::words::messages::picture_line::disabled_rules_note;
 use crate::words::messages::run::run_name;
 use leptos::prelude::*;
 
-/// A run of this session: the one on the stage, or one that was left.
+/// An entry in the list of runs: the current run or a branch that the user left.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Left {
+pub struct RunSummary {
     pub number: u32,
     pub name: String,
-    /// Where it parts from the run that replaced it; `None` for the run on the stage.
-    pub parted: Option<Micros>,
-    /// The furthest time it was played to.
-    pub newest: Micros,
-    /// How many acts of the visitor are in it.
-    pub acts: usize,
+    /// When this run diverged from the one that replaced it. `None` for the current run.
+    pub branched_at: Option<Micros>,
+    /// The furthest time that playback reached.
+    pub latest_time: Micros,
+    pub action_count: usize,
 }
 
-/// A run that was left before the page was loaded again.
+/// A run as saved by autosave.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Restored {
+pub struct SavedRun {
     pub number: u32,
-    pub called: String,
-    pub link: Link,
+    pub name: String,
+    pub link: ShareLink,
 }
 
-/// What a page that is loaded again needs besides the address.
-pub struct Kept {
-    /// Every run of the session, the one on the stage first.
-    pub runs: Vec<Restored>,
-    /// What was undone and can be redone, as a recording.
-    pub undone: Option<Link>,
+/// The state that a reload needs in addition to the URL.
+pub struct SavedSession {
+    /// Every run of the session, starting with the current one.
+    pub runs: Vec<SavedRun>,
+    /// The redo stack, encoded as a recording.
+    pub undone: Option<ShareLink>,
 }
 
 impl Session {
-    /// What runs, and everything the visitor did: whoever plays it sees the same.
+    /// The scenario and the user's actions, which together reproduce the run exactly.
     pub fn recording(&self) -> Recording {
         self.player.with_value(|player| player.recording().clone())
     }
 
-    /// The exact moment on the page.
+    /// The exact playback position.
     pub fn moment(&self) -> Moment {
         self.player.with_value(Player::moment)
     }
 
-    /// How many acts of the visitor are in the run.
-    pub fn acts(&self) -> usize {
-        self.player.with_value(|player| player.recording().interventions.len())
+    /// The number of user actions in the run.
+    pub fn action_count(&self) -> usize {
+        self.player.with_value(|player| player.recording().actions.len())
     }
 
-    /// The number of the run on the stage, among those of this session.
+    /// The current run's number within the session.
     pub fn run_number(&self) -> u32 {
-        self.player.with_value(Player::run_number)
+        self.player.with_value(Player::branch_number)
     }
 
     /// A suffix that describes the disabled rules, for places that show a run without its headline.
-    pub fn modified(&self) -> String {
-        self.undoable.track();
+    pub fn disabled_rules_suffix(&self) -> String {
+        self.undoable_action.track();
         self.setup.track();
-        disabled_rules_note(&self.words(), &self.player.with_value(|player| player.recording().taken_out()))
+        disabled_rules_note(&self.words(), &self.player.with_value(|player| player.recording().disabled_rules()))
     }
 
-    /// Goes on in an engine out of which rules can be taken. It must have arrived.
-    pub fn let_rules_go(&self) {
-        if self.look(|sim| sim.switches().is_empty()) {
-            self.change(Player::change_engine);
+    /// Moves the run to the engine that can disable rules, which must already be loaded.
+    pub fn switch_to_full_engine(&self) {
+        if self.with_sim(|sim| sim.switches().is_empty()) {
+            self.update_player(Player::reload_protocol);
         }
     }
 
-    /// Opens any recording, with the acts in it, and stands still at that moment. Answers whether the moment was
-    /// reached: very long or very busy runs are given up on the way.
+    /// Opens a recording, paused at `at`. Returns whether it got there, because seeking gives up on very long or busy
+    /// runs.
     ///
     /// # Errors
-    /// The recording's scenario cannot be opened; then the run on the page stays.
-    pub fn open_recording(&self, recording: Recording, at: Arrival) -> Result<bool, OpenError> {
+    /// Fails if the scenario is invalid, leaving the current run unchanged.
+    pub fn open_recording(&self, recording: Recording, at: SeekTarget) -> Result<bool, ScenarioError> {
         self.open_at(recording, &[at])
     }
 
-    fn open_at(&self, recording: Recording, stops: &[Arrival]) -> Result<bool, OpenError> {
-        let setup = Setup::of_scenario(recording.scenario.clone());
+    fn open_at(&self, recording: Recording, stops: &[SeekTarget]) -> Result<bool, ScenarioError> {
+        let setup = Setup::from_scenario(recording.scenario.clone());
         let mut player = Player::new(recording)?;
         let mut arrived = true;
         for &stop in stops {
-            arrived = player.arrive(stop);
+            arrived = player.seek_bounded(stop);
         }
         self.playing.set(false);
         self.speed.set(setup.default_speed());
-        self.put_on(player, setup);
+        self.replace_run(player, setup);
         Ok(arrived)
     }
 
-    /// Goes to a moment of the run, within bounds; false if the way is too long.
-    pub fn arrive(&self, at: Arrival) -> bool {
+    /// Pauses and seeks with a limit on the work done. Returns false if the target is too far away.
+    pub fn seek_bounded(&self, at: SeekTarget) -> bool {
         self.playing.set(false);
         let mut arrived = false;
-        self.change(|player| arrived = player.arrive(at));
+        self.update_player(|player| arrived = player.seek_bounded(at));
         arrived
     }
 
-    /// Simulated time per real time: the nearest there is.
-    pub fn set_speed_near(&self, speed: (u64, u64)) {
+    /// Selects the available speed that is closest to this ratio of simulated time to real time.
+    pub fn set_nearest_speed(&self, speed: (u64, u64)) {
         self.set_speed(nearest_speed(speed, &SPEEDS));
     }
 
-    /// When somebody next stands for election, takes the lead or loses it, if that comes soon enough.
-    pub fn next_news(&self) -> Option<News> {
+    /// The next time a node starts an election, becomes leader or steps down, if that happens soon.
+    pub fn next_leadership_event(&self) -> Option<RoleChange> {
         let speed = SPEEDS[self.speed.get_untracked()];
-        self.player.try_update_value(|player| player.next_news(speed)).flatten()
+        self.player.try_update_value(|player| player.next_role_change(speed)).flatten()
     }
 
-    // ---- links --------------------------------------------------------------------------------------------
-
-    /// The run on the page as a link, with the moment and what is chosen.
-    pub fn link(&self) -> Link {
+    /// A link to the current run, including the playback position and the selection.
+    pub fn link(&self) -> ShareLink {
         let chosen = self.selected.get_untracked().map(|selection| match selection {
-            Selection::Place(place) => Chosen::Place(place),
-            Selection::Link(one, other) => Chosen::Link(one, other),
-            Selection::Message(name) => Chosen::Message(name),
+            Selection::Process(process) => SharedSelection::Process(process),
+            Selection::Link(a, b) => SharedSelection::Link(a, b),
+            Selection::Message(name) => SharedSelection::Message(name),
         });
-        self.player.with_value(|player| Link::of(player, chosen))
+        self.player.with_value(|player| ShareLink::from_player(player, chosen))
     }
 
-    /// Opens a link and stands still at its moment, or at another one. Answers with what there is to say of it: that
-    /// the run is not quite the one that was sent, or that the moment is too far away.
+    /// Opens a link, paused at `start` or else at the link's own position. Returns warnings if the run differs from the
+    /// one that was shared or the position is too far away.
     ///
     /// # Errors
-    /// The run cannot be opened; then the one on the page stays.
-    pub fn open_link(&self, link: &Link, instead: Option<Arrival>) -> Result<Vec<String>, OpenError> {
-        self.open_side(link, 0, instead)
+    /// Fails if the scenario is invalid, leaving the current run unchanged.
+    pub fn open_link(&self, link: &ShareLink, start: Option<SeekTarget>) -> Result<Vec<String>, ScenarioError> {
+        self.open_side(link, 0, start)
     }
 
-    /// The same for one side of a pair: 0 or 1.
+    /// Like `open_link`, but opens side 0 or 1 of a comparison link.
     ///
     /// # Errors
-    /// As for [`Session::open_link`].
-    pub fn open_side(&self, link: &Link, side: usize, instead: Option<Arrival>) -> Result<Vec<String>, OpenError> {
+    /// Fails if the scenario is invalid, leaving the current run unchanged.
+    pub fn open_side(
+        &self,
+        link: &ShareLink,
+        side: usize,
+        start: Option<SeekTarget>,
+    ) -> Result<Vec<String>, ScenarioError> {
         let recording = link.recordings().swap_remove(side);
-        let moment = Arrival::Moment(link.moment);
-        let arrived = self.open_at(recording.clone(), &[Arrival::Moment(link.newest), moment])?;
-        let mut remarks = Vec::new();
+        let moment = SeekTarget::Moment(link.moment);
+        let arrived = self.open_at(recording.clone(), &[SeekTarget::Moment(link.furthest), moment])?;
+        let mut warnings = Vec::new();
         if arrived {
-            remarks.extend(self.look(|sim| link.difference(side, &recording, sim)));
+            warnings.extend(self.with_sim(|sim| link.divergence_message(side, &recording, sim)));
         }
-        let arrived = instead.map_or(arrived, |instead| self.arrive(instead));
+        let arrived = start.map_or(arrived, |start| self.seek_bounded(start));
         if !arrived {
-            remarks.push(t!("url-seek-too-far").into());
+            warnings.push(t!("url-seek-too-far").into());
         }
-        self.select(link.chosen.map(selection).filter(|&chosen| self.is_here(chosen)));
-        Ok(remarks)
+        self.select(link.selection.map(to_selection).filter(|&chosen| self.exists(chosen)));
+        Ok(warnings)
     }
 
-    /// Whether the world has the places that this names.
-    fn is_here(&self, selection: Selection) -> bool {
-        let has = |place: Place| self.look(|sim| sim.kernel().census.contains(place));
+    /// Whether a selection is valid for this cluster.
+    fn exists(&self, selection: Selection) -> bool {
+        let has = |process: ProcessId| self.with_sim(|sim| sim.kernel().topology.contains(process));
         match selection {
-            Selection::Place(place) => has(place),
-            Selection::Link(one, other) => one < other && has(one) && has(other),
+            Selection::Process(process) => has(process),
+            Selection::Link(a, b) => a < b && has(a) && has(b),
             Selection::Message(name) => name.from != name.to && has(name.from) && has(name.to),
         }
     }
 
-    // ---- runs that were left ------------------------------------------------------------------------------
-
-    /// The runs of this session: the one on the stage, then those that were left, the latest first.
-    pub fn runs(&self) -> Vec<Left> {
+    /// The current run, followed by the other branches from newest to oldest.
+    pub fn runs(&self) -> Vec<RunSummary> {
         self.player.with_value(|player| {
-            let here = Left {
-                number: player.run_number(),
-                name: run_name(player.run_called(), player.run_number()),
-                parted: None,
-                newest: player.newest(),
-                acts: player.recording().interventions.len(),
+            let current = RunSummary {
+                number: player.branch_number(),
+                name: run_name(player.branch_name(), player.branch_number()),
+                branched_at: None,
+                latest_time: player.furthest_time(),
+                action_count: player.recording().actions.len(),
             };
-            let left = |fork: &Fork| Left {
+            let summarize = |fork: &Branch| RunSummary {
                 number: fork.number,
-                name: run_name(&fork.called, fork.number),
-                parted: Some(fork.at),
-                newest: fork.newest.at,
-                acts: fork.interventions.len(),
+                name: run_name(&fork.name, fork.number),
+                branched_at: Some(fork.at),
+                latest_time: fork.furthest.at,
+                action_count: fork.actions.len(),
             };
-            std::iter::once(here).chain(player.forks().iter().rev().map(left)).collect()
+            std::iter::once(current).chain(player.branches().iter().rev().map(summarize)).collect()
         })
     }
 
-    /// Calls a run of this session something; an empty name gives back its letter.
-    pub fn call_run(&self, number: u32, name: &str) {
-        self.player.update_value(|player| player.call_run(number, name));
+    /// Renames a run. An empty name restores its default letter.
+    pub fn rename_run(&self, number: u32, name: &str) {
+        self.player.update_value(|player| player.rename_branch(number, name));
     }
 
-    /// Puts a future that was left back on the stage.
-    pub fn return_to(&self, run: u32) {
-        self.change(|player| {
-            player.return_to(run);
+    /// Makes another branch the current run.
+    pub fn switch_to_run(&self, run: u32) {
+        self.update_player(|player| {
+            player.switch_branch(run);
         });
-        self.tell_anew();
-        let name = self.player.with_value(|player| run_name(player.run_called(), player.run_number()));
-        self.remark(t!("url-switched-run", run = name));
+        self.rewind_announcements();
+        let name = self.player.with_value(|player| run_name(player.branch_name(), player.branch_number()));
+        self.show_notice(t!("url-switched-run", run = name));
     }
 
-    /// What is to be kept for a page that is loaded again.
-    pub fn to_keep(&self) -> Kept {
+    /// Captures every branch and the redo stack for autosave.
+    pub fn save(&self) -> SavedSession {
         self.player.with_value(|player| {
             let mut runs =
-                vec![Restored { number: player.run_number(), called: player.run_called().into(), link: self.link() }];
-            let with = |interventions| Recording { scenario: player.recording().scenario.clone(), interventions };
-            runs.extend(player.forks().iter().map(|fork| {
-                let mut link = Link::of_recording(with(fork.interventions.clone()), fork.at);
-                // The count of the furthest moment is written since this one.
-                link.moment.done = 0;
-                link.newest = fork.newest;
-                Restored { number: fork.number, called: fork.called.clone(), link }
+                vec![SavedRun { number: player.branch_number(), name: player.branch_name().into(), link: self.link() }];
+            let recording_with =
+                |interventions| Recording { scenario: player.recording().scenario.clone(), actions: interventions };
+            runs.extend(player.branches().iter().map(|fork| {
+                let mut link = ShareLink::from_recording(recording_with(fork.actions.clone()), fork.at);
+                // Links encode the furthest step count relative to this one.
+                link.moment.steps = 0;
+                link.furthest = fork.furthest;
+                SavedRun { number: fork.number, name: fork.name.clone(), link }
             }));
-            // Links hold acts in the order of their times; the last one undone is the earliest.
-            let undone: Vec<_> = player.undone().iter().rev().cloned().collect();
-            let undone = (!undone.is_empty()).then(|| Link::of_recording(with(undone), 0));
-            Kept { runs, undone }
+            // Links store actions in time order, and the action undone last is the earliest.
+            let undone: Vec<_> = player.redo_stack().iter().rev().cloned().collect();
+            let undone = (!undone.is_empty()).then(|| ShareLink::from_recording(recording_with(undone), 0));
+            SavedSession { runs, undone }
         })
     }
 
-    /// Takes up what [`Session::to_keep`] kept. The run on the stage must have been opened.
-    pub fn take_up(&self, kept: Kept) {
+    /// Restores the branches and redo stack from `save`. The current run must already be open.
+    pub fn restore(&self, saved: SavedSession) {
         self.player.update_value(|player| {
-            if let Some(Shared::One(recording)) = kept.undone.map(|link| link.shared) {
-                player.adopt_undone(recording.interventions.into_iter().rev().collect());
+            if let Some(SharedRun::Single(recording)) = saved.undone.map(|link| link.shared) {
+                player.restore_redo_stack(recording.actions.into_iter().rev().collect());
             }
-            let mut kept = kept.runs.into_iter();
-            let Some(here) = kept.next() else { return };
-            let fork = |left: Restored| match left.link.shared {
-                Shared::One(recording) if recording.scenario == player.recording().scenario => Some(Fork {
-                    number: left.number,
-                    at: left.link.moment.at,
-                    interventions: recording.interventions,
-                    newest: left.link.newest,
-                    called: left.called,
+            let mut runs = saved.runs.into_iter();
+            let Some(current) = runs.next() else { return };
+            let to_fork = |run: SavedRun| match run.link.shared {
+                SharedRun::Single(recording) if recording.scenario == player.recording().scenario => Some(Branch {
+                    number: run.number,
+                    at: run.link.moment.at,
+                    actions: recording.actions,
+                    furthest: run.link.furthest,
+                    name: run.name,
                 }),
                 _ => None,
             };
-            let forks = kept.filter_map(fork).collect();
-            player.adopt_forks(here.number, forks);
-            player.call_run(here.number, &here.called);
+            let forks = runs.filter_map(to_fork).collect();
+            player.restore_branches(current.number, forks);
+            player.rename_branch(current.number, &current.name);
         });
-        self.publish(Touched::default());
+        self.publish(Changes::default());
     }
 }
 
-fn selection(chosen: Chosen) -> Selection {
+fn to_selection(chosen: SharedSelection) -> Selection {
     match chosen {
-        Chosen::Place(place) => Selection::Place(place),
-        Chosen::Link(one, other) => Selection::Link(one, other),
-        Chosen::Message(name) => Selection::Message(name),
+        SharedSelection::Process(process) => Selection::Process(process),
+        SharedSelection::Link(a, b) => Selection::Link(a, b),
+        SharedSelection::Message(name) => Selection::Message(name),
     }
 }

@@ -1,12 +1,12 @@
-//! Playing, stepping and jumping through the run, at every speed.
+//! Playback: playing, pausing, stepping and seeking.
 
 use super::Session;
 use crate::share::setup::{SPEEDS, Setup};
 use crate::sim::event::EventId;
 use crate::sim::time::{MILLISECOND, Micros};
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 use crate::ui::part::part;
-use crate::words::event_line::event_line;
+use crate::words::event_line::describe_event;
 use crate::words::messages::run as say;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -15,90 +15,90 @@ impl Session {
     pub fn play(&self) {
         if !self.playing.get_untracked() {
             self.playing.set(true);
-            let (over, under) = SPEEDS[self.speed.get_untracked()];
-            self.announcer.say(&t!("announce-playing", speed = say::speed(over, under)));
+            let (numerator, denominator) = SPEEDS[self.speed.get_untracked()];
+            self.announcer.announce(&t!("announce-playing", speed = say::speed(numerator, denominator)));
         }
     }
 
     pub fn pause(&self) {
         if self.playing.get_untracked() {
             self.playing.set(false);
-            self.publish(Touched::default());
-            self.announcer.say(&t!("announce-paused", ms = self.now.get_untracked() / MILLISECOND));
+            self.publish(Changes::default());
+            self.announcer.announce(&t!("announce-paused", ms = self.now.get_untracked() / MILLISECOND));
         }
     }
 
-    pub fn toggle(&self) {
+    pub fn toggle_playback(&self) {
         if self.playing.get_untracked() { self.pause() } else { self.play() }
     }
 
-    /// Lets this much wall time pass. Called by the frame loop alone.
-    pub fn advance(&self, wall: Micros) {
-        let (over, under) = SPEEDS[self.speed.get_untracked()];
-        let wall = wall * u64::from(self.haste.get_untracked());
-        let by = self.throttle.try_update_value(|throttle| throttle.scaled(wall, over, under)).unwrap_or(0);
-        let touched = self.player.try_update_value(|player| player.advance(by)).unwrap_or_default();
-        self.publish(touched);
+    /// Advances the run by this much wall-clock time at the current speed. Only the frame loop calls this.
+    pub fn advance(&self, wall_time: Micros) {
+        let (numerator, denominator) = SPEEDS[self.speed.get_untracked()];
+        let wall_time = wall_time * u64::from(self.fast_forward.get_untracked());
+        let delta =
+            self.throttle.try_update_value(|throttle| throttle.scale(wall_time, numerator, denominator)).unwrap_or(0);
+        let changes = self.player.try_update_value(|player| player.advance(delta)).unwrap_or_default();
+        self.publish(changes);
     }
 
     pub fn step(&self) {
         self.playing.set(false);
-        self.change(|player| {
+        self.update_player(|player| {
             player.step();
         });
-        self.tell_last_event();
+        self.announce_last_event();
     }
 
     pub fn step_back(&self) {
         self.playing.set(false);
-        self.change(|player| {
+        self.update_player(|player| {
             player.step_back();
         });
-        self.tell_last_event();
+        self.announce_last_event();
     }
 
-    /// To the next moment of the kind that is walked by, or to any milestone.
+    /// Seeks to the next milestone that matches `milestone_filter`.
     pub fn next_milestone(&self) {
-        self.walk(true);
+        self.seek_milestone(true);
     }
 
     pub fn previous_milestone(&self) {
-        self.walk(false);
+        self.seek_milestone(false);
     }
 
-    fn walk(self, on: bool) {
+    fn seek_milestone(self, forward: bool) {
         self.playing.set(false);
-        spawn_local(async move { drop(walk(self, on).await) });
+        spawn_local(async move { drop(seek_milestone(self, forward).await) });
     }
 
     pub fn seek(&self, to: Micros) {
-        self.change(|player| {
+        self.update_player(|player| {
             player.seek(to);
         });
     }
 
-    /// To the moment right after an event, held there.
+    /// Pauses just after an event.
     pub fn go_to_event(&self, event: EventId) {
         self.playing.set(false);
-        self.change(|player| {
+        self.update_player(|player| {
             player.seek_event(event);
         });
-        self.tell_last_event();
+        self.announce_last_event();
     }
 
-    /// To the newest moment.
-    pub fn go_live(&self) {
-        let newest = self.newest.get_untracked();
-        self.seek(newest);
-        self.announcer.say(t!("announce-live"));
+    pub fn seek_to_latest(&self) {
+        let latest = self.latest_time.get_untracked();
+        self.seek(latest);
+        self.announcer.announce(t!("announce-live"));
     }
 
-    /// To this time, as a companion that is told the time.
-    pub fn follow(&self, to: Micros) {
+    /// Moves to time `to`, to keep in step with the other side of a comparison.
+    pub fn sync_to(&self, to: Micros) {
         let now = self.now.get_untracked();
         if to > now {
-            let touched = self.player.try_update_value(|player| player.advance(to - now)).unwrap_or_default();
-            self.publish(touched);
+            let changes = self.player.try_update_value(|player| player.advance(to - now)).unwrap_or_default();
+            self.publish(changes);
         } else if to < now {
             self.seek(to);
         }
@@ -108,48 +108,48 @@ impl Session {
         self.speed.set(index.min(SPEEDS.len() - 1));
     }
 
-    /// Where a run stands that does not play.
-    pub(super) fn go_to_telling_moment(&self) {
-        let at = self.setup.with_untracked(Setup::telling_moment);
+    /// Seeks to a representative moment, for a run that opens paused.
+    pub(super) fn seek_to_preview(&self) {
+        let at = self.setup.with_untracked(Setup::preview_time);
         self.seek(at);
     }
 
-    /// What has no words of its own yet is not worth an alarm.
-    fn tell_last_event(&self) {
+    /// Announces the latest event. If its chunk fails to load, the announcement is silently skipped.
+    fn announce_last_event(&self) {
         let session = *self;
-        spawn_local(async move { drop(tell_last_event(session).await) });
+        spawn_local(async move { drop(announce_last_event(session).await) });
     }
 }
 
 part! { controls:
-    /// To the next or the previous moment of note.
-    fn walk(session: Session, on: bool) -> () {
-        let stop = session.walks_by.get_untracked();
+    /// Seeks to the next or previous milestone.
+    fn seek_milestone(session: Session, forward: bool) -> () {
+        let stop = session.milestone_filter.get_untracked();
         let mut found = false;
-        session.change(|player| {
-            found = match (stop, on) {
-                (Some(stop), true) => player.next_stop(stop),
-                (Some(stop), false) => player.previous_stop(stop),
+        session.update_player(|player| {
+            found = match (stop, forward) {
+                (Some(stop), true) => player.seek_next(stop),
+                (Some(stop), false) => player.seek_previous(stop),
                 (None, true) => player.next_milestone(),
                 (None, false) => player.previous_milestone(),
             }
         });
         if found {
-            session.tell_last_event();
+            session.announce_last_event();
         } else {
-            session.remark(t!("notice-no-milestone").into());
+            session.show_notice(t!("notice-no-milestone").into());
         }
     }
 }
 
 part! { controls:
-    /// Speaks the event that the page stands at.
-    fn tell_last_event(session: Session) -> () {
-        session.look(|sim| {
-            let last = sim.history().events().rev().find(|event| event.leads_step);
+    /// Announces the latest event to screen readers.
+    fn announce_last_event(session: Session) -> () {
+        session.with_sim(|sim| {
+            let last = sim.history().events().rev().find(|event| event.starts_step);
             if let Some(event) = last {
-                let line = event_line(&session.words(), sim, event);
-                session.announcer.say(&t!("announce-event", ms = sim.now() / MILLISECOND, event = line.text));
+                let line = describe_event(&session.words(), sim, event);
+                session.announcer.announce(&t!("announce-event", ms = sim.now() / MILLISECOND, event = line.text));
             }
         });
     }

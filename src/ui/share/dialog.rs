@@ -1,32 +1,32 @@
-//! The dialog that shares the run: as a link, as a frame in somebody's page, as a picture.
+//! The Share dialog, with tabs for a link, an embed and an image.
 
 use super::embed_tab::EmbedTab;
 use super::link_tab::LinkTab;
-use super::picture_tab::PictureTab;
-use super::published::{Published, PublishedField};
+use super::picture_tab::ImageTab;
+use super::published::{BaseUrl, BaseUrlField};
 use crate::ui::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::roving::rove;
+use crate::ui::widgets::roving::move_roving_focus;
 use crate::words::messages::sharing as say;
 use leptos::prelude::*;
 
 #[component]
 pub fn ShareDialog(session: Session) -> impl IntoView {
-    let open = Overlays::here().share;
+    let open = Overlays::from_context().share;
     let tab = RwSignal::new(0_usize);
-    let published = Published::new();
+    let base_url = BaseUrl::new();
     Effect::new(move |_| {
-        // What is copied should be what was seen when it was asked for.
+        // Pause, so that the user shares the moment that was on screen.
         if open.get() {
             session.pause();
         }
     });
     let tabs = move || {
         say::tabs().into_iter().enumerate().map(move |(index, name)| {
-            let is_chosen = move || tab.get() == index;
+            let is_selected = move || tab.get() == index;
             view! {
-                <button role="tab" aria-selected=move || is_chosen().to_string() tabindex=move || if is_chosen() { "0" } else { "-1" } data-tab=name on:click=move |_| tab.set(index)>
+                <button role="tab" aria-selected=move || is_selected().to_string() tabindex=move || if is_selected() { "0" } else { "-1" } data-tab=name on:click=move |_| tab.set(index)>
                     {name}
                 </button>
             }
@@ -35,13 +35,13 @@ pub fn ShareDialog(session: Session) -> impl IntoView {
     };
     view! {
         <Dialog open title=t!("share-title") class="share">
-            <div class="share-tabs" role="tablist" on:keydown=|event| rove(&event, "[role=tab]", true)>{tabs()}</div>
-            <PublishedField published/>
+            <div class="share-tabs" role="tablist" on:keydown=|event| move_roving_focus(&event, "[role=tab]", true)>{tabs()}</div>
+            <BaseUrlField base_url/>
             <div class="share-tab" role="tabpanel" tabindex="-1">
                 {move || match tab.get() {
-                    0 => view! { <LinkTab session published/> }.into_any(),
-                    1 => view! { <EmbedTab session published/> }.into_any(),
-                    _ => view! { <PictureTab session published/> }.into_any(),
+                    0 => view! { <LinkTab session base_url/> }.into_any(),
+                    1 => view! { <EmbedTab session base_url/> }.into_any(),
+                    _ => view! { <ImageTab session base_url/> }.into_any(),
                 }}
             </div>
         </Dialog>

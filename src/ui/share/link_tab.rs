@@ -1,45 +1,43 @@
-//! The run as an address, or as one file.
+//! The Link tab, which shares the run as a URL or as a single offline file.
 
-use super::offline::Offline;
-use super::pieces::{Copied, run_of};
-use super::published::Published;
-use super::start::{EventField, From, Start};
-use crate::share::link::LONG;
+use super::offline::OfflineExport;
+use super::pieces::{CopyField, run_query};
+use super::published::BaseUrl;
+use super::start::{EventField, StartMode, StartPosition};
+use crate::share::link::LONG_LINK_CHARS;
 use crate::ui::session::Session;
 use crate::words::messages::sharing as say;
 use leptos::prelude::*;
 
 #[component]
-pub fn LinkTab(session: Session, published: Published) -> impl IntoView {
-    let start = Start::new(session);
-    let family = session.setup.with_untracked(|setup| setup.algorithm().id());
-    let run = run_of(session);
-    let exercise = format!("#/learn/exercises/new?s={}", session.link().write());
-    let address = Memo::new(move |_| {
-        let moment = start.parameter(&run).map_or_else(String::new, |moment| format!("&t={moment}"));
-        format!("{}#/play/{family}?{run}{moment}", published.base.get())
+pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
+    let start = StartPosition::new(session);
+    let protocol = session.setup.with_untracked(|setup| setup.algorithm().id());
+    let query = run_query(session);
+    let exercise_url = format!("#/learn/exercises/new?s={}", session.link().encode());
+    let url = Memo::new(move |_| {
+        let moment = start.parameter(&query).map_or_else(String::new, |moment| format!("&t={moment}"));
+        format!("{}#/play/{protocol}?{query}{moment}", base_url.url.get())
     });
-    let fragment = Signal::derive(move || {
-        address.with(|address| address[address.find('#').unwrap_or(address.len())..].to_owned())
-    });
-    let choice = move |name: &'static str, value: From| {
+    let fragment = Signal::derive(move || url.with(|url| url[url.find('#').unwrap_or(url.len())..].to_owned()));
+    let radio = move |name: &'static str, value: StartMode| {
         view! {
-            <label class="check"><input type="radio" name="start" data-start=name prop:checked=move || start.from.get() == value on:change=move |_| start.from.set(value)/>{name}</label>
+            <label class="check"><input type="radio" name="start" data-start=name prop:checked=move || start.mode.get() == value on:change=move |_| start.mode.set(value)/>{name}</label>
         }
     };
     view! {
         <p class="hint">{t!("share-link-hint")}</p>
         <fieldset class="checks">
             <legend>{t!("share-start-at")}</legend>
-            {choice(t!("share-start-now"), From::Here)}
-            {choice(t!("share-start-beginning"), From::Beginning)}
-            {choice(t!("share-start-event"), From::Event)}
+            {radio(t!("share-start-now"), StartMode::Now)}
+            {radio(t!("share-start-beginning"), StartMode::Beginning)}
+            {radio(t!("share-start-event"), StartMode::Event)}
             <EventField start/>
         </fieldset>
-        <Copied text=address name=say::tabs()[0]/>
-        <p class="hint" data-what="length">{move || say::link_length_label(address.with(String::len))}</p>
-        <p class="hint">{move || address.with(|address| if address.len() > LONG { t!("share-link-too-long") } else { "" })}</p>
-        <p class="hint"><a href=exercise>{t!("exercise-create-from-run")}</a></p>
-        <Offline fragment hint=t!("share-offline-hint")/>
+        <CopyField text=url label=say::tabs()[0]/>
+        <p class="hint" data-what="length">{move || say::link_length_label(url.with(String::len))}</p>
+        <p class="hint">{move || url.with(|url| if url.len() > LONG_LINK_CHARS { t!("share-link-too-long") } else { "" })}</p>
+        <p class="hint"><a href=exercise_url>{t!("exercise-create-from-run")}</a></p>
+        <OfflineExport fragment hint=t!("share-offline-hint")/>
     }
 }

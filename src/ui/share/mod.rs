@@ -1,6 +1,4 @@
-//! Sharing the run on the page: the dialog with its tabs, and what they need of the browser.
-//!
-//! [`dialog`] is the one entry point, so that all of this can be loaded when it is first opened.
+//! The Share dialog and the browser helpers that it needs. `dialog` is the entry point, so the rest loads on demand.
 
 pub mod dialog;
 mod embed_tab;

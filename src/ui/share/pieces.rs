@@ -1,8 +1,8 @@
-//! What the tabs share: text that can be copied, files to save, the address of this page, the page's own style.
+//! Helpers for the Share dialog's tabs: copying text, downloading files and building URLs.
 
-use crate::share::address::{fragment, is_plain};
-use crate::share::parameters::write_time;
-use crate::share::snippets::Frame;
+use crate::share::address::{fits_short_url, short_url};
+use crate::share::parameters::format_url_time;
+use crate::share::snippets::EmbedConfig;
 use crate::sim::time::MILLISECOND;
 use crate::ui::session::Session;
 use crate::words::messages::sharing as say;
@@ -13,28 +13,32 @@ use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
 
-/// A text and a button that copies it and says so.
+/// A read-only text field with a Copy button.
 #[component]
-pub fn Copied(#[prop(into)] text: Signal<String>, name: &'static str, #[prop(default = 3)] rows: u32) -> impl IntoView {
+pub fn CopyField(
+    #[prop(into)] text: Signal<String>,
+    label: &'static str,
+    #[prop(default = 3)] rows: u32,
+) -> impl IntoView {
     let field: NodeRef<html::Textarea> = NodeRef::new();
     view! {
         <div class="copied">
-            <textarea node_ref=field readonly rows=rows aria-label=name spellcheck="false" prop:value=text></textarea>
-            <CopyButton text name=t!("share-copy") primary=true field/>
+            <textarea node_ref=field readonly rows=rows aria-label=label spellcheck="false" prop:value=text></textarea>
+            <CopyButton text label=t!("share-copy") primary=true field/>
         </div>
     }
 }
 
-/// Copies a text. Where the browser does not let it, the text is selected instead, if there is a field.
+/// Copies text to the clipboard. If the browser refuses, selects the text in `field` instead.
 #[component]
 pub fn CopyButton(
     #[prop(into)] text: Signal<String>,
-    name: &'static str,
+    label: &'static str,
     #[prop(default = false)] primary: bool,
     #[prop(optional)] field: NodeRef<html::Textarea>,
 ) -> impl IntoView {
-    let said = RwSignal::new(None::<&'static str>);
-    let back = StoredValue::new_local(None::<Timeout>);
+    let feedback = RwSignal::new(None::<&'static str>);
+    let reset_timer = StoredValue::new_local(None::<Timeout>);
     let copy = move |_| {
         let text = text.get_untracked();
         spawn_local(async move {
@@ -42,19 +46,21 @@ pub fn CopyButton(
             if let (Err(_), Some(field)) = (&outcome, field.get_untracked()) {
                 field.select();
             }
-            said.set(Some(if outcome.is_ok() { t!("share-copied") } else { t!("share-copy-manually") }));
-            back.set_value(Some(Timeout::new(2_500, move || said.set(None))));
+            feedback.set(Some(if outcome.is_ok() { t!("share-copied") } else { t!("share-copy-manually") }));
+            reset_timer.set_value(Some(Timeout::new(2_500, move || feedback.set(None))));
         });
     };
     view! {
         <button class="btn" class:primary=primary data-act="Copy" on:click=copy>
-            <span aria-live="polite">{move || said.get().unwrap_or(name)}</span>
+            <span aria-live="polite">{move || feedback.get().unwrap_or(label)}</span>
         </button>
     }
 }
 
+/// Writes text to the clipboard.
+///
 /// # Errors
-/// The browser does not let it.
+/// Fails if the browser denies clipboard access.
 pub async fn write_clipboard(text: &str) -> Result<JsValue, JsValue> {
     let clipboard = window().navigator().clipboard();
     if clipboard.is_undefined() {
@@ -63,27 +69,26 @@ pub async fn write_clipboard(text: &str) -> Result<JsValue, JsValue> {
     wasm_bindgen_futures::JsFuture::from(clipboard.write_text(text)).await
 }
 
-/// Saves what an address of data holds.
-pub fn save(address: &str, name: &str) {
-    let made = document().create_element("a").ok().and_then(|link| link.dyn_into::<web_sys::HtmlElement>().ok());
-    let Some(link) = made else { return };
-    let _ = link.set_attribute("href", address);
+/// Downloads a data URL as a file.
+pub fn download_url(url: &str, name: &str) {
+    let element = document().create_element("a").ok().and_then(|link| link.dyn_into::<web_sys::HtmlElement>().ok());
+    let Some(link) = element else { return };
+    let _ = link.set_attribute("href", url);
     let _ = link.set_attribute("download", name);
     link.click();
 }
 
-/// A picture as an address of data.
-pub fn data_address(svg: &str) -> String {
+pub fn svg_data_url(svg: &str) -> String {
     format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg))
 }
 
-/// `conclave-raft-seed-7`: what files are called.
-pub fn file_name(session: Session) -> String {
+/// The name for exported files, without an extension, such as `conclave-raft-seed-7`.
+pub fn file_stem(session: Session) -> String {
     session.setup.with_untracked(|setup| format!("conclave-{}-seed-{}", setup.algorithm().id(), setup.scenario.seed))
 }
 
-/// Where this copy of Conclave lives: a folder, or on a disk the one file that is all of it.
-pub fn base() -> String {
+/// The URL of the app's directory, or of the file itself if the app was opened from disk.
+pub fn app_base_url() -> String {
     let location = window().location();
     let origin = location.origin().unwrap_or_default();
     let path = location.pathname().unwrap_or_default();
@@ -94,49 +99,49 @@ pub fn base() -> String {
     format!("{origin}{folder}")
 }
 
-/// The parameters that name the run: short ones if they say all, else the whole run.
-pub fn run_of(session: Session) -> String {
-    let untouched = session.acts() == 0;
-    let plain = session.setup.with_untracked(|setup| {
-        let fragment = (untouched && is_plain(setup)).then(|| fragment(setup))?;
+/// The URL parameters for the run: short ones if they describe it fully, and otherwise the encoded run.
+pub fn run_query(session: Session) -> String {
+    let has_no_actions = session.action_count() == 0;
+    let short_query = session.setup.with_untracked(|setup| {
+        let fragment = (has_no_actions && fits_short_url(setup)).then(|| short_url(setup))?;
         let query = fragment.split_once('?')?.1.to_owned();
-        // A story has its own seed.
-        let story = setup.story.map(|story| format!("scene={story}"));
-        let own_seed = setup.story.and_then(crate::scenarios::catalogue::Story::by_id);
-        let is_own = own_seed.is_some_and(|story| story.scenario().seed == setup.scenario.seed);
-        Some(story.filter(|_| is_own).unwrap_or(query))
+        // A built-in scenario's ID is enough only if the seed is unchanged.
+        let builtin = setup.builtin.map(|builtin| format!("scene={builtin}"));
+        let definition = setup.builtin.and_then(crate::scenarios::catalogue::BuiltinScenario::by_id);
+        let has_default_seed = definition.is_some_and(|builtin| builtin.scenario().seed == setup.scenario.seed);
+        Some(builtin.filter(|_| has_default_seed).unwrap_or(query))
     });
-    plain.unwrap_or_else(|| format!("s={}", session.link().write()))
+    short_query.unwrap_or_else(|| format!("s={}", session.link().encode()))
 }
 
-/// The run in a frame of the usual size, at the moment on the page.
-pub fn frame_of(session: Session) -> Frame {
+/// An embed of the current run with the default size and options.
+pub fn default_embed(session: Session) -> EmbedConfig {
     let words = session.words();
     session.setup.with_untracked(|setup| {
-        let (family, scenario) = (setup.algorithm().id(), &setup.scenario);
-        Frame {
-            base: base(),
-            family: family.to_owned(),
-            run: run_of(session),
+        let (protocol, scenario) = (setup.algorithm().id(), &setup.scenario);
+        EmbedConfig {
+            base_url: app_base_url(),
+            algorithm_id: protocol.to_owned(),
+            run_query: run_query(session),
             options: Vec::new(),
             width: 640,
             height: 400,
-            title: say::frame_title(&scenario.title, &words.family_name(family), scenario.nodes),
-            picture: file_name(session) + ".svg",
+            title: say::frame_title(&scenario.title, &words.algorithm_name(protocol), scenario.nodes),
+            image_file: file_stem(session) + ".svg",
         }
     })
 }
 
-/// The moment on the page as the parameter `t` says it: a time, or an event where more is due at that very time.
-pub fn here(session: Session) -> String {
+/// The current position as a `t` parameter: a time, or an event number if more events are due at the same instant.
+pub fn time_parameter(session: Session) -> String {
     let now = session.now.get_untracked();
-    match session.look(|sim| (sim.next_event_at(), sim.events())) {
+    match session.with_sim(|sim| (sim.next_event_at(), sim.event_count())) {
         (Some(due), events) if due <= now && events > 0 => format!("e{}", events - 1),
-        _ => write_time(now),
+        _ => format_url_time(now),
     }
 }
 
-/// The moment on the page, in whole milliseconds.
-pub fn moment(session: Session) -> u64 {
+/// The current simulated time in whole milliseconds.
+pub fn now_ms(session: Session) -> u64 {
     session.now.get_untracked() / MILLISECOND
 }

@@ -1,45 +1,48 @@
-//! Where in the run the shared address begins.
+//! Controls for the position at which a shared run opens.
 
-use super::pieces::here;
+use super::pieces::time_parameter;
 use crate::ui::session::Session;
 use leptos::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum From {
-    Here,
+pub enum StartMode {
+    Now,
     Beginning,
     Event,
 }
 
-/// What was chosen.
 #[derive(Clone, Copy)]
-pub struct Start {
-    pub from: RwSignal<From>,
-    /// The number of an event; at first that of the last one.
+pub struct StartPosition {
+    pub mode: RwSignal<StartMode>,
+    /// The event number for `StartMode::Event`. Defaults to the latest event.
     pub event: RwSignal<u64>,
-    here: StoredValue<String>,
+    now: StoredValue<String>,
 }
 
-impl Start {
-    pub fn new(session: Session) -> Start {
-        let last = session.look(|sim| sim.events().saturating_sub(1));
-        Start { from: RwSignal::new(From::Here), event: RwSignal::new(last), here: StoredValue::new(here(session)) }
+impl StartPosition {
+    pub fn new(session: Session) -> StartPosition {
+        let last = session.with_sim(|sim| sim.event_count().saturating_sub(1));
+        StartPosition {
+            mode: RwSignal::new(StartMode::Now),
+            event: RwSignal::new(last),
+            now: StoredValue::new(time_parameter(session)),
+        }
     }
 
-    /// The parameter `t` beside this run. A whole run holds its own moment, to the event.
-    pub fn parameter(&self, run: &str) -> Option<String> {
-        match self.from.get() {
-            From::Here => (!run.starts_with("s=")).then(|| self.here.get_value()),
-            From::Beginning => Some("0".into()),
-            From::Event => Some(format!("e{}", self.event.get())),
+    /// The `t` parameter to add to `query`, if one is needed. An encoded run already includes its exact position.
+    pub fn parameter(&self, query: &str) -> Option<String> {
+        match self.mode.get() {
+            StartMode::Now => (!query.starts_with("s=")).then(|| self.now.get_value()),
+            StartMode::Beginning => Some("0".into()),
+            StartMode::Event => Some(format!("e{}", self.event.get())),
         }
     }
 }
 
-/// The number of the event, while one is wanted.
+/// The event number input, shown only for `StartMode::Event`.
 #[component]
-pub fn EventField(start: Start) -> impl IntoView {
-    let changed = move |event| {
+pub fn EventField(start: StartPosition) -> impl IntoView {
+    let on_change = move |event| {
         if let Ok(number) = event_target_value(&event).trim().parse() {
             start.event.set(number);
         }
@@ -47,12 +50,12 @@ pub fn EventField(start: Start) -> impl IntoView {
     view! {
         <input
             class="pick seed-field"
-            class:gone=move || start.from.get() != From::Event
+            class:gone=move || start.mode.get() != StartMode::Event
             inputmode="numeric"
             data-act="Event"
             aria-label=t!("share-event-number")
             prop:value=move || start.event.get().to_string()
-            on:change=changed
+            on:change=on_change
         />
     }
 }

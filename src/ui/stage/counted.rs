@@ -1,62 +1,65 @@
-//! Who is on whose side: the counts at the nodes that count, and the countries of several leaders.
-//! Nobody has a side when a run begins: this comes after the picture.
+//! Stage layers for vote tallies and, when several nodes lead, the region around each term's nodes. Both are empty when
+//! a run starts, so they load after the first paint.
 
-use super::countries::{allegiance, countries_markup};
-use super::hands::Hands;
-use super::seats::{rooms, tallies_markup};
-use super::tally::{Tallies, tallies};
-use super::votes::votes_markup;
+use super::countries::{active_terms, render_term_regions};
+use super::hands::StageContext;
+use super::seats::{render_tallies, tally_rects};
+use super::tally::{Tallies, select_tallies};
+use super::votes::render_vote_table;
 use crate::ui::fact::Fact;
-use crate::ui::parts::{Made, later_in, part};
+use crate::ui::parts::{ElementFuture, lazy_in, part};
 use crate::ui::piece::{Piece, keep, svg};
 use crate::ui::selection::Selection;
 use leptos::prelude::UpdateValue;
 
-/// Below the links, and above the messages.
-pub(super) fn counted(hands: Hands) -> [Piece; 2] {
-    let later = |class, make: fn(Hands) -> Made| {
-        let place = svg("g", class);
-        later_in(place, hands.session, Box::new(|| true), Box::new(|| ()), Box::new(move |_| make(hands)))
+/// Returns the term region layer (drawn below the links) and the tally layer (drawn above the messages).
+pub(super) fn tally_layers(ctx: StageContext) -> [Piece; 2] {
+    let lazy_layer = |class, make: fn(StageContext) -> ElementFuture| {
+        let container = svg("g", class);
+        lazy_in(container, ctx.session, Box::new(|| true), Box::new(|| ()), Box::new(move |_| make(ctx)))
     };
-    [later("countries", |hands| Box::pin(countries(hands))), later("tallies", |hands| Box::pin(counts(hands)))]
+    [
+        lazy_layer("countries", |ctx| Box::pin(term_region_layer(ctx))),
+        lazy_layer("tallies", |ctx| Box::pin(tally_layer(ctx))),
+    ]
 }
 
 part! { counted:
-    fn countries(hands: Hands) -> Piece {
-        let signals = hands.signals;
+    fn term_region_layer(ctx: StageContext) -> Piece {
+        let signals = ctx.signals;
         svg("g", "").draws(move || {
-            let (reigns, led): (Vec<_>, Vec<_>) = signals.nodes.get().iter().map(|node| node.with(allegiance)).unzip();
-            let led: Vec<_> = led.into_iter().flatten().collect();
-            signals.layout.with(|layout| countries_markup(&led, &reigns, layout))
+            let (terms, led_terms): (Vec<_>, Vec<_>) = signals.nodes.get().iter().map(|node| node.with(active_terms)).unzip();
+            let led_terms: Vec<_> = led_terms.into_iter().flatten().collect();
+            signals.layout.with(|layout| render_term_regions(&led_terms, &terms, layout))
         })
     }
 }
 
 part! { counted:
-    fn counts(hands: Hands) -> Piece {
-        let signals = hands.signals;
-        let counted = Fact::new(None::<Tallies>);
-        hands.session.look(|sim| {
-            signals.count_with(sim, Box::new(move |sim, pages| counted.renew(tallies(sim, pages))));
+    fn tally_layer(ctx: StageContext) -> Piece {
+        let signals = ctx.signals;
+        let tally_model = Fact::new(None::<Tallies>);
+        ctx.session.with_sim(|sim| {
+            signals.set_tally_updater(sim, Box::new(move |sim, inspections| tally_model.renew(select_tallies(sim, inspections))));
         });
         keep(move || {
-            let rooms = signals.layout.with(|layout| {
-                let of = |facts: &Tallies| signals.cut.with(|cut| rooms(facts, layout, cut));
-                counted.with(|facts| facts.as_ref().map_or(Vec::new(), of))
+            let rects = signals.layout.with(|layout| {
+                let to_rects = |model: &Tallies| signals.partition_obstacles.with(|obstacles| tally_rects(model, layout, obstacles));
+                tally_model.with(|model| model.as_ref().map_or(Vec::new(), to_rects))
             });
-            signals.frame.update_value(|frame| frame.painter.leave_out(rooms));
+            signals.frame.update_value(|frame| frame.painter.set_tally_rects(rects));
         });
-        let drawn = move || {
-            let chosen = match hands.session.selected.get() {
-                Some(Selection::Place(place)) => Some(place),
+        let render = move || {
+            let selected = match ctx.session.selected.get() {
+                Some(Selection::Process(process)) => Some(process),
                 _ => None,
             };
-            let cut = signals.cut.get();
-            let markup = |facts: &Tallies| {
-                signals.layout.with(|layout| tallies_markup(facts, layout, &cut) + &votes_markup(facts, layout, chosen))
+            let obstacles = signals.partition_obstacles.get();
+            let to_markup = |model: &Tallies| {
+                signals.layout.with(|layout| render_tallies(model, layout, &obstacles) + &render_vote_table(model, layout, selected))
             };
-            counted.with(|facts| facts.as_ref().map_or_else(String::new, markup))
+            tally_model.with(|model| model.as_ref().map_or_else(String::new, to_markup))
         };
-        svg("g", "").draws(drawn)
+        svg("g", "").draws(render)
     }
 }

@@ -1,13 +1,13 @@
-//! What changes at every frame, set by numbers: to write them as text, and have the browser read that, takes as long as all the rest.
+//! Moves in-flight messages through the numeric SVG DOM. Formatting and parsing attribute strings instead would double
+//! the cost of a frame.
 
-use super::geometry::{Lane, Point};
+use super::geometry::{Point, Track};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
 #[wasm_bindgen]
 extern "C" {
-    /// An element of a drawing, as far as it is used here. The types of `web_sys` expect errors that never come, which costs more
-    /// than the calls.
+    /// Minimal binding for an SVG element. The `web_sys` bindings catch exceptions, which costs more than the calls.
     type Part;
     #[wasm_bindgen(method, getter)]
     fn transform(this: &Part) -> Animated;
@@ -33,45 +33,45 @@ extern "C" {
     fn set_value(this: &Length, value: f64);
 }
 
-/// A part of a drawing that has one `translate` of its own.
+/// An SVG element that is positioned by its single `translate` transform.
 pub(super) struct Movable(Transform);
 
 impl Movable {
-    pub fn of(element: Element) -> Movable {
+    pub fn new(element: Element) -> Movable {
         Movable(element.unchecked_into::<Part>().transform().transforms().get_item(0))
     }
 
-    pub fn move_to(&self, at: Point) {
-        self.0.set_translate(at.x, at.y);
+    pub fn move_to(&self, position: Point) {
+        self.0.set_translate(position.x, position.y);
     }
 }
 
-/// The way that something has flown: a line along the lane, or a curve where the lane makes a bow.
-pub(super) struct Trail(Kind);
+/// The trail behind an in-flight message: a line on a straight track, or a path on a curved one.
+pub(super) struct Trail(TrailKind);
 
-enum Kind {
+enum TrailKind {
     Straight(Length),
-    Bowed(Element),
+    Curved(Element),
 }
 
 impl Trail {
-    pub fn markup(lane: &Lane) -> &'static str {
-        if lane.bow == 0.0 { "<line class=\"trail\"/>" } else { "<path class=\"trail\"/>" }
+    pub fn markup(track: &Track) -> &'static str {
+        if track.bend == 0.0 { "<line class=\"trail\"/>" } else { "<path class=\"trail\"/>" }
     }
 
-    /// `element` is drawn by [`Trail::markup`].
-    pub fn of(element: Element, lane: &Lane) -> Trail {
-        Trail(match lane.bow == 0.0 {
-            true => Kind::Straight(element.unchecked_into::<Part>().x2().length()),
-            false => Kind::Bowed(element),
+    /// Wraps an element that was created from `Trail::markup`.
+    pub fn new(element: Element, track: &Track) -> Trail {
+        Trail(match track.bend == 0.0 {
+            true => TrailKind::Straight(element.unchecked_into::<Part>().x2().length()),
+            false => TrailKind::Curved(element),
         })
     }
 
-    /// Makes it as long as this part of the lane.
-    pub fn reach(&self, lane: &Lane, part: f64) {
+    /// Sets the trail's length to `fraction` of the track.
+    pub fn extend_to(&self, track: &Track, fraction: f64) {
         match &self.0 {
-            Kind::Straight(end) => end.set_value(lane.length * part),
-            Kind::Bowed(path) => drop(path.set_attribute("d", &lane.path(part))),
+            TrailKind::Straight(end) => end.set_value(track.length * fraction),
+            TrailKind::Curved(path) => drop(path.set_attribute("d", &track.svg_path(fraction))),
         }
     }
 }

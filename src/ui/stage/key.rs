@@ -1,18 +1,18 @@
-//! The legend: what shapes and marks mean.
+//! The legend that explains the stage's shapes and symbols.
 
-use super::legend::entries;
-use super::uses::Uses;
+use super::legend::legend_entries;
+use super::uses::StageFeatures;
 use crate::ui::fact::Fact;
 use crate::ui::parts::part;
 use crate::ui::piece::{Piece, html, svg};
 
 part! { panels:
-    pub(super) fn key(uses: Fact<Uses>) -> Piece {
-        let line = |(drawing, words): (String, &str)| {
-            let mark = svg("svg", "").with("viewBox", "1 3 32 24").with("aria-hidden", "true").markup(&drawing);
-            html("li", "").put(mark).put(html("span", "").text(words))
+    pub(super) fn legend_panel(features: Fact<StageFeatures>) -> Piece {
+        let item = |(markup, label): (String, &str)| {
+            let symbol = svg("svg", "").with("viewBox", "1 3 32 24").with("aria-hidden", "true").markup(&markup);
+            html("li", "").put(symbol).put(html("span", "").text(label))
         };
-        let lines = html("ul", "").holds(move || entries(uses.get()).into_iter().map(line).collect());
-        html("section", "key").with("aria-label", t!("legend-title")).put(html("h2", "").text(t!("legend-title"))).put(lines)
+        let list = html("ul", "").holds(move || legend_entries(features.get()).into_iter().map(item).collect());
+        html("section", "key").with("aria-label", t!("legend-title")).put(html("h2", "").text(t!("legend-title"))).put(list)
     }
 }

@@ -1,25 +1,8 @@
-//! The stage: a cluster as a picture that can be pointed at.
+//! The stage: an interactive SVG view of the cluster. The render crate supplies the layout and markup.
 //!
-//! # How a page uses it
-//! ```text
-//! let signals = StageSignals::new();
-//! stage(hands, projector, with_store)                    // a piece of the page
-//! signals.draw(&*sim, now, touched);                     // once a frame
-//! ```
-//! - `draw` is told what changed since it was last called ([`crate::sim::touched::Touched`]); after seeking, undoing or
-//!   with another world that is `Touched::everything()`. With nothing touched it only moves rings and messages.
-//! - The stage fills its container, whatever its size: `.stage` needs a width and a height from its parent. One unit of
-//!   [`layout::Layout`] is a sixteenth of the root font size.
-//! - `signals.layout` says where the headline and the store's ledger go (`headline`, `store`; absent where there is no
-//!   room, then they belong above and below the stage). [`in_room`] puts a piece there.
-//! - [`Hands`] says what may be done: where nodes are `movable`, a drag or Alt with an arrow key moves one: on this picture
-//!   only, never in the run.
-//! - Needs `style/stage.css` and the tokens.
-//!
-//! # Inside
-//! What is drawn, and where, is [`crate::picture`]'s: pure, and the same in exported pictures. Here: `stage` and its parts
-//! `node`, `divide`, `key`; `hands` (what the pointer does); `signals` (set where facts differ); `painter` (the only thing that runs
-//! every frame) and `flying` (what it moves).
+//! Create `StageSignals`, pass them to `stage` in a `StageContext`, and call `StageSignals::draw` once per frame. The
+//! parent element must give `.stage` a width and a height. One layout unit is 1/16 rem. Styles are in
+//! `style/stage.css`.
 
 pub use crate::picture::{
     beside, countries, courses, defs, facts, geometry, glyphs, layout, legend, links, motion, partition, phrases,
@@ -53,9 +36,9 @@ mod signals;
 mod stage;
 
 #[cfg(feature = "ui")]
-pub use hands::Hands;
+pub use hands::StageContext;
 #[cfg(feature = "ui")]
-pub use room::{in_room, room_style};
+pub use room::{position_at, position_style};
 #[cfg(feature = "ui")]
 pub use signals::StageSignals;
 #[cfg(feature = "ui")]

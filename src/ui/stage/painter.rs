@@ -1,39 +1,40 @@
-//! What is redrawn every frame, straight on the page: rings and messages. An attribute is set only if it changed.
+//! Per-frame painting of timer rings and in-flight messages. Writes directly to the DOM, and only attributes that
+//! changed.
 
-use super::courses::{Drawn, is_plain};
+use super::courses::{MessageSprite, is_blocked_by_partition};
 use super::flying::{Movable, Trail};
-use super::geometry::{Lane, Rect, within};
+use super::geometry::{Rect, Track, clamp};
 use super::layout::Layout;
-use super::motion::{Course, End, RING_STEPS, ring_dash, ring_left};
-use super::phrases::wax;
-use crate::sim::fault::MessageName;
-use crate::sim::inspection::Ring;
-use crate::sim::message::Kind;
-use crate::sim::place::Place;
+use super::motion::{Delivery, RING_STEPS, VisibleMessage, ring_dasharray, ring_remaining};
+use super::phrases::term_class;
+use crate::sim::fault::MessageId;
+use crate::sim::inspection::TimerProgress;
+use crate::sim::message::MessageKind;
+use crate::sim::place::ProcessId;
 use crate::sim::time::Micros;
-use crate::ui::clock::tenth;
+use crate::ui::clock::frame_tenth;
 use crate::ui::selection::Selection;
 use leptos::prelude::document;
 use web_sys::Element;
 
-/// So many steps of a ring may wait for the next tenth of a second: a twentieth of its way.
-const CREEP: u64 = RING_STEPS / 20;
+/// A ring change of at most this many steps (5% of the ring) is deferred to the next 100 ms tick.
+const MAX_DEFERRED_RING_STEPS: u64 = RING_STEPS / 20;
 
-/// So many sprites stand ready with what they showed last: the same heartbeats come again and again.
-const READY: usize = 24;
+/// Pool size at which idle sprites are overwritten. Below it they keep their markup, because heartbeats repeat.
+const SPRITE_POOL_SIZE: usize = 24;
 
 #[derive(Default)]
-pub(super) struct Painter {
+pub(super) struct FramePainter {
     pub now: Micros,
-    pub rings: Vec<Option<Ring>>,
-    tenth: u64,
-    pub courses: Vec<Course>,
-    pub courses_changed: bool,
-    pub kinds: &'static [Kind],
+    pub rings: Vec<Option<TimerProgress>>,
+    last_tick: u64,
+    pub messages: Vec<VisibleMessage>,
+    pub messages_changed: bool,
+    pub kinds: &'static [MessageKind],
     pub selected: Option<Selection>,
     pub reduced_motion: bool,
-    /// A partition is drawn: what its line stops need not say why.
-    pub is_parted: bool,
+    /// Whether a partition line is drawn. Messages that it blocks then need no label.
+    pub is_partitioned: bool,
     layout: Option<Layout>,
     layer: Option<Element>,
     sprites: Vec<Sprite>,
@@ -46,30 +47,30 @@ struct RingElement {
     is_low: bool,
 }
 
-/// A pooled group of the page that shows one message after another.
+/// A pooled SVG group that displays one message at a time.
 struct Sprite {
     root: Element,
-    /// What is drawn in it.
+    /// The current inner HTML of `root`.
     markup: String,
-    /// What flies, and what it leaves behind it.
-    flying: Option<(Movable, Trail)>,
-    shown: Option<Course>,
+    /// The message's glyph and the trail behind it.
+    moving_parts: Option<(Movable, Trail)>,
+    current: Option<VisibleMessage>,
     label: Option<Rect>,
-    lane: Lane,
+    track: Track,
     x: f64,
     is_over: bool,
     is_selected: bool,
-    /// A lost message stops before it would be hidden.
-    stop: f64,
-    /// What speaks stays between these parts of its way.
-    stays: (f64, f64),
+    /// Fraction of the track at which a lost message stops, so that it stays visible.
+    max_fraction: f64,
+    /// Fractions of the track between which a speech bubble stays.
+    bubble_range: (f64, f64),
 }
 
-impl Painter {
+impl FramePainter {
     pub fn set_layer(&mut self, layer: Element) {
         self.layer = Some(layer);
         self.sprites.clear();
-        self.courses_changed = true;
+        self.messages_changed = true;
     }
 
     pub fn set_layout(&mut self, layout: Layout) {
@@ -77,13 +78,13 @@ impl Painter {
         for sprite in &mut self.sprites {
             sprite.hide();
         }
-        self.courses_changed = true;
+        self.messages_changed = true;
     }
 
-    /// No message speaks there.
-    pub fn leave_out(&mut self, counts: Vec<Rect>) {
-        if let Some(layout) = self.layout.take_if(|layout| layout.counts != counts) {
-            self.set_layout(Layout { counts, ..layout });
+    /// Reserves the areas of the vote tallies, so that message labels avoid them.
+    pub fn set_tally_rects(&mut self, tally_rects: Vec<Rect>) {
+        if let Some(layout) = self.layout.take_if(|layout| layout.tally_rects != tally_rects) {
+            self.set_layout(Layout { tally_rects, ..layout });
             self.paint(self.now);
         }
     }
@@ -95,11 +96,11 @@ impl Painter {
         self.ring_elements[slot] = Some(RingElement { element, steps: u64::MAX, is_low: false });
     }
 
-    /// The message that this element belongs to.
-    pub fn message_at(&self, element: &Element) -> Option<MessageName> {
+    /// Returns the message whose sprite contains `element`.
+    pub fn message_at(&self, element: &Element) -> Option<MessageId> {
         let root = element.closest("[data-sprite]").ok()??;
         let index: usize = root.get_attribute("data-sprite")?.parse().ok()?;
-        Some(self.sprites.get(index)?.shown.as_ref()?.name)
+        Some(self.sprites.get(index)?.current.as_ref()?.id)
     }
 
     pub fn paint(&mut self, now: Micros) {
@@ -108,29 +109,29 @@ impl Painter {
         if self.layer.is_none() {
             return;
         }
-        if self.courses_changed {
-            self.courses_changed = false;
-            self.assign();
+        if self.messages_changed {
+            self.messages_changed = false;
+            self.assign_sprites();
         }
         let selected = match self.selected {
             Some(Selection::Message(name)) => Some(name),
             _ => None,
         };
         for sprite in &mut self.sprites {
-            sprite.travel(now, selected, self.reduced_motion);
+            sprite.update(now, selected, self.reduced_motion);
         }
     }
 
     fn paint_rings(&mut self) {
-        let tenth = tenth();
-        let may_creep = tenth == 0 || tenth != self.tenth;
-        self.tenth = tenth;
+        let tick = frame_tenth();
+        let is_new_tick = tick == 0 || tick != self.last_tick;
+        self.last_tick = tick;
         for (ring, element) in self.rings.iter().zip(&mut self.ring_elements) {
             let Some(element) = element else { continue };
-            let (steps, is_low) = ring.as_ref().map_or((0, false), |ring| ring_left(ring, self.now));
-            // Rings creep: together, ten times a second, is enough, so that most frames paint none of them.
-            let creeps = element.steps.abs_diff(steps) <= CREEP && element.is_low == is_low;
-            if creeps && !may_creep {
+            let (steps, is_low) = ring.as_ref().map_or((0, false), |ring| ring_remaining(ring, self.now));
+            // Rings move slowly. Updating them all together at 10 Hz lets most frames skip them.
+            let can_defer = element.steps.abs_diff(steps) <= MAX_DEFERRED_RING_STEPS && element.is_low == is_low;
+            if can_defer && !is_new_tick {
                 continue;
             }
             if element.steps != steps {
@@ -139,7 +140,7 @@ impl Painter {
                 }
                 element.steps = steps;
                 if steps > 0 {
-                    let _ = element.element.set_attribute("stroke-dasharray", &ring_dash(steps));
+                    let _ = element.element.set_attribute("stroke-dasharray", &ring_dasharray(steps));
                 }
             }
             if element.is_low != is_low {
@@ -149,38 +150,43 @@ impl Painter {
         }
     }
 
-    /// Gives every course a sprite, keeping those that show it already.
-    fn assign(&mut self) {
+    /// Assigns a sprite to every visible message, keeping existing assignments.
+    fn assign_sprites(&mut self) {
         let Some(layout) = &self.layout else { return };
-        let is_same = |one: &Course, other: &Course| {
-            one.name == other.name
-                && one.copy == other.copy
-                && one.end == other.end
-                && one.arrives_at == other.arrives_at
+        let is_same = |a: &VisibleMessage, b: &VisibleMessage| {
+            a.id == b.id && a.copy == b.copy && a.delivery == b.delivery && a.arrives_at == b.arrives_at
         };
         for sprite in &mut self.sprites {
-            if sprite.shown.as_ref().is_some_and(|shown| !self.courses.iter().any(|course| is_same(shown, course))) {
+            if sprite
+                .current
+                .as_ref()
+                .is_some_and(|current| !self.messages.iter().any(|message| is_same(current, message)))
+            {
                 sprite.hide();
             }
         }
-        let is_inside = |course: &Course| {
-            layout.is_closed() && !course.name.from.is_node() && matches!(course.name.to, Place::Server(_))
+        let is_inside_service = |message: &VisibleMessage| {
+            layout.is_service_collapsed() && !message.id.from.is_node() && matches!(message.id.to, ProcessId::Server(_))
         };
-        for course in self.courses.iter().filter(|course| !is_inside(course)) {
-            if self.sprites.iter().any(|sprite| sprite.shown.as_ref().is_some_and(|shown| is_same(shown, course))) {
+        for message in self.messages.iter().filter(|message| !is_inside_service(message)) {
+            if self
+                .sprites
+                .iter()
+                .any(|sprite| sprite.current.as_ref().is_some_and(|current| is_same(current, message)))
+            {
                 continue;
             }
-            let taken: Vec<Rect> = self.sprites.iter().filter_map(|sprite| sprite.label).collect();
-            let is_plain = is_plain(course, self.is_parted);
-            let drawn = Drawn::new(course, &self.courses, layout, &taken, self.kinds);
-            let markup = Sprite::markup(&drawn);
-            let free = |is_fit: &dyn Fn(&Sprite) -> bool| {
-                self.sprites.iter().position(|sprite| sprite.shown.is_none() && is_fit(sprite))
+            let occupied: Vec<Rect> = self.sprites.iter().filter_map(|sprite| sprite.label).collect();
+            let hide_label = is_blocked_by_partition(message, self.is_partitioned);
+            let appearance = MessageSprite::new(message, &self.messages, layout, &occupied, self.kinds);
+            let markup = Sprite::markup(&appearance);
+            let find_idle = |matches: &dyn Fn(&Sprite) -> bool| {
+                self.sprites.iter().position(|sprite| sprite.current.is_none() && matches(sprite))
             };
-            let free = free(&|sprite| sprite.markup == markup)
-                .or_else(|| free(&|_| true).filter(|_| self.sprites.len() >= READY));
-            let free = match free {
-                Some(free) => free,
+            let reusable = find_idle(&|sprite| sprite.markup == markup)
+                .or_else(|| find_idle(&|_| true).filter(|_| self.sprites.len() >= SPRITE_POOL_SIZE));
+            let index = match reusable {
+                Some(index) => index,
                 None => {
                     let Some(sprite) = self.layer.as_ref().and_then(|layer| Sprite::new(layer, self.sprites.len()))
                     else {
@@ -190,11 +196,11 @@ impl Painter {
                     self.sprites.len() - 1
                 }
             };
-            // What speaks is read over whatever else flies.
-            if let Some(layer) = self.layer.as_ref().filter(|_| drawn.stays.is_some()) {
-                let _ = layer.append_child(&self.sprites[free].root);
+            // Raise speech bubbles above the other messages.
+            if let Some(layer) = self.layer.as_ref().filter(|_| appearance.bubble_range.is_some()) {
+                let _ = layer.append_child(&self.sprites[index].root);
             }
-            self.sprites[free].show(*course, &drawn, markup, is_plain);
+            self.sprites[index].show(*message, &appearance, markup, hide_label);
         }
     }
 }
@@ -207,79 +213,82 @@ impl Sprite {
         let mut sprite = Sprite {
             root,
             markup: String::new(),
-            flying: None,
-            shown: None,
+            moving_parts: None,
+            current: None,
             label: None,
-            lane: Lane::default(),
+            track: Track::default(),
             x: -1.0,
             is_over: false,
             is_selected: false,
-            stop: 1.0,
-            stays: (0.0, 1.0),
+            max_fraction: 1.0,
+            bubble_range: (0.0, 1.0),
         };
         sprite.hide();
         Some(sprite)
     }
 
     fn hide(&mut self) {
-        self.shown = None;
+        self.current = None;
         self.label = None;
         let _ = self.root.set_attribute("class", "msg gone");
     }
 
-    fn markup(drawn: &Drawn) -> String {
-        let trail = Trail::markup(&drawn.lane);
-        [&drawn.ahead, trail, "<g transform=\"translate(0)\">", &drawn.flying(), "</g>"].concat()
+    fn markup(appearance: &MessageSprite) -> String {
+        let trail = Trail::markup(&appearance.track);
+        [&appearance.remaining_path, trail, "<g transform=\"translate(0)\">", &appearance.render_interactive(), "</g>"]
+            .concat()
     }
 
-    fn show(&mut self, course: Course, drawn: &Drawn, markup: String, is_plain: bool) {
-        (self.stop, self.stays) = (drawn.stop, drawn.stays.unwrap_or((0.0, 1.0)));
-        let _ = self.root.set_attribute("transform", &drawn.transform);
+    fn show(&mut self, message: VisibleMessage, appearance: &MessageSprite, markup: String, hide_label: bool) {
+        (self.max_fraction, self.bubble_range) =
+            (appearance.max_progress, appearance.bubble_range.unwrap_or((0.0, 1.0)));
+        let _ = self.root.set_attribute("transform", &appearance.transform);
         if self.markup != markup {
             self.root.set_inner_html(&markup);
             self.markup = markup;
             let glyph = self.root.last_element_child();
             let trail = glyph.as_ref().and_then(Element::previous_element_sibling);
-            self.flying = glyph.zip(trail).map(|(glyph, trail)| (Movable::of(glyph), Trail::of(trail, &drawn.lane)));
+            self.moving_parts =
+                glyph.zip(trail).map(|(glyph, trail)| (Movable::new(glyph), Trail::new(trail, &appearance.track)));
         }
-        self.label = drawn.label.filter(|_| !is_plain);
-        self.lane = drawn.lane;
+        self.label = appearance.label.filter(|_| !hide_label);
+        self.track = appearance.track;
         self.x = -1.0;
         self.is_over = false;
         self.is_selected = false;
-        self.shown = Some(course);
+        self.current = Some(message);
         self.set_class();
     }
 
     fn set_class(&self) {
-        let Some(course) = &self.shown else { return };
+        let Some(message) = &self.current else { return };
         let class = format!(
             "msg {}{}{}{}{}",
-            wax(course.reign),
+            term_class(message.term),
             if self.is_over { " over" } else { "" },
             if self.is_selected { " chosen" } else { "" },
             if self.label.is_some() { "" } else { " cramped" },
-            if matches!(course.end, End::Held) { " stuck" } else { "" },
+            if matches!(message.delivery, Delivery::Stalled) { " stuck" } else { "" },
         );
         let _ = self.root.set_attribute("class", &class);
     }
 
-    fn travel(&mut self, now: Micros, selected: Option<MessageName>, reduced_motion: bool) {
-        let Some(course) = &self.shown else { return };
-        let mut part = course.part(now).min(self.stop);
-        if reduced_motion && course.end == End::Arrives {
-            part = 0.5;
+    fn update(&mut self, now: Micros, selected: Option<MessageId>, reduced_motion: bool) {
+        let Some(message) = &self.current else { return };
+        let mut fraction = message.progress(now).min(self.max_fraction);
+        if reduced_motion && message.delivery == Delivery::Arrives {
+            fraction = 0.5;
         }
-        let x = (part * self.lane.length * 2.0).round() / 2.0;
-        let is_over = course.is_over(now);
-        let is_selected = selected == Some(course.name);
+        let x = (fraction * self.track.length * 2.0).round() / 2.0;
+        let is_over = message.has_been_lost(now);
+        let is_selected = selected == Some(message.id);
         if x != self.x {
             self.x = x;
-            let flown = if reduced_motion && course.end == End::Arrives { 1.0 } else { part };
-            let spoken = within(part, self.stays.0, self.stays.1);
-            if let Some((glyph, trail)) = &self.flying {
-                glyph.move_to(self.lane.along(spoken));
-                trail.reach(&self.lane, flown);
+            let trail_fraction = if reduced_motion && message.delivery == Delivery::Arrives { 1.0 } else { fraction };
+            let glyph_fraction = clamp(fraction, self.bubble_range.0, self.bubble_range.1);
+            if let Some((glyph, trail)) = &self.moving_parts {
+                glyph.move_to(self.track.local_point(glyph_fraction));
+                trail.extend_to(&self.track, trail_fraction);
             }
         }
         if (is_over, is_selected) != (self.is_over, self.is_selected) {

@@ -1,45 +1,45 @@
-//! A network in two: the line between its sides, and the words on it, which heal it. Comes when somebody first parts them.
+//! Shows an active partition: the line between its sides and a label that heals it. Loaded on the first partition.
 
-use super::hands::Hands;
-use super::partition::{Division, division};
-use super::room::in_room;
-use crate::ui::parts::{Made, later_in, part};
+use super::hands::StageContext;
+use super::partition::{PartitionLine, layout_partition};
+use super::room::position_at;
+use crate::ui::parts::{ElementFuture, lazy_in, part};
 use crate::ui::piece::{Piece, html, keep, svg};
 use leptos::prelude::*;
 
-/// The line over the picture, and the words over the line.
-pub(super) fn parted(hands: Hands) -> [Piece; 2] {
-    let partition = hands.signals.partition;
-    let later = |place: Piece, make: fn(Hands) -> Made| {
-        let wanted = move || partition.with(|facts| !facts.groups.is_empty());
-        later_in(place, hands.session, Box::new(wanted), Box::new(|| ()), Box::new(move |_| make(hands)))
+/// Returns the SVG layer with the line and the HTML layer with its label.
+pub(super) fn partition_overlay(ctx: StageContext) -> [Piece; 2] {
+    let partition = ctx.signals.partition;
+    let lazy_layer = |container: Piece, make: fn(StageContext) -> ElementFuture| {
+        let is_needed = move || partition.with(|model| !model.groups.is_empty());
+        lazy_in(container, ctx.session, Box::new(is_needed), Box::new(|| ()), Box::new(move |_| make(ctx)))
     };
     [
-        later(svg("g", "partition").with("aria-hidden", "true"), |hands| Box::pin(line(hands))),
-        later(html("div", "held"), |hands| Box::pin(words(hands))),
+        lazy_layer(svg("g", "partition").with("aria-hidden", "true"), |ctx| Box::pin(line_layer(ctx))),
+        lazy_layer(html("div", "held"), |ctx| Box::pin(heal_label(ctx))),
     ]
 }
 
 part! { parted:
-    fn line(hands: Hands) -> Piece {
-        let signals = hands.signals;
+    fn line_layer(ctx: StageContext) -> Piece {
+        let signals = ctx.signals;
         svg("g", "").draws(move || {
-            let division = signals.layout.with(|layout| signals.partition.with(|facts| division(facts, layout)));
-            let drawn = |d: &String| format!("<path class=\"part-clear\" d=\"{d}\"/><path class=\"part\" d=\"{d}\"/>");
-            division.paths.iter().map(drawn).collect()
+            let line = signals.layout.with(|layout| signals.partition.with(|model| layout_partition(model, layout)));
+            let to_markup = |d: &String| format!("<path class=\"part-clear\" d=\"{d}\"/><path class=\"part\" d=\"{d}\"/>");
+            line.paths.iter().map(to_markup).collect()
         })
     }
 }
 
 part! { parted:
-    fn words(hands: Hands) -> Piece {
-        let signals = hands.signals;
-        let drawn = Memo::new(move |_| {
-            signals.layout.with(|layout| signals.partition.with(|facts| division(facts, layout)))
+    fn heal_label(ctx: StageContext) -> Piece {
+        let signals = ctx.signals;
+        let line = Memo::new(move |_| {
+            signals.layout.with(|layout| signals.partition.with(|model| layout_partition(model, layout)))
         });
-        keep(move || signals.cut.renew(drawn.with(Division::rooms)));
-        let heal = move || hands.heal();
-        let words = move || drawn.with(|drawn| drawn.tag.as_ref().map(|(_, words)| words.clone()).unwrap_or_default());
-        in_room(html("button", "part-tag").says(words).on_click(heal), move || drawn.with(|drawn| drawn.rooms().0))
+        keep(move || signals.partition_obstacles.renew(line.with(PartitionLine::obstacles)));
+        let heal = move || ctx.heal();
+        let text = move || line.with(|line| line.label.as_ref().map(|(_, text)| text.clone()).unwrap_or_default());
+        position_at(html("button", "part-tag").says(text).on_click(heal), move || line.with(|drawn| drawn.obstacles().0))
     }
 }

@@ -1,16 +1,16 @@
-//! Parts of the page over areas of the stage.
+//! Positions HTML elements over rectangles of the stage layout.
 
-use super::geometry::{Rect, rem};
+use super::geometry::{Rect, to_rem};
 use crate::ui::piece::Piece;
 
-/// Stands where this says, and is hidden while it says nothing.
-pub fn in_room(piece: Piece, room: impl Fn() -> Option<Rect> + Copy + 'static) -> Piece {
-    piece
-        .only_while("hidden", move || room().is_none())
-        .keep("style", move || room().map_or_else(String::new, room_style))
+/// Positions an element at `rect`, and hides it while `rect` returns `None`.
+pub fn position_at(element: Piece, rect: impl Fn() -> Option<Rect> + Copy + 'static) -> Piece {
+    element
+        .only_while("hidden", move || rect().is_none())
+        .keep("style", move || rect().map_or_else(String::new, position_style))
 }
 
-pub fn room_style(room: Rect) -> String {
-    let [left, top, width, height] = [room.x, room.y, room.w, room.h].map(rem);
+pub fn position_style(rect: Rect) -> String {
+    let [left, top, width, height] = [rect.x, rect.y, rect.w, rect.h].map(to_rem);
     format!("position:absolute;left:{left};top:{top};width:{width};height:{height}")
 }

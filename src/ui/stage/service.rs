@@ -1,78 +1,87 @@
-//! The service that some families rest on: the queue of its clients, the words on the box of its ensemble. It comes with those families.
+//! Draws the coordination service that some protocols depend on: its client queue and ensemble box. Loaded only for
+//! those protocols.
 
-use super::geometry::{Rect, short};
-use super::hands::Hands;
-use super::queue::{QueueFacts, lapse_markup, queue_facts, queue_markup};
-use super::room::in_room;
+use super::geometry::{Rect, fmt_num};
+use super::hands::StageContext;
+use super::queue::{ServiceModel, render_countdown, render_service, service_model};
+use super::room::position_at;
 use super::signals::StageSignals;
 use crate::ui::fact::Fact;
-use crate::ui::parts::{Made, later_in, part};
+use crate::ui::parts::{ElementFuture, lazy_in, part};
 use crate::ui::piece::{Piece, html, keep, svg};
 
-/// The queue, and the words that stand over the box.
-pub(super) fn service(hands: Hands) -> [Piece; 2] {
-    let signals = hands.signals;
-    let later = |place: Piece, make: fn(Hands) -> Made| {
-        let wanted = move || signals.census.get().1 > 0;
-        later_in(place, hands.session, Box::new(wanted), Box::new(|| ()), Box::new(move |_| make(hands)))
+/// Returns the SVG layer with the queue and the HTML layer with the ensemble's caption.
+pub(super) fn service_layers(ctx: StageContext) -> [Piece; 2] {
+    let signals = ctx.signals;
+    let lazy_layer = |container: Piece, make: fn(StageContext) -> ElementFuture| {
+        let is_needed = move || signals.topology.get().1 > 0;
+        lazy_in(container, ctx.session, Box::new(is_needed), Box::new(|| ()), Box::new(move |_| make(ctx)))
     };
-    [later(svg("g", ""), |hands| Box::pin(drawing(hands))), later(html("div", "held"), |hands| Box::pin(words(hands)))]
+    [
+        lazy_layer(svg("g", ""), |ctx| Box::pin(queue_layer(ctx))),
+        lazy_layer(html("div", "held"), |ctx| Box::pin(caption_layer(ctx))),
+    ]
 }
 
-part! { service: fn drawing(hands: Hands) -> Piece { layer(hands, facts(hands)) } }
-part! { service: fn words(hands: Hands) -> Piece { ensemble(hands.signals, facts(hands)) } }
+part! { service: fn queue_layer(ctx: StageContext) -> Piece { queue_view(ctx, watch_service(ctx)) } }
+part! { service: fn caption_layer(ctx: StageContext) -> Piece { ensemble_caption(ctx.signals, watch_service(ctx)) } }
 
-/// What the servers know, told whenever one of them was told something.
-fn facts(hands: Hands) -> Fact<QueueFacts> {
-    let facts = Fact::new(QueueFacts::default());
-    hands.session.watch(move |sim, touched| {
-        let (kernel, census) = (sim.kernel(), sim.kernel().census);
-        if touched.slots == 0 && !touched.standings {
+/// Tracks the service's state, updating it whenever a process or a role changes.
+fn watch_service(ctx: StageContext) -> Fact<ServiceModel> {
+    let model = Fact::new(ServiceModel::default());
+    ctx.session.subscribe(move |sim, changes| {
+        let (kernel, topology) = (sim.kernel(), sim.kernel().topology);
+        if changes.slots == 0 && !changes.role_states {
             return;
         }
-        let place = |slot| (census.place(slot), kernel.statuses[slot], sim.inspect(census.place(slot)));
-        let all: Vec<_> = (0..census.processes()).map(place).collect();
-        let told: Vec<_> = all.iter().map(|(place, status, page)| (*place, *status, page)).collect();
-        facts.renew(queue_facts(sim, &told));
+        let inspect_slot =
+            |slot| (topology.process_at(slot), kernel.statuses[slot], sim.inspect(topology.process_at(slot)));
+        let inspections: Vec<_> = (0..topology.process_count()).map(inspect_slot).collect();
+        let borrowed: Vec<_> =
+            inspections.iter().map(|(process, status, inspection)| (*process, *status, inspection)).collect();
+        model.renew(service_model(sim, &borrowed));
     });
-    facts
+    model
 }
 
-fn layer(hands: Hands, facts: Fact<QueueFacts>) -> Piece {
-    let layout = hands.signals.layout;
-    let whole = move || {
-        let drawn = |room: Rect| {
-            let [x, y, width, height] = [room.x, room.y, room.w, room.h].map(short);
+fn queue_view(ctx: StageContext, model: Fact<ServiceModel>) -> Piece {
+    let layout = ctx.signals.layout;
+    let box_markup = move || {
+        let to_markup = |rect: Rect| {
+            let [x, y, width, height] = [rect.x, rect.y, rect.w, rect.h].map(fmt_num);
             format!("<rect class=\"ensemble\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"8\"/>")
         };
-        layout.with(|layout| layout.ensemble.map(drawn).unwrap_or_default())
+        layout.with(|layout| layout.service_box.map(to_markup).unwrap_or_default())
     };
     let step = Fact::new(0);
     keep(move || {
-        let now = hands.session.now.get();
-        step.renew(facts.with(|facts| facts.lapse.map_or(0, |lapse| lapse.step_before(now))));
+        let now = ctx.session.now.get();
+        step.renew(model.with(|model| model.countdown.map_or(0, |countdown| countdown.last_step_at(now))));
     });
-    let time = move || layout.with(|layout| facts.with(|facts| lapse_markup(facts, layout, step.get())));
+    let countdown_markup =
+        move || layout.with(|layout| model.with(|model| render_countdown(model, layout, step.get())));
     svg("g", "queue")
         .with("role", "img")
-        .flag("aria-hidden", move || layout.with(|layout| layout.ensemble.is_none()))
-        .keep("aria-label", move || facts.with(|facts| facts.spoken()))
-        .put(svg("g", "").draws(whole))
-        .put(svg("g", "").draws(move || layout.with(|layout| facts.with(|facts| queue_markup(facts, layout)))))
-        .put(svg("g", "").draws(time))
+        .flag("aria-hidden", move || layout.with(|layout| layout.service_box.is_none()))
+        .keep("aria-label", move || model.with(|model| model.describe()))
+        .put(svg("g", "").draws(box_markup))
+        .put(svg("g", "").draws(move || layout.with(|layout| model.with(|model| render_service(model, layout)))))
+        .put(svg("g", "").draws(countdown_markup))
 }
 
-/// How many of its servers are up, and the button that opens the box.
-fn ensemble(signals: StageSignals, facts: Fact<QueueFacts>) -> Piece {
-    let rooms = move || signals.layout.with(|layout| layout.ensemble_words());
-    let is_open = move || signals.open.get();
-    let line = html("div", "ensemble-line")
+/// Shows how many servers are up, with a button that expands the ensemble box.
+fn ensemble_caption(signals: StageSignals, model: Fact<ServiceModel>) -> Piece {
+    let rects = move || signals.layout.with(|layout| layout.service_header_rects());
+    let is_open = move || signals.ensemble_expanded.get();
+    let caption = html("div", "ensemble-line")
         .put(html("strong", "").text(t!("stage-ensemble")))
-        .put(html("span", "").says(move || facts.with(|facts| facts.ensemble())));
+        .put(html("span", "").says(move || model.with(|model| model.status_text())));
     let button = html("button", "ensemble-open")
         .flag("aria-expanded", is_open)
         .with("title", t!("stage-ensemble-hint"))
         .says(move || if is_open() { t!("stage-close") } else { t!("stage-ensemble-expand") }.into())
-        .on_click(move || signals.open.update(|open| *open = !*open));
-    html("div", "held").put(in_room(line, move || Some(rooms()?.0))).put(in_room(button, move || Some(rooms()?.1)))
+        .on_click(move || signals.ensemble_expanded.update(|open| *open = !*open));
+    html("div", "held")
+        .put(position_at(caption, move || Some(rects()?.0)))
+        .put(position_at(button, move || Some(rects()?.1)))
 }

@@ -1,69 +1,69 @@
-//! The handle between a running world and its picture: facts as signals, set only where they differ.
+//! Bridges the simulation and the stage: copies simulation state into signals, notifying only on change.
 
-use super::facts::{LinkFacts, NodeFacts, PartitionFacts};
-use super::geometry::{Point, Rect, short};
-use super::layout::{Layout, View};
+use super::facts::{LinkModel, NodeModel, PartitionModel};
+use super::geometry::{Point, Rect, fmt_num};
+use super::layout::{Layout, StageConfig};
 use super::motion;
-use super::painter::Painter;
-use super::scene::{link_facts, node_facts, partition_facts, processes};
-use super::uses::Uses;
+use super::painter::FramePainter;
+use super::scene::{all_processes, link_models, node_model, partition_model};
+use super::uses::StageFeatures;
 use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Inspection, Ring};
+use crate::sim::inspection::{Inspection, TimerProgress};
 use crate::sim::measures::Status;
 use crate::sim::message::Shape;
 use crate::sim::simulation::Simulation;
 use crate::sim::time::Micros;
-use crate::sim::touched::Touched;
+use crate::sim::touched::Changes;
 use crate::ui::fact::Fact;
 use leptos::prelude::*;
 use std::ops::Deref;
 
-/// One stage. Create it in a component, hand it to [`super::Stage`], and call [`StageSignals::draw`] once a frame.
+/// Reactive state of one stage. Call `draw` once per frame.
 #[derive(Clone, Copy)]
-pub struct StageSignals(&'static Signals);
+pub struct StageSignals(&'static SignalsInner);
 
 impl Deref for StageSignals {
-    type Target = Signals;
+    type Target = SignalsInner;
 
-    fn deref(&self) -> &Signals {
+    fn deref(&self) -> &SignalsInner {
         self.0
     }
 }
 
-pub struct Signals {
-    /// Nodes and servers of the world on the stage.
-    pub(super) census: Fact<(u8, u8)>,
-    pub(super) nodes: Fact<Vec<Fact<NodeFacts>>>,
-    pub(super) links: Fact<Vec<LinkFacts>>,
-    pub(super) partition: Fact<PartitionFacts>,
-    /// What a cut takes of the stage: its words and its line.
-    pub(super) cut: Fact<(Option<Rect>, Vec<Rect>)>,
-    /// The ensemble's box is open.
-    pub(super) open: Fact<bool>,
-    /// What of the picture the algorithm makes use of.
-    pub(super) uses: Fact<Uses>,
-    /// From this width on the page has its words on the stage, beside the ring.
-    pub words_from: Fact<f64>,
-    /// The key is drawn for whoever cannot ask for it.
-    pub with_key: Fact<bool>,
-    /// Where everything stands, in sixteenths of the root font size.
+pub struct SignalsInner {
+    /// Number of nodes and number of servers.
+    pub(super) topology: Fact<(u8, u8)>,
+    pub(super) nodes: Fact<Vec<Fact<NodeModel>>>,
+    pub(super) links: Fact<Vec<LinkModel>>,
+    pub(super) partition: Fact<PartitionModel>,
+    /// Areas covered by a partition's label and line.
+    pub(super) partition_obstacles: Fact<(Option<Rect>, Vec<Rect>)>,
+    pub(super) ensemble_expanded: Fact<bool>,
+    /// The stage features that the protocol uses.
+    pub(super) features: Fact<StageFeatures>,
+    /// Minimum stage width at which the headline is placed on the stage, beside the ring.
+    pub headline_min_width: Fact<f64>,
+    /// Always show the legend, for views that have no way to toggle it.
+    pub force_legend: Fact<bool>,
+    /// Positions of all elements, in units of 1/16 rem. `headline` and `store` are `None` when they do not fit, and
+    /// then go above and below the stage.
     pub layout: Fact<Layout>,
-    /// How far each node was moved by hand, by slot; empty while all stand at home.
-    pub(super) moved: Fact<Vec<Point>>,
-    pub(super) frame: StoredValue<Frame, LocalStorage>,
+    /// Each node's drag offset, by slot. Empty until the user moves a node.
+    pub(super) node_offsets: Fact<Vec<Point>>,
+    pub(super) frame: StoredValue<FrameState, LocalStorage>,
 }
 
-/// Counts votes: it comes after the picture.
-pub(super) type Counter = Box<dyn Fn(&dyn Simulation, &[Inspection])>;
+/// Recomputes the vote tallies. A callback, because the tally code loads after the first paint.
+pub(super) type TallyUpdater = Box<dyn Fn(&dyn Simulation, &[Inspection])>;
 
-/// What a frame needs beyond the signals.
-pub(super) struct Frame {
-    pub painter: Painter,
-    counter: Option<Counter>,
-    pages: Vec<Inspection>,
-    granting: u32,
-    /// Acts known so far: only they change links.
-    acts: usize,
+/// Non-reactive state that is carried from frame to frame.
+pub(super) struct FrameState {
+    pub painter: FramePainter,
+    tally_updater: Option<TallyUpdater>,
+    inspections: Vec<Inspection>,
+    grants_hash: u32,
+    /// Number of actions seen so far. Only actions change links.
+    action_count: usize,
 }
 
 impl Default for StageSignals {
@@ -74,144 +74,151 @@ impl Default for StageSignals {
 
 impl StageSignals {
     pub fn new() -> StageSignals {
-        let view = View { width: 936.0, height: 488.0, nodes: 5, store: true, headline: true, ..View::default() };
-        StageSignals(Box::leak(Box::new(Signals {
-            census: Fact::new((5, 0)),
+        let config = StageConfig {
+            width: 936.0,
+            height: 488.0,
+            nodes: 5,
+            store: true,
+            headline: true,
+            ..StageConfig::default()
+        };
+        StageSignals(Box::leak(Box::new(SignalsInner {
+            topology: Fact::new((5, 0)),
             nodes: Fact::new(Vec::new()),
             links: Fact::new(Vec::new()),
-            partition: Fact::new(PartitionFacts::default()),
-            cut: Fact::new((None, Vec::new())),
-            open: Fact::new(false),
-            uses: Fact::new(Uses::default()),
-            words_from: Fact::new(f64::MAX),
-            with_key: Fact::new(false),
-            layout: Fact::new(Layout::new(view)),
-            moved: Fact::new(Vec::new()),
-            frame: StoredValue::new_local(Frame {
-                painter: Painter::default(),
-                counter: None,
-                pages: Vec::new(),
-                granting: 0,
-                acts: 0,
+            partition: Fact::new(PartitionModel::default()),
+            partition_obstacles: Fact::new((None, Vec::new())),
+            ensemble_expanded: Fact::new(false),
+            features: Fact::new(StageFeatures::default()),
+            headline_min_width: Fact::new(f64::MAX),
+            force_legend: Fact::new(false),
+            layout: Fact::new(Layout::new(config)),
+            node_offsets: Fact::new(Vec::new()),
+            frame: StoredValue::new_local(FrameState {
+                painter: FramePainter::default(),
+                tally_updater: None,
+                inspections: Vec::new(),
+                grants_hash: 0,
+                action_count: 0,
             }),
         })))
     }
 
-    /// Brings the picture up to `now`. `touched` is what changed since the last call; after seeking, or with
-    /// another world, [`Touched::everything`]. With nothing touched this moves rings and messages only.
-    pub fn draw(&self, sim: &dyn Simulation, now: Micros, touched: Touched) {
-        let census = sim.kernel().census;
-        let is_new = self.nodes.with_untracked(Vec::len) != census.processes()
-            || self.census.get_untracked() != (census.nodes, census.servers);
-        let touched = if is_new { Touched::everything() } else { touched };
+    /// Updates the stage to time `now`, given the `changes` since the last call. Pass `Changes::everything()` after a
+    /// seek, an undo or a new run. With no changes, only rings and messages move.
+    pub fn draw(&self, sim: &dyn Simulation, now: Micros, changes: Changes) {
+        let topology = sim.kernel().topology;
+        let is_new_topology = self.nodes.with_untracked(Vec::len) != topology.process_count()
+            || self.topology.get_untracked() != (topology.nodes, topology.servers);
+        let changes = if is_new_topology { Changes::all() } else { changes };
         self.frame.update_value(|frame| {
-            // Between two events nothing changes but the time.
-            if touched == Touched::default() {
+            // Between events, only the time advances.
+            if changes == Changes::default() {
                 return frame.painter.paint(now);
             }
-            self.uses.renew(Uses::of(sim));
-            let acts = sim.history().acts.len();
-            let has_acts = acts != frame.acts || touched.slots == u64::MAX;
-            frame.acts = acts;
-            let inspected = self.refresh(frame, sim, &touched, is_new, has_acts);
-            if has_acts {
-                self.links.renew(link_facts(sim));
-                self.partition.renew(partition_facts(sim));
-                frame.painter.is_parted = !sim.kernel().network.groups.is_empty();
+            self.features.renew(StageFeatures::from_sim(sim));
+            let action_count = sim.history().actions.len();
+            let has_new_actions = action_count != frame.action_count || changes.slots == u64::MAX;
+            frame.action_count = action_count;
+            let inspected = self.refresh_nodes(frame, sim, &changes, is_new_topology, has_new_actions);
+            if has_new_actions {
+                self.links.renew(link_models(sim));
+                self.partition.renew(partition_model(sim));
+                frame.painter.is_partitioned = !sim.kernel().network.groups.is_empty();
             }
-            // Seats say who granted and whose grant is on its way.
-            let granting = if touched.network { granting(sim) } else { frame.granting };
-            if inspected || granting != frame.granting || touched.standings || has_acts {
-                frame.granting = granting;
-                if let Some(count) = &frame.counter {
-                    count(sim, &frame.pages);
+            // Tallies show both received and in-flight grants.
+            let grants_hash = if changes.network { hash_grants_in_flight(sim) } else { frame.grants_hash };
+            if inspected || grants_hash != frame.grants_hash || changes.role_states || has_new_actions {
+                frame.grants_hash = grants_hash;
+                if let Some(update_tallies) = &frame.tally_updater {
+                    update_tallies(sim, &frame.inspections);
                 }
             }
-            if touched.network {
+            if changes.network {
                 let kernel = sim.kernel();
-                motion::courses(kernel, now, &mut frame.painter.courses);
-                // Among many nodes answers would hide what is asked, and take as long to draw.
-                if census.nodes > 9 {
-                    frame.painter.courses.retain(|course| course.shape != Shape::Reply);
+                motion::collect_visible_messages(kernel, now, &mut frame.painter.messages);
+                // In a large cluster, replies would obscure the requests and double the drawing time.
+                if topology.nodes > 9 {
+                    frame.painter.messages.retain(|message| message.shape != Shape::Reply);
                 }
-                frame.painter.courses_changed = true;
-                frame.painter.kinds = sim.kinds();
+                frame.painter.messages_changed = true;
+                frame.painter.kinds = sim.message_kinds();
             }
             frame.painter.paint(now);
         });
     }
 
-    /// Asks again whoever was told something; true if anybody was.
-    fn refresh(
+    /// Updates the node models, inspecting each changed process again. Returns whether any was inspected.
+    fn refresh_nodes(
         &self,
-        frame: &mut Frame,
+        frame: &mut FrameState,
         sim: &dyn Simulation,
-        touched: &Touched,
-        is_new: bool,
-        has_acts: bool,
+        changes: &Changes,
+        is_new_topology: bool,
+        has_new_actions: bool,
     ) -> bool {
-        let census = sim.kernel().census;
-        if is_new {
-            frame.pages = vec![Inspection::default(); census.processes()];
-            frame.painter.rings = vec![None::<Ring>; census.processes()];
+        let topology = sim.kernel().topology;
+        if is_new_topology {
+            frame.inspections = vec![Inspection::default(); topology.process_count()];
+            frame.painter.rings = vec![None::<TimerProgress>; topology.process_count()];
         }
         let mut inspected = false;
-        let mut fresh: Vec<Fact<NodeFacts>> = Vec::new();
-        for (slot, place) in processes(sim).enumerate() {
-            // Standings and cuts of others show on a node too (who follows it, whether it is cut off).
-            let is_told = touched.has(slot);
+        let mut new_nodes: Vec<Fact<NodeModel>> = Vec::new();
+        for (slot, process) in all_processes(sim).enumerate() {
+            // A node's appearance also depends on other nodes' roles and links (its followers, whether it is isolated).
+            let is_changed = changes.contains_slot(slot);
             let is_paused = sim.kernel().statuses[slot] == Status::Paused;
-            if !is_told && !touched.standings && !has_acts && !is_paused {
+            if !is_changed && !changes.role_states && !has_new_actions && !is_paused {
                 continue;
             }
-            if is_told {
+            if is_changed {
                 inspected = true;
-                frame.pages[slot] = sim.inspect(place);
-                frame.painter.rings[slot] = frame.pages[slot].ring;
+                frame.inspections[slot] = sim.inspect(process);
+                frame.painter.rings[slot] = frame.inspections[slot].timer_progress;
             }
-            let facts = node_facts(sim, place, &frame.pages[slot]);
-            if is_new {
-                fresh.push(Fact::new(facts));
+            let model = node_model(sim, process, &frame.inspections[slot]);
+            if is_new_topology {
+                new_nodes.push(Fact::new(model));
                 continue;
             }
-            self.nodes.with_untracked(|nodes| nodes[slot].renew(facts));
+            self.nodes.with_untracked(|nodes| nodes[slot].renew(model));
         }
-        if is_new {
-            self.census.set((census.nodes, census.servers));
-            self.nodes.set(fresh);
-            self.moved.renew(Vec::new());
+        if is_new_topology {
+            self.topology.set((topology.nodes, topology.servers));
+            self.nodes.set(new_nodes);
+            self.node_offsets.renew(Vec::new());
         }
         inspected
     }
 
-    /// From now on this counts whenever something may have changed; at once for the first time.
-    pub(super) fn count_with(&self, sim: &dyn Simulation, counter: Counter) {
+    /// Registers the tally callback and runs it once immediately.
+    pub(super) fn set_tally_updater(&self, sim: &dyn Simulation, tally_updater: TallyUpdater) {
         self.frame.update_value(|frame| {
-            counter(sim, &frame.pages);
-            frame.counter = Some(counter);
+            tally_updater(sim, &frame.inspections);
+            frame.tally_updater = Some(tally_updater);
         });
     }
 
-    /// The room of the picture, as SVG wants it.
+    /// The value of the SVG `viewBox` attribute.
     pub(super) fn view_box(&self) -> String {
-        self.layout.with(|layout| format!("0 0 {} {}", short(layout.view.width), short(layout.view.height)))
+        self.layout.with(|layout| format!("0 0 {} {}", fmt_num(layout.config.width), fmt_num(layout.config.height)))
     }
 
-    /// Where a node was moved to by hand, from its place on the ring.
-    pub(super) fn moved(&self, slot: usize) -> Point {
-        self.moved.with_untracked(|moved| moved.get(slot).copied().unwrap_or_default())
+    /// A node's drag offset from its default position on the ring.
+    pub(super) fn node_offset(&self, slot: usize) -> Point {
+        self.node_offsets.with_untracked(|offsets| offsets.get(slot).copied().unwrap_or_default())
     }
 
-    pub(super) fn move_node(&self, slot: usize, by: Point) {
-        self.moved.update(|moved| {
-            if moved.len() <= slot {
-                moved.resize(slot + 1, Point::default());
+    pub(super) fn move_node(&self, slot: usize, offset: Point) {
+        self.node_offsets.update(|offsets| {
+            if offsets.len() <= slot {
+                offsets.resize(slot + 1, Point::default());
             }
-            moved[slot] = by;
+            offsets[slot] = offset;
         });
     }
 
-    /// The time left on a node's ring, at the instant drawn last.
+    /// Time left on a node's timer as of the last painted frame.
     pub(super) fn time_left(&self, slot: usize) -> Option<Micros> {
         self.frame.with_value(|frame| {
             let ring = (*frame.painter.rings.get(slot)?)?;
@@ -220,12 +227,12 @@ impl StageSignals {
     }
 }
 
-/// A mark that changes when a grant is sent or arrives.
-fn granting(sim: &dyn Simulation) -> u32 {
+/// A hash that changes whenever a grant is sent or delivered.
+fn hash_grants_in_flight(sim: &dyn Simulation) -> u32 {
     let flights = sim.kernel().flights.iter();
-    let grants = flights.filter(|flight| flight.state == FlightState::Flying && flight.shape == Shape::Grant);
-    grants.fold(0, |mark, flight| {
-        mark ^ (u32::from(flight.message.from.code()) << 16 | u32::from(flight.message.to.code()))
+    let grants = flights.filter(|flight| flight.state == FlightState::InFlight && flight.shape == Shape::Grant);
+    grants.fold(0, |hash, flight| {
+        hash ^ (u32::from(flight.message.from.code()) << 16 | u32::from(flight.message.to.code()))
             .wrapping_mul(flight.message.nth | 1)
     })
 }

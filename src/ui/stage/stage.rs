@@ -1,66 +1,67 @@
-//! The stage itself: layers from back to front.
+//! Assembles the stage's layers from back to front and keeps its layout up to date.
 
-use super::counted::counted;
-use super::defs::DEFS;
-use super::divide::divide;
+use super::counted::tally_layers;
+use super::defs::SVG_DEFS;
+use super::divide::partition_drag;
 use super::geometry::{Point, Rect};
-use super::hands::Hands;
-use super::key::key;
-use super::layout::{Layout, ROOMY, View};
-use super::links::{links_markup, waits_markup};
-use super::node::node;
-use super::parted::parted;
-use super::room::in_room;
-use super::service::service;
+use super::hands::StageContext;
+use super::key::legend_panel;
+use super::layout::{Layout, MARGINS_BREAKPOINT_PX, StageConfig};
+use super::links::{render_links, render_wait_arrows};
+use super::node::node_control;
+use super::parted::partition_overlay;
+use super::room::position_at;
+use super::service::service_layers;
 use super::signals::StageSignals;
-use crate::picture::placing::free_tag;
-use crate::sim::place::Place;
+use crate::picture::placing::place_label;
+use crate::sim::place::ProcessId;
 use crate::ui::closer::Panel;
 use crate::ui::fact::Fact;
 use crate::ui::letters::root_font_size;
-use crate::ui::parts::later_in;
+use crate::ui::parts::lazy_in;
 use crate::ui::piece::{Piece, html, keep, svg};
-use crate::ui::preferences::{is_phone_on_its_side, wants_less_motion};
+use crate::ui::preferences::{is_landscape_phone, prefers_reduced_motion};
 use crate::ui::selection::Selection;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
-/// Fills its container. `projector` and `with_store` say whether it is drawn large, and whether to keep room for the
-/// store's ledger.
-pub fn stage(hands: Hands, projector: Fact<bool>, with_store: impl Fn() -> bool + Copy + 'static) -> Piece {
-    let signals = hands.signals;
+/// Renders a stage that fills its container. `presentation` enlarges the drawing, and `with_store` reserves space for
+/// the store's ledger.
+pub fn stage(ctx: StageContext, presentation: Fact<bool>, with_store: impl Fn() -> bool + Copy + 'static) -> Piece {
+    let signals = ctx.signals;
     let layout = signals.layout;
-    let selected = hands.session.selected;
+    let selected = ctx.session.selected;
     let section = html("section", "stage")
         .with("role", "group")
-        .keep("aria-label", move || t!("stage-label", count = signals.census.get().0))
-        .class_while("projected", move || projector.get())
-        .class_while("movable", move || hands.movable)
-        .class_while("roomy", move || layout.with(|layout| layout.view.has_margins()))
-        .class_while("drawing", move || hands.overlays.drawing.get())
-        .class_while("many", move || signals.census.get().0 > 7);
-    keep_layout(hands, section.element(), projector, with_store);
+        .keep("aria-label", move || t!("stage-label", count = signals.topology.get().0))
+        .class_while("projected", move || presentation.get())
+        .class_while("movable", move || ctx.movable)
+        .class_while("roomy", move || layout.with(|layout| layout.config.has_margins()))
+        .class_while("drawing", move || ctx.overlays.drawing_partition.get())
+        .class_while("many", move || signals.topology.get().0 > 7);
+    track_layout(ctx, section.element(), presentation, with_store);
 
     let links = move || {
         layout.with(|layout| {
-            let is_parted = signals.partition.with(|facts| !facts.groups.is_empty());
-            signals.links.with(|links| links_markup(links, layout, is_parted))
+            let is_partitioned = signals.partition.with(|model| !model.groups.is_empty());
+            signals.links.with(|links| render_links(links, layout, is_partitioned))
         })
     };
     let waits = move || {
         let nodes = signals.nodes.get();
-        let of = |node: &Fact<super::facts::NodeFacts>| {
-            node.with(|facts| facts.waits_for.iter().filter_map(|&to| Some((facts.place?, to))).collect::<Vec<_>>())
+        let edges_from = |node: &Fact<super::facts::NodeModel>| {
+            node.with(|model| model.waits_for.iter().filter_map(|&to| Some((model.process?, to))).collect::<Vec<_>>())
         };
-        let waits: Vec<(Place, Place)> = nodes.iter().flat_map(of).collect();
-        // Who watches whom in a queue is drawn between their znodes.
-        layout.with(|layout| if layout.queue.is_some() { String::new() } else { waits_markup(&waits, layout) })
+        let edges: Vec<(ProcessId, ProcessId)> = nodes.iter().flat_map(edges_from).collect();
+        // With a znode queue, watches are drawn between the znodes instead.
+        layout
+            .with(|layout| if layout.queue_area.is_some() { String::new() } else { render_wait_arrows(&edges, layout) })
     };
     let messages = svg("g", "messages").with("aria-hidden", "true");
     signals.frame.update_value(|frame| {
-        frame.painter.reduced_motion = wants_less_motion();
+        frame.painter.reduced_motion = prefers_reduced_motion();
         frame.painter.set_layer(messages.element().clone());
     });
     keep(move || {
@@ -72,124 +73,140 @@ pub fn stage(hands: Hands, projector: Fact<bool>, with_store: impl Fn() -> bool 
     });
     let nodes = move || {
         let nodes = signals.nodes.get().into_iter().enumerate();
-        let with_place =
-            nodes.filter_map(|(slot, facts)| Some((slot, facts.with_untracked(|facts| facts.place)?, facts)));
-        with_place.map(|(slot, place, facts)| node(slot, place, facts, hands)).collect()
+        let with_process =
+            nodes.filter_map(|(slot, model)| Some((slot, model.with_untracked(|model| model.process)?, model)));
+        with_process.map(|(slot, process, model)| node_control(slot, process, model, ctx)).collect()
     };
-    let links = svg("g", "links").draws(links).on("click", move |event: MouseEvent| hands.choose_link(&event));
-    mark_chosen_link(hands, links.element().clone());
-    let [countries, counts] = counted(hands);
-    let [line, sides] = parted(hands);
-    let [queue, over] = service(hands);
+    let links = svg("g", "links").draws(links).on("click", move |event: MouseEvent| ctx.on_link_click(&event));
+    highlight_selected_link(ctx, links.element().clone());
+    let [term_region_layer, tally_layer] = tally_layers(ctx);
+    let [partition_layer, partition_label] = partition_overlay(ctx);
+    let [queue_layer, ensemble_caption] = service_layers(ctx);
     let scene = svg("svg", "scene")
         .keep("viewBox", move || signals.view_box())
-        .on("click", move |_: Event| hands.select(None))
-        .put(svg("defs", "").markup(DEFS))
-        .put(countries)
+        .on("click", move |_: Event| ctx.select(None))
+        .put(svg("defs", "").markup(SVG_DEFS))
+        .put(term_region_layer)
         .put(links)
         .put(svg("g", "").with("aria-hidden", "true").draws(waits))
-        .put(queue)
-        .put(line)
+        .put(queue_layer)
+        .put(partition_layer)
         .put(
             messages
-                .on("pointerdown", move |event: PointerEvent| hands.choose_message(&event))
+                .on("pointerdown", move |event: PointerEvent| ctx.on_message_press(&event))
                 .on("click", |event: Event| event.stop_propagation()),
         )
-        .put(counts)
+        .put(tally_layer)
         .put(svg("g", "").holds(nodes));
 
-    let panels = hands.overlays.panels;
-    let key_room = move || {
+    let panels = ctx.overlays.panels;
+    let legend_rect = move || {
         layout.with(|layout| {
-            // Panels stand in its corner where the store has theirs.
-            let has_room = layout.store.is_none() || !panels.any_beside();
-            layout.key.filter(|_| signals.with_key.get() || panels.shows(Panel::Key) && has_room)
+            // When there is a ledger, side panels open in the legend's corner.
+            let has_space = layout.store.is_none() || !panels.any_side_panel();
+            layout.legend.filter(|_| signals.force_legend.get() || panels.is_open(Panel::Legend) && has_space)
         })
     };
-    let legend = later_in(
+    let legend = lazy_in(
         html("div", "stage-key"),
-        hands.session,
-        Box::new(move || key_room().is_some()),
+        ctx.session,
+        Box::new(move || legend_rect().is_some()),
         Box::new(|| ()),
-        Box::new(move |_| Box::pin(key(signals.uses))),
+        Box::new(move |_| Box::pin(legend_panel(signals.features))),
     );
-    let put_back = html("button", "part-tag put-back").text(t!("stage-reset-layout"));
+    let reset_button = html("button", "part-tag put-back").text(t!("stage-reset-layout"));
     section
         .put(scene)
-        .put(sides)
-        .put(in_room(put_back.on_click(move || signals.moved.set(Vec::new())), move || put_back_room(signals)))
-        .put(over)
-        .put(divide(hands))
-        .put(in_room(legend, key_room))
+        .put(partition_label)
+        .put(position_at(reset_button.on_click(move || signals.node_offsets.set(Vec::new())), move || {
+            reset_button_rect(signals)
+        }))
+        .put(ensemble_caption)
+        .put(partition_drag(ctx))
+        .put(position_at(legend, legend_rect))
 }
 
-/// Where the offer to undo what was moved stands, once something was.
-fn put_back_room(signals: StageSignals) -> Option<Rect> {
-    if signals.moved.with(Vec::is_empty) {
+/// Position of the button that resets dragged nodes, or `None` if no node was moved.
+fn reset_button_rect(signals: StageSignals) -> Option<Rect> {
+    if signals.node_offsets.with(Vec::is_empty) {
         return None;
     }
     signals.layout.with(|layout| {
-        // In a margin the key has the lower corner.
-        let low = layout.view.height - if layout.view.has_margins() { 150.0 } else { 20.0 };
-        let high = 20.0;
-        let preferred = [Point::new(72.0, low), Point::new(72.0, high), Point::new(layout.centre.x, low)];
-        Some(free_tag(layout, (128.0, 28.0), &preferred))
+        // When the layout has margins, the legend occupies the bottom corner.
+        let bottom = layout.config.height - if layout.config.has_margins() { 150.0 } else { 20.0 };
+        let top = 20.0;
+        let preferred = [Point::new(72.0, bottom), Point::new(72.0, top), Point::new(layout.center.x, bottom)];
+        Some(place_label(layout, (128.0, 28.0), &preferred))
     })
 }
 
-/// The links are drawn as one: which of them is chosen is marked afterwards.
-fn mark_chosen_link(hands: Hands, links: Element) {
+/// Highlights the selected link in the DOM, because all links are rendered as one markup string.
+fn highlight_selected_link(ctx: StageContext, links: Element) {
     keep(move || {
-        // Whatever draws them anew.
-        hands.signals.layout.track();
-        hands.signals.links.track();
-        hands.signals.partition.track();
+        // Track every signal that re-renders the links.
+        ctx.signals.layout.track();
+        ctx.signals.links.track();
+        ctx.signals.partition.track();
         if let Ok(Some(old)) = links.query_selector(".link.chosen") {
             let _ = old.class_list().remove_1("chosen");
         }
-        let Some(Selection::Link(a, b)) = hands.session.selected.get() else { return };
-        let name = format!(".link[data-a=\"{}\"][data-b=\"{}\"]", a.code(), b.code());
-        if let Ok(Some(link)) = links.query_selector(&name) {
+        let Some(Selection::Link(a, b)) = ctx.session.selected.get() else { return };
+        let selector = format!(".link[data-a=\"{}\"][data-b=\"{}\"]", a.code(), b.code());
+        if let Ok(Some(link)) = links.query_selector(&selector) {
             let _ = link.class_list().add_1("chosen");
         }
     });
 }
 
-/// Follows the size of the page's room for the stage.
-fn keep_layout(hands: Hands, stage: &Element, projector: Fact<bool>, with_store: impl Fn() -> bool + 'static) {
-    let (signals, panels) = (hands.signals, hands.overlays.panels);
+/// Recomputes the layout when the stage is resized or its configuration changes.
+fn track_layout(ctx: StageContext, stage: &Element, presentation: Fact<bool>, with_store: impl Fn() -> bool + 'static) {
+    let (signals, panels) = (ctx.signals, ctx.overlays.panels);
     let size = Fact::new((936.0, 488.0));
-    let measured = stage.clone();
-    let resized = Closure::<dyn FnMut()>::new(move || {
-        let unit = root_font_size() / 16.0;
-        let room = (f64::from(measured.client_width()) / unit, f64::from(measured.client_height()) / unit);
-        if room.0 > 1.0 && room.1 > 1.0 {
-            size.renew(room);
+    let element = stage.clone();
+    let on_resize = Closure::<dyn FnMut()>::new(move || {
+        let scale = root_font_size() / 16.0;
+        let new_size = (f64::from(element.client_width()) / scale, f64::from(element.client_height()) / scale);
+        if new_size.0 > 1.0 && new_size.1 > 1.0 {
+            size.renew(new_size);
         }
     });
-    // As soon as it stands on the page, so that nothing is drawn in the wrong place first.
-    window().queue_microtask(resized.as_ref().unchecked_ref());
-    if let Ok(observer) = web_sys::ResizeObserver::new(resized.as_ref().unchecked_ref()) {
+    // Measure as soon as the stage is mounted, so that the first paint uses the right layout.
+    window().queue_microtask(on_resize.as_ref().unchecked_ref());
+    if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
         observer.observe(stage);
-        let keeper = StoredValue::new_local((observer, resized));
-        on_cleanup(move || keeper.with_value(|(observer, _)| observer.disconnect()));
+        let handles = StoredValue::new_local((observer, on_resize));
+        on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
     }
     keep(move || {
         let (width, height) = size.get();
-        let (nodes, servers) = signals.census.get();
-        let (open, store, projector) = (signals.open.get(), with_store(), projector.get());
-        // Play has a layout of its own for a phone on its side. Words for the last row need a margin, or stand above.
-        let has_column = width >= ROOMY || !(projector || hands.movable && is_phone_on_its_side());
-        let headline = width >= signals.words_from.get() && has_column;
-        let key = hands.movable || signals.with_key.get();
-        let cards = signals.uses.get().cards;
-        let logs = match hands.movable {
-            true => panels.shows(Panel::Logs),
-            false => hands.session.setup.with(|setup| setup.scenario.is_about_logs()),
+        let (nodes, servers) = signals.topology.get();
+        let (ensemble_expanded, store, presentation) =
+            (signals.ensemble_expanded.get(), with_store(), presentation.get());
+        // The Play page has its own layout for landscape phones. In presentation mode, the headline needs a margin or
+        // goes above the stage.
+        let has_column = width >= MARGINS_BREAKPOINT_PX || !(presentation || ctx.movable && is_landscape_phone());
+        let headline = width >= signals.headline_min_width.get() && has_column;
+        let legend = ctx.movable || signals.force_legend.get();
+        let cards = signals.features.get().cards;
+        let logs = match ctx.movable {
+            true => panels.is_open(Panel::NodeLogs),
+            false => ctx.session.setup.with(|setup| setup.scenario.involves_logs()),
         };
-        let view =
-            View { width, height, nodes, servers, open, store, key, headline, cards, logs, projector, small: false };
-        let layout = Layout::new(view).moved(&signals.moved.get());
+        let config = StageConfig {
+            width,
+            height,
+            nodes,
+            servers,
+            expanded: ensemble_expanded,
+            store,
+            legend,
+            headline,
+            cards,
+            logs,
+            projector: presentation,
+            force_compact: false,
+        };
+        let layout = Layout::new(config).with_offsets(&signals.node_offsets.get());
         signals.frame.update_value(|frame| {
             frame.painter.set_layout(layout.clone());
             frame.painter.paint(frame.painter.now);

@@ -1,67 +1,67 @@
-//! What the ledger shows, taken from a world.
+//! The data that the ledger displays, extracted from a simulation.
 
-use crate::picture::work::{Standing, standings};
-use crate::sim::measures::Measures;
-use crate::sim::place::Place;
-use crate::sim::reign::Token;
+use crate::picture::work::{WorkStatus, work_statuses};
+use crate::sim::measures::Metrics;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::FencingToken;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::{Damage, Fencing, Guard, Job, Row};
+use crate::sim::store::{FencingMode, Job, LedgerEntry, StoreConfig, WriteStats};
 use crate::sim::time::Micros;
 use crate::words::ledger;
 
-/// As many rows as the ledger lists, the newest first.
-const ROWS: usize = 40;
+/// Maximum number of writes listed, newest first.
+const MAX_ROWS: usize = 40;
 
 #[derive(Clone, PartialEq)]
-pub struct LedgerFacts {
-    pub job: Job,
-    pub guard: Guard,
+pub struct LedgerModel {
+    pub workload: Job,
+    pub config: StoreConfig,
     pub has_tokens: bool,
-    pub highest: Option<Token>,
-    pub rows: Vec<Row>,
-    /// What stands of each of them.
-    pub standings: Vec<Standing>,
-    pub damage: Damage,
-    pub worst: Option<Row>,
-    pub guarded: &'static str,
+    pub highest: Option<FencingToken>,
+    pub rows: Vec<LedgerEntry>,
+    /// Status of the work in each of `rows`.
+    pub work_statuses: Vec<WorkStatus>,
+    pub stats: WriteStats,
+    pub last_corruption: Option<LedgerEntry>,
+    pub fencing_summary: &'static str,
     pub is_up: bool,
-    /// Two lead, and nothing keeps the older one from writing.
-    pub exposed: bool,
-    /// Who led longest beside its successor, and for how long.
-    pub zombie: Option<(Place, Micros)>,
+    /// Whether several nodes lead and nothing stops the stale leader from writing.
+    pub is_exposed: bool,
+    /// The stale leader that overlapped longest with its successor, and the length of the overlap.
+    pub stale_leader: Option<(ProcessId, Micros)>,
 }
 
-impl LedgerFacts {
-    pub fn of(sim: &dyn Simulation) -> LedgerFacts {
+impl LedgerModel {
+    pub fn from_sim(sim: &dyn Simulation) -> LedgerModel {
         let kernel = sim.kernel();
         let store = &kernel.store;
-        let guard = store.guard;
-        let compares = kernel.has_tokens || guard.grants_tokens;
-        let rows: Vec<Row> = store.rows.iter().rev().take(ROWS).copied().collect();
-        LedgerFacts {
-            job: kernel.work.job,
-            guard,
-            has_tokens: kernel.has_tokens,
-            highest: store.highest,
-            standings: standings(kernel.work.job, &rows),
+        let config = store.config;
+        let can_fence = kernel.has_fencing_tokens || config.grants_tokens;
+        let rows: Vec<LedgerEntry> = store.ledger.iter().rev().take(MAX_ROWS).copied().collect();
+        LedgerModel {
+            workload: kernel.workload.job,
+            config,
+            has_tokens: kernel.has_fencing_tokens,
+            highest: store.highest_token,
+            work_statuses: work_statuses(kernel.workload.job, &rows),
             rows,
-            damage: store.damage,
-            worst: store.worst,
-            guarded: ledger::guarded(store, kernel.has_tokens),
-            is_up: kernel.statuses[kernel.census.slot(Place::Store)] == crate::sim::measures::Status::Up,
-            exposed: kernel.measures.several_lead() && (guard.fencing == Fencing::Off || !compares),
-            zombie: zombie(&kernel.measures, kernel.now),
+            stats: store.stats,
+            last_corruption: store.last_corruption,
+            fencing_summary: ledger::describe_fencing(store, kernel.has_fencing_tokens),
+            is_up: kernel.statuses[kernel.topology.slot(ProcessId::Store)] == crate::sim::measures::Status::Up,
+            is_exposed: kernel.metrics.has_multiple_leaders() && (config.fencing == FencingMode::Off || !can_fence),
+            stale_leader: longest_stale_leader(&kernel.metrics, kernel.now),
         }
     }
 
-    /// Whether a switch can do anything: there is a number to compare.
-    pub fn compares(&self) -> bool {
-        self.has_tokens || self.guard.grants_tokens
+    /// Whether fencing is possible: the protocol or the store issues tokens.
+    pub fn can_fence(&self) -> bool {
+        self.has_tokens || self.config.grants_tokens
     }
 }
 
-fn zombie(measures: &Measures, now: Micros) -> Option<(Place, Micros)> {
-    let spans =
-        (0..measures.tenures.len()).map(|index| (measures.zombie_of(index, now), measures.tenures[index].place));
-    spans.filter(|&(span, _)| span > 0).max().map(|(span, place)| (place, span))
+fn longest_stale_leader(measures: &Metrics, now: Micros) -> Option<(ProcessId, Micros)> {
+    let overlaps =
+        (0..measures.tenures.len()).map(|index| (measures.tenure_overlap(index, now), measures.tenures[index].process));
+    overlaps.filter(|&(duration, _)| duration > 0).max().map(|(duration, process)| (process, duration))
 }

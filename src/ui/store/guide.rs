@@ -1,17 +1,17 @@
-//! What to try next at the store, once it is there.
+//! Suggestions and hints about the store, registered when the store chunk loads.
 
-use crate::lessons::trial::{ONLY_A_PAUSE, at_the_store};
-use crate::ui::faults::trial::{Trial, bring};
+use crate::lessons::trial::{PAUSE_ONLY_HINT, suggest_for_store};
+use crate::ui::faults::trial::{Suggestion, register_store_guide};
 use crate::ui::session::Session;
 use crate::words::lookup::Words;
 
-pub fn guide(session: Session) {
-    let says = |words: &Words, trial| match trial {
-        Trial::Pause => words.find(ONLY_A_PAUSE).unwrap_or_default(),
-        Trial::Resume => t!("store-hint-resume"),
-        Trial::Fence => t!("store-hint-replay"),
-        // The offer speaks for itself.
+pub fn register_store_hints(session: Session) {
+    let hint_text = |words: &Words, suggestion| match suggestion {
+        Suggestion::Pause => words.find(PAUSE_ONLY_HINT).unwrap_or_default(),
+        Suggestion::Resume => t!("store-hint-resume"),
+        Suggestion::EnableFencing => t!("store-hint-replay"),
+        // The remaining suggestions need no hint.
         _ => "",
     };
-    bring(session, (at_the_store, says));
+    register_store_guide(session, (suggest_for_store, hint_text));
 }

@@ -1,170 +1,173 @@
-//! The ledger: who wrote what with which token, what the store made of it, and the damage.
+//! The ledger: each write with its fencing token, whether the store accepted it, and any corruption.
 
-use super::facts::LedgerFacts;
-use super::guide::guide;
-use super::verbs::{Replay, set_grants, toggle_fencing};
-use crate::picture::work::{Standing, sign, work};
-use crate::sim::place::Place;
-use crate::sim::reign::Token;
-use crate::sim::store::{Fencing, Job, Row};
-use crate::ui::faults::trial::{Trial, next_trial};
-use crate::ui::parts::{Made, later, part};
+use super::facts::LedgerModel;
+use super::guide::register_store_hints;
+use super::verbs::{FencingReplay, set_issues_tokens, toggle_fencing};
+use crate::picture::work::{WorkStatus, job_icon, render_work_item};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::FencingToken;
+use crate::sim::store::{FencingMode, Job, LedgerEntry};
+use crate::ui::faults::trial::{Suggestion, next_suggestion};
+use crate::ui::parts::{ElementFuture, lazy, part};
 use crate::ui::piece::{Piece, held};
 use crate::ui::session::Session;
 use crate::ui::stage::geometry::{Point, Rect};
-use crate::ui::stage::glyphs::{beside_seal, seal_markup};
-use crate::ui::stage::{StageSignals, room_style};
+use crate::ui::stage::glyphs::{render_seal, seal_overflow_text};
+use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::words::ledger::{self, Mark};
+use crate::words::ledger::{self, WriteStatus};
 use crate::words::messages::store as say;
-use crate::words::numbers::grouped;
+use crate::words::numbers::format_number;
 use leptos::prelude::*;
 
-/// Facts of a session's store, told now and then; none while leaders have no work.
-pub fn ledger_facts(session: Session) -> Memo<Option<LedgerFacts>> {
+/// The session's ledger model, updated at the panel refresh rate. `None` while the run has no workload.
+pub fn use_ledger_model(session: Session) -> Memo<Option<LedgerModel>> {
     Memo::new(move |_| {
-        session.run.track();
-        session.look_now_and_then(|sim| (sim.kernel().work.job != Job::None).then(|| LedgerFacts::of(sim)))
+        session.generation.track();
+        session.with_sim_tracked(|sim| (sim.kernel().workload.job != Job::None).then(|| LedgerModel::from_sim(sim)))
     })
 }
 
-/// Leaders do something with their office.
-pub fn has_work(session: Session) -> bool {
-    session.run.track();
-    session.look(|sim| sim.kernel().work.job != Job::None)
+/// Whether leaders write to the store in this run.
+pub fn has_workload(session: Session) -> bool {
+    session.generation.track();
+    session.with_sim(|sim| sim.kernel().workload.job != Job::None)
 }
 
-/// Where the stage has room for the ledger, once there is something to tell in it.
-pub fn ledger_room(session: Session, signals: StageSignals) -> Option<Rect> {
-    signals.layout.with(|layout| layout.store).filter(|_| has_work(session))
+/// The ledger's area on the stage, or `None` if it does not fit or the run has no workload.
+pub fn ledger_rect(session: Session, signals: StageSignals) -> Option<Rect> {
+    signals.layout.with(|layout| layout.store).filter(|_| has_workload(session))
 }
 
 part! { store:
-    fn in_room(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
-        guide(session);
-        let room = Memo::new(move |_| ledger_room(session, signals));
-        let facts = ledger_facts(session);
-        let ledger = move |room| {
-            view! { <div class="ledger-room" style=room_style(room)><Ledger session facts locked name/></div> }
+    fn positioned_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
+        register_store_hints(session);
+        let rect = Memo::new(move |_| ledger_rect(session, signals));
+        let model = use_ledger_model(session);
+        let ledger = move |rect| {
+            view! { <div class="ledger-room" style=position_style(rect)><Ledger session model locked name/></div> }
         };
-        held((move || room.get().map(ledger)).into_any())
+        held((move || rect.get().map(ledger)).into_any())
     }
 }
 
-/// The ledger where the stage has room for it: fetched when leaders first have work.
-pub fn later_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
-    let wanted = Box::new(move || ledger_room(session, signals).is_some());
-    let make = Box::new(move |session| -> Made { Box::pin(in_room(session, signals, locked, name)) });
-    later(session, wanted, Box::new(|| ()), make)
+/// The on-stage ledger. Its code loads when a run first has a workload.
+pub fn lazy_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
+    let is_needed = Box::new(move || ledger_rect(session, signals).is_some());
+    let make =
+        Box::new(move |session| -> ElementFuture { Box::pin(positioned_ledger(session, signals, locked, name)) });
+    lazy(session, is_needed, Box::new(|| ()), make)
 }
 
 #[component]
 pub fn Ledger(
     session: Session,
-    facts: Memo<Option<LedgerFacts>>,
-    /// Nothing can be changed.
+    model: Memo<Option<LedgerModel>>,
+    /// Disables the controls.
     #[prop(default = false)]
     locked: bool,
     #[prop(default = t!("store-title"))] name: &'static str,
 ) -> impl IntoView {
-    let part =
-        move |of: fn(&LedgerFacts) -> String| move || facts.with(|facts| facts.as_ref().map(of).unwrap_or_default());
-    let flag = move |of: fn(&LedgerFacts) -> bool| move || facts.with(|facts| facts.as_ref().is_some_and(of));
-    let highest = Memo::new(move |_| facts.with(|facts| facts.as_ref().and_then(|facts| facts.highest)));
+    let text =
+        move |get: fn(&LedgerModel) -> String| move || model.with(|model| model.as_ref().map(get).unwrap_or_default());
+    let flag = move |get: fn(&LedgerModel) -> bool| move || model.with(|model| model.as_ref().is_some_and(get));
+    let highest_token = Memo::new(move |_| model.with(|model| model.as_ref().and_then(|model| model.highest)));
     let rows = move || {
-        facts.with(|facts| {
-            let facts = facts.as_ref()?;
-            let job = facts.job;
-            let line = |(row, &standing): (&Row, &Standing)| {
-                let again = match standing {
-                    Standing::Twice(by) => facts.rows.get(by).map(|by| by.writer),
+        model.with(|model| {
+            let model = model.as_ref()?;
+            let workload = model.workload;
+            let render_row = |(row, &status): (&LedgerEntry, &WorkStatus)| {
+                let redone_by = match status {
+                    WorkStatus::Overwritten(other) => model.rows.get(other).map(|other| other.writer),
                     _ => None,
                 };
-                view! { <Line session job row=*row standing again/> }
+                view! { <LedgerRow session workload row=*row status redone_by/> }
             };
-            Some(facts.rows.iter().zip(&facts.standings).map(line).collect_view())
+            Some(model.rows.iter().zip(&model.work_statuses).map(render_row).collect_view())
         })
     };
-    // The switch alone says the rest.
-    let is_notable = flag(|facts| !facts.has_tokens || facts.exposed || facts.guard.fencing as u8 > 1);
-    let is_empty = flag(|facts| facts.rows.is_empty());
-    let offer = replay_offer(session, facts);
-    let has_offer = Memo::new(move |_| !locked && offer.with(Option::is_some));
+    // In all other cases, the fencing switch is explanation enough.
+    let is_notable = flag(|model| !model.has_tokens || model.is_exposed || model.config.fencing as u8 > 1);
+    let is_empty = flag(|model| model.rows.is_empty());
+    let replay = use_fencing_replay(session, model);
+    let has_replay = Memo::new(move |_| !locked && replay.with(Option::is_some));
     view! {
         <section
             class="ledger"
-            class:exposed=flag(|facts| facts.exposed)
-            class:corrupted=flag(|facts| facts.damage.corrupted > 0)
+            class:exposed=flag(|model| model.is_exposed)
+            class:corrupted=flag(|model| model.stats.corrupted > 0)
             aria-label=name
         >
             <header class="ledger-head">
-                <h2>{part(|facts| ledger::title(facts.job).into())}</h2>
-                <Switch session facts locked/>
+                <h2>{text(|model| ledger::panel_title(model.workload).into())}</h2>
+                <FencingSwitch session model locked/>
             </header>
-            {move || is_notable().then(|| view! { <p class="ledger-guard">{part(|facts| facts.guarded.into())}</p> })}
-            <Grants session facts locked/>
+            {move || is_notable().then(|| view! { <p class="ledger-guard">{text(|model| model.fencing_summary.into())}</p> })}
+            <IssueTokensSwitch session model locked/>
             <p class="ledger-high">
-                <svg class="ledger-sign" viewBox="0 0 20 20" aria-hidden="true" inner_html=part(|facts| sign(facts.job).into())></svg>
-                <span>{move || highest.get().map_or_else(|| t!("store-no-token").into(), ledger::highest)}</span>
-                {move || beside_seal(highest.get()).map(|number| view! { <b>{number}</b> })}
-                {move || highest.get().map(|token| view! { <Seal token=Some(token) size=20.0/> })}
+                <svg class="ledger-sign" viewBox="0 0 20 20" aria-hidden="true" inner_html=text(|model| job_icon(model.workload).into())></svg>
+                <span>{move || highest_token.get().map_or_else(|| t!("store-no-token").into(), ledger::highest_token_label)}</span>
+                {move || seal_overflow_text(highest_token.get()).map(|number| view! { <b>{number}</b> })}
+                {move || highest_token.get().map(|token| view! { <TokenBadge token=Some(token) size=20.0/> })}
             </p>
-            {move || is_empty().then(|| view! { <p class="ledger-empty">{part(|facts| ledger::about(facts.job).into())}{t!("store-no-writes")}</p> })}
+            {move || is_empty().then(|| view! { <p class="ledger-empty">{text(|model| ledger::workload_description(model.workload).into())}{t!("store-no-writes")}</p> })}
             <ol class="ledger-rows" tabindex="0" aria-label=t!("store-writes-label")>{rows}</ol>
-            {move || facts.with(|facts| {
-                let facts = facts.as_ref()?;
-                let worst = ledger::damage(facts.job, facts.worst.as_ref()?)?;
-                Some(view! { <p class="ledger-damage"><Icon glyph=Glyph::Alarm/><span>{worst}</span></p> })
+            {move || model.with(|model| {
+                let model = model.as_ref()?;
+                let description = ledger::describe_corruption(model.workload, model.last_corruption.as_ref()?)?;
+                Some(view! { <p class="ledger-damage"><Icon glyph=Glyph::Alarm/><span>{description}</span></p> })
             })}
             <footer class="ledger-foot">
-                <p>{part(counts)}</p>
-                {move || has_offer.get().then(|| view! { <ReplayButton session offer/> })}
+                <p>{text(format_summary)}</p>
+                {move || has_replay.get().then(|| view! { <ReplayButton session replay/> })}
             </footer>
         </section>
     }
 }
 
-/// The run on the page once more, with its fence the other way.
-pub fn replay_offer(session: Session, facts: Memo<Option<LedgerFacts>>) -> Memo<Option<Replay>> {
-    Memo::new(move |_| facts.with(|facts| Replay::of(&session.setup.get(), facts.as_ref()?)))
+/// The replay with different fencing that is on offer for the current run, if any.
+pub fn use_fencing_replay(session: Session, model: Memo<Option<LedgerModel>>) -> Memo<Option<FencingReplay>> {
+    Memo::new(move |_| model.with(|model| FencingReplay::for_run(&session.setup.get(), model.as_ref()?)))
 }
 
 #[component]
-pub fn ReplayButton(session: Session, offer: Memo<Option<Replay>>) -> impl IntoView {
-    let says = move || offer.with(|offer| offer.as_ref().map(|offer| offer.says));
-    let begin = move |_| {
-        if let Some(offer) = offer.get_untracked() {
-            offer.begin(session);
+pub fn ReplayButton(session: Session, replay: Memo<Option<FencingReplay>>) -> impl IntoView {
+    let label = move || replay.with(|replay| replay.as_ref().map(|replay| replay.label));
+    let on_click = move |_| {
+        if let Some(replay) = replay.get_untracked() {
+            replay.start(session);
         }
     };
     view! {
-        <button class="btn" class:primary=move || next_trial(session) == Trial::Fence data-act="Replay" on:click=begin>
+        <button class="btn" class:primary=move || next_suggestion(session) == Suggestion::EnableFencing data-act="Replay" on:click=on_click>
             <Icon glyph=Glyph::Restart/>
-            {says}
+            {label}
         </button>
     }
 }
 
-/// `accepted 12, refused 1; 3 seats sold twice`.
-fn counts(facts: &LedgerFacts) -> String {
-    let damage = &facts.damage;
-    let tally = ledger::tally(facts.job, damage);
-    let harm = if tally.is_empty() { t!("store-no-corruption").into() } else { tally };
-    let zombie = facts.zombie.map_or_else(String::new, |(place, by)| format!(" {}", ledger::zombie(place, by)));
+/// Formats the ledger's footer: accepted and rejected writes, corruption, and the longest stale leader.
+fn format_summary(model: &LedgerModel) -> String {
+    let stats = &model.stats;
+    let corruption_text = ledger::summarize_corruption(model.workload, stats);
+    let corruption = if corruption_text.is_empty() { t!("store-no-corruption").into() } else { corruption_text };
+    let stale_leader = model.stale_leader.map_or_else(String::new, |(process, duration)| {
+        format!(" {}", ledger::stale_leader_duration(process, duration))
+    });
     t!(
         "store-summary",
-        accepted = grouped(damage.accepted),
-        rejected = grouped(damage.refused),
-        damage = harm,
-        stale_leader = zombie
+        accepted = format_number(stats.accepted),
+        rejected = format_number(stats.rejected),
+        damage = corruption,
+        stale_leader = stale_leader
     )
 }
 
 #[component]
-fn Switch(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> impl IntoView {
-    let of = move |of: fn(&LedgerFacts) -> bool| move || facts.with(|facts| facts.as_ref().is_some_and(of));
-    let is_on = of(|facts| facts.compares() && facts.guard.fencing != Fencing::Off);
-    let is_idle = of(|facts| !facts.compares());
+fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
+    let flag = move |flag: fn(&LedgerModel) -> bool| move || model.with(|model| model.as_ref().is_some_and(flag));
+    let is_on = flag(|model| model.can_fence() && model.config.fencing != FencingMode::Off);
+    let is_unavailable = flag(|model| !model.can_fence());
     view! {
         <label class="ledger-switch">
             <span>{t!("store-fencing-switch")}</span>
@@ -175,20 +178,20 @@ fn Switch(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> i
                 aria-label=t!("store-fencing-label")
                 aria-keyshortcuts="F"
                 prop:checked=is_on
-                disabled=move || locked || is_idle()
+                disabled=move || locked || is_unavailable()
                 on:change=move |_| toggle_fencing(session)
             />
         </label>
     }
 }
 
-/// Where the algorithm has no token, the store can hand one out.
+/// A switch that makes the store issue fencing tokens. Shown only if the protocol has none.
 #[component]
-fn Grants(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> impl IntoView {
-    let shown = Memo::new(move |_| facts.with(|facts| facts.as_ref().is_some_and(|facts| !facts.has_tokens)));
-    let is_on = move || facts.with(|facts| facts.as_ref().is_some_and(|facts| facts.guard.grants_tokens));
+fn IssueTokensSwitch(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
+    let is_visible = Memo::new(move |_| model.with(|model| model.as_ref().is_some_and(|model| !model.has_tokens)));
+    let is_on = move || model.with(|model| model.as_ref().is_some_and(|model| model.config.grants_tokens));
     move || {
-        shown.get().then(|| {
+        is_visible.get().then(|| {
             view! {
                 <label class="ledger-grants">
                     <input
@@ -197,7 +200,7 @@ fn Grants(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> i
                         data-act="Grants"
                         prop:checked=is_on
                         disabled=locked
-                        on:change=move |event| set_grants(session, event_target_checked(&event))
+                        on:change=move |event| set_issues_tokens(session, event_target_checked(&event))
                     />
                     <span>{t!("store-issues-tokens")}</span>
                 </label>
@@ -207,35 +210,36 @@ fn Grants(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> i
 }
 
 #[component]
-fn Line(
+fn LedgerRow(
     session: Session,
-    job: Job,
-    row: Row,
-    standing: Standing,
-    /// Who did the same work later.
-    again: Option<Place>,
+    workload: Job,
+    row: LedgerEntry,
+    status: WorkStatus,
+    /// The node that later redid this work.
+    redone_by: Option<ProcessId>,
 ) -> impl IntoView {
-    let mark = Mark::of(&row);
-    let verdict = match (ledger::verdict(&row), again) {
-        (verdict, None) if standing == Standing::Half && verdict.is_empty() => t!("ledger-unfinished").into(),
+    let write_status = WriteStatus::from_row(&row);
+    let verdict = match (ledger::describe_outcome(&row), redone_by) {
+        (verdict, None) if status == WorkStatus::Abandoned && verdict.is_empty() => t!("ledger-unfinished").into(),
         (verdict, None) => verdict,
-        (verdict, Some(by)) if verdict.is_empty() => ledger::done_again(job, by),
-        (verdict, Some(by)) => format!("{verdict}; {}", ledger::done_again(job, by)),
+        (verdict, Some(other)) if verdict.is_empty() => ledger::overwritten_note(workload, other),
+        (verdict, Some(other)) => format!("{verdict}; {}", ledger::overwritten_note(workload, other)),
     };
-    let known_as = (standing != Standing::Nothing).then(|| format!("{} ", grouped(ledger::number(job, row.number))));
-    let icon = match mark {
-        Mark::Refused => Glyph::Close,
-        Mark::Stale | Mark::Conflict => Glyph::Alarm,
-        _ => Glyph::Kept,
+    let work_label = (status != WorkStatus::Skipped)
+        .then(|| format!("{} ", format_number(ledger::display_number(workload, row.number))));
+    let icon = match write_status {
+        WriteStatus::Rejected => Glyph::Close,
+        WriteStatus::Stale | WriteStatus::Conflict => Glyph::Alarm,
+        _ => Glyph::Check,
     };
-    let token = row.token.map_or_else(|| t!("store-spoken-no-token").into(), say::with_token);
-    let undone = if job == Job::Database && again.is_some() { " undone" } else { "" };
+    let token = row.token.map_or_else(|| t!("store-spoken-no-token").into(), say::spoken_token);
+    let undone = if workload == Job::Database && redone_by.is_some() { " undone" } else { "" };
     view! {
-        <li class=format!("ledger-row {}{undone}", mark.id())>
+        <li class=format!("ledger-row {}{undone}", write_status.id())>
             <button title=t!("store-jump-to-write") on:click=move |_| session.go_to_event(row.event)>
-                <svg class="ledger-work" viewBox="-16 -11 32 22" aria-hidden="true" inner_html=work(job, &row, standing)></svg>
-                <Seal token=row.token size=9.5/>
-                <span class="ledger-what"><span class="sr">{known_as}</span><b>{row.writer.to_string()}</b>" "{ledger::what(job, &row)}{beside_seal(row.token).map(|number| view! { <small>{number}</small> })}</span>
+                <svg class="ledger-work" viewBox="-16 -11 32 22" aria-hidden="true" inner_html=render_work_item(workload, &row, status)></svg>
+                <TokenBadge token=row.token size=9.5/>
+                <span class="ledger-what"><span class="sr">{work_label}</span><b>{row.writer.to_string()}</b>" "{ledger::describe_write(workload, &row)}{seal_overflow_text(row.token).map(|number| view! { <small>{number}</small> })}</span>
                 <Icon glyph=icon/>
                 <span class="sr">{token}{verdict.is_empty().then_some(t!("store-spoken-accepted"))}</span>
                 {(!verdict.is_empty()).then(|| view! { <span class="ledger-verdict">{verdict}</span> })}
@@ -244,11 +248,11 @@ fn Line(
     }
 }
 
-/// A seal of wax with the token's number; grey and empty where there is none.
+/// A badge with the fencing token's number, or an empty gray badge if there is no token.
 #[component]
-pub fn Seal(token: Option<Token>, size: f64) -> impl IntoView {
+pub fn TokenBadge(token: Option<FencingToken>, size: f64) -> impl IntoView {
     let half = size + 2.0;
-    let room = format!("{} {} {} {}", -half, -half, 2.0 * half, 2.0 * half);
+    let view_box = format!("{} {} {} {}", -half, -half, 2.0 * half, 2.0 * half);
     let style = format!("width:{0}rem;height:{0}rem", half / 8.0);
-    view! { <svg class="ledger-seal" viewBox=room style=style aria-hidden="true" inner_html=seal_markup(Point::default(), size, token)></svg> }
+    view! { <svg class="ledger-seal" viewBox=view_box style=style aria-hidden="true" inner_html=render_seal(Point::default(), size, token)></svg> }
 }

@@ -1,5 +1,4 @@
-//! The store that leaders write to, as the page shows it: its [`ledger`] beside the stage, a [`strip`] where there is no
-//! room for that, the [`work`] that leaders may be given, what can be [`done`](verbs) about it, and what to [try next](guide).
+//! UI for the external store that leaders write to: the ledger of writes, the workload picker and the fencing controls.
 
 pub mod facts;
 pub mod guide;

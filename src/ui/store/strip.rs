@@ -1,56 +1,58 @@
-//! Where there is no room for the ledger: its last verdict in one line, and the whole ledger at a touch.
+//! A one-line ledger for small stages. Shows the latest write and expands to the full ledger.
 
-use super::facts::LedgerFacts;
-use super::guide::guide;
-use super::ledger::{Ledger, ReplayButton, Seal, has_work, ledger_facts, ledger_room, replay_offer};
-use crate::ui::faults::trial::{Trial, next_trial};
-use crate::ui::parts::{Made, later, part};
+use super::facts::LedgerModel;
+use super::guide::register_store_hints;
+use super::ledger::{
+    Ledger, ReplayButton, TokenBadge, has_workload, ledger_rect, use_fencing_replay, use_ledger_model,
+};
+use crate::ui::faults::trial::{Suggestion, next_suggestion};
+use crate::ui::parts::{ElementFuture, lazy, part};
 use crate::ui::piece::{Piece, held};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::words::ledger::{self, Mark};
+use crate::words::ledger::{self, WriteStatus};
 use leptos::prelude::*;
 
-/// There is something to tell, and the stage has no room for it.
-fn is_cramped(session: Session, signals: StageSignals) -> bool {
-    has_work(session) && ledger_room(session, signals).is_none()
+/// Whether the run has a workload but the ledger does not fit on the stage.
+fn needs_strip(session: Session, signals: StageSignals) -> bool {
+    has_workload(session) && ledger_rect(session, signals).is_none()
 }
 
 part! { store:
-    fn below(session: Session, signals: StageSignals, locked: bool) -> Piece {
-        guide(session);
-        let shown = Memo::new(move |_| is_cramped(session, signals));
-        let facts = ledger_facts(session);
-        held((move || shown.get().then(|| view! { <StoreStrip session facts locked/> })).into_any())
+    fn ledger_strip(session: Session, signals: StageSignals, locked: bool) -> Piece {
+        register_store_hints(session);
+        let is_visible = Memo::new(move |_| needs_strip(session, signals));
+        let model = use_ledger_model(session);
+        held((move || is_visible.get().then(|| view! { <LedgerStrip session model locked/> })).into_any())
     }
 }
 
-/// The strip where the stage has no room for the ledger: fetched when leaders first have work.
-pub fn later_strip(session: Session, signals: StageSignals, locked: bool) -> Piece {
-    let make = Box::new(move |session| -> Made { Box::pin(below(session, signals, locked)) });
-    later(session, Box::new(move || is_cramped(session, signals)), Box::new(|| ()), make)
+/// The ledger strip. Its code loads when the strip is first needed.
+pub fn lazy_ledger_strip(session: Session, signals: StageSignals, locked: bool) -> Piece {
+    let make = Box::new(move |session| -> ElementFuture { Box::pin(ledger_strip(session, signals, locked)) });
+    lazy(session, Box::new(move || needs_strip(session, signals)), Box::new(|| ()), make)
 }
 
 #[component]
-fn StoreStrip(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) -> impl IntoView {
+fn LedgerStrip(session: Session, model: Memo<Option<LedgerModel>>, locked: bool) -> impl IntoView {
     let open = RwSignal::new(false);
-    let line = move || {
-        facts.with(|facts| {
-            let facts = facts.as_ref()?;
-            let Some(row) = facts.rows.first() else {
-                return Some(view! { <span>{ledger::title(facts.job)}{t!("store-no-writes-suffix")}</span> }.into_any());
+    let latest_write = move || {
+        model.with(|model| {
+            let model = model.as_ref()?;
+            let Some(row) = model.rows.first() else {
+                return Some(view! { <span>{ledger::panel_title(model.workload)}{t!("store-no-writes-suffix")}</span> }.into_any());
             };
-            let verdict = ledger::verdict(row);
+            let verdict = ledger::describe_outcome(row);
             let verdict = if verdict.is_empty() { t!("store-accepted").into() } else { verdict };
-            let class = format!("strip-verdict {}", Mark::of(row).id());
-            let wrote = format!("{} {}", row.writer, ledger::what(facts.job, row));
-            Some(view! { <Seal token=row.token size=9.5/><span class="strip-what">{wrote}</span><b class=class>{verdict}</b> }.into_any())
+            let class = format!("strip-verdict {}", WriteStatus::from_row(row).id());
+            let description = format!("{} {}", row.writer, ledger::describe_write(model.workload, row));
+            Some(view! { <TokenBadge token=row.token size=9.5/><span class="strip-what">{description}</span><b class=class>{verdict}</b> }.into_any())
         })
     };
-    let corrupted = move || facts.with(|facts| facts.as_ref().is_some_and(|facts| facts.damage.corrupted > 0));
-    let offer = replay_offer(session, facts);
-    let is_next = Memo::new(move |_| {
-        !locked && !open.get() && offer.with(Option::is_some) && next_trial(session) == Trial::Fence
+    let corrupted = move || model.with(|model| model.as_ref().is_some_and(|model| model.stats.corrupted > 0));
+    let replay = use_fencing_replay(session, model);
+    let suggests_replay = Memo::new(move |_| {
+        !locked && !open.get() && replay.with(Option::is_some) && next_suggestion(session) == Suggestion::EnableFencing
     });
     view! {
         <div class="store-line">
@@ -61,12 +63,12 @@ fn StoreStrip(session: Session, facts: Memo<Option<LedgerFacts>>, locked: bool) 
             aria-expanded=move || open.get().to_string()
             on:click=move |_| open.update(|open| *open = !*open)
         >
-            {line}
+            {latest_write}
             <span class="grow"></span>
             <span class="strip-more">{move || if open.get() { t!("store-collapse") } else { t!("store-expand") }}</span>
         </button>
-        {move || is_next.get().then(|| view! { <ReplayButton session offer/> })}
+        {move || suggests_replay.get().then(|| view! { <ReplayButton session replay/> })}
         </div>
-        {move || open.get().then(|| view! { <div class="store-sheet"><Ledger session facts locked/></div> })}
+        {move || open.get().then(|| view! { <div class="store-sheet"><Ledger session model locked/></div> })}
     }
 }

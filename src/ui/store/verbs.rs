@@ -1,87 +1,87 @@
-//! What the visitor can do about the store: switch its fencing, and play the same run again with or without it.
+//! Fencing controls: toggle fencing during a run, or replay the run with different fencing.
 
-use super::facts::LedgerFacts;
-use crate::playback::news::passes;
+use super::facts::LedgerModel;
+use crate::playback::news::to_sim_time;
 use crate::share::setup::{SPEEDS, Setup};
-use crate::sim::fault::{Fault, Scope};
+use crate::sim::fault::{Fault, SettingScope};
 use crate::sim::settings::Value;
-use crate::sim::store::{Fencing, Job, Outcome};
+use crate::sim::store::{FencingMode, Job, WriteOutcome};
 use crate::sim::time::{MILLISECOND, Micros};
 use crate::ui::bookmark;
 use crate::ui::session::Session;
 
-/// A replay begins so long before what it is about, in wall time.
+/// How long before the relevant write a replay starts, in wall-clock time.
 const LEAD_IN: Micros = 4_000 * MILLISECOND;
 
-const FENCING: u8 = 0;
-const GRANTS: u8 = 1;
+const FENCING_KEY: u8 = 0;
+const ISSUE_TOKENS_KEY: u8 = 1;
 
-/// On, or off: from now on, as an act.
+/// Toggles fencing from the current time on, as a recorded action.
 pub fn toggle_fencing(session: Session) {
-    let (job, guard, compares) = session.look(|sim| {
+    let (workload, config, can_fence) = session.with_sim(|sim| {
         let kernel = sim.kernel();
-        (kernel.work.job, kernel.store.guard, kernel.has_tokens || kernel.store.guard.grants_tokens)
+        (kernel.workload.job, kernel.store.config, kernel.has_fencing_tokens || kernel.store.config.grants_tokens)
     });
-    if job == Job::None {
-        session.remark(t!("store-needs-workload").into());
-    } else if !compares {
-        session.remark(t!("store-needs-tokens").into());
+    if workload == Job::None {
+        session.show_notice(t!("store-needs-workload").into());
+    } else if !can_fence {
+        session.show_notice(t!("store-needs-tokens").into());
     } else {
-        let next = if guard.fencing == Fencing::Off { Fencing::On } else { Fencing::Off };
-        session.act(Fault::Tune(Scope::Store, FENCING, Value::Choice(next as u8)));
+        let next = if config.fencing == FencingMode::Off { FencingMode::On } else { FencingMode::Off };
+        session.apply_action(Fault::ChangeSetting(SettingScope::Store, FENCING_KEY, Value::Choice(next as u8)));
     }
 }
 
-/// The store hands out tokens, or does so no more.
-pub fn set_grants(session: Session, on: bool) {
-    session.act(Fault::Tune(Scope::Store, GRANTS, Value::Switch(on)));
+/// Sets whether the store issues its own fencing tokens.
+pub fn set_issues_tokens(session: Session, on: bool) {
+    session.apply_action(Fault::ChangeSetting(SettingScope::Store, ISSUE_TOKENS_KEY, Value::Bool(on)));
 }
 
-/// The same run once more, and what the button that plays it says.
+/// A replay of the current run with different fencing, and the label of the button that starts it.
 #[derive(Clone, PartialEq)]
-pub struct Replay {
-    pub says: &'static str,
+pub struct FencingReplay {
+    pub label: &'static str,
     setup: Setup,
-    /// The moment that matters.
-    about: Micros,
+    /// Time of the corrupting or rejected write.
+    write_at: Micros,
 }
 
-impl Replay {
-    pub fn of(setup: &Setup, facts: &LedgerFacts) -> Option<Replay> {
-        let refused = facts.rows.iter().find(|row| row.outcome == Outcome::Refused).map(|row| row.at);
-        let about = facts.worst.map(|row| row.at).or(refused)?;
-        let (says, setup) = offer(setup, facts, refused.is_some())?;
-        Some(Replay { says, setup, about })
+impl FencingReplay {
+    pub fn for_run(setup: &Setup, model: &LedgerModel) -> Option<FencingReplay> {
+        let rejected_at = model.rows.iter().find(|row| row.outcome == WriteOutcome::Rejected).map(|row| row.at);
+        let write_at = model.last_corruption.map(|row| row.at).or(rejected_at)?;
+        let (label, setup) = choose_replay(setup, model, rejected_at.is_some())?;
+        Some(FencingReplay { label, setup, write_at })
     }
 
-    /// Plays it, from a little before.
-    pub fn begin(&self, session: Session) {
-        let lead_in = passes(LEAD_IN, SPEEDS[session.speed.get_untracked()]);
-        let (setup, from) = (self.setup.clone(), self.about.saturating_sub(lead_in));
-        bookmark::turn(session, || session.replay(setup, from));
+    /// Starts the replay shortly before the relevant write.
+    pub fn start(&self, session: Session) {
+        let lead_in = to_sim_time(LEAD_IN, SPEEDS[session.speed.get_untracked()]);
+        let (setup, from) = (self.setup.clone(), self.write_at.saturating_sub(lead_in));
+        bookmark::with_history_entry(session, || session.replay_with_setup(setup, from));
     }
 }
 
-fn offer(setup: &Setup, facts: &LedgerFacts, was_refused: bool) -> Option<(&'static str, Setup)> {
+fn choose_replay(setup: &Setup, model: &LedgerModel, has_rejection: bool) -> Option<(&'static str, Setup)> {
     let scenario = &setup.scenario;
-    let sound = scenario.clone().with_sound_fencing();
-    let with = |scenario| Setup { scenario, story: setup.story };
-    // A fence that was switched off during the run is there again from its start. Who switched it on needs no offer.
-    let was_opened = facts.guard != scenario.guard && facts.guard.fencing == Fencing::Off;
-    let did_harm = facts.worst.is_some() && (facts.guard == scenario.guard || was_opened);
-    if did_harm && (sound != *scenario || was_opened) {
-        let says = match () {
-            () if sound.guard.grants_tokens && !scenario.guard.grants_tokens => t!("store-replay-issued-tokens"),
-            () if facts.guard.fencing == Fencing::Off => t!("store-replay-fencing-on"),
-            () if sound.guard == scenario.guard => t!("store-replay-fence-first"),
+    let fenced = scenario.clone().with_correct_fencing();
+    let to_setup = |scenario| Setup { scenario, builtin: setup.builtin };
+    // If the user disabled fencing mid-run, offer a replay that keeps it on. If they enabled it, offer nothing.
+    let was_disabled = model.config != scenario.store && model.config.fencing == FencingMode::Off;
+    let was_corrupted = model.last_corruption.is_some() && (model.config == scenario.store || was_disabled);
+    if was_corrupted && (fenced != *scenario || was_disabled) {
+        let label = match () {
+            () if fenced.store.grants_tokens && !scenario.store.grants_tokens => t!("store-replay-issued-tokens"),
+            () if model.config.fencing == FencingMode::Off => t!("store-replay-fencing-on"),
+            () if fenced.store == scenario.store => t!("store-replay-fence-first"),
             () => t!("store-replay-correct-fencing"),
         };
-        return Some((says, with(sound)));
+        return Some((label, to_setup(fenced)));
     }
-    if was_refused && scenario.guard.fencing != Fencing::Off {
-        let mut open = scenario.clone();
-        open.guard.fencing = Fencing::Off;
-        return Some((t!("store-replay-fencing-off"), with(open)));
+    if has_rejection && scenario.store.fencing != FencingMode::Off {
+        let mut unfenced = scenario.clone();
+        unfenced.store.fencing = FencingMode::Off;
+        return Some((t!("store-replay-fencing-off"), to_setup(unfenced)));
     }
     None
 }

@@ -1,104 +1,117 @@
-//! What leaders do with their office: a choice that starts a new run.
+//! Controls for choosing the workload that leaders run against the store. Choosing one starts a new run.
 
-use crate::sim::store::{Fencing, Job};
+use crate::sim::store::{FencingMode, Job};
 use crate::ui::bookmark;
-use crate::ui::controls::setup_bar::begin;
-use crate::ui::faults::trial::{Trial, next_trial};
-use crate::ui::parts::{later, part};
+use crate::ui::controls::setup_bar::start_run;
+use crate::ui::faults::trial::{Suggestion, next_suggestion};
+use crate::ui::parts::{lazy, part};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::stage::geometry::Rect;
-use crate::ui::store::guide::guide;
-use crate::ui::store::ledger::has_work;
+use crate::ui::store::guide::register_store_hints;
+use crate::ui::store::ledger::has_workload;
 use crate::words::ledger;
 use leptos::prelude::*;
 
-/// The choice as one field.
+/// A drop-down list of the workloads.
 #[component]
-pub fn WorkField(session: Session) -> impl IntoView {
-    let chosen = move |event| {
+pub fn WorkloadSelect(session: Session) -> impl IntoView {
+    let on_change = move |event| {
         let index: Option<usize> = event_target_value(&event).parse().ok();
-        if let Some(&job) = index.and_then(|index| Job::ALL.get(index)) {
-            begin(session, move |setup| setup.with_job(job));
+        if let Some(&workload) = index.and_then(|index| Job::ALL.get(index)) {
+            start_run(session, move |setup| setup.with_job(workload));
         }
     };
-    let value = move || session.setup.with(|setup| (setup.scenario.work.job as u8).to_string());
-    let option = |job: Job| view! { <option value=(job as u8).to_string()>{ledger::job_name(job)}</option> };
+    let value = move || session.setup.with(|setup| (setup.scenario.workload.job as u8).to_string());
+    let option =
+        |workload: Job| view! { <option value=(workload as u8).to_string()>{ledger::workload_name(workload)}</option> };
     view! {
         <label class="field work" title=t!("store-workload-hint")>
             <span class="field-name">{t!("store-workload")}</span>
-            <select class="pick" data-act="Work" prop:value=value on:change=chosen>
+            <select class="pick" data-act="Work" prop:value=value on:change=on_change>
                 {Job::ALL.map(option).collect_view()}
             </select>
         </label>
     }
 }
 
-/// Stands where the ledger would be, while leaders have no work and there is room to offer some.
-pub fn later_offer(session: Session, room: impl Fn() -> Option<Rect> + 'static) -> Piece {
-    later(session, Box::new(move || room().is_some()), Box::new(|| ()), Box::new(|session| Box::pin(offer(session))))
+/// A card that offers the workloads. Takes the ledger's place while the run has no workload and `rect` is `Some`.
+pub fn lazy_workload_card(session: Session, rect: impl Fn() -> Option<Rect> + 'static) -> Piece {
+    lazy(
+        session,
+        Box::new(move || rect().is_some()),
+        Box::new(|| ()),
+        Box::new(|session| Box::pin(load_workload_card(session))),
+    )
 }
 
-part! { store: fn offer(session: Session) -> Piece { work_card(session) } }
+part! { store: fn load_workload_card(session: Session) -> Piece { workload_card(session) } }
 
-/// A new run in which leaders do this, from when the first one is at it: elections were seen before. Its store is not fenced at
-/// first: one sees what that is for.
-fn give(session: Session, job: Job) {
-    let mut setup = session.setup.get_untracked().with_job(job);
-    setup.scenario.guard.fencing = Fencing::Off;
-    let from = setup.telling_moment();
-    bookmark::turn(session, || {
-        session.begin(setup);
+/// Starts a new run with `workload`, skipping the first election. Fencing starts disabled, so that the user sees why it
+/// is needed.
+fn start_with_workload(session: Session, workload: Job) {
+    let mut setup = session.setup.get_untracked().with_job(workload);
+    setup.scenario.store.fencing = FencingMode::Off;
+    let from = setup.preview_time();
+    bookmark::with_history_entry(session, || {
+        session.start_run(setup);
         session.seek(from);
     });
 }
 
-fn work_card(session: Session) -> Piece {
-    guide(session);
-    let offer = |&job: &Job| {
+fn workload_card(session: Session) -> Piece {
+    register_store_hints(session);
+    let workload_button = |&workload: &Job| {
         html("button", "btn")
-            .class_while("primary", move || job == Job::Database && next_trial(session) == Trial::Work)
-            .with("data-job", &(job as u8).to_string())
-            .text(ledger::job_name(job))
-            .on_click(move || give(session, job))
+            .class_while("primary", move || {
+                workload == Job::Database && next_suggestion(session) == Suggestion::StartWorkload
+            })
+            .with("data-job", &(workload as u8).to_string())
+            .text(ledger::workload_name(workload))
+            .on_click(move || start_with_workload(session, workload))
     };
     html("section", "work-card")
         .with("aria-label", t!("store-workload-label"))
         .put(html("h2", "").text(t!("store-add-workload")))
         .put(html("p", "").text(t!("store-add-workload-about")))
-        .put(html("div", "work-offers").put_all(Job::ALL[1..].iter().map(offer)))
+        .put(html("div", "work-offers").put_all(Job::ALL[1..].iter().map(workload_button)))
 }
 
-/// The same in a line, where there is no room for more: once it is what to try next.
-pub fn later_offer_line(session: Session, signals: StageSignals) -> Piece {
-    let wanted = move || next_trial(session) == Trial::Work && !has_room(signals);
-    later(session, Box::new(wanted), Box::new(|| ()), Box::new(move |session| Box::pin(line(session, signals))))
+/// A one-line prompt to add a workload. Shown when that is the suggested next step and the card does not fit.
+pub fn lazy_workload_prompt(session: Session, signals: StageSignals) -> Piece {
+    let is_needed = move || next_suggestion(session) == Suggestion::StartWorkload && !has_space_for_card(signals);
+    lazy(
+        session,
+        Box::new(is_needed),
+        Box::new(|| ()),
+        Box::new(move |session| Box::pin(workload_prompt(session, signals))),
+    )
 }
 
-fn has_room(signals: StageSignals) -> bool {
-    signals.layout.with(|layout| layout.key.is_some())
+fn has_space_for_card(signals: StageSignals) -> bool {
+    signals.layout.with(|layout| layout.legend.is_some())
 }
 
 part! { store:
-    fn line(session: Session, signals: StageSignals) -> Piece {
-        // It stays until there is another run: what stands around it does not move twice.
-        let offered = StoredValue::new(None);
+    fn workload_prompt(session: Session, signals: StageSignals) -> Piece {
+        // Stay visible until the next run, so that the surrounding layout shifts only once.
+        let offered_in_run = StoredValue::new(None);
         let is_offered = move || {
-            let run = Some(session.run.get());
-            if next_trial(session) == Trial::Work {
-                offered.set_value(run);
+            let run = Some(session.generation.get());
+            if next_suggestion(session) == Suggestion::StartWorkload {
+                offered_in_run.set_value(run);
             }
-            offered.get_value() == run && !has_work(session) && !has_room(signals)
+            offered_in_run.get_value() == run && !has_workload(session) && !has_space_for_card(signals)
         };
-        let give = html("button", "btn")
-            .class_while("primary", move || next_trial(session) == Trial::Work)
+        let add_button = html("button", "btn")
+            .class_while("primary", move || next_suggestion(session) == Suggestion::StartWorkload)
             .with("data-job", "1")
             .text(t!("store-add-workload"))
-            .on_click(move || give(session, Job::Database));
+            .on_click(move || start_with_workload(session, Job::Database));
         html("div", "store-line")
             .only_while("hidden", move || !is_offered())
             .put(html("span", "").text(t!("store-add-workload-teaser")))
-            .put(give)
+            .put(add_button)
     }
 }

@@ -1,35 +1,35 @@
-//! The lane of clients: it comes once somebody asks something.
+//! Lazy loading of the timeline's client lane.
 
-use crate::share::spacetime::clients::REQUESTS;
-use crate::share::spacetime::requests::bring;
-use crate::ui::parts::{Made, later, part, rules};
+use crate::share::spacetime::clients::CLIENT_LANE;
+use crate::share::spacetime::requests::register_client_lane;
+use crate::ui::parts::{ElementFuture, lazy, part, rules};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use leptos::prelude::*;
 
-/// Fetches what draws it as soon as there is something to draw. Without it the lane is left out.
-pub fn later_clients(session: Session, is_seen: impl Fn() -> bool + 'static) -> Piece {
-    let gave_up = StoredValue::new(false);
-    let wanted = move || {
-        session.pulse.track();
-        !gave_up.get_value() && session.has_been_asked() && is_seen()
+/// Loads the client lane's renderer after the first client request. If loading fails, the lane is omitted.
+pub fn lazy_client_lane(session: Session, is_visible: impl Fn() -> bool + 'static) -> Piece {
+    let load_failed = StoredValue::new(false);
+    let is_needed = move || {
+        session.panel_tick.track();
+        !load_failed.get_value() && session.has_client_requests() && is_visible()
     };
-    let make = |session| -> Made {
+    let make = |session| -> ElementFuture {
         Box::pin(async move {
-            // What reads find is known to whole engines only.
+            // Only the full engine records the results of reads.
             rules().await?;
-            clients(session).await
+            load_client_lane(session).await
         })
     };
-    later(session, Box::new(wanted), Box::new(move || gave_up.set_value(true)), Box::new(make))
+    lazy(session, Box::new(is_needed), Box::new(move || load_failed.set_value(true)), Box::new(make))
 }
 
 part! { clients:
-    fn clients(session: Session) -> Piece {
-        session.let_rules_go();
-        bring(REQUESTS);
-        // Also a run that stands still is drawn anew.
-        session.pulse.update(|_| ());
+    fn load_client_lane(session: Session) -> Piece {
+        session.switch_to_full_engine();
+        register_client_lane(CLIENT_LANE);
+        // Force a repaint, in case playback is paused.
+        session.panel_tick.update(|_| ());
         html("div", "held")
     }
 }

@@ -1,14 +1,15 @@
-//! The diagram on the page: a canvas that is a slider. On narrow screens and in small frames a slim line besides.
+//! The timeline component: a canvas that acts as a seek slider, and a slim scrubber for narrow screens and small
+//! embeds.
 
-use super::brush::{Palette, board, paint};
-use super::clients::later_clients;
-use super::view::{Drawn, Finger, Press, View};
+use super::brush::{Palette, drawing_surface, paint};
+use super::clients::lazy_client_lane;
+use super::view::{ActivePointer, PaintKey, Press, Viewport};
 use crate::share::setup::Setup;
-use crate::share::spacetime::draw::draw;
-use crate::share::spacetime::hit::{Hit, hit, spoken};
+use crate::share::spacetime::draw::draw_timeline;
+use crate::share::spacetime::hit::{Hit, describe_hit, hit_test};
 use crate::sim::store::Job;
 use crate::sim::time::{MILLISECOND, Micros};
-use crate::ui::clock::wall_clock;
+use crate::ui::clock::wall_clock_ms;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html, keep};
 use crate::ui::preferences::Preferences;
@@ -20,321 +21,331 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{HtmlCanvasElement, KeyboardEvent, PointerEvent, ResizeObserver, ResizeObserverEntry, WheelEvent};
 
-/// Between two paintings while the run plays, in milliseconds of wall time.
-const EVERY: f64 = 190.0;
-/// Longer than this the time beside the playhead is not left behind, if nothing else moves.
-const AT_LEAST_EVERY: f64 = 500.0;
-/// A finger that moved less than this, in pixels, has clicked.
-const STILL: f64 = 4.0;
+/// Minimum wall-clock time between repaints during playback.
+const MIN_REPAINT_INTERVAL_MS: f64 = 190.0;
+/// Repaint this often during playback even if nothing moved, to update the time beside the playhead.
+const MAX_REPAINT_INTERVAL_MS: f64 = 500.0;
+/// A press that moves no farther than this is a click.
+const CLICK_TOLERANCE_PX: f64 = 4.0;
 
-/// How many lanes a set-up has.
+/// Number of timeline lanes: one per node, plus one each for the service and the store if present.
 pub fn lane_count(setup: &Setup) -> u8 {
-    let servers = u8::from(setup.scenario.census().servers > 0);
-    setup.scenario.nodes + servers + u8::from(setup.scenario.work.job != Job::None)
+    let servers = u8::from(setup.scenario.topology().servers > 0);
+    setup.scenario.nodes + servers + u8::from(setup.scenario.workload.job != Job::None)
 }
 
-/// The whole diagram. `beside` another run's both keep one scale.
-pub fn timeline(session: Session, name: &str, beside: bool) -> Piece {
-    html("section", "time").with("aria-label", name).put_all(diagram(session, View::new(false, beside)))
+/// The full timeline. `side_by_side` fixes the zoom, so that two compared runs share one scale.
+pub fn timeline(session: Session, name: &str, side_by_side: bool) -> Piece {
+    html("section", "time").with("aria-label", name).put_all(diagram(session, Viewport::new(false, side_by_side)))
 }
 
-/// The whole run as one line.
+/// A slim slider that spans the whole run.
 pub fn scrubber(session: Session) -> Piece {
-    let slim = View::new(true, false);
+    let slim = Viewport::new(true, false);
     html("section", "scrub").with("aria-label", t!("timeline-overview")).put_all(diagram(session, slim))
 }
 
-fn diagram(session: Session, view: View) -> Vec<Piece> {
-    let preferences = Preferences::here();
-    session.draw_time();
-    let slim = view.slim;
+fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
+    let preferences = Preferences::from_context();
+    session.enable_timeline();
+    let slim = viewport.slim;
     let lanes = html("canvas", "lanes").with("aria-hidden", "true");
     let canvas: HtmlCanvasElement = lanes.element().clone().unchecked_into();
     let slider = html("div", if slim { "diagram slim" } else { "diagram" });
-    let room = slider.element().clone();
-    let view = StoredValue::new_local(view);
-    let changed = RwSignal::new(0_u32);
-    let tip = RwSignal::new(None::<(f64, String)>);
-    let touch_up = move || changed.update(|count| *count = count.wrapping_add(1));
-    watch_size(&canvas, view, changed);
+    let element = slider.element().clone();
+    let viewport = StoredValue::new_local(viewport);
+    let revision = RwSignal::new(0_u32);
+    let tooltip = RwSignal::new(None::<(f64, String)>);
+    let invalidate = move || revision.update(|count| *count = count.wrapping_add(1));
+    watch_size(&canvas, viewport, revision);
     keep(move || {
-        preferences.track_colours();
-        // After the theme is on the document.
+        preferences.track_colors();
+        // Wait until the new theme has been applied to the document.
         request_animation_frame(move || {
-            view.try_update_value(|view| view.palette = Palette::read());
-            touch_up();
+            viewport.try_update_value(|viewport| viewport.palette = Palette::from_document());
+            invalidate();
         });
     });
     keep(move || {
-        session.tenths.track();
-        session.pulse.track();
-        session.run.track();
+        session.coarse_now.track();
+        session.panel_tick.track();
+        session.generation.track();
         session.speed.track();
         session.selected.track();
-        let touches = changed.get();
-        let plays = session.playing.get();
-        view.update_value(|view| {
-            let wall = wall_clock();
-            let is_held = view.press.is_some();
-            if view.size.0 < 40.0 || view.palette.rem < 1.0 || plays && !is_held && wall - view.painted < EVERY {
+        let current_revision = revision.get();
+        let is_playing = session.playing.get();
+        viewport.update_value(|viewport| {
+            let wall_ms = wall_clock_ms();
+            let is_pressed = viewport.press.is_some();
+            if viewport.size.0 < 40.0
+                || viewport.palette.rem < 1.0
+                || is_playing && !is_pressed && wall_ms - viewport.painted_at_ms < MIN_REPAINT_INTERVAL_MS
+            {
                 return;
             }
-            view.settle(session);
-            // A long run seen whole moves by a pixel in seconds: drawing it again would show the same.
-            let may_rest = plays && !is_held && wall - view.painted < AT_LEAST_EVERY;
-            let before = view.drawn;
-            let picture = session.scene(&view.frame(session), |scene| {
-                view.drawn = Drawn::of(scene, touches);
-                (!may_rest || view.drawn != before).then(|| draw(scene, true))
+            viewport.update_window(session);
+            // Zoomed out on a long run, the timeline takes seconds to move one pixel, so skip identical repaints.
+            let may_skip = is_playing && !is_pressed && wall_ms - viewport.painted_at_ms < MAX_REPAINT_INTERVAL_MS;
+            let before = viewport.paint_key;
+            let list = session.with_timeline_scene(&viewport.layout(session), |scene| {
+                viewport.paint_key = PaintKey::new(scene, current_revision);
+                (!may_skip || viewport.paint_key != before).then(|| draw_timeline(scene, true))
             });
-            if let Some(picture) = picture {
-                view.painted = wall;
-                let board = view.board.get_or_insert_with(|| board(&canvas));
-                paint(board, &view.palette, view.size, &picture);
+            if let Some(list) = list {
+                viewport.painted_at_ms = wall_ms;
+                let surface = viewport.surface.get_or_insert_with(|| drawing_surface(&canvas));
+                paint(surface, &viewport.palette, viewport.size, &list);
             }
         });
     });
 
     let seek_to = move |x: f64| {
-        let at = view.with_value(|view| view.frame(session).at(x));
-        session.seek((at.max(0.0) as Micros).min(session.newest.get_untracked()));
+        let at = viewport.with_value(|viewport| viewport.layout(session).time_at(x));
+        session.seek((at.max(0.0) as Micros).min(session.latest_time.get_untracked()));
     };
-    let under = move |x: f64, y: f64| -> Option<Hit> {
-        view.with_value(|view| session.scene(&view.frame(session), |scene| hit(scene, (x, y))))
+    let hit_at = move |x: f64, y: f64| -> Option<Hit> {
+        viewport.with_value(|viewport| {
+            session.with_timeline_scene(&viewport.layout(session), |scene| hit_test(scene, (x, y)))
+        })
     };
-    let place = {
-        let room = room.clone();
+    let pointer_position = {
+        let element = element.clone();
         move |event: &PointerEvent| {
-            let room = room.get_bounding_client_rect();
-            (f64::from(event.client_x()) - room.left(), f64::from(event.client_y()) - room.top())
+            let rect = element.get_bounding_client_rect();
+            (f64::from(event.client_x()) - rect.left(), f64::from(event.client_y()) - rect.top())
         }
     };
-    let (pressed_at, captor) = (place.clone(), room.clone());
-    let down = move |event: PointerEvent| {
+    let (press_position, capture_element) = (pointer_position.clone(), element.clone());
+    let on_pointer_down = move |event: PointerEvent| {
         if event.button() > 0 {
             return;
         }
-        let _ = captor.set_pointer_capture(event.pointer_id());
-        let (x, y) = pressed_at(&event);
-        tip.set(None);
+        let _ = capture_element.set_pointer_capture(event.pointer_id());
+        let (x, y) = press_position(&event);
+        tooltip.set(None);
         let was_playing = session.playing.get_untracked();
-        let found = under(x, y);
+        let target = hit_at(x, y);
         session.playing.set(false);
-        let fingers = view.try_update_value(|view| {
-            view.fingers.push(Finger { id: event.pointer_id(), x });
-            view.press = (view.fingers.len() == 1).then(|| Press { x, hit: found.clone(), moved: false, was_playing });
-            view.fingers.len()
+        let pointer_count = viewport.try_update_value(|viewport| {
+            viewport.pointers.push(ActivePointer { id: event.pointer_id(), x });
+            viewport.press =
+                (viewport.pointers.len() == 1).then(|| Press { x, hit: target.clone(), moved: false, was_playing });
+            viewport.pointers.len()
         });
-        if fingers == Some(1) && found.is_none() {
+        if pointer_count == Some(1) && target.is_none() {
             seek_to(x);
         }
     };
-    let moved = move |event: PointerEvent| {
-        let (x, y) = place(&event);
-        let mut seeks = false;
-        let pressed = view.try_update_value(|view| {
-            let index = view.fingers.iter().position(|finger| finger.id == event.pointer_id())?;
-            let before = view.fingers[index].x;
-            view.fingers[index].x = x;
-            if !view.slim
-                && let [one, other] = view.fingers[..]
+    let on_pointer_move = move |event: PointerEvent| {
+        let (x, y) = pointer_position(&event);
+        let mut should_seek = false;
+        let tracked = viewport.try_update_value(|viewport| {
+            let index = viewport.pointers.iter().position(|pointer| pointer.id == event.pointer_id())?;
+            let before = viewport.pointers[index].x;
+            viewport.pointers[index].x = x;
+            if !viewport.slim
+                && let [one, other] = viewport.pointers[..]
             {
-                let then = if index == 0 { [before, other.x] } else { [one.x, before] };
-                view.pinch(session, then, [one.x, other.x]);
-            } else if let Some(press) = &mut view.press {
-                press.moved |= (x - press.x).abs() > STILL;
-                seeks = press.moved;
-                if seeks && !view.slim {
-                    view.pull_at_edge(session, x);
+                let previous = if index == 0 { [before, other.x] } else { [one.x, before] };
+                viewport.pinch(session, previous, [one.x, other.x]);
+            } else if let Some(press) = &mut viewport.press {
+                press.moved |= (x - press.x).abs() > CLICK_TOLERANCE_PX;
+                should_seek = press.moved;
+                if should_seek && !viewport.slim {
+                    viewport.scroll_at_edge(session, x);
                 }
             }
             Some(())
         });
-        match pressed.flatten() {
-            None => point_at(session, view, tip, (x, y), &event),
-            Some(()) if seeks => seek_to(x),
-            Some(()) => touch_up(),
+        match tracked.flatten() {
+            None => update_tooltip(session, viewport, tooltip, (x, y), &event),
+            Some(()) if should_seek => seek_to(x),
+            Some(()) => invalidate(),
         }
     };
-    let up = move |event: PointerEvent| {
-        let press = view.try_update_value(|view| {
-            view.fingers.retain(|finger| finger.id != event.pointer_id());
-            view.press.take()
+    let on_pointer_up = move |event: PointerEvent| {
+        let press = viewport.try_update_value(|viewport| {
+            viewport.pointers.retain(|pointer| pointer.id != event.pointer_id());
+            viewport.press.take()
         });
         let Some(press) = press.flatten() else { return };
         match press.hit.filter(|_| !press.moved) {
-            Some(found) => {
-                session.go_to_event(found.event);
-                if let Some(message) = found.message {
+            Some(target) => {
+                session.go_to_event(target.event);
+                if let Some(message) = target.message {
                     session.select(Some(Selection::Message(message)));
                 }
             }
-            // Let go at the newest moment: the run goes on as it did.
+            // Releasing at the live edge resumes playback if it was running before.
             None => session.playing.set(press.was_playing && session.is_live()),
         }
-        touch_up();
+        invalidate();
     };
-    let wheel = move |event: WheelEvent| {
+    let on_wheel = move |event: WheelEvent| {
         if slim {
             return;
         }
         event.prevent_default();
-        let lines = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
-        let (dx, dy) = (event.delta_x() * lines, event.delta_y() * lines);
-        let x = f64::from(event.client_x()) - room.get_bounding_client_rect().left();
-        view.update_value(|view| {
+        let delta_scale = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
+        let (dx, dy) = (event.delta_x() * delta_scale, event.delta_y() * delta_scale);
+        let x = f64::from(event.client_x()) - element.get_bounding_client_rect().left();
+        viewport.update_value(|viewport| {
             if event.shift_key() || dx.abs() > dy.abs() {
-                view.pan(session, if dx == 0.0 { dy } else { dx });
+                viewport.pan(session, if dx == 0.0 { dy } else { dx });
             } else {
                 let step = 1.0 + (dy.abs() * 0.0025).min(0.5);
                 let factor = if dy > 0.0 { step } else { 1.0 / step };
-                match session.playing.get_untracked() && view.follows {
-                    true => view.zoom_at_now(session, factor),
-                    false => view.zoom(session, x, factor),
+                match session.playing.get_untracked() && viewport.follows_playhead {
+                    true => viewport.zoom_at_playhead(session, factor),
+                    false => viewport.zoom(session, x, factor),
                 }
             }
         });
-        touch_up();
+        invalidate();
     };
     let zoom = move |factor: f64| {
-        view.update_value(|view| view.zoom_at_now(session, factor));
-        touch_up();
+        viewport.update_value(|viewport| viewport.zoom_at_playhead(session, factor));
+        invalidate();
     };
     let on_key = move |event: KeyboardEvent| {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let (now, newest) = (session.now.get_untracked(), session.newest.get_untracked());
-        let length = view.with_value(|view| view.window.length) as Micros;
-        let small = (length / 100 / MILLISECOND).max(1) * MILLISECOND;
-        let far = if event.shift_key() { 10 * small } else { small };
+        let (now, newest) = (session.now.get_untracked(), session.latest_time.get_untracked());
+        let length = viewport.with_value(|viewport| viewport.window.length) as Micros;
+        let small_step = (length / 100 / MILLISECOND).max(1) * MILLISECOND;
+        let step = if event.shift_key() { 10 * small_step } else { small_step };
         let to = match event.key().as_str() {
-            "ArrowLeft" | "ArrowDown" => now.saturating_sub(far),
-            "ArrowRight" | "ArrowUp" => (now + far).min(newest),
+            "ArrowLeft" | "ArrowDown" => now.saturating_sub(step),
+            "ArrowRight" | "ArrowUp" => (now + step).min(newest),
             "PageDown" => now.saturating_sub(length / 4),
             "PageUp" => (now + length / 4).min(newest),
             "Home" => 0,
             "End" => newest,
-            "+" | "=" if !slim => return take(&event, || zoom(0.625)),
-            "-" if !slim => return take(&event, || zoom(1.6)),
+            "+" | "=" if !slim => return consume_key(&event, || zoom(0.625)),
+            "-" if !slim => return consume_key(&event, || zoom(1.6)),
             "0" if !slim => {
-                return take(&event, || {
-                    view.update_value(|view| view.show_all(session));
-                    touch_up();
+                return consume_key(&event, || {
+                    viewport.update_value(|viewport| viewport.zoom_to_fit(session));
+                    invalidate();
                 });
             }
             _ => return,
         };
-        take(&event, || {
-            view.update_value(|view| view.follows = true);
+        consume_key(&event, || {
+            viewport.update_value(|viewport| viewport.follows_playhead = true);
             session.pause();
             session.seek(to);
         });
     };
-    // Whoever plays on wants to see it.
+    // Resuming playback makes the viewport follow the playhead again.
     keep(move || {
         if session.playing.get() {
-            view.update_value(|view| view.follows = true);
+            viewport.update_value(|viewport| viewport.follows_playhead = true);
         }
     });
-    // What has the focus is read whenever it changes: while the run plays that is when there is news.
-    let told = Fact::new((0, String::new()));
+    // Screen readers announce every change to a focused slider, so during playback update it only when the headline
+    // changes.
+    let announced = Fact::new((0, String::new()));
     keep(move || {
         let title = session.headline.with(|headline| headline.title.clone());
         if !session.playing.get() {
-            session.pulse.track();
+            session.panel_tick.track();
         }
-        if !session.playing.get_untracked() || told.with_untracked(|told| told.1 != title) {
-            told.renew((session.now.get_untracked() / MILLISECOND, title));
+        if !session.playing.get_untracked() || announced.with_untracked(|announced| announced.1 != title) {
+            announced.renew((session.now.get_untracked() / MILLISECOND, title));
         }
     });
-    let tip_view = html("div", "held").holds(move || {
-        let shown = tip.get().map(|(x, text)| {
-            let (place, is_right) = view.with_value(|view| (x.min(view.size.0 - 40.0), x > view.size.0 / 2.0));
+    let tooltip_view = html("div", "held").holds(move || {
+        let element = tooltip.get().map(|(x, text)| {
+            let (left, is_right) =
+                viewport.with_value(|viewport| (x.min(viewport.size.0 - 40.0), x > viewport.size.0 / 2.0));
             let class = if is_right { "time-tip left" } else { "time-tip" };
-            html("div", class).with("style", &format!("left:{}px", place as i32)).text(&text)
+            html("div", class).with("style", &format!("left:{}px", left as i32)).text(&text)
         });
-        shown.into_iter().collect()
+        element.into_iter().collect()
     });
     let slider = slider
         .with("role", "slider")
         .with("tabindex", "0")
         .with("aria-label", if slim { t!("timeline-position") } else { t!("timeline-position-long") })
         .with("aria-valuemin", "0")
-        .keep("aria-valuemax", move || (session.newest.get() / MILLISECOND).to_string())
-        .keep("aria-valuenow", move || told.with(|told| told.0.to_string()))
+        .keep("aria-valuemax", move || (session.latest_time.get() / MILLISECOND).to_string())
+        .keep("aria-valuenow", move || announced.with(|announced| announced.0.to_string()))
         .keep("aria-valuetext", move || {
-            told.with(|(now, title)| t!("timeline-position-value", milliseconds = *now, headline = title))
+            announced.with(|(now, title)| t!("timeline-position-value", milliseconds = *now, headline = title))
         })
         .with("aria-keyshortcuts", if slim { "" } else { "Plus Minus 0" })
         .with("data-act", if slim { "Scrub" } else { "Timeline" })
         .put(lanes)
-        .put(tip_view)
-        .on("pointerdown", down)
-        .on("pointermove", moved)
-        .on("pointerup", up)
-        .on("pointercancel", up)
-        .on("pointerleave", move |_: PointerEvent| tip.set(None))
-        .on("wheel", wheel)
+        .put(tooltip_view)
+        .on("pointerdown", on_pointer_down)
+        .on("pointermove", on_pointer_move)
+        .on("pointerup", on_pointer_up)
+        .on("pointercancel", on_pointer_up)
+        .on("pointerleave", move |_: PointerEvent| tooltip.set(None))
+        .on("wheel", on_wheel)
         .on("keydown", on_key);
     if slim {
         return vec![slider];
     }
-    let button = |act, name, title, sign, factor| {
-        button("", act, move || zoom(factor)).with("title", title).with("aria-label", name).text(sign)
+    let zoom_button = |action_id, name, title, symbol, factor| {
+        button("", action_id, move || zoom(factor)).with("title", title).with("aria-label", name).text(symbol)
     };
     let buttons = html("div", "time-zoom")
         .with("role", "group")
         .with("aria-label", t!("timeline-zoom"))
-        .put(button("ZoomOut", t!("timeline-zoom-out"), t!("timeline-zoom-out-hint"), "\u{2212}", 1.6))
-        .put(button("ZoomIn", t!("timeline-zoom-in"), t!("timeline-zoom-in-hint"), "+", 0.625));
-    let is_seen = move || {
-        changed.track();
-        view.with_value(|view| view.size.0 > 40.0)
+        .put(zoom_button("ZoomOut", t!("timeline-zoom-out"), t!("timeline-zoom-out-hint"), "\u{2212}", 1.6))
+        .put(zoom_button("ZoomIn", t!("timeline-zoom-in"), t!("timeline-zoom-in-hint"), "+", 0.625));
+    let is_visible = move || {
+        revision.track();
+        viewport.with_value(|viewport| viewport.size.0 > 40.0)
     };
-    vec![slider, buttons, later_clients(session, is_seen)]
+    vec![slider, buttons, lazy_client_lane(session, is_visible)]
 }
 
-fn take(event: &KeyboardEvent, act: impl FnOnce()) {
+fn consume_key(event: &KeyboardEvent, handler: impl FnOnce()) {
     event.prevent_default();
     event.stop_propagation();
-    act();
+    handler();
 }
 
-/// The mouse without a button: says what lies under it.
-fn point_at(
+/// Shows a tooltip for the item under the hovering mouse.
+fn update_tooltip(
     session: Session,
-    view: StoredValue<View, LocalStorage>,
-    tip: RwSignal<Option<(f64, String)>>,
+    viewport: StoredValue<Viewport, LocalStorage>,
+    tooltip: RwSignal<Option<(f64, String)>>,
     (x, y): (f64, f64),
     event: &PointerEvent,
 ) {
     if event.pointer_type() != "mouse" {
         return;
     }
-    let said = view.with_value(|view| {
-        session.scene(&view.frame(session), |scene| hit(scene, (x, y)).map(|found| (x, spoken(scene, &found))))
+    let hovered = viewport.with_value(|viewport| {
+        session.with_timeline_scene(&viewport.layout(session), |scene| {
+            hit_test(scene, (x, y)).map(|target| (x, describe_hit(scene, &target)))
+        })
     });
-    if tip.with_untracked(|old| old.as_ref().map(|old| &old.1) != said.as_ref().map(|said| &said.1)) {
-        tip.set(said);
+    if tooltip.with_untracked(|old| old.as_ref().map(|old| &old.1) != hovered.as_ref().map(|hovered| &hovered.1)) {
+        tooltip.set(hovered);
     }
 }
 
-/// Keeps the size at hand, so that painting never asks the page for it. Hidden, it is 0.
-fn watch_size(canvas: &HtmlCanvasElement, view: StoredValue<View, LocalStorage>, changed: RwSignal<u32>) {
-    let resized = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+/// Caches the canvas size (zero while hidden), so that painting never forces a layout.
+fn watch_size(canvas: &HtmlCanvasElement, viewport: StoredValue<Viewport, LocalStorage>, revision: RwSignal<u32>) {
+    let on_resize = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let last = entries.get(entries.length().saturating_sub(1)).dyn_into::<ResizeObserverEntry>();
-        let Ok(room) = last.map(|entry| entry.content_rect()) else { return };
-        view.try_update_value(|view| {
-            view.size = (room.width(), room.height());
-            if room.width() > 0.0 {
-                view.palette = Palette::read();
+        let Ok(rect) = last.map(|entry| entry.content_rect()) else { return };
+        viewport.try_update_value(|viewport| {
+            viewport.size = (rect.width(), rect.height());
+            if rect.width() > 0.0 {
+                viewport.palette = Palette::from_document();
             }
         });
-        changed.try_update(|count| *count = count.wrapping_add(1));
+        revision.try_update(|count| *count = count.wrapping_add(1));
     });
-    if let Ok(observer) = ResizeObserver::new(resized.as_ref().unchecked_ref()) {
+    if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
         observer.observe(canvas);
     }
-    resized.forget();
+    on_resize.forget();
 }

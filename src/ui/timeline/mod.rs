@@ -1,8 +1,5 @@
-//! The space-time diagram as the timeline: who led, ran or was down when, and every message. It is the scrubber: drag
-//! it, zoom it, click what is in it.
-//!
-//! [`diagram`] is the component, [`view`] what it shows and how hands and keys change that, [`brush`] puts a picture of
-//! `share::spacetime` on a canvas. [`clients`] fetches what draws their requests.
+//! The timeline: a space-time diagram of every node's role and every message, painted on a canvas. It is also the
+//! playback slider, which the user can drag, zoom and click.
 
 mod brush;
 mod clients;

@@ -1,239 +1,250 @@
-//! What part of the run the diagram shows, and how hands, wheel and keys change it.
+//! The timeline's visible time window: following the playhead, zooming and panning.
 
 use super::brush::Palette;
-use crate::share::spacetime::draw::Scene;
-use crate::share::spacetime::frame::{Frame, Lane, Window, lanes, names};
+use crate::share::spacetime::draw::TimelineScene;
+use crate::share::spacetime::frame::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
 use crate::share::spacetime::hit::Hit;
-use crate::share::spacetime::requests::brought;
-use crate::share::spacetime::usual::Need;
+use crate::share::spacetime::requests::client_lane_renderer;
+use crate::share::spacetime::usual::AutoZoom;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
-use crate::ui::preferences::wants_less_motion;
+use crate::ui::preferences::prefers_reduced_motion;
 use crate::ui::session::{SPEEDS, Session};
 use web_sys::HtmlCanvasElement;
 
-/// Nobody reads what passes faster than this: the window shows at least this much wall time at the present speed.
-const WALL: Micros = 4 * SECOND;
-/// The same for two runs beside each other, which keep one scale.
-const WALL_BESIDE: Micros = 12 * SECOND;
-const SHORTEST: Micros = 600 * MILLISECOND;
-/// The part of the way to another zoom that a painting goes.
-const GLIDE: f64 = 0.3;
-/// While the run goes on, now stands here.
-const ANCHOR: f64 = 0.8;
-/// The narrowest window.
-const CLOSEST: f64 = 4.0 * MILLISECOND as f64;
-/// A run shorter than this does not fill the slim line yet.
-const AT_LEAST: Micros = 2 * SECOND;
+/// The window spans at least this much wall-clock time at the current speed, so that it scrolls slowly enough to read.
+const MIN_WALL_SPAN: Micros = 4 * SECOND;
+/// Wall-clock time that the window spans when two runs are compared at one scale.
+const SIDE_BY_SIDE_WALL_SPAN: Micros = 12 * SECOND;
+const MIN_AUTO_WINDOW: Micros = 600 * MILLISECOND;
+/// Fraction of the remaining zoom change that each repaint applies.
+const ZOOM_EASING: f64 = 0.3;
+/// Position of the playhead during playback, as a fraction of the window.
+const PLAYHEAD_ANCHOR: f64 = 0.8;
+/// Window length at maximum zoom.
+const MIN_WINDOW: f64 = 4.0 * MILLISECOND as f64;
+/// Shorter runs are displayed as if they had this length.
+const MIN_RUN_LENGTH: Micros = 2 * SECOND;
 
-/// What is drawn, so far as a painting while the run plays could show a difference.
+/// A fingerprint of the painted timeline, used to skip repaints that would look the same.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct Drawn {
-    /// Where the window begins and the playhead stands, in half pixels of the run.
+pub struct PaintKey {
+    /// The window's start and the playhead, in half pixels from the start of the run.
     from: i64,
     now: i64,
     length: f64,
-    marks: usize,
-    spans: usize,
-    /// Counts what hands, theme and size have changed.
-    touches: u32,
+    milestone_count: usize,
+    span_count: usize,
+    /// Counter of input, theme and size changes.
+    revision: u32,
 }
 
-impl Drawn {
-    pub fn of(scene: &Scene<'_>, touches: u32) -> Drawn {
-        let half = (scene.frame.grain() / 2.0).max(1.0);
-        let slots = scene.sim.kernel().census.slots();
-        Drawn {
-            from: (scene.frame.window.from / half) as i64,
-            now: (scene.now as f64 / half) as i64,
-            length: scene.frame.window.length,
-            marks: scene.marks.len(),
-            spans: (0..slots).map(|slot| scene.index.lanes.of(slot).len()).sum(),
-            touches,
+impl PaintKey {
+    pub fn new(scene: &TimelineScene<'_>, revision: u32) -> PaintKey {
+        let half_pixel = (scene.layout.micros_per_px() / 2.0).max(1.0);
+        let slot_count = scene.sim.kernel().topology.slot_count();
+        PaintKey {
+            from: (scene.layout.window.from / half_pixel) as i64,
+            now: (scene.now as f64 / half_pixel) as i64,
+            length: scene.layout.window.length,
+            milestone_count: scene.milestones.len(),
+            span_count: (0..slot_count).map(|slot| scene.index.lanes.spans(slot).len()).sum(),
+            revision,
         }
     }
 }
 
-/// One finger, or the mouse, that is down.
+/// A finger or mouse button that is currently down.
 #[derive(Clone, Copy, Debug)]
-pub struct Finger {
+pub struct ActivePointer {
     pub id: i32,
     pub x: f64,
 }
 
-/// What a finger that went down is about to do.
+/// A single-pointer gesture, which ends as either a click or a drag.
 #[derive(Clone, Debug)]
 pub struct Press {
     pub x: f64,
     pub hit: Option<Hit>,
-    /// It moved: this is no click.
+    /// Whether the pointer moved far enough to make this a drag.
     pub moved: bool,
     pub was_playing: bool,
 }
 
-pub struct View {
+pub struct Viewport {
     pub slim: bool,
-    pub window: Window,
-    /// The window goes along with the run while it plays.
-    pub follows: bool,
-    /// In pixels; nothing is drawn at 0.
+    pub window: TimeWindow,
+    /// Whether the window scrolls with the playhead during playback.
+    pub follows_playhead: bool,
+    /// Canvas size in CSS pixels. Zero while hidden.
     pub size: (f64, f64),
     pub palette: Palette,
-    pub board: Option<HtmlCanvasElement>,
-    pub fingers: Vec<Finger>,
+    pub surface: Option<HtmlCanvasElement>,
+    pub pointers: Vec<ActivePointer>,
     pub press: Option<Press>,
-    /// When it was painted, and what.
-    pub painted: f64,
-    pub drawn: Drawn,
-    /// Two runs are beside each other.
-    beside: bool,
-    /// For which run, and beside another for which speed, the window was chosen.
-    chosen_for: Option<(usize, u32)>,
-    /// The length that it is to have; `None` once the visitor has zoomed.
-    wanted: Option<f64>,
+    /// Wall-clock time of the last repaint.
+    pub painted_at_ms: f64,
+    pub paint_key: PaintKey,
+    /// Whether this is one of two timelines being compared.
+    side_by_side: bool,
+    /// The speed (side by side only) and the run for which the window was last initialized.
+    fitted_for: Option<(usize, u32)>,
+    /// The window length that auto-zoom is easing toward. `None` once the user has zoomed.
+    target_length: Option<f64>,
     last_now: Micros,
 }
 
-impl View {
-    pub fn new(slim: bool, beside: bool) -> View {
-        View {
+impl Viewport {
+    pub fn new(slim: bool, side_by_side: bool) -> Viewport {
+        Viewport {
             slim,
-            window: Window::default(),
-            follows: true,
+            window: TimeWindow::default(),
+            follows_playhead: true,
             size: (0.0, 0.0),
             palette: Palette::default(),
-            board: None,
-            fingers: Vec::new(),
+            surface: None,
+            pointers: Vec::new(),
             press: None,
-            painted: 0.0,
-            drawn: Drawn::default(),
-            beside,
-            chosen_for: None,
-            wanted: None,
+            painted_at_ms: 0.0,
+            paint_key: PaintKey::default(),
+            side_by_side,
+            fitted_for: None,
+            target_length: None,
             last_now: 0,
         }
     }
 
-    pub fn frame(&self, session: Session) -> Frame {
-        let mut lanes = session.look(lanes);
-        if !self.slim && brought().is_some() && session.has_been_asked() {
+    pub fn layout(&self, session: Session) -> TimelineLayout {
+        let mut lanes = session.with_sim(lanes_for);
+        if !self.slim && client_lane_renderer().is_some() && session.has_client_requests() {
             lanes.push(Lane::Clients);
         }
         let ((width, height), rem) = (self.size, self.palette.rem);
-        Frame { width, height, rem, window: self.window, names: names(&lanes, rem), lanes, slim: self.slim }
+        TimelineLayout {
+            width,
+            height,
+            rem,
+            window: self.window,
+            label_width: lane_label_width(&lanes, rem),
+            lanes,
+            slim: self.slim,
+        }
     }
 
-    /// Moves the window to where it belongs before it is drawn.
-    pub fn settle(&mut self, session: Session) {
-        let (now, newest) = (session.now.get_untracked(), session.newest.get_untracked());
+    /// Applies auto-zoom and playhead following. Call before each repaint.
+    pub fn update_window(&mut self, session: Session) {
+        let (now, newest) = (session.now.get_untracked(), session.latest_time.get_untracked());
         if self.slim {
-            self.window = Window { from: 0.0, length: newest.max(now).max(AT_LEAST) as f64 };
+            self.window = TimeWindow { from: 0.0, length: newest.max(now).max(MIN_RUN_LENGTH) as f64 };
             return;
         }
-        let (speed, run) = (session.speed.get_untracked(), session.run.get_untracked());
-        let chosen_for = (if self.beside { speed } else { 0 }, run);
-        let is_new = self.chosen_for != Some(chosen_for);
+        let (speed, run) = (session.speed.get_untracked(), session.generation.get_untracked());
+        let fitted_for = (if self.side_by_side { speed } else { 0 }, run);
+        let is_new = self.fitted_for != Some(fitted_for);
         let at = now as f64;
-        let held = self.press.is_some() || self.fingers.len() > 1;
+        let is_pressed = self.press.is_some() || self.pointers.len() > 1;
         let moved = now != self.last_now;
         self.last_now = now;
         if is_new {
-            self.chosen_for = Some(chosen_for);
-            self.follows = true;
-            let length = self.usual(session, 0.0);
-            self.wanted = Some(length);
-            self.window = Window { from: at - length * ANCHOR, length };
-        } else if let Some(wanted) = self.wanted.filter(|_| session.playing.get_untracked() && self.follows && !held) {
-            let wanted = self.usual(session, wanted);
-            self.wanted = Some(wanted);
-            let rest = wanted - self.window.length;
-            let is_near = rest.abs() < wanted * 0.01 || wants_less_motion();
-            self.window.length = if is_near { wanted } else { self.window.length + rest * GLIDE };
+            self.fitted_for = Some(fitted_for);
+            self.follows_playhead = true;
+            let length = self.auto_length(session, 0.0);
+            self.target_length = Some(length);
+            self.window = TimeWindow { from: at - length * PLAYHEAD_ANCHOR, length };
+        } else if let Some(target_length) =
+            self.target_length.filter(|_| session.playing.get_untracked() && self.follows_playhead && !is_pressed)
+        {
+            let target_length = self.auto_length(session, target_length);
+            self.target_length = Some(target_length);
+            let remaining = target_length - self.window.length;
+            let is_near = remaining.abs() < target_length * 0.01 || prefers_reduced_motion();
+            self.window.length = if is_near { target_length } else { self.window.length + remaining * ZOOM_EASING };
         }
-        if session.playing.get_untracked() && self.follows && !held {
-            self.window.from = at - self.window.length * ANCHOR;
-        } else if moved && !held && !self.window.holds(now) && self.follows {
+        if session.playing.get_untracked() && self.follows_playhead && !is_pressed {
+            self.window.from = at - self.window.length * PLAYHEAD_ANCHOR;
+        } else if moved && !is_pressed && !self.window.contains(now) && self.follows_playhead {
             self.window.from = at - self.window.length * 0.5;
         }
-        self.stay_in_the_run(newest.max(now));
+        self.clamp_to_run(newest.max(now));
     }
 
-    /// How much is shown while nobody zooms; it is so much now.
-    fn usual(&self, session: Session, as_it_is: f64) -> f64 {
-        let (over, under) = SPEEDS[session.speed.get_untracked()];
-        let wall = |wall: Micros| (wall * u64::from(over) / u64::from(under)).max(SHORTEST);
-        if self.beside {
-            return wall(WALL_BESIDE) as f64;
+    /// The window length that auto-zoom picks, given the current length.
+    fn auto_length(&self, session: Session, current_length: f64) -> f64 {
+        let (numerator, denominator) = SPEEDS[session.speed.get_untracked()];
+        let to_sim_time =
+            |to_sim_time: Micros| (to_sim_time * u64::from(numerator) / u64::from(denominator)).max(MIN_AUTO_WINDOW);
+        if self.side_by_side {
+            return to_sim_time(SIDE_BY_SIDE_WALL_SPAN) as f64;
         }
-        session.scene(&self.frame(session), |scene| {
-            Need::at(scene.now, scene.marks, scene.index, wall(WALL)).length(as_it_is, ANCHOR)
+        session.with_timeline_scene(&self.layout(session), |scene| {
+            AutoZoom::new(scene.now, scene.milestones, scene.index, to_sim_time(MIN_WALL_SPAN))
+                .window_length(current_length, PLAYHEAD_ANCHOR)
         })
     }
 
-    /// Not before the start, not far beyond the newest moment, not wider than the run.
-    fn stay_in_the_run(&mut self, newest: Micros) {
-        let widest = (newest as f64 * 1.15).max(AT_LEAST as f64).max(self.wanted.unwrap_or(0.0));
-        self.window.length = self.window.length.min(widest).max(CLOSEST);
-        let latest = (newest as f64 - self.window.length * 0.2).max(0.0);
-        self.window.from = self.window.from.min(latest).max(0.0);
+    /// Keeps the window from starting before the run, or extending far beyond `newest`.
+    fn clamp_to_run(&mut self, newest: Micros) {
+        let max_length = (newest as f64 * 1.15).max(MIN_RUN_LENGTH as f64).max(self.target_length.unwrap_or(0.0));
+        self.window.length = self.window.length.min(max_length).max(MIN_WINDOW);
+        let max_start = (newest as f64 - self.window.length * 0.2).max(0.0);
+        self.window.from = self.window.from.min(max_start).max(0.0);
     }
 
-    /// Makes the window `factor` times as long, around what lies at this distance from the left edge.
+    /// Scales the window length by `factor`, around the point `x` pixels from the left edge.
     pub fn zoom(&mut self, session: Session, x: f64, factor: f64) {
-        let frame = self.frame(session);
-        let around = frame.at(x.max(frame.gutter()));
+        let layout = self.layout(session);
+        let pivot = layout.time_at(x.max(layout.gutter()));
         let length = self.window.length * factor;
-        let newest = session.newest.get_untracked() as f64;
-        if length < CLOSEST || factor > 1.0 && self.window.length >= (newest * 1.15).max(AT_LEAST as f64) {
+        let newest = session.latest_time.get_untracked() as f64;
+        if length < MIN_WINDOW || factor > 1.0 && self.window.length >= (newest * 1.15).max(MIN_RUN_LENGTH as f64) {
             return;
         }
-        self.window = self.window.zoomed(around, factor);
-        self.wanted = None;
+        self.window = self.window.zoom(pivot, factor);
+        self.target_length = None;
     }
 
-    /// Zooms around the playhead, or around the middle if that is elsewhere.
-    pub fn zoom_at_now(&mut self, session: Session, factor: f64) {
-        let frame = self.frame(session);
+    /// Zooms around the playhead, or around the center if the playhead is out of view.
+    pub fn zoom_at_playhead(&mut self, session: Session, factor: f64) {
+        let layout = self.layout(session);
         let now = session.now.get_untracked();
-        let x = if self.window.holds(now) { frame.x(now as f64) } else { (frame.gutter() + frame.width) / 2.0 };
+        let x = if self.window.contains(now) { layout.x(now as f64) } else { (layout.gutter() + layout.width) / 2.0 };
         self.zoom(session, x, factor);
     }
 
-    /// The whole run.
-    pub fn show_all(&mut self, session: Session) {
-        let length = (session.newest.get_untracked() as f64 * 1.05).max(SHORTEST as f64);
-        self.window = Window { from: 0.0, length };
-        self.wanted = None;
+    pub fn zoom_to_fit(&mut self, session: Session) {
+        let length = (session.latest_time.get_untracked() as f64 * 1.05).max(MIN_AUTO_WINDOW as f64);
+        self.window = TimeWindow { from: 0.0, length };
+        self.target_length = None;
     }
 
-    /// Shows what lies this many pixels to the right.
+    /// Scrolls the window right by `pixels`.
     pub fn pan(&mut self, session: Session, pixels: f64) {
-        let frame = self.frame(session);
-        self.window.from += pixels * frame.grain();
-        self.follows = false;
-        self.stay_in_the_run(session.newest.get_untracked());
+        let layout = self.layout(session);
+        self.window.from += pixels * layout.micros_per_px();
+        self.follows_playhead = false;
+        self.clamp_to_run(session.latest_time.get_untracked());
     }
 
-    /// Two fingers moved: what was between them stays between them.
+    /// Applies a pinch gesture, keeping the same time under the midpoint of the two fingers.
     pub fn pinch(&mut self, session: Session, before: [f64; 2], after: [f64; 2]) {
-        let frame = self.frame(session);
-        let apart = |[a, b]: [f64; 2]| (a - b).abs().max(20.0);
-        let middle = |[a, b]: [f64; 2]| (a + b) / 2.0;
-        let held = frame.at(middle(before));
-        self.zoom(session, middle(before), apart(before) / apart(after));
-        let now_there = self.frame(session).at(middle(after));
-        self.window.from += held - now_there;
-        self.follows = false;
-        self.stay_in_the_run(session.newest.get_untracked());
+        let layout = self.layout(session);
+        let distance = |[a, b]: [f64; 2]| (a - b).abs().max(20.0);
+        let midpoint = |[a, b]: [f64; 2]| (a + b) / 2.0;
+        let time_before = layout.time_at(midpoint(before));
+        self.zoom(session, midpoint(before), distance(before) / distance(after));
+        let time_after = self.layout(session).time_at(midpoint(after));
+        self.window.from += time_before - time_after;
+        self.follows_playhead = false;
+        self.clamp_to_run(session.latest_time.get_untracked());
     }
 
-    /// A finger at the edge pulls more of the run into view.
-    pub fn pull_at_edge(&mut self, session: Session, x: f64) {
-        let frame = self.frame(session);
-        if x < frame.gutter() + 4.0 {
+    /// Scrolls the window while a drag is at its left or right edge.
+    pub fn scroll_at_edge(&mut self, session: Session, x: f64) {
+        let layout = self.layout(session);
+        if x < layout.gutter() + 4.0 {
             self.window.from -= self.window.length * 0.03;
-        } else if x > frame.width - 4.0 {
+        } else if x > layout.width - 4.0 {
             self.window.from += self.window.length * 0.03;
         }
-        self.stay_in_the_run(session.newest.get_untracked());
+        self.clamp_to_run(session.latest_time.get_untracked());
     }
 }

@@ -1,24 +1,24 @@
-//! Buttons: what they are known by, what they are called, what they do.
+//! Button builders.
 
 use super::icon::{Glyph, icon};
 use crate::ui::piece::{Piece, html};
 
-/// `act` is what tests and styles know it by.
-pub fn button(class: &str, act: &str, press: impl Fn() + 'static) -> Piece {
-    html("button", class).with("data-act", act).on_click(press)
+/// A button whose `data-act` attribute is `action_id`, which tests and styles use as a selector.
+pub fn button(class: &str, action_id: &str, on_click: impl Fn() + 'static) -> Piece {
+    html("button", class).with("data-act", action_id).on_click(on_click)
 }
 
-/// Text alone, as in a sentence.
-pub fn link_button(act: &str, text: &str, press: impl Fn() + 'static) -> Piece {
-    button("linkish", act, press).text(text)
+/// A button styled as an inline link.
+pub fn link_button(action_id: &str, text: &str, on_click: impl Fn() + 'static) -> Piece {
+    button("linkish", action_id, on_click).text(text)
 }
 
-/// An icon alone: the name is spoken, and shown under the pointer.
-pub fn icon_button(class: &str, act: &str, name: &str, glyph: Glyph, press: impl Fn() + 'static) -> Piece {
-    button(class, act, press).named(name).put(icon(glyph))
+/// An icon-only button. `label` is its accessible name and tooltip.
+pub fn icon_button(class: &str, action_id: &str, label: &str, glyph: Glyph, on_click: impl Fn() + 'static) -> Piece {
+    button(class, action_id, on_click).named(label).put(icon(glyph))
 }
 
-/// The key that does the same, printed on the button.
+/// The keyboard shortcut hint shown on a button.
 pub fn key_cap(key: &str) -> Piece {
     html("kbd", "").with("aria-hidden", "true").with("data-key", key)
 }

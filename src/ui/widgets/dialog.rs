@@ -1,48 +1,48 @@
-//! A native dialog with a title and a way out.
+//! A native modal dialog with a title and a close button.
 
 use super::icon::{Glyph, Icon};
 use crate::ui::fact::Fact;
 use leptos::html;
 use leptos::prelude::*;
 
-/// Shows its children while `open` is true. Escape, the cross and the backdrop close it; the browser gives the
-/// focus back to what opened it.
+/// Shows its children while `open` is true. Escape, the close button and a click on the backdrop close it, and the
+/// browser then restores focus.
 #[component]
 pub fn Dialog(
     open: Fact<bool>,
     #[prop(into)] title: Signal<String>,
-    /// A class that sets its width.
+    /// A CSS class that sets the dialog's width.
     #[prop(default = "")]
     class: &'static str,
     children: ChildrenFn,
 ) -> impl IntoView {
     let dialog: NodeRef<html::Dialog> = NodeRef::new();
-    let tries = Fact::new(0_u8);
+    let retries = Fact::new(0_u8);
     Effect::new(move |_| {
-        let wanted = open.get();
-        tries.track();
+        let should_open = open.get();
+        retries.track();
         let Some(dialog) = dialog.get() else { return };
-        if wanted && !dialog.is_connected() {
-            // It waits for its style sheet.
-            request_animation_frame(move || tries.update(|count| *count = count.wrapping_add(1)));
+        if should_open && !dialog.is_connected() {
+            // The dialog is not mounted until its stylesheet loads, so retry on the next frame.
+            request_animation_frame(move || retries.update(|count| *count = count.wrapping_add(1)));
             return;
         }
-        if wanted && !dialog.open() {
+        if should_open && !dialog.open() {
             let _ = dialog.show_modal();
-        } else if !wanted && dialog.open() {
+        } else if !should_open && dialog.open() {
             dialog.close();
         }
     });
-    // What happens inside comes here too, a file dialog that is left with nothing chosen for one.
-    let shut_if_itself = move |event: web_sys::Event| {
+    // Ignore events that bubble up from children, such as `cancel` from a dismissed file picker.
+    let close_if_target = move |event: web_sys::Event| {
         if event.target() == event.current_target() {
             open.set(false);
         }
     };
-    let on_backdrop = move |event: web_sys::MouseEvent| shut_if_itself(event.into());
+    let on_backdrop_click = move |event: web_sys::MouseEvent| close_if_target(event.into());
     view! {
-        // At Escape without waiting for `close`, which the browser may say after the next key.
-        <dialog node_ref=dialog class=format!("dialog {class}") aria-label=title on:cancel=shut_if_itself on:close=move |_| open.set(false) on:click=on_backdrop>
+        // Handle Escape on `cancel`, because the browser may fire `close` only after the next key press.
+        <dialog node_ref=dialog class=format!("dialog {class}") aria-label=title on:cancel=close_if_target on:close=move |_| open.set(false) on:click=on_backdrop_click>
             <div class="dialog-body">
                 <div class="dialog-head">
                     <h2>{title}</h2>

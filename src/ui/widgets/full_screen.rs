@@ -1,4 +1,4 @@
-//! The whole screen, where the browser gives it. It may refuse, and then the visitor is told.
+//! Enters and exits full screen, and notifies the user if the browser refuses.
 
 use crate::ui::session::Session;
 use js_sys::Promise;
@@ -9,34 +9,34 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    // The promise is what tells whether it was refused, and the usual binding drops it.
+    // The `web_sys` binding discards the promise that reports a refusal.
     type Root;
     #[wasm_bindgen(method, catch, js_name = requestFullscreen)]
     fn request_fullscreen(this: &Root) -> Result<Promise, JsValue>;
 }
 
-/// Asks for it; only while a key or a click of the visitor is fresh does a browser listen.
-pub fn take(session: Session) {
+/// Requests full screen. Browsers allow this only shortly after a click or key press.
+pub fn enter(session: Session) {
     let Some(root) = document().document_element() else { return };
-    let asked = root.unchecked_ref::<Root>().request_fullscreen();
+    let request = root.unchecked_ref::<Root>().request_fullscreen();
     spawn_local(async move {
-        let given = match asked {
+        let granted = match request {
             Ok(promise) => JsFuture::from(promise).await.is_ok(),
             Err(_) => false,
         };
-        if !given {
-            session.remark(t!("notice-full-screen-blocked").into());
+        if !granted {
+            session.show_notice(t!("notice-full-screen-blocked").into());
         }
     });
 }
 
-/// Left already, say by Escape, there is nothing to leave.
-pub fn leave() {
-    if is_taken() {
+/// Exits full screen, unless the user already has (with Escape, for example).
+pub fn exit() {
+    if is_active() {
         document().exit_fullscreen();
     }
 }
 
-pub fn is_taken() -> bool {
+pub fn is_active() -> bool {
     document().fullscreen_element().is_some()
 }

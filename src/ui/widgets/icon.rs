@@ -1,30 +1,30 @@
-//! Icons: 20 x 20, drawn with the colour of the text beside them.
+//! 20x20 SVG icons, drawn in the current text color.
 
 use crate::ui::piece::{Piece, svg};
 use leptos::prelude::*;
 
-/// What an icon shows: its drawing. One by one, so that the first load has only those that it shows.
+/// An icon's SVG markup. Constants rather than an enum, so that each chunk contains only the icons that it uses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Glyph(&'static str);
 
-// Named as the variants of an enum are: they are used as such.
+// The constants are used like enum variants and are named to match.
 #[allow(non_upper_case_globals)]
 impl Glyph {
-    /// Keeps the room of one.
+    /// A blank placeholder that takes up an icon's space.
     pub const None: Glyph = Glyph("");
     pub const Play: Glyph = Glyph("<path d='M6 4.2v11.6L15.6 10z' class='solid'/>");
-    pub const Bars: Glyph = Glyph("<path d='M6.6 4.5v11M13.4 4.5v11' style='stroke-width:3'/>");
+    pub const PauseBars: Glyph = Glyph("<path d='M6.6 4.5v11M13.4 4.5v11' style='stroke-width:3'/>");
     pub const StepForward: Glyph = Glyph("<path d='M4.5 4.8v10.4L12 10zM14.5 4.6v10.8'/>");
     pub const StepBack: Glyph = Glyph("<path d='M15.5 4.8v10.4L8 10zM5.5 4.6v10.8'/>");
     pub const ToStart: Glyph = Glyph("<path d='M16.5 5v10L11.5 10zM11.5 5v10L6.5 10zM4 4.6v10.8'/>");
     pub const PreviousMilestone: Glyph = Glyph("<path d='M15.5 5v10L10 10zM9.5 5v10L4 10z'/>");
     pub const NextMilestone: Glyph = Glyph("<path d='M4.5 5v10L10 10zM10.5 5v10L16 10z'/>");
-    pub const Down: Glyph = Glyph("<path d='M5 7.5l5 5 5-5'/>");
-    pub const Up: Glyph = Glyph("<path d='M5 12.5l5-5 5 5'/>");
+    pub const ChevronDown: Glyph = Glyph("<path d='M5 7.5l5 5 5-5'/>");
+    pub const ChevronUp: Glyph = Glyph("<path d='M5 12.5l5-5 5 5'/>");
     pub const Crash: Glyph =
         Glyph("<rect x='3.5' y='3.5' width='13' height='13' rx='2'/><path d='M7 7l6 6M13 7l-6 6'/>");
     pub const Pause: Glyph = Glyph("<circle cx='10' cy='10' r='7'/><path d='M8 7.2v5.6M12 7.2v5.6'/>");
-    pub const CutOff: Glyph = Glyph("<path d='M2.5 10h4.2M13.3 10h4.2M8.2 5.5v9M11.8 5.5v9'/>");
+    pub const Isolate: Glyph = Glyph("<path d='M2.5 10h4.2M13.3 10h4.2M8.2 5.5v9M11.8 5.5v9'/>");
     pub const Partition: Glyph = Glyph(
         "<path d='M3 16.5C7 14 6 11 10 10s3-4 7-6.5' style='stroke-dasharray:.1 3.4'/><circle cx='5.2' cy='6' r='2'/><circle cx='14.8' cy='14' r='2'/>",
     );
@@ -35,11 +35,11 @@ impl Glyph {
     );
     pub const Theme: Glyph =
         Glyph("<circle cx='10' cy='10' r='6.8'/><path d='M10 3.2a6.8 6.8 0 0 1 0 13.6z' class='solid'/>");
-    pub const Projector: Glyph = Glyph("<path d='M2.5 4h15M4 4v8.5h12V4M10 12.5V16M7 16.5h6'/>");
+    pub const Presentation: Glyph = Glyph("<path d='M2.5 4h15M4 4v8.5h12V4M10 12.5V16M7 16.5h6'/>");
     pub const Settings: Glyph =
         Glyph("<path d='M3 6h8M15 6h2M3 14h2M9 14h8'/><circle cx='13' cy='6' r='2'/><circle cx='7' cy='14' r='2'/>");
-    pub const Kept: Glyph = Glyph("<path d='M4 10.5l4 4 8-9' style='stroke-width:2.2'/>");
-    pub const NotPromised: Glyph = Glyph("<circle cx='10' cy='10' r='6.4' style='stroke-dasharray:2 2.6'/>");
+    pub const Check: Glyph = Glyph("<path d='M4 10.5l4 4 8-9' style='stroke-width:2.2'/>");
+    pub const DashedCircle: Glyph = Glyph("<circle cx='10' cy='10' r='6.4' style='stroke-dasharray:2 2.6'/>");
     pub const Alarm: Glyph = Glyph(
         "<path d='M6.6 1.8h6.8l4.8 4.8v6.8l-4.8 4.8H6.6l-4.8-4.8V6.6z' class='solid'/><path d='M10 5.6v5.2' style='stroke:var(--on-alarm);stroke-width:2.2'/><circle cx='10' cy='14.1' r='1.25' style='fill:var(--on-alarm)'/>",
     );
@@ -50,7 +50,7 @@ impl Glyph {
         "<ellipse cx='10' cy='5.2' rx='6' ry='2.4'/><path d='M4 5.2v9c0 3.2 12 3.2 12 0v-9M7.6 9.6l4.8 4.8M12.4 9.6l-4.8 4.8'/>",
     );
     pub const Clock: Glyph = Glyph("<circle cx='10' cy='10' r='6.8'/><path d='M10 6v4.2l2.8 1.8'/>");
-    pub const HandOver: Glyph = Glyph(
+    pub const Transfer: Glyph = Glyph(
         "<circle cx='5.6' cy='10' r='3.2'/><circle cx='14.4' cy='10' r='3.2' stroke-dasharray='2 2'/><path d='M7 4.2C9 2.8 11 2.8 13 4.2M13.2 1.8V4.4h-2.6'/>",
     );
     pub const Read: Glyph =
@@ -67,34 +67,34 @@ impl Glyph {
     );
     pub const Slow: Glyph =
         Glyph("<path d='M3 14a7 7 0 0 1 14 0M10 14l-3.6-3.6'/><circle class='solid' cx='10' cy='14' r='1.3'/>");
-    pub const Find: Glyph = Glyph("<circle cx='8.8' cy='8.8' r='5.4'/><path d='M12.8 12.8l4.2 4.2'/>");
+    pub const Search: Glyph = Glyph("<circle cx='8.8' cy='8.8' r='5.4'/><path d='M12.8 12.8l4.2 4.2'/>");
     pub const Menu: Glyph = Glyph("<path d='M3 5.5h14M3 10h14M3 14.5h14'/>");
 }
 
-/// Decoration only: the control around it carries the name. Needs the `.icon` rules of `style/stage.css`.
+/// A decorative icon. The enclosing control must provide the accessible name. Styled by `.icon` in `style/stage.css`.
 pub fn icon(glyph: Glyph) -> Piece {
-    frame().markup(glyph.0)
+    icon_svg().markup(glyph.0)
 }
 
-/// An icon that changes.
-pub fn changing_icon(glyph: impl Fn() -> Glyph + 'static) -> Piece {
-    frame().draws(move || glyph().0.into())
+/// An icon whose glyph updates reactively.
+pub fn dynamic_icon(glyph: impl Fn() -> Glyph + 'static) -> Piece {
+    icon_svg().draws(move || glyph().0.into())
 }
 
-fn frame() -> Piece {
+fn icon_svg() -> Piece {
     svg("svg", "icon").with("viewBox", "0 0 20 20").with("aria-hidden", "true")
 }
 
-/// The same among views.
+/// A decorative icon, as a component.
 #[component]
 pub fn Icon(#[prop(into)] glyph: Signal<Glyph>) -> impl IntoView {
-    changing_icon(move || glyph.get()).view()
+    dynamic_icon(move || glyph.get()).view()
 }
 
-/// The mark: seven seats of a bench around a small seal.
-pub fn brand_mark() -> Piece {
+/// The Conclave logo: seven dots around a small seal.
+pub fn logo() -> Piece {
     use crate::picture::geometry::{Point, seal_path};
-    const SEATS: &str = "<path d='M22.6 7.2h0M14.6 3.6h0M6.4 6.6h0M3.2 14.8h0M6.8 22.8h0M15 25h0M22.6 20.9h0' stroke='currentColor' stroke-width='4.6' stroke-linecap='round'/>";
-    let seal = format!("{SEATS}<path class='brand-seal' d='{}'/>", seal_path(Point::new(14.0, 14.2), 5.6, 12));
-    svg("svg", "brand-mark").with("viewBox", "0 0 28 28").with("aria-hidden", "true").markup(&seal)
+    const DOTS: &str = "<path d='M22.6 7.2h0M14.6 3.6h0M6.4 6.6h0M3.2 14.8h0M6.8 22.8h0M15 25h0M22.6 20.9h0' stroke='currentColor' stroke-width='4.6' stroke-linecap='round'/>";
+    let markup = format!("{DOTS}<path class='brand-seal' d='{}'/>", seal_path(Point::new(14.0, 14.2), 5.6, 12));
+    svg("svg", "brand-mark").with("viewBox", "0 0 28 28").with("aria-hidden", "true").markup(&markup)
 }

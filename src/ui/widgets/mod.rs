@@ -1,4 +1,4 @@
-//! Small pieces that many parts of the page use.
+//! Small reusable UI elements.
 
 pub mod button;
 pub mod choices;

@@ -1,12 +1,12 @@
-//! One tab stop per group: arrow keys move within it.
+//! Roving focus: a group has one tab stop, and arrow keys move within it.
 
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
-/// Handles arrow keys, Home and End in a group whose members match `selector`. Moving also clicks the member if
-/// `follow` is set, as in a group of radio buttons.
-pub fn rove(event: &KeyboardEvent, selector: &str, follow: bool) {
+/// Handles arrow keys, Home and End in a group whose members match `selector`. With `activate`, also clicks the newly
+/// focused member, as in a radio group.
+pub fn move_roving_focus(event: &KeyboardEvent, selector: &str, activate: bool) {
     let step: i32 = match event.key().as_str() {
         "ArrowRight" | "ArrowDown" => 1,
         "ArrowLeft" | "ArrowUp" => -1,
@@ -19,18 +19,18 @@ pub fn rove(event: &KeyboardEvent, selector: &str, follow: bool) {
     let members: Vec<HtmlElement> =
         (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<HtmlElement>().ok()).collect();
     let active = document().active_element();
-    let here = members.iter().position(|member| active.as_ref() == Some(member.as_ref()));
-    let (Some(here), count) = (here, members.len() as i32) else { return };
+    let current = members.iter().position(|member| active.as_ref() == Some(member.as_ref()));
+    let (Some(current), count) = (current, members.len() as i32) else { return };
     let next = match step {
         i32::MIN => 0,
         i32::MAX => count - 1,
-        step => (here as i32 + step).rem_euclid(count),
+        step => (current as i32 + step).rem_euclid(count),
     };
     event.prevent_default();
     event.stop_propagation();
     let member = &members[next as usize];
     let _ = member.focus();
-    if follow {
+    if activate {
         member.click();
     }
 }

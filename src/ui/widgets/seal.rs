@@ -1,12 +1,12 @@
-//! The wax of a reign: six waxes take turns, the number is always printed.
+//! Term colors. Six colors repeat, so the term number is always shown as well.
 
-use crate::sim::reign::Reign;
+use crate::sim::reign::Term;
 
-/// The class that gives a reign its colour.
-pub fn wax(reign: Option<Reign>) -> &'static str {
-    const WAXES: [&str; 6] = ["r6", "r1", "r2", "r3", "r4", "r5"];
-    match reign {
-        Some(reign) => WAXES[(reign.number % 6) as usize],
+/// The CSS class that sets a term's color.
+pub fn term_class(term: Option<Term>) -> &'static str {
+    const CLASSES: [&str; 6] = ["r6", "r1", "r2", "r3", "r4", "r5"];
+    match term {
+        Some(term) => CLASSES[(term.number % 6) as usize],
         None => "rn",
     }
 }

@@ -1,122 +1,132 @@
-//! Who asks for votes, and whether one of them can still win.
+//! Headlines for an election in progress: vote counts and split votes.
 
-use super::{Headline, State, append, calm, runs_in_vain, taken};
+use super::{ClusterView, Headline, append_sentence, granted_votes, is_isolated_candidate, normal_headline};
 use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Row, Seat, Shown};
+use crate::sim::inspection::{DisplayValue, InspectorRow, VoterStatus};
 use crate::sim::measures::Status;
 use crate::sim::message::Shape;
-use crate::sim::place::Place;
-use crate::sim::reign::{Reign, Role};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, Term};
 use crate::words::asides;
-use crate::words::numbers::listed;
+use crate::words::numbers::format_nodes;
 
-impl State<'_> {
+impl ClusterView<'_> {
     pub(super) fn election(&self) -> Option<Headline> {
-        let mut candidates = self.live_with(Role::Candidate);
-        candidates.retain(|&node| !runs_in_vain(self.sim, node));
-        let newest = candidates.iter().map(|&node| self.page(node).standing.reign).max()?;
-        let leader = self.live_with(Role::Leader).first().map(|&leader| self.page(leader).standing.reign);
-        let leads_already = leader.is_some_and(|leader| leader >= newest);
-        let lost_cause = candidates.iter().all(|&node| self.status(node) == Status::Paused);
-        if leads_already || lost_cause {
+        let mut candidates = self.live_nodes_with_role(Role::Candidate);
+        candidates.retain(|&node| !is_isolated_candidate(self.sim, node));
+        let newest_term = candidates.iter().map(|&node| self.inspection(node).role_state.term).max()?;
+        let leader =
+            self.live_nodes_with_role(Role::Leader).first().map(|&leader| self.inspection(leader).role_state.term);
+        let has_newer_leader = leader.is_some_and(|leader| leader >= newest_term);
+        let all_paused = candidates.iter().all(|&node| self.status(node) == Status::Paused);
+        if has_newer_leader || all_paused {
             return None;
         }
-        let running: Vec<Place> =
-            candidates.into_iter().filter(|&node| self.page(node).standing.reign == newest).collect();
-        self.nobody_can_win().or_else(|| self.split_vote(newest, &running)).or_else(|| self.race(newest, &running))
+        let contenders: Vec<ProcessId> =
+            candidates.into_iter().filter(|&node| self.inspection(node).role_state.term == newest_term).collect();
+        self.no_quorum()
+            .or_else(|| self.split_vote(newest_term, &contenders))
+            .or_else(|| self.vote_progress(newest_term, &contenders))
     }
 
-    /// Nobody who runs can reach what is needed any more.
-    fn split_vote(&self, reign: Option<Reign>, running: &[Place]) -> Option<Headline> {
-        let reign = reign?;
-        if running.len() < 2 {
+    /// The headline for a split vote, in which no candidate can still win enough votes.
+    fn split_vote(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
+        let term = term?;
+        if contenders.len() < 2 {
             return None;
         }
         let mut counts = Vec::new();
-        for &node in running {
-            let bench = self.page(node).bench.as_ref().filter(|bench| bench.binding)?;
-            let possible = bench.seats.iter().filter(|&&(voter, seat)| self.may_still_vote(voter, seat, node, reign));
-            if possible.count() >= usize::from(bench.needed) {
+        for &node in contenders {
+            let tally = self.inspection(node).quorum.as_ref().filter(|tally| tally.binding)?;
+            let possible = tally.voters.iter().filter(|&&(voter, vote)| self.may_still_vote(voter, vote, node, term));
+            if possible.count() >= usize::from(tally.needed) {
                 return None;
             }
-            counts.push((taken(self.page(node)), bench.needed));
+            counts.push((granted_votes(self.inspection(node)), tally.needed));
         }
-        let same = counts.iter().all(|count| count.0 == counts[0].0);
-        let have = match same {
-            true => t!("headline-split-vote-tied", nodes = listed(running), count = counts[0].0),
+        let is_tied = counts.iter().all(|count| count.0 == counts[0].0);
+        let summary = match is_tied {
+            true => t!("headline-split-vote-tied", nodes = format_nodes(contenders), count = counts[0].0),
             false => {
-                let each = running
+                let shares = contenders
                     .iter()
                     .zip(&counts)
                     .map(|(node, count)| t!("headline-split-vote-share", node, count = count.0));
-                each.collect::<Vec<_>>().join(", ")
+                shares.collect::<Vec<_>>().join(", ")
             }
         };
-        let why = t!("headline-split-vote-details", counts = have, needed = counts[0].1);
-        Some(calm(&t!("headline-split-vote", in_term = self.in_reign(Some(reign))), &why))
+        let details = t!("headline-split-vote-details", counts = summary, needed = counts[0].1);
+        Some(normal_headline(&t!("headline-split-vote", in_term = self.in_term(Some(term))), &details))
     }
 
-    fn may_still_vote(&self, voter: Place, seat: Seat, candidate: Place, reign: Reign) -> bool {
-        match seat {
-            Seat::Taken => true,
-            Seat::Refused => false,
-            Seat::Empty => {
-                let bound = self.page(voter).slip.filter(|slip| slip.binding && slip.reign >= reign);
+    fn may_still_vote(&self, voter: ProcessId, vote: VoterStatus, candidate: ProcessId, term: Term) -> bool {
+        match vote {
+            VoterStatus::Counted => true,
+            VoterStatus::Rejected => false,
+            VoterStatus::Pending => {
+                let binding_vote =
+                    self.inspection(voter).vote.filter(|cast_vote| cast_vote.binding && cast_vote.term >= term);
                 self.status(voter) != Status::Down
-                    && bound.is_none_or(|slip| slip.to == candidate && slip.reign == reign)
+                    && binding_vote.is_none_or(|cast_vote| cast_vote.candidate == candidate && cast_vote.term == term)
             }
         }
     }
 
-    fn race(&self, reign: Option<Reign>, running: &[Place]) -> Option<Headline> {
-        let ahead = running.iter().copied().max_by_key(|&node| (taken(self.page(node)), std::cmp::Reverse(node)))?;
-        let page = self.page(ahead);
-        let title = match &page.bench {
-            Some(bench) if bench.counts == "pre_votes" => t!("headline-pre-vote", node = ahead),
-            _ if self.decides_once() => t!("headline-proposing", node = ahead, in_term = self.in_reign(reign)),
-            // Zab's candidates have an epoch of their own only after they were elected.
-            _ if self.sim.kernel().measures.tenures.iter().any(|tenure| tenure.reign == reign) => {
+    fn vote_progress(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
+        let front_runner = contenders
+            .iter()
+            .copied()
+            .max_by_key(|&node| (granted_votes(self.inspection(node)), std::cmp::Reverse(node)))?;
+        let inspection = self.inspection(front_runner);
+        let title = match &inspection.quorum {
+            Some(tally) if tally.label_id == "pre_votes" => t!("headline-pre-vote", node = front_runner),
+            _ if self.is_single_decree() => t!("headline-proposing", node = front_runner, in_term = self.in_term(term)),
+            // A Zab candidate gets a new epoch only after it is elected.
+            _ if self.sim.kernel().metrics.tenures.iter().any(|tenure| tenure.term == term) => {
                 t!("headline-election").into()
             }
-            _ => t!("headline-election-in-term", in_term = self.in_reign(reign)),
+            _ => t!("headline-election-in-term", in_term = self.in_term(term)),
         };
-        let Some(bench) = &page.bench else {
-            return Some(calm(&title, &t!("headline-candidates", nodes = listed(running), count = running.len())));
+        let Some(tally) = &inspection.quorum else {
+            return Some(normal_headline(
+                &title,
+                &t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len()),
+            ));
         };
-        let counts = self.words.name("bench", bench.counts);
-        // Servers of Zab count the votes for whom they would follow.
-        let choice = match page.rows.iter().find(|row| row.id == "vote" && bench.counts == "same_votes") {
-            Some(Row { value: Shown::Place(leader), .. }) => Some(*leader),
+        let unit = self.words.name("bench", tally.label_id);
+        // A Zab server counts votes for its preferred leader, which may be another server.
+        let choice = match inspection.rows.iter().find(|row| row.id == "vote" && tally.label_id == "same_votes") {
+            Some(InspectorRow { value: DisplayValue::Process(leader), .. }) => Some(*leader),
             _ => None,
         };
-        let for_whom = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
-        let settling = page.caption.iter().any(|(id, _)| *id == "settling");
-        let both = asides::brought().and_then(|it| (it.majorities)(page));
-        let mut why = match (both, choice) {
-            (Some(both), _) => t!("headline-joint-vote-count", node = ahead, counts = both),
-            (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = ahead, leader),
-            _ if bench.counts == "synced" => {
-                t!("headline-sync-count", node = ahead, count = taken(page), needed = bench.needed)
+        let for_leader = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
+        let settling = inspection.caption.iter().any(|(id, _)| *id == "settling");
+        let joint = asides::installed().and_then(|extras| (extras.joint_tally)(inspection));
+        let mut details = match (joint, choice) {
+            (Some(joint), _) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
+            (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = front_runner, leader),
+            _ if tally.label_id == "synced" => {
+                t!("headline-sync-count", node = front_runner, count = granted_votes(inspection), needed = tally.needed)
             }
             _ => t!(
                 "headline-vote-count",
-                node = ahead,
-                count = taken(page),
-                needed = bench.needed,
-                unit = counts,
-                for_leader = for_whom
+                node = front_runner,
+                count = granted_votes(inspection),
+                needed = tally.needed,
+                unit = unit,
+                for_leader = for_leader
             ),
         };
-        if let Some(voter) = self.grant_under_way(ahead) {
-            append(&mut why, &t!("headline-reply-in-flight", node = voter));
+        if let Some(voter) = self.grant_in_flight(front_runner) {
+            append_sentence(&mut details, &t!("headline-reply-in-flight", node = voter));
         }
-        Some(calm(&title, &why))
+        Some(normal_headline(&title, &details))
     }
 
-    fn grant_under_way(&self, to: Place) -> Option<Place> {
+    fn grant_in_flight(&self, to: ProcessId) -> Option<ProcessId> {
         let flights = self.sim.kernel().flights.iter();
         let mut grants = flights.filter(|flight| {
-            flight.state == FlightState::Flying && flight.shape == Shape::Grant && flight.message.to == to
+            flight.state == FlightState::InFlight && flight.shape == Shape::Grant && flight.message.to == to
         });
         grants.next().map(|flight| flight.message.from)
     }

@@ -1,58 +1,60 @@
-//! What leaders do to the store, as far as it is news.
+//! Headlines about the store: corruption, rejected writes and concurrent writers.
 
-use super::{Gravity, Headline, State, append};
-use crate::sim::duty::Stage;
+use super::{ClusterView, Headline, Severity, append_sentence};
+use crate::sim::duty::WorkerStage;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
-use crate::sim::store::{Job, Outcome};
+use crate::sim::place::ProcessId;
+use crate::sim::store::{Job, WriteOutcome};
 use crate::sim::time::{Micros, SECOND};
 use crate::words::ledger;
 
-/// So long what happened at the store is news.
-const NEWS: Micros = SECOND;
+/// How long a rejected write stays in the headline.
+const RECENT_REJECTION_WINDOW: Micros = SECOND;
 
-impl State<'_> {
-    /// Shown while it is news; a note of it stays.
+impl ClusterView<'_> {
+    /// The headline for recent corruption. Later headlines mention the corruption in a note.
     pub(super) fn corrupted_store(&self) -> Option<Headline> {
         let kernel = self.sim.kernel();
-        let worst = ledger::news_of_damage(kernel)?;
-        let why = ledger::damage(kernel.work.job, &worst)?;
-        Some(Headline { gravity: Gravity::Corrupted, title: t!("headline-store-corrupted").into(), why })
+        let worst = ledger::recent_corruption(kernel)?;
+        let details = ledger::describe_corruption(kernel.workload.job, &worst)?;
+        Some(Headline { severity: Severity::Corruption, title: t!("headline-store-corrupted").into(), details })
     }
 
-    /// `The store rejected N1's write: token 7 is lower than 8.`
-    pub(super) fn fresh_refusal(&self) -> Option<String> {
+    /// Describes a recently rejected write: `The store rejected N1's write: token 7 is lower than 8.`
+    pub(super) fn recent_rejection(&self) -> Option<String> {
         let kernel = self.sim.kernel();
-        let row = kernel.store.rows.iter().rev().find(|row| row.outcome == Outcome::Refused)?;
-        let (Some(token), Some(newer)) = (row.token, row.newer) else { return None };
-        let is_news = row.at + NEWS >= kernel.now;
-        is_news.then(|| t!("headline-store-rejected", node = row.writer, comparison = ledger::compared(token, newer)))
+        let row = kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
+        let (Some(token), Some(newer)) = (row.token, row.newer_token) else { return None };
+        let is_recent = row.at + RECENT_REJECTION_WINDOW >= kernel.now;
+        is_recent.then(|| {
+            t!("headline-store-rejected", node = row.writer, comparison = ledger::compare_tokens(token, newer))
+        })
     }
 
-    /// What several leaders may do to the store; empty if leaders have no work.
-    pub(super) fn at_the_store(&self, leaders: &[Place]) -> String {
+    /// Says whether several leaders are writing and how the store is fenced. Empty if there is no workload.
+    pub(super) fn describe_store_risk(&self, leaders: &[ProcessId]) -> String {
         let kernel = self.sim.kernel();
-        if kernel.work.job == Job::None {
+        if kernel.workload.job == Job::None {
             return String::new();
         }
-        // What an older leader wrote before its successor took office is no news.
-        let newest = kernel.measures.tenures.last();
-        let writes = |&&leader: &&Place| {
-            let has_written = |since| kernel.store.rows.iter().any(|row| row.writer == leader && row.at >= since);
-            let writes = match kernel.workers[kernel.census.slot(leader)].stage {
-                Stage::Idle | Stage::Refused => false,
-                Stage::Waiting { .. } if newest.is_some_and(|tenure| tenure.place == leader) => true,
-                _ => newest.is_some_and(|tenure| has_written(tenure.from)),
+        // Ignore writes that a stale leader made before its successor was elected.
+        let latest_tenure = kernel.metrics.tenures.last();
+        let is_writing = |&&leader: &&ProcessId| {
+            let has_written = |since| kernel.store.ledger.iter().any(|row| row.writer == leader && row.at >= since);
+            let is_active = match kernel.workers[kernel.topology.slot(leader)].stage {
+                WorkerStage::Idle | WorkerStage::Fenced => false,
+                WorkerStage::AwaitingAck { .. } if latest_tenure.is_some_and(|tenure| tenure.process == leader) => true,
+                _ => latest_tenure.is_some_and(|tenure| has_written(tenure.from)),
             };
-            writes && self.status(leader) == Status::Up && !kernel.network.is_cut(leader, Place::Store)
+            is_active && self.status(leader) == Status::Up && !kernel.network.is_cut(leader, ProcessId::Store)
         };
-        let busy = match leaders.iter().filter(writes).count() {
+        let writers_note = match leaders.iter().filter(is_writing).count() {
             0 | 1 => "",
             _ if leaders.len() == 2 => t!("headline-both-writing"),
             _ => t!("headline-several-writing"),
         };
-        let mut text = busy.to_owned();
-        append(&mut text, ledger::guarded(&kernel.store, kernel.has_tokens));
+        let mut text = writers_note.to_owned();
+        append_sentence(&mut text, ledger::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
         text
     }
 }

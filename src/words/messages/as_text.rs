@@ -1,8 +1,8 @@
 //! Text for the scenario editor.
 
 use crate::sim::time::Micros;
-use crate::words::numbers::instant;
+use crate::words::numbers::format_instant;
 
-pub fn applied(at: Micros) -> String {
-    t!("editor-applied", ms = instant(at))
+pub fn changes_applied(at: Micros) -> String {
+    t!("editor-applied", ms = format_instant(at))
 }

@@ -1,7 +1,7 @@
 //! Column headings for the cheat sheet.
 
 /// The Lab experiment that reproduces the measured columns.
-pub const EXPERIMENT: &str = "#/lab/cheat-sheet?seeds=1..100";
+pub const EXPERIMENT_URL: &str = "#/lab/cheat-sheet?seeds=1..100";
 
 pub fn columns() -> [&'static str; 10] {
     [

@@ -6,7 +6,7 @@ use crate::words::lookup::Words;
 /// The download name of an exported exercise.
 pub const FILE_NAME: &str = "conclave-exercise.json";
 
-pub fn grades() -> [&'static str; 3] {
+pub fn difficulty_levels() -> [&'static str; 3] {
     [t!("exercise-level-beginner"), t!("exercise-level-intermediate"), t!("exercise-level-advanced")]
 }
 
@@ -14,7 +14,7 @@ pub fn keep_running_until(end: Micros) -> String {
     t!("exercise-keep-running", seconds = end.div_ceil(SECOND))
 }
 
-pub fn faults(count: u32, par: Option<u32>) -> String {
+pub fn fault_count(count: u32, par: Option<u32>) -> String {
     let faults = t!("exercise-fault-count", count);
     match par {
         Some(par) => t!("exercise-fault-count-with-par", faults, par),

@@ -1,27 +1,27 @@
 //! The results table and summary sentences of the Compare page.
 
-use crate::words::compare::{Measured, Side};
-use crate::words::numbers::span;
+use crate::words::compare::{ComparisonStats, Side};
+use crate::words::numbers::format_duration;
 
 /// The rows of the results table: the label, the formatted value and the number that sets the length of the bar.
-pub fn lines(measured: &Measured) -> [(&'static str, String, u64); 5] {
-    let messages =
-        t!("compare-value-messages", sent = measured.election_messages, lost = measured.election_messages_lost);
-    let two_leaders = t!("compare-value-duration", time = span(measured.two_leaders), ongoing = measured.several_lead);
-    let rejected = t!("compare-value-rejected", rejected = measured.refused, total = measured.late);
+pub fn table_rows(stats: &ComparisonStats) -> [(&'static str, String, u64); 5] {
+    let messages = t!("compare-value-messages", sent = stats.election_messages, lost = stats.election_messages_lost);
+    let two_leaders =
+        t!("compare-value-duration", time = format_duration(stats.two_leaders), ongoing = stats.has_multiple_leaders);
+    let rejected = t!("compare-value-rejected", rejected = stats.rejected, total = stats.stale_writes);
     [
-        (t!("compare-metric-leaderless"), span(measured.leaderless), measured.leaderless),
-        (t!("compare-metric-messages"), messages, measured.election_messages),
-        (t!("compare-metric-two-leaders"), two_leaders, measured.two_leaders),
+        (t!("compare-metric-leaderless"), format_duration(stats.leaderless), stats.leaderless),
+        (t!("compare-metric-messages"), messages, stats.election_messages),
+        (t!("compare-metric-two-leaders"), two_leaders, stats.two_leaders),
         (t!("compare-metric-rejected"), rejected, 0),
-        (t!("compare-metric-conflicting"), measured.conflicting.to_string(), measured.conflicting),
+        (t!("compare-metric-conflicting"), stats.conflicting.to_string(), stats.conflicting),
     ]
 }
 
 /// Compares the time without a leader. Times within 10% of each other count as similar.
-pub fn leaderless(left: &Side<'_>, right: &Side<'_>) -> String {
-    let (a, b) = (left.measured.leaderless, right.measured.leaderless);
-    let (left_time, right_time) = (span(a), span(b));
+pub fn compare_leaderless(left: &Side<'_>, right: &Side<'_>) -> String {
+    let (a, b) = (left.stats.leaderless, right.stats.leaderless);
+    let (left_time, right_time) = (format_duration(a), format_duration(b));
     if a + b == 0 {
         t!("compare-leaderless-never").into()
     } else if a.abs_diff(b) * 10 <= a.max(b) {
@@ -32,19 +32,24 @@ pub fn leaderless(left: &Side<'_>, right: &Side<'_>) -> String {
 }
 
 /// Compares the time with two leaders.
-pub fn overlap(left: &Side<'_>, right: &Side<'_>) -> String {
-    let sentence = |side: &Side<'_>| match side.measured.two_leaders {
+pub fn compare_split_brain(left: &Side<'_>, right: &Side<'_>) -> String {
+    let sentence = |side: &Side<'_>| match side.stats.two_leaders {
         0 => t!("compare-two-leaders-never", name = side.name),
-        time => t!("compare-two-leaders", name = side.name, time = span(time), ongoing = side.measured.several_lead),
+        time => t!(
+            "compare-two-leaders",
+            name = side.name,
+            time = format_duration(time),
+            ongoing = side.stats.has_multiple_leaders
+        ),
     };
     [left, right].map(sentence).join(" ")
 }
 
 /// Describes how the store handled stale writes.
-pub fn at_the_store(side: &Side<'_>) -> String {
-    let Measured { refused, conflicting, accepted, compares, fenced, .. } = side.measured;
+pub fn describe_store(side: &Side<'_>) -> String {
+    let ComparisonStats { rejected, conflicting, accepted, has_tokens, fenced, .. } = side.stats;
     let name = side.name;
-    match (compares, fenced, refused, conflicting) {
+    match (has_tokens, fenced, rejected, conflicting) {
         (_, _, 0, 0) if accepted == 0 => t!("compare-store-empty", name),
         (_, _, 0, 0) => t!("compare-store-intact", name),
         (_, _, count, 0) => t!("compare-store-rejected", name, count),

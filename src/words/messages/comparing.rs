@@ -1,7 +1,7 @@
 //! Text for the Compare page.
 
 /// The label of a scenario that is applied to both runs.
-pub fn comparison_scenario(id: &str) -> &'static str {
+pub fn scenario_label(id: &str) -> &'static str {
     match id {
         "minority" => t!("compare-scenario-minority"),
         "pause" => t!("compare-scenario-pause"),

@@ -1,14 +1,14 @@
 //! Text for the fault controls.
 
-use crate::sim::members::Step;
+use crate::sim::members::MembershipChange;
 
 /// The menu label of a membership change.
-pub fn membership_change(step: Step) -> &'static str {
+pub fn membership_change(step: MembershipChange) -> &'static str {
     match step {
-        Step::Add => t!("faults-add-voter"),
-        Step::Learn => t!("faults-add-learner"),
-        Step::Promote => t!("faults-promote"),
-        Step::Remove => t!("faults-remove-member"),
-        Step::Replace | Step::Force => t!("faults-sole-voter"),
+        MembershipChange::Add => t!("faults-add-voter"),
+        MembershipChange::AddLearner => t!("faults-add-learner"),
+        MembershipChange::Promote => t!("faults-promote"),
+        MembershipChange::Remove => t!("faults-remove-member"),
+        MembershipChange::Replace | MembershipChange::ForceReplace => t!("faults-sole-voter"),
     }
 }

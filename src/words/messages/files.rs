@@ -1,22 +1,22 @@
 //! Text for the import and export dialog.
 
 use crate::sim::time::Micros;
-use crate::words::numbers::{grouped, instant};
+use crate::words::numbers::{format_instant, format_number};
 
-/// `limit` is the longest link that chat apps reliably keep intact.
+/// States a link's length, with a warning above `limit`, the longest link that chat apps reliably keep intact.
 pub fn link_length(length: usize, limit: usize) -> String {
     match length > limit {
-        true => t!("files-link-too-long", length = grouped(length as u64), limit = grouped(limit as u64)),
-        false => t!("files-link-length", length = grouped(length as u64)),
+        true => t!("files-link-too-long", length = format_number(length as u64), limit = format_number(limit as u64)),
+        false => t!("files-link-length", length = format_number(length as u64)),
     }
 }
 
-/// For example, `branched at 1,046 ms, played to 4,000 ms, 3 actions`.
-pub fn run_summary(branched: Option<Micros>, latest: Micros, actions: usize) -> String {
-    let ms = instant(latest);
-    let actions = t!("files-run-actions", count = grouped(actions as u64));
-    match branched {
-        Some(at) => t!("files-run-summary-branched", branch_ms = instant(at), ms, actions),
+/// Summarizes a run: `branched at 1,046 ms, played to 4,000 ms, 3 actions`.
+pub fn run_summary(branched_at: Option<Micros>, latest: Micros, actions: usize) -> String {
+    let ms = format_instant(latest);
+    let actions = t!("files-run-actions", count = format_number(actions as u64));
+    match branched_at {
+        Some(at) => t!("files-run-summary-branched", branch_ms = format_instant(at), ms, actions),
         None => t!("files-run-summary", ms, actions),
     }
 }

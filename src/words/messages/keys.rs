@@ -4,7 +4,7 @@ const ZOOM_KEYS: &str = "+, \u{2212}, 0";
 const SPEED_KEYS: &str = "[, ]";
 
 /// Each shortcut and its description.
-pub fn keys() -> [(&'static str, &'static str); 32] {
+pub fn shortcuts() -> [(&'static str, &'static str); 32] {
     [
         (t!("keys-name-space"), t!("keys-play")),
         (t!("keys-name-arrows"), t!("keys-step")),
@@ -42,7 +42,7 @@ pub fn keys() -> [(&'static str, &'static str); 32] {
 }
 
 /// The shortcuts that also work on the Compare page.
-pub fn compared() -> [&'static str; 11] {
+pub fn compare_page_keys() -> [&'static str; 11] {
     [
         t!("keys-name-space"),
         t!("keys-name-arrows"),

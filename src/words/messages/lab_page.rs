@@ -1,9 +1,9 @@
 //! Formats text for the Lab page.
 
-use crate::words::numbers::grouped;
+use crate::words::numbers::format_number;
 
 /// The faults that a custom experiment can inject: the id used in URLs, and its label.
-pub fn faults() -> [(&'static str, &'static str); 4] {
+pub fn fault_options() -> [(&'static str, &'static str); 4] {
     [
         ("crash", t!("lab-custom-fault-crash")),
         ("pause", t!("lab-custom-fault-pause")),
@@ -13,9 +13,9 @@ pub fn faults() -> [(&'static str, &'static str); 4] {
 }
 
 /// A heading in the experiment picker, with the id and label of each experiment under it.
-pub type Group = (&'static str, Vec<(&'static str, &'static str)>);
+pub type ExperimentGroup = (&'static str, Vec<(&'static str, &'static str)>);
 
-pub fn shelf() -> [Group; 4] {
+pub fn experiment_groups() -> [ExperimentGroup; 4] {
     [
         (
             t!("lab-group-published"),
@@ -50,8 +50,8 @@ pub fn shelf() -> [Group; 4] {
     ]
 }
 
-/// Describes the rules that are disabled in these cases, or in every case if `cases` is empty. `effects` has one clause per
-/// rule, as [`rule_effects`](crate::words::act_line::rule_effects) returns them.
+/// Describes the rules that are disabled in these cases, or in every case if `cases` is empty. `effects` has one clause
+/// per rule, from `rule_effects`.
 pub fn disabled_rules(cases: &[String], effects: &[String]) -> String {
     let (count, effects) = (effects.len(), effects.join("; "));
     match cases {
@@ -60,29 +60,29 @@ pub fn disabled_rules(cases: &[String], effects: &[String]) -> String {
     }
 }
 
-pub fn from_to(low: u64, high: u64) -> String {
-    t!("lab-range", low = grouped(low), high = grouped(high))
+pub fn range_label(low: u64, high: u64) -> String {
+    t!("lab-range", low = format_number(low), high = format_number(high))
 }
 
-pub fn run(cases: u64, trials: u64) -> String {
+pub fn start_label(cases: u64, trials: u64) -> String {
     let count = cases.saturating_mul(trials);
-    t!("lab-start", count, runs = grouped(count))
+    t!("lab-start", count, runs = format_number(count))
 }
 
-pub fn done_of(done: u64, total: u64) -> String {
-    t!("lab-progress-count", done = grouped(done), total = grouped(total))
+pub fn progress_count(done: u64, total: u64) -> String {
+    t!("lab-progress-count", done = format_number(done), total = format_number(total))
 }
 
 pub fn seconds_left(progress: &str, seconds: u64) -> String {
-    t!("lab-progress-seconds-left", progress, seconds = grouped(seconds))
+    t!("lab-progress-seconds-left", progress, seconds = format_number(seconds))
 }
 
-pub fn runs_took(runs: u64, milliseconds: u64) -> String {
-    t!("lab-progress-done", runs = grouped(runs), milliseconds = grouped(milliseconds))
+pub fn completion_summary(runs: u64, milliseconds: u64) -> String {
+    t!("lab-progress-done", runs = format_number(runs), milliseconds = format_number(milliseconds))
 }
 
-pub fn balance(name: &str, failover: &str, elections: u64) -> String {
-    t!("lab-plot-trade-off", name, failover, elections = grouped(elections))
+pub fn trade_off_label(name: &str, failover: &str, elections: u64) -> String {
+    t!("lab-plot-trade-off", name, failover, elections = format_number(elections))
 }
 
 pub fn legend(references: &[&str]) -> String {
@@ -90,11 +90,11 @@ pub fn legend(references: &[&str]) -> String {
 }
 
 pub fn click_to_open(point: &str, run: u64) -> String {
-    t!("lab-plot-click-to-open", point, run = grouped(run))
+    t!("lab-plot-click-to-open", point, run = format_number(run))
 }
 
 pub fn open_run(run: u64) -> String {
-    t!("lab-open-run", run = grouped(run))
+    t!("lab-open-run", run = format_number(run))
 }
 
 #[cfg(test)]
@@ -105,7 +105,8 @@ mod tests {
 
     #[test]
     fn a_disabled_rule_is_described_by_its_effect() {
-        let effects = rule_effects(&Words::of("raft"), &["no_log_check"]).expect("the rule has a description");
+        let effects =
+            rule_effects(&Words::for_algorithm("raft"), &["no_log_check"]).expect("the rule has a description");
         assert_eq!(
             disabled_rules(&[], &effects),
             "One rule is disabled in all runs, so servers vote without checking the candidate's log."

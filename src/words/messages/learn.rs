@@ -1,6 +1,6 @@
 //! Formats text for the Learn pages.
 
 /// Lists the lessons to take before this one.
-pub fn after(lessons: &[String]) -> String {
+pub fn prerequisites(lessons: &[String]) -> String {
     t!("learn-prerequisites", lessons = lessons.join(", "))
 }

@@ -1,7 +1,7 @@
 //! Notices and errors about shared links and URL parameters.
 
 use crate::sim::time::Micros;
-use crate::words::numbers::{grouped, instant};
+use crate::words::numbers::{format_instant, format_number};
 use std::cmp::Ordering;
 
 /// Confirms that the link to a comparison was copied, with a warning if it is longer than `limit`.
@@ -10,7 +10,8 @@ pub fn comparison_link_copied(length: usize, limit: usize) -> String {
     if length <= limit {
         return copied.into();
     }
-    let warning = t!("url-comparison-too-long", length = grouped(length as u64), limit = grouped(limit as u64));
+    let warning =
+        t!("url-comparison-too-long", length = format_number(length as u64), limit = format_number(limit as u64));
     format!("{copied} {warning}")
 }
 
@@ -23,7 +24,7 @@ pub fn replay_diverges(created: u32, current: u32, since: Micros) -> String {
     };
     let effect = match since {
         0 => t!("url-diverges-at-start").into(),
-        _ => t!("url-diverges-at", ms = instant(since)),
+        _ => t!("url-diverges-at", ms = format_instant(since)),
     };
     format!("{cause} {effect}")
 }

@@ -3,7 +3,7 @@
 //! Functions that describe a detail of a preceding sentence return it with a leading space, ready to append.
 
 /// The vocabulary of one system.
-pub struct Terms {
+pub struct Vocabulary {
     pub system: &'static str,
     pub leader: &'static str,
     /// The system's name for a term, such as "epoch".
@@ -15,7 +15,7 @@ pub struct Terms {
     pub limits: &'static str,
 }
 
-pub fn terms(system: &str) -> Terms {
+pub fn vocabulary(system: &str) -> Vocabulary {
     let (name, limits) = match system {
         "etcd" => ("etcd", t!("report-limits-etcd")),
         "zookeeper" => ("ZooKeeper", t!("report-limits-zookeeper")),
@@ -40,11 +40,11 @@ pub fn terms(system: &str) -> Terms {
         _ => (t!("logs-term"), t!("logs-terms")),
     };
     let store = if system == "kubernetes-lease" { t!("logs-store-kubernetes") } else { t!("logs-store-lock-service") };
-    Terms { system: name, leader, term, term_plural, store, limits }
+    Vocabulary { system: name, leader, term, term_plural, store, limits }
 }
 
 /// Formats `n1, n2 and n3`.
-pub fn listed(names: &[&str]) -> String {
+pub fn format_names(names: &[&str]) -> String {
     match names {
         [] => String::new(),
         [one] => (*one).into(),
@@ -52,7 +52,7 @@ pub fn listed(names: &[&str]) -> String {
     }
 }
 
-pub fn span(milliseconds: i64) -> String {
+pub fn format_duration_ms(milliseconds: i64) -> String {
     match milliseconds {
         ..1000 => format!("{milliseconds} ms"),
         1000..120_000 => t!("logs-seconds", whole = milliseconds / 1000, tenths = milliseconds % 1000 / 100),
@@ -66,42 +66,42 @@ fn detail(sentence: impl Into<Option<String>>) -> String {
     sentence.into().map_or_else(String::new, |sentence| format!(" {sentence}"))
 }
 
-fn in_term(terms: &Terms, number: Option<u64>) -> String {
-    number.map_or_else(String::new, |number| t!("logs-in-term", term = terms.term, number))
+fn in_term(vocab: &Vocabulary, number: Option<u64>) -> String {
+    number.map_or_else(String::new, |number| t!("logs-in-term", term = vocab.term, number))
 }
 
-pub fn opening(members: &[&str], terms: &Terms, from: &str, until: &str, on_date: &str) -> String {
+pub fn introduction(members: &[&str], vocab: &Vocabulary, from: &str, until: &str, on_date: &str) -> String {
     let names = match members.len() {
-        ..=12 => listed(members),
+        ..=12 => format_names(members),
         _ => t!("logs-list-and-others", names = members[..3].join(", ")),
     };
     // The message adds the word "cluster" itself, so avoid "Redis Cluster cluster".
-    let system = terms.system.trim_end_matches(" Cluster");
+    let system = vocab.system.trim_end_matches(" Cluster");
     t!("report-opening", system, count = members.len(), names, from, until, on_date)
 }
 
-pub fn leader_at_start(who: &str, terms: &Terms, term: Option<u64>) -> String {
-    t!("report-leader-at-start", who, role = terms.leader, in_term = in_term(terms, term))
+pub fn leader_at_start(who: &str, vocab: &Vocabulary, term: Option<u64>) -> String {
+    t!("report-leader-at-start", who, role = vocab.leader, in_term = in_term(vocab, term))
 }
 
-pub fn became_leader(at: &str, who: &str, terms: &Terms, term: Option<u64>, details: &str) -> String {
-    t!("report-became-leader", at, who, role = terms.leader, in_term = in_term(terms, term)) + details
+pub fn became_leader(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, details: &str) -> String {
+    t!("report-became-leader", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
 }
 
 /// Reports a leader known only from other members' logs, so it may have been elected before `at`.
-pub fn leader_reported_by_peers(at: &str, who: &str, terms: &Terms, term: Option<u64>, details: &str) -> String {
-    t!("report-leader-per-peers", at, who, role = terms.leader, in_term = in_term(terms, term)) + details
+pub fn leader_reported_by_peers(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, details: &str) -> String {
+    t!("report-leader-per-peers", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
 }
 
-pub fn stale_leader_resumed(at: &str, who: &str, terms: &Terms, until: Option<&str>) -> String {
+pub fn stale_leader_resumed(at: &str, who: &str, vocab: &Vocabulary, until: Option<&str>) -> String {
     match until {
-        Some(until) => t!("report-stale-leader-until", at, who, role = terms.leader, until),
-        None => t!("report-stale-leader", at, who, role = terms.leader),
+        Some(until) => t!("report-stale-leader-until", at, who, role = vocab.leader, until),
+        None => t!("report-stale-leader", at, who, role = vocab.leader),
     }
 }
 
-pub fn started_as_leader(at: &str, who: &str, terms: &Terms, term: Option<u64>, until: Option<&str>) -> String {
-    let (role, in_term) = (terms.leader, in_term(terms, term));
+pub fn started_as_leader(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, until: Option<&str>) -> String {
+    let (role, in_term) = (vocab.leader, in_term(vocab, term));
     match until {
         Some(until) => t!("report-configured-leader-until", at, who, role, in_term, until),
         None => t!("report-configured-leader", at, who, role, in_term),
@@ -113,25 +113,25 @@ pub fn leaderless_before(duration: &str) -> String {
 }
 
 pub fn with_votes(voters: &[&str]) -> String {
-    detail(t!("report-votes", count = voters.len(), voters = listed(voters)))
+    detail(t!("report-votes", count = voters.len(), voters = format_names(voters)))
 }
 
 pub fn other_candidates(rivals: &[&str]) -> String {
-    detail(t!("report-other-candidates", count = rivals.len(), rivals = listed(rivals)))
+    detail(t!("report-other-candidates", count = rivals.len(), rivals = format_names(rivals)))
 }
 
 pub fn promoted_by(promoter: &str, voters: &[&str], epoch: Option<u64>) -> String {
     detail(match (voters, epoch) {
         ([], _) => t!("report-promoted", promoter),
-        (_, None) => t!("report-promoted-with-votes", promoter, voters = listed(voters)),
-        (_, Some(epoch)) => t!("report-promoted-in-epoch", promoter, epoch, voters = listed(voters)),
+        (_, None) => t!("report-promoted-with-votes", promoter, voters = format_names(voters)),
+        (_, Some(epoch)) => t!("report-promoted-in-epoch", promoter, epoch, voters = format_names(voters)),
     })
 }
 
-pub fn handed_over(at: &str, from: Option<&str>, to: &str, terms: &Terms) -> String {
+pub fn handed_over(at: &str, from: Option<&str>, to: &str, vocab: &Vocabulary) -> String {
     match from {
         Some(from) => t!("report-handover", at, from, to),
-        None => t!("report-handover-requested", at, to, role = terms.leader),
+        None => t!("report-handover-requested", at, to, role = vocab.leader),
     }
 }
 
@@ -149,31 +149,32 @@ pub fn stopped(at: &str, who: &str, back: Option<&str>) -> String {
     }
 }
 
-pub fn connections_broke(at: &str, who: &str, back: Option<&str>) -> String {
+pub fn connections_lost(at: &str, who: &str, back: Option<&str>) -> String {
     match back {
         Some(back) => t!("report-connections-restored", at, who, back),
         None => t!("report-connections-lost", at, who),
     }
 }
 
-pub fn went_silent(at: &str, who: &str, back: Option<&str>) -> String {
+pub fn unresponsive(at: &str, who: &str, back: Option<&str>) -> String {
     match back {
         Some(back) => t!("report-unresponsive-until", at, who, back),
         None => t!("report-unresponsive", at, who),
     }
 }
 
-/// `logged`: the leader logged the quorum loss itself. `none_stopped`: every member's log shows that it kept running.
-pub fn lost_majority(at: &str, who: &str, down: &[&str], logged: bool, none_stopped: bool) -> String {
+/// Reports a quorum loss. `logged`: the leader logged the loss itself. `none_stopped`: every member's log shows that it
+/// kept running.
+pub fn lost_quorum(at: &str, who: &str, down: &[&str], logged: bool, none_stopped: bool) -> String {
     let event = if logged { t!("report-quorum-lost", at, who) } else { t!("report-quorum-lost-inferred", at, who) };
     let cause = match down {
         [] => none_stopped.then(|| t!("report-quorum-lost-none-down").to_owned()),
-        _ => Some(t!("report-quorum-lost-members-down", names = listed(down), count = down.len())),
+        _ => Some(t!("report-quorum-lost-members-down", names = format_names(down), count = down.len())),
     };
     event + &detail(cause)
 }
 
-/// `peer` is a member that could still reach the leader.
+/// Reports an isolated leader. `peer` is a member that could still reach it.
 pub fn isolated(at: &str, who: &str, until: Option<&str>, peer: Option<&str>, stepped_down: bool) -> String {
     let evidence = match peer {
         Some(peer) => t!("report-isolated-evidence-peer", peer, who),
@@ -190,35 +191,35 @@ pub fn deposed(at: &str, who: &str, by: &str, back: Option<&str>) -> String {
     }
 }
 
-pub fn store_failed(at: &str, who: &str, terms: &Terms, from: &str) -> String {
-    t!("report-renewal-failed", at, who, store = terms.store, from)
+pub fn renewal_failed(at: &str, who: &str, vocab: &Vocabulary, from: &str) -> String {
+    t!("report-renewal-failed", at, who, store = vocab.store, from)
 }
 
 pub fn fatal_error(at: &str, who: &str, disk_full: bool, back: Option<&str>) -> String {
     t!("report-fatal-error", at, who, disk_full) + &detail(back.map(|back| t!("report-restarted", back)))
 }
 
-pub fn left(at: &str, who: &str, terms: &Terms) -> String {
-    t!("report-leader-removed", at, who, role = terms.leader)
+pub fn leader_removed(at: &str, who: &str, vocab: &Vocabulary) -> String {
+    t!("report-leader-removed", at, who, role = vocab.leader)
 }
 
 pub fn members_changed(changes: &[String]) -> Option<String> {
     (!changes.is_empty()).then(|| t!("report-membership", changes = changes.join("; ")))
 }
 
-pub fn until_back(who: &str, at: &str) -> String {
+pub fn quorum_restored(who: &str, at: &str) -> String {
     detail(t!("report-quorum-restored", who, at))
 }
 
-pub fn until_voter_back(who: &str, at: &str) -> String {
+pub fn voter_returned(who: &str, at: &str) -> String {
     detail(t!("report-voter-returned", who, at))
 }
 
-pub fn failed_elections(candidates: &[&str], terms: &Terms, first: u64, last: u64) -> String {
-    let (names, count) = (listed(candidates), candidates.len());
+pub fn failed_elections(candidates: &[&str], vocab: &Vocabulary, first: u64, last: u64) -> String {
+    let (names, count) = (format_names(candidates), candidates.len());
     detail(match first == last {
-        true => t!("report-failed-election", names, count, term = terms.term, number = first),
-        false => t!("report-failed-elections", names, count, terms = terms.term_plural, first, last),
+        true => t!("report-failed-election", names, count, term = vocab.term, number = first),
+        false => t!("report-failed-elections", names, count, terms = vocab.term_plural, first, last),
     })
 }
 
@@ -226,21 +227,21 @@ pub fn lock_holder_failed(who: &str) -> String {
     detail(t!("report-lock-holder-failed", who))
 }
 
-pub fn store_unreachable(terms: &Terms) -> String {
-    detail(t!("report-store-unreachable", store = terms.store))
+pub fn store_unreachable(vocab: &Vocabulary) -> String {
+    detail(t!("report-store-unreachable", store = vocab.store))
 }
 
-pub fn without_majority(down: &[&str]) -> String {
-    detail(t!("report-no-quorum", names = listed(down)))
+pub fn no_quorum(down: &[&str]) -> String {
+    detail(t!("report-no-quorum", names = format_names(down)))
 }
 
-pub fn two_leaders(names: &[&str], terms: &Terms, duration: &str) -> String {
-    t!("report-two-leaders", names = listed(names), role = terms.leader, duration)
+pub fn two_leaders(names: &[&str], vocab: &Vocabulary, duration: &str) -> String {
+    t!("report-two-leaders", names = format_names(names), role = vocab.leader, duration)
 }
 
-/// `outages` are sentences from [`was_down`] about the other members.
-pub fn leader_stayed(who: &str, terms: &Terms, outages: &[String]) -> String {
-    outages.iter().fold(t!("report-leader-stable", who, role = terms.leader), |text, outage| text + " " + outage)
+/// Reports that the leader never changed. `outages` are sentences from `was_down` about the other members.
+pub fn leader_stayed(who: &str, vocab: &Vocabulary, outages: &[String]) -> String {
+    outages.iter().fold(t!("report-leader-stable", who, role = vocab.leader), |text, outage| text + " " + outage)
 }
 
 pub fn was_down(who: &str, from: &str, until: Option<&str>) -> String {
@@ -259,30 +260,30 @@ pub fn time_zone_differs(who: &str, minutes: i64) -> String {
 }
 
 pub fn identified_by_elimination(names: &[&str]) -> String {
-    t!("report-by-elimination", count = names.len(), names = listed(names))
+    t!("report-by-elimination", count = names.len(), names = format_names(names))
 }
 
 pub fn leader_is_unknown(names: &[&str]) -> String {
-    t!("report-ambiguous-leader", names = listed(names))
+    t!("report-ambiguous-leader", names = format_names(names))
 }
 
-/// `lacks_terms`: the system normally logs terms and votes, but these logs have none.
-pub fn not_in_the_logs(terms: &Terms, lacks_terms: bool) -> String {
-    terms.limits.to_owned() + &detail(lacks_terms.then(|| t!("report-limits-no-terms", terms = terms.term_plural)))
+/// Says what the logs cannot show. `lacks_terms`: the system normally logs terms and votes, but these logs have none.
+pub fn limitations(vocab: &Vocabulary, lacks_terms: bool) -> String {
+    vocab.limits.to_owned() + &detail(lacks_terms.then(|| t!("report-limits-no-terms", terms = vocab.term_plural)))
 }
 
-pub fn no_times(system: &str) -> String {
-    t!("logs-error-no-timestamps", system = terms(system).system)
+pub fn no_timestamps(system: &str) -> String {
+    t!("logs-error-no-timestamps", system = vocabulary(system).system)
 }
 
 pub fn no_leadership(system: &str) -> String {
-    t!("logs-error-no-leadership", system = terms(system).system)
+    t!("logs-error-no-leadership", system = vocabulary(system).system)
 }
 
-pub fn clock_was_set_back(who: &str, offset: &str) -> String {
+pub fn clock_stepped_back(who: &str, offset: &str) -> String {
     t!("report-clock-stepped-back", who, offset)
 }
 
-pub fn clock_was_set_forward(who: &str, offset: &str) -> String {
+pub fn clock_stepped_forward(who: &str, offset: &str) -> String {
     t!("report-clock-stepped-forward", who, offset)
 }

@@ -1,11 +1,11 @@
 //! Errors that prevent a scenario from running. Each message follows a field path.
 
-use crate::scenarios::scenario::OpenError;
-use crate::sim::misfit::Misfit;
+use crate::scenarios::scenario::ScenarioError;
+use crate::sim::misfit::ValidationError;
 
-pub fn scenario_error(misfit: &Misfit) -> String {
-    let value = misfit.values.first().map_or("", String::as_str);
-    match misfit.id {
+pub fn describe_validation_error(error: &ValidationError) -> String {
+    let value = error.values.first().map_or("", String::as_str);
+    match error.id {
         "out_of_range" => t!("error-out-of-range").into(),
         "no_node" => t!("error-no-such-node", number = value),
         "rules_stay" => t!("error-rules-cannot-be-disabled").into(),
@@ -55,7 +55,7 @@ pub fn scenario_error(misfit: &Misfit) -> String {
     }
 }
 
-/// The message, prefixed with the path of the field that caused it.
-pub fn cannot_open(error: &OpenError) -> String {
-    format!("{}: {}", error.path, scenario_error(&error.misfit))
+/// Describes a validation error, prefixed with the path of the field that caused it.
+pub fn describe_scenario_error(error: &ScenarioError) -> String {
+    format!("{}: {}", error.path, describe_validation_error(&error.cause))
 }

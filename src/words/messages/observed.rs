@@ -1,18 +1,18 @@
 //! Formats text for the log analysis page and its exports.
 
-use super::logs::listed;
-use crate::words::numbers::grouped;
+use super::logs::format_names;
+use crate::words::numbers::format_number;
 
-pub fn leads(who: &str, role: &str, term: &str, number: Option<u64>) -> String {
+pub fn leader_headline(who: &str, role: &str, term: &str, number: Option<u64>) -> String {
     match number {
         Some(number) => t!("logs-headline-leader-in-term", who, role, term, number),
         None => t!("logs-headline-leader", who, role),
     }
 }
 
-/// `is_expected`: the system normally has several leaders.
+/// The headline for several leaders at once. `is_expected`: the system normally has several.
 pub fn multiple_leaders(leaders: &[&str], role: &str, is_expected: bool) -> String {
-    let (count, names) = (leaders.len(), listed(leaders));
+    let (count, names) = (leaders.len(), format_names(leaders));
     match is_expected {
         true => t!("logs-headline-leaders", count, role, names),
         false => t!("logs-headline-overlapping-leaders", count, role, names),
@@ -27,11 +27,11 @@ pub fn stepped_down(who: &str, reason: &str) -> String {
     with_reason(t!("logs-event-steps-down", who), reason)
 }
 
-pub fn refuses(who: &str, peer: &str, reason: &str) -> String {
+pub fn denies_vote(who: &str, peer: &str, reason: &str) -> String {
     with_reason(t!("logs-event-denies-vote", who, peer), reason)
 }
 
-pub fn breaks(who: &str, reason: &str) -> String {
+pub fn fatal_error(who: &str, reason: &str) -> String {
     with_reason(t!("logs-event-fatal-error", who), reason)
 }
 
@@ -42,7 +42,7 @@ pub fn votes(who: &str, peer: &str, in_term: &str) -> String {
     }
 }
 
-pub fn would_vote(who: &str, peer: &str, in_term: &str) -> String {
+pub fn pre_votes(who: &str, peer: &str, in_term: &str) -> String {
     match who == peer {
         true => t!("logs-event-pre-votes-self", who, in_term),
         false => t!("logs-event-pre-votes", who, peer, in_term),
@@ -50,14 +50,14 @@ pub fn would_vote(who: &str, peer: &str, in_term: &str) -> String {
 }
 
 pub fn two_leaders_in_term(leaders: &[&str], term: &str, number: u64) -> String {
-    t!("logs-safety-two-leaders", names = listed(leaders), term, number)
+    t!("logs-safety-two-leaders", names = format_names(leaders), term, number)
 }
 
 pub fn voted_twice(who: &str, candidates: &[&str], term: &str, number: u64) -> String {
-    t!("logs-safety-double-vote", who, candidates = listed(candidates), term, number)
+    t!("logs-safety-double-vote", who, candidates = format_names(candidates), term, number)
 }
 
-/// `commits` pairs each member with the term of the entry that it committed at `index`.
+/// Reports different entries committed at `index`. `commits` pairs each member with the term of its entry.
 pub fn conflicting_commits(index: u64, term: &str, commits: &[(&str, Option<u64>)]) -> String {
     let describe = |&(who, number): &(&str, Option<u64>)| match number {
         Some(number) => t!("logs-safety-entry-term", who, term, number),
@@ -65,22 +65,22 @@ pub fn conflicting_commits(index: u64, term: &str, commits: &[(&str, Option<u64>
     };
     let names: Vec<String> = commits.iter().map(describe).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    t!("logs-safety-conflicting-commits", names = listed(&names), index)
+    t!("logs-safety-conflicting-commits", names = format_names(&names), index)
 }
 
 /// Describes the cluster and the time that its logs cover. `date` may be empty.
-pub fn recognized(members: usize, system: &str, from: &str, until: &str, date: &str) -> String {
+pub fn cluster_summary(members: usize, system: &str, from: &str, until: &str, date: &str) -> String {
     let on_date = if date.is_empty() { String::new() } else { t!("logs-on-date", date) };
     t!("logs-cluster", system, members, from, until, on_date)
 }
 
-/// Like [`recognised`], for logs that span several days. `from` and `until` include their dates.
-pub fn recognized_days(members: usize, system: &str, from: &str, until: &str) -> String {
-    recognized(members, system, from, until, "")
+/// Describes a cluster whose logs span several days. `from` and `until` include their dates.
+pub fn multi_day_cluster_summary(members: usize, system: &str, from: &str, until: &str) -> String {
+    cluster_summary(members, system, from, until, "")
 }
 
 /// The supported systems, each with a note on versions or scope.
-pub fn systems() -> [(&'static str, &'static str); 8] {
+pub fn supported_systems() -> [(&'static str, &'static str); 8] {
     [
         ("etcd", t!("logs-supported-etcd")),
         ("ZooKeeper", t!("logs-supported-zookeeper")),
@@ -94,11 +94,11 @@ pub fn systems() -> [(&'static str, &'static str); 8] {
 }
 
 pub fn all_events(count: u64) -> String {
-    t!("logs-events-all", count = grouped(count))
+    t!("logs-events-all", count = format_number(count))
 }
 
-pub fn events_around(count: u64) -> String {
-    t!("logs-events-nearby", count = grouped(count))
+pub fn nearby_events(count: u64) -> String {
+    t!("logs-events-nearby", count = format_number(count))
 }
 
 pub fn file_size(files: usize, bytes: u64) -> String {

@@ -1,19 +1,19 @@
 //! Captions of exported images and diagrams, and the text in the box of a lease service or Kafka controller.
 
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::time::{MILLISECOND, Micros, SECOND};
 use crate::words::act_line::rule_effects;
 use crate::words::lookup::Words;
-use crate::words::numbers::{grouped, instant, span};
+use crate::words::numbers::{format_duration, format_instant, format_number};
 
-pub fn or_leads(node: Place) -> String {
+pub fn successor_suffix(node: ProcessId) -> String {
     t!("stage-countdown-successor", node)
 }
 
-/// `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
+/// The attribution on an exported image: `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
 pub fn signature(algorithm: &str, disabled: &[&str], seed: u64) -> String {
-    let words = Words::of(algorithm);
-    let (algorithm, disabled) = (words.family_name(algorithm), disabled_rules_note(&words, disabled));
+    let words = Words::for_algorithm(algorithm);
+    let (algorithm, disabled) = (words.algorithm_name(algorithm), disabled_rules_note(&words, disabled));
     t!("picture-signature", algorithm, seed, disabled)
 }
 
@@ -25,50 +25,50 @@ pub fn disabled_rules_note(words: &Words, disabled: &[&str]) -> String {
     }
 }
 
-/// ` (2 rules disabled)`. Empty if no rule is disabled.
+/// A suffix such as ` (2 rules disabled)`. Empty if no rule is disabled.
 pub fn disabled_rules_count(disabled: &[&str]) -> String {
     if disabled.is_empty() { String::new() } else { t!("picture-rules-disabled", count = disabled.len()) }
 }
 
-/// `at 1,058 ms`
+/// Formats `at 1,058 ms`.
 pub fn timestamp(at: Micros) -> String {
-    t!("picture-time", time = instant(at))
+    t!("picture-time", time = format_instant(at))
 }
 
-/// `1,000 to 2,000 ms`
+/// Formats `1,000 to 2,000 ms`.
 pub fn time_range(from: Micros, to: Micros) -> String {
-    t!("picture-time-range", from = instant(from), to = instant(to))
+    t!("picture-time-range", from = format_instant(from), to = format_instant(to))
 }
 
-/// `600 ms of simulated time, played in 7.5 s`
+/// Formats `600 ms of simulated time, played in 7.5 s`.
 pub fn playback_speed(length: Micros, played: Micros) -> String {
     let seconds = match (played / SECOND, played % SECOND / (100 * MILLISECOND)) {
         (seconds, 0) => seconds.to_string(),
         (seconds, tenths) => format!("{seconds}{}{tenths}", t!("number-decimal-point")),
     };
-    t!("picture-playback-speed", length = span(length), seconds)
+    t!("picture-playback-speed", length = format_duration(length), seconds)
 }
 
 /// Says how many heartbeats a diagram omits. Empty if it omits none.
 pub fn omitted_heartbeats(count: usize) -> String {
-    if count == 0 { String::new() } else { t!("picture-heartbeats-omitted", count = grouped(count as u64)) }
+    if count == 0 { String::new() } else { t!("picture-heartbeats-omitted", count = format_number(count as u64)) }
 }
 
 /// Says how many routine events a transcript omits.
 pub fn omitted_events(count: usize) -> String {
-    t!("picture-events-omitted", count = grouped(count as u64))
+    t!("picture-events-omitted", count = format_number(count as u64))
 }
 
 /// The two labeled values in the box of a lease service.
-pub fn lease(holder: Option<Place>, holders: u64, version: u64) -> [(&'static str, String); 2] {
+pub fn lease_rows(holder: Option<ProcessId>, holders: u64, version: u64) -> [(&'static str, String); 2] {
     let held = holder.map_or_else(|| t!("stage-lease-free").into(), |node| t!("stage-lease-held", node));
-    let counts = t!("stage-lease-counts", holders = grouped(holders), writes = grouped(version));
+    let counts = t!("stage-lease-counts", holders = format_number(holders), writes = format_number(version));
     [(t!("stage-lease"), held), (t!("stage-lease-history"), counts)]
 }
 
 /// The two labeled values in the box of a Kafka controller. A large ISR is counted instead of listed.
-pub fn controller(leader: Option<Place>, epoch: u64, in_sync: &[Place]) -> [(&'static str, String); 2] {
-    let epoch = grouped(epoch);
+pub fn controller_rows(leader: Option<ProcessId>, epoch: u64, in_sync: &[ProcessId]) -> [(&'static str, String); 2] {
+    let epoch = format_number(epoch);
     let leader = match leader {
         Some(node) => t!("stage-controller-leader", node, epoch),
         None => t!("stage-controller-no-leader", epoch),
@@ -80,19 +80,20 @@ pub fn controller(leader: Option<Place>, epoch: u64, in_sync: &[Place]) -> [(&'s
     [(t!("stage-controller"), leader), (t!("stage-controller-isr"), replicas)]
 }
 
-/// `The lease expires in `, `5.9 s`: the countdown until a silent leader is replaced. The time is styled separately.
-pub fn countdown(node: Place, left: Micros, renews: bool) -> (String, String) {
-    let time = match left / SECOND {
-        0 => format!("{} ms", left.div_ceil(10 * MILLISECOND) * 10),
-        seconds => format!("{seconds}{}{} s", t!("number-decimal-point"), left % SECOND / (100 * MILLISECOND)),
+/// The countdown until a silent leader is replaced, in two parts so that the time can be styled: `The lease expires in
+/// `, `5.9 s`.
+pub fn countdown(node: ProcessId, remaining: Micros, renews: bool) -> (String, String) {
+    let time = match remaining / SECOND {
+        0 => format!("{} ms", remaining.div_ceil(10 * MILLISECOND) * 10),
+        seconds => format!("{seconds}{}{} s", t!("number-decimal-point"), remaining % SECOND / (100 * MILLISECOND)),
     };
-    let before = if renews { t!("stage-countdown-renew").into() } else { t!("stage-countdown-heartbeat", node) };
-    (before, time)
+    let prefix = if renews { t!("stage-countdown-renew").into() } else { t!("stage-countdown-heartbeat", node) };
+    (prefix, time)
 }
 
 /// The alternative text of an exported image.
 pub fn alt_text(words: &Words, algorithm: &str, count: u8, title: &str, details: &str) -> String {
-    t!("picture-alt-text", algorithm = words.family_name(algorithm), count, title, details)
+    t!("picture-alt-text", algorithm = words.algorithm_name(algorithm), count, title, details)
 }
 
 /// The label of an arrow in a sequence diagram: the message's name, its term and, if it was lost, the reason.
@@ -108,9 +109,9 @@ pub fn message_label(words: &Words, kind: &str, term: Option<String>, lost: Opti
 }
 
 /// The name of a participant in a sequence diagram.
-pub fn participant(place: Place) -> String {
-    match place {
-        Place::Store => t!("picture-store").into(),
+pub fn participant(process: ProcessId) -> String {
+    match process {
+        ProcessId::Store => t!("picture-store").into(),
         other => other.to_string(),
     }
 }

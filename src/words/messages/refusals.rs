@@ -1,22 +1,22 @@
 //! Errors in scenario, experiment and exercise files. Each message follows a line number or field path.
 
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 
-pub fn a_control_character(code: u32) -> String {
+pub fn control_character(code: u32) -> String {
     t!("error-found-control-character", code = format!("{code:04X}"))
 }
 
-/// `names` are alternative names for the same field.
+/// Reports that a file sets the same field under several of its alternative `names`.
 pub fn conflicting_fields(names: &[&str]) -> String {
     let names: Vec<String> = names.iter().map(|name| format!("\"{name}\"")).collect();
     t!("error-conflicting-fields", fields = names.join(&format!(" {} ", t!("error-or"))))
 }
 
-/// For use inside a sentence: `node 3`, `server 1`, `store`.
-pub fn target_name(place: Place) -> String {
-    match place {
-        Place::Node(number) => t!("error-target-node", number),
-        Place::Server(number) => t!("error-target-server", number),
-        Place::Store => t!("error-target-store").into(),
+/// Names a process inside a sentence: `node 3`, `server 1`, `store`.
+pub fn target_name(process: ProcessId) -> String {
+    match process {
+        ProcessId::Node(number) => t!("error-target-node", number),
+        ProcessId::Server(number) => t!("error-target-server", number),
+        ProcessId::Store => t!("error-target-store").into(),
     }
 }

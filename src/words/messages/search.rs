@@ -1,7 +1,7 @@
 //! Text for disabling rules and for the counterexample search.
 
 use crate::words::lookup::{Words, sentence_case};
-use crate::words::numbers::{grouped, instant, span};
+use crate::words::numbers::{format_duration, format_instant, format_number};
 
 /// The goals offered in the dialog: the input syntax and the label of each.
 pub fn goals() -> [(&'static str, &'static str); 5] {
@@ -15,7 +15,7 @@ pub fn goals() -> [(&'static str, &'static str); 5] {
 }
 
 /// The groups of faults that the search can inject: the label and the action ids of each.
-pub fn faults() -> [(&'static str, &'static str); 8] {
+pub fn fault_groups() -> [(&'static str, &'static str); 8] {
     [
         (t!("search-fault-crashes"), "crash, restart"),
         (t!("search-fault-partitions"), "partition, cut, isolate, heal"),
@@ -29,26 +29,26 @@ pub fn faults() -> [(&'static str, &'static str); 8] {
 }
 
 pub fn search_progress((runs, elapsed_ms): (u64, f64)) -> String {
-    t!("search-progress", runs = grouped(runs), seconds = (elapsed_ms / 1_000.0).round())
+    t!("search-progress", runs = format_number(runs), seconds = (elapsed_ms / 1_000.0).round())
 }
 
-pub fn not_found_in((runs, elapsed_ms): (u64, f64)) -> String {
-    t!("search-not-found", runs = grouped(runs), seconds = (elapsed_ms / 1_000.0).round())
+pub fn search_not_found((runs, elapsed_ms): (u64, f64)) -> String {
+    t!("search-not-found", runs = format_number(runs), seconds = (elapsed_ms / 1_000.0).round())
 }
 
-/// `until` is the last time at which the outcome could still be avoided.
+/// Says until when the outcome could still have been avoided, or that it was unavoidable.
 pub fn avoidable_until(until: Option<u64>) -> String {
     match until {
-        Some(until) => t!("search-avoidable-until", ms = instant(until)),
+        Some(until) => t!("search-avoidable-until", ms = format_instant(until)),
         None => t!("search-unavoidable").into(),
     }
 }
 
 /// The title of a counterexample: the goal it reaches, then the effect of each disabled rule.
 /// `violated` is the id of the safety property that the run violates, if any.
-pub fn title(words: &Words, goal: &str, violated: Option<&str>, disabled: &[&str]) -> String {
+pub fn counterexample_title(words: &Words, goal: &str, violated: Option<&str>, disabled: &[&str]) -> String {
     let syntax = if goal == "broken promise" { "violation" } else { goal };
-    let label = goals().into_iter().find(|(known, _)| *known == syntax);
+    let label = goals().into_iter().find(|(candidate, _)| *candidate == syntax);
     let goal = match violated {
         Some(id) if syntax == "violation" => t!("headline-violation", property = words.name("property", id)),
         _ => label.map_or_else(|| sentence_case(goal), |(_, label)| label.into()),
@@ -61,31 +61,39 @@ pub fn title(words: &Words, goal: &str, violated: Option<&str>, disabled: &[&str
     t!("search-result-title", goal, count = disabled.len(), effects = effects.join(". "))
 }
 
-pub fn searching(rounds: u64, elapsed: u64) -> String {
-    t!("search-cli-progress", rounds = grouped(rounds), time = span(elapsed))
+pub fn cli_progress(rounds: u64, elapsed: u64) -> String {
+    t!("search-cli-progress", rounds = format_number(rounds), time = format_duration(elapsed))
 }
 
-/// `before` and `after` count the script entries before and after minimizing.
-pub fn found(round: u64, elapsed: u64, before: usize, after: usize, at: u64) -> String {
-    t!("search-cli-found", round = grouped(round), time = span(elapsed), before, after, ms = instant(at))
+/// Reports a counterexample on the command line. `before` and `after` count the script entries before and after
+/// minimizing.
+pub fn cli_found(round: u64, elapsed: u64, before: usize, after: usize, at: u64) -> String {
+    t!(
+        "search-cli-found",
+        round = format_number(round),
+        time = format_duration(elapsed),
+        before,
+        after,
+        ms = format_instant(at)
+    )
 }
 
-pub fn not_found(rounds: u64, elapsed: u64) -> String {
-    t!("search-cli-not-found", rounds = grouped(rounds), time = span(elapsed))
+pub fn cli_not_found(rounds: u64, elapsed: u64) -> String {
+    t!("search-cli-not-found", rounds = format_number(rounds), time = format_duration(elapsed))
 }
 
 pub fn lines_omitted(lines: usize) -> String {
-    t!("search-cli-lines-omitted", count = grouped(lines as u64))
+    t!("search-cli-lines-omitted", count = format_number(lines as u64))
 }
 
 pub fn shortest_of_searches(found: usize, total: usize) -> String {
-    t!("search-cli-shortest", found = grouped(found as u64), total = grouped(total as u64))
+    t!("search-cli-shortest", found = format_number(found as u64), total = format_number(total as u64))
 }
 
 pub fn no_search_succeeded(total: usize) -> String {
-    t!("search-cli-none", total = grouped(total as u64))
+    t!("search-cli-none", total = format_number(total as u64))
 }
 
-pub fn cannot_happen(reason: &str) -> String {
+pub fn impossible_goal(reason: &str) -> String {
     t!("search-impossible", reason)
 }

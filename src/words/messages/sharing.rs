@@ -1,22 +1,22 @@
 //! Text for the share dialog.
 
-use crate::words::numbers::grouped;
+use crate::words::numbers::format_number;
 
 pub fn tabs() -> [&'static str; 3] {
     [t!("share-tab-link"), t!("share-tab-embed"), t!("share-tab-image")]
 }
 
-pub fn sizes() -> [&'static str; 4] {
+pub fn embed_sizes() -> [&'static str; 4] {
     ["640 x 400", "320 x 480", "960 x 680", t!("share-size-custom")]
 }
 
 /// The formats of the embed code.
-pub fn forms() -> [&'static str; 6] {
+pub fn embed_formats() -> [&'static str; 6] {
     ["iframe", t!("share-format-custom-element"), "Markdown", "mdBook", "Docusaurus", "MkDocs"]
 }
 
 pub fn link_length_label(characters: usize) -> String {
-    t!("share-link-length", count = grouped(characters as u64))
+    t!("share-link-length", count = format_number(characters as u64))
 }
 
 /// The scenario's title, or a summary such as `Raft, 5 nodes` if it has none.

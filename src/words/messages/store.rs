@@ -1,7 +1,7 @@
-//! Text of the store panel.
+//! Text for the store panel.
 
-use crate::sim::reign::Token;
+use crate::sim::reign::FencingToken;
 
-pub fn with_token(token: Token) -> String {
+pub fn spoken_token(token: FencingToken) -> String {
     t!("store-spoken-token", token)
 }

@@ -22,6 +22,6 @@ pub fn rows() -> [(&'static str, &'static str); 4] {
     ]
 }
 
-pub fn comes_back_later(count: usize) -> String {
+pub fn due_later(count: usize) -> String {
     if count == 0 { String::new() } else { t!("trainer-due-later", count) }
 }

@@ -1,21 +1,22 @@
-//! One question at hand: the world, its history, and the steps of the answer so far.
+//! Builds an explanation step by step, and provides the history queries that all explanations share.
 
-use super::standing_rules::Topic;
-use crate::sim::event::{Event, EventId, MessageRef, What};
-use crate::sim::history::Act;
+use super::standing_rules::RuleTopic;
+use crate::sim::event::{Event, EventId, EventKind, MessageRef};
+use crate::sim::history::Action;
 use crate::sim::measures::Status;
 use crate::sim::message::{ABSENT, Purpose};
-use crate::sim::place::Place;
-use crate::sim::reign::{Role, Standing};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, RoleState};
 use crate::sim::rule::Rule;
 use crate::sim::simulation::Simulation;
-use crate::sim::store::Fencing;
+use crate::sim::store::FencingMode;
 use crate::sim::time::Micros;
-use crate::words::event_line::{event_line, kind_of};
+use crate::words::event_line::{describe_event, message_kind};
 use crate::words::lookup::{Words, sentence_case};
 use crate::words::rule_text::RuleText;
 
-/// One step of an answer. Steps with an event are a way to its moment; the others tell the present state.
+/// One step of an explanation. A step with an event links to that event; a step without one describes the current
+/// state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
     pub event: Option<EventId>,
@@ -24,229 +25,229 @@ pub struct Step {
     pub rule: Option<RuleText>,
 }
 
-/// The answer to a question: what decided first, then what led to it, back in time.
+/// The answer to a question: the immediate cause first, then earlier causes.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Answer {
+pub struct Explanation {
     pub question: String,
     pub steps: Vec<Step>,
 }
 
-/// So many steps are as many as anybody reads.
-pub(super) const MOST: usize = 14;
+/// No events are added to an explanation that has this many steps, to keep it readable.
+pub(super) const MAX_STEPS: usize = 14;
 
-pub(super) struct Case<'a> {
+/// Collects the steps of one explanation.
+pub(super) struct Explainer<'a> {
     pub words: &'a Words,
     pub sim: &'a dyn Simulation,
     pub steps: Vec<Step>,
 }
 
-impl<'a> Case<'a> {
-    pub fn new(words: &'a Words, sim: &'a dyn Simulation) -> Case<'a> {
-        Case { words, sim, steps: Vec::new() }
+impl<'a> Explainer<'a> {
+    pub fn new(words: &'a Words, sim: &'a dyn Simulation) -> Explainer<'a> {
+        Explainer { words, sim, steps: Vec::new() }
     }
 
-    // ---- telling ----------------------------------------------------------------------------------------------
-
-    /// A sentence about the present.
-    pub fn say(&mut self, text: impl Into<String>) {
-        self.say_by(text, None);
+    /// Adds a sentence about the current state.
+    pub fn add_note(&mut self, text: impl Into<String>) {
+        self.add_note_with_rule(text, None);
     }
 
-    /// The same with the rule that makes it so.
-    pub fn say_by(&mut self, text: impl Into<String>, rule: Option<Rule>) {
+    /// Adds a sentence about the current state and cites the rule behind it.
+    pub fn add_note_with_rule(&mut self, text: impl Into<String>, rule: Option<Rule>) {
         let rule = self.cite(rule);
         self.steps.push(Step { event: None, at: None, text: text.into(), rule });
     }
 
-    /// What happened, with the rule and the reason that stand on it.
-    pub fn tell(&mut self, id: EventId) {
-        self.tell_as(id, String::new());
+    /// Adds an event with its recorded reason and rule, unless the explanation already has it.
+    pub fn add_event(&mut self, id: EventId) {
+        self.add_event_with_remark(id, String::new());
     }
 
-    /// The same, by another rule than the one that came last in its step.
-    pub fn tell_by(&mut self, id: EventId, rule: Option<Rule>) {
-        self.write(id, String::new(), rule);
+    /// Adds an event and cites `rule`, if given, instead of the last rule applied in the event's step.
+    pub fn add_event_with_rule(&mut self, id: EventId, rule: Option<Rule>) {
+        self.push_event(id, String::new(), rule);
     }
 
-    /// The same, and a remark behind it. An event is told once.
-    pub fn tell_as(&mut self, id: EventId, remark: String) {
-        self.write(id, remark, None);
+    /// Adds an event followed by a remark.
+    pub fn add_event_with_remark(&mut self, id: EventId, remark: String) {
+        self.push_event(id, remark, None);
     }
 
-    fn write(&mut self, id: EventId, remark: String, rule: Option<Rule>) {
-        if self.steps.len() >= MOST || self.has_told(id) {
+    fn push_event(&mut self, id: EventId, remark: String, rule: Option<Rule>) {
+        if self.steps.len() >= MAX_STEPS || self.has_event(id) {
             return;
         }
-        let Some(event) = self.event(id) else { return self.forgotten() };
-        let mut text = event_line(self.words, self.sim, event).text;
+        let Some(event) = self.event(id) else { return self.note_truncated_history() };
+        let mut text = describe_event(self.words, self.sim, event).text;
         if let Some(reason) = event.reason {
             text += &format!(" {}.", sentence_case(&self.words.name("reason", reason.0)));
         }
         if !remark.is_empty() {
             text += &format!(" {remark}");
         }
-        let decided = rule
-            .or_else(|| self.yielded_by(event))
+        let deciding_rule = rule
+            .or_else(|| self.step_down_rule(event))
             .or(event.rule)
-            .or_else(|| self.step_of(event).and_then(|step| step.rule));
-        // Without fencing the store takes anything: the rule is not what decided.
-        let fenced = self.sim.kernel().store.guard.fencing != Fencing::Off;
-        let rule = self.cite(decided.filter(|rule| rule.family != 'F' || fenced));
+            .or_else(|| self.trigger_of(event).and_then(|trigger| trigger.rule));
+        // Without fencing the store accepts every write, so no fencing rule applies.
+        let fenced = self.sim.kernel().store.config.fencing != FencingMode::Off;
+        let rule = self.cite(deciding_rule.filter(|rule| rule.prefix != 'F' || fenced));
         self.steps.push(Step { event: Some(id), at: Some(event.at), text, rule });
     }
 
-    /// Who gives up for a newer reign goes on to answer in the same step, by another rule.
-    fn yielded_by(&self, event: &Event) -> Option<Rule> {
-        let What::Became(standing) = event.what else { return None };
-        let ended = self.sim.kernel().measures.ended(event.place, event.at)?;
-        self.rule_on(Topic::Yielding).filter(|_| standing.role != Role::Leader && standing.reign > ended.reign)
+    /// The rule that made a leader step down for a higher term. The recorded rule is a different one, because the node
+    /// goes on to reply in the same step.
+    fn step_down_rule(&self, event: &Event) -> Option<Rule> {
+        let EventKind::RoleChanged(role_state) = event.kind else { return None };
+        let ended = self.sim.kernel().metrics.tenure_ended_at(event.process, event.at)?;
+        self.rule_for(RuleTopic::SteppingDown)
+            .filter(|_| role_state.role != Role::Leader && role_state.term > ended.term)
     }
 
-    pub fn has_told(&self, id: EventId) -> bool {
+    pub fn has_event(&self, id: EventId) -> bool {
         self.steps.iter().any(|step| step.event == Some(id))
     }
 
-    /// The history does not reach back to the cause.
-    pub fn forgotten(&mut self) {
+    /// Notes that the cause is older than the retained history.
+    pub fn note_truncated_history(&mut self) {
         if self.steps.last().is_none_or(|step| step.text != t!("why-history-truncated")) {
-            self.say(t!("why-history-truncated"));
+            self.add_note(t!("why-history-truncated"));
         }
     }
 
-    /// A rule is cited once in an answer.
+    /// The text of a rule, unless the explanation already cites it.
     fn cite(&self, rule: Option<Rule>) -> Option<RuleText> {
-        let known = self.words.rule(rule?)?;
-        let said = self.steps.iter().any(|step| step.rule.is_some_and(|cited| cited.rule == known.rule));
-        (!said).then_some(known)
+        let text = self.words.rule(rule?)?;
+        let is_cited = self.steps.iter().any(|step| step.rule.is_some_and(|cited| cited.rule == text.rule));
+        (!is_cited).then_some(text)
     }
-
-    // ---- looking up -------------------------------------------------------------------------------------------
 
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
         self.sim.history().event(id)
     }
 
-    /// The event that leads the step in which this one happened.
-    pub fn step_of(&self, event: &'a Event) -> Option<&'a Event> {
-        if event.leads_step { Some(event) } else { event.cause.and_then(|cause| self.event(cause)) }
+    /// The event that triggered the simulation step containing `event`.
+    pub fn trigger_of(&self, event: &'a Event) -> Option<&'a Event> {
+        if event.starts_step { Some(event) } else { event.cause.and_then(|cause| self.event(cause)) }
     }
 
-    /// The newest event before `end` that fits.
-    pub fn last_before(&self, end: EventId, fits: impl Fn(&Event) -> bool) -> Option<&'a Event> {
+    /// The latest matching event before `end`.
+    pub fn find_last_before(&self, end: EventId, predicate: impl Fn(&Event) -> bool) -> Option<&'a Event> {
         let history = self.sim.history();
-        let behind = history.end().saturating_sub(end) as usize;
-        history.events().rev().skip(behind).find(|event| fits(event))
+        let newer_events = history.end().saturating_sub(end) as usize;
+        history.events().rev().skip(newer_events).find(|event| predicate(event))
     }
 
-    /// The newest event that fits.
-    pub fn last(&self, fits: impl Fn(&Event) -> bool) -> Option<&'a Event> {
-        self.last_before(EventId::MAX, fits)
+    /// The latest matching event in the history.
+    pub fn find_last(&self, predicate: impl Fn(&Event) -> bool) -> Option<&'a Event> {
+        self.find_last_before(EventId::MAX, predicate)
     }
 
-    /// From the event after `from` to the one before `end`, oldest first.
-    pub fn between(&self, from: EventId, end: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
+    /// The events strictly between `from` and `end`, oldest first.
+    pub fn events_between(&self, from: EventId, end: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
         let history = self.sim.history();
         (from.saturating_add(1).max(history.first())..end.min(history.end())).filter_map(move |id| history.event(id))
     }
 
-    pub fn status(&self, place: Place) -> Status {
-        self.sim.kernel().statuses[self.sim.kernel().census.slot(place)]
+    pub fn status(&self, process: ProcessId) -> Status {
+        self.sim.kernel().statuses[self.sim.kernel().topology.slot(process)]
     }
 
-    pub fn standing(&self, place: Place) -> &'a Standing {
-        &self.sim.kernel().standings[self.sim.kernel().census.slot(place)]
+    pub fn role_state(&self, process: ProcessId) -> &'a RoleState {
+        &self.sim.kernel().role_states[self.sim.kernel().topology.slot(process)]
     }
 
-    pub fn leads(&self, place: Place) -> bool {
-        self.status(place) != Status::Down && self.standing(place).role == Role::Leader
+    pub fn is_leader(&self, process: ProcessId) -> bool {
+        self.status(process) != Status::Down && self.role_state(process).role == Role::Leader
     }
 
-    pub fn nodes(&self) -> impl Iterator<Item = Place> + use<> {
-        self.sim.kernel().census.nodes()
+    pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        self.sim.kernel().topology.nodes()
     }
 
-    /// The moment at which this place took on the standing it had just before `end`.
-    pub fn became_before(&self, place: Place, end: EventId, role: Role) -> Option<&'a Event> {
-        self.last_before(end, |event| {
-            event.place == place && matches!(event.what, What::Became(standing) if standing.role == role)
+    /// The last event before `end` in which the process took on `role`.
+    pub fn last_role_change(&self, process: ProcessId, end: EventId, role: Role) -> Option<&'a Event> {
+        self.find_last_before(end, |event| {
+            event.process == process
+                && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role)
         })
     }
 
-    /// The moment at which it came to lead as it does.
-    pub fn took_the_lead(&self, place: Place) -> Option<&'a Event> {
-        let mut found: Option<&'a Event> = None;
-        for event in self.sim.history().events().rev().filter(|event| event.place == place) {
-            match event.what {
-                What::Became(standing) if standing.role == Role::Leader => found = Some(event),
-                What::Became(_) | What::Booted { .. } => break,
+    /// The event that began the process's current tenure as leader.
+    pub fn leadership_start(&self, process: ProcessId) -> Option<&'a Event> {
+        let mut start: Option<&'a Event> = None;
+        for event in self.sim.history().events().rev().filter(|event| event.process == process) {
+            match event.kind {
+                EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => start = Some(event),
+                EventKind::RoleChanged(_) | EventKind::Started { .. } => break,
                 _ => {}
             }
         }
-        found
+        start
     }
 
-    /// The moment at which it came to stand for election, before any other change.
-    pub fn ran_before(&self, place: Place, end: EventId) -> Option<&'a Event> {
-        let mut found: Option<&'a Event> = None;
+    /// The event that began the process's last candidacy before `end`.
+    pub fn candidacy_start(&self, process: ProcessId, end: EventId) -> Option<&'a Event> {
+        let mut start: Option<&'a Event> = None;
         let history = self.sim.history();
-        let behind = history.end().saturating_sub(end) as usize;
-        for event in history.events().rev().skip(behind).filter(|event| event.place == place) {
-            match event.what {
-                What::Became(standing) if standing.role == Role::Candidate => {
-                    // A candidacy that follows another is its own: a timer ran out again.
-                    let again = found.is_some_and(|later: &Event| is_timer(self.step_of(later)));
-                    if again {
+        let newer_events = history.end().saturating_sub(end) as usize;
+        for event in history.events().rev().skip(newer_events).filter(|event| event.process == process) {
+            match event.kind {
+                EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
+                    // A candidacy triggered by another timeout counts as a new one.
+                    let is_retry = start.is_some_and(|later: &Event| is_timer(self.trigger_of(later)));
+                    if is_retry {
                         break;
                     }
-                    found = Some(event);
+                    start = Some(event);
                 }
-                What::Became(_) | What::Booted { .. } if found.is_some() => break,
+                EventKind::RoleChanged(_) | EventKind::Started { .. } if start.is_some() => break,
                 _ => {}
             }
         }
-        found
+        start
     }
 
-    /// The number that a message carries under this name.
-    pub fn fact(&self, message: &MessageRef, name: &str) -> Option<u64> {
-        let kind = kind_of(self.sim, message.kind)?;
+    /// The value of a message's field, if present.
+    pub fn message_field(&self, message: &MessageRef, name: &str) -> Option<u64> {
+        let kind = message_kind(self.sim, message.kind)?;
         let index = kind.fields.iter().position(|field| *field == name)?;
-        message.facts.get(index).copied().filter(|number| *number != ABSENT)
+        message.values.get(index).copied().filter(|number| *number != ABSENT)
     }
 
-    pub fn is_for(&self, message: &MessageRef, purpose: Purpose) -> bool {
-        kind_of(self.sim, message.kind).is_some_and(|kind| kind.is_for(purpose))
+    pub fn has_purpose(&self, message: &MessageRef, purpose: Purpose) -> bool {
+        message_kind(self.sim, message.kind).is_some_and(|kind| kind.has_purpose(purpose))
     }
 
-    /// What an act was, told by the event that notes it.
-    pub fn act(&self, event: &Event) -> Option<&'a Act> {
-        match event.what {
-            What::Acted { act } => self.sim.history().acts.get(act as usize),
+    /// The action that an event records, if any.
+    pub fn action(&self, event: &Event) -> Option<&'a Action> {
+        match event.kind {
+            EventKind::Action { index } => self.sim.history().actions.get(index as usize),
             _ => None,
         }
     }
 
-    /// Whether a setting of this name is switched on at a place; `None` where the family has none.
-    pub fn switch(&self, place: Place, id: &str) -> Option<bool> {
-        let field = self.sim.fields().iter().find(|field| field.id == id)?;
-        match self.sim.setting(place, field.key) {
-            crate::sim::settings::Value::Switch(on) => Some(on),
+    /// The value of a Boolean setting on a process. `None` if the protocol has no such setting.
+    pub fn bool_setting(&self, process: ProcessId, id: &str) -> Option<bool> {
+        let field = self.sim.setting_fields().iter().find(|field| field.id == id)?;
+        match self.sim.setting(process, field.key) {
+            crate::sim::settings::Value::Bool(on) => Some(on),
             _ => None,
         }
     }
 }
 
 pub(super) fn is_timer(event: Option<&Event>) -> bool {
-    event.is_some_and(|event| matches!(event.what, What::TimerFired { .. }))
+    event.is_some_and(|event| matches!(event.kind, EventKind::TimerFired { .. }))
 }
 
 /// The message that an event is about.
 pub(super) fn message_of(event: &Event) -> Option<MessageRef> {
-    match event.what {
-        What::Sent { message, .. }
-        | What::Delivered { message }
-        | What::Waits { message }
-        | What::Lost { message, .. } => Some(message),
+    match event.kind {
+        EventKind::Sent { message, .. }
+        | EventKind::Delivered { message }
+        | EventKind::Queued { message }
+        | EventKind::Lost { message, .. } => Some(message),
         _ => None,
     }
 }

@@ -1,245 +1,254 @@
-//! An event followed back to what led to it: from an arrival to the step in which it was sent, from a timer that ran
-//! out to what set it and to what kept the next sign of life away.
+//! Traces an event back through its causes: from a delivery to the step that sent the message, and from a timeout to
+//! the event that set the timer and the fault that blocked the next heartbeat.
 
-use super::case::{Case, MOST, is_timer, message_of};
-use super::standing_rules::Topic;
-use crate::sim::event::{Event, EventId, Loss, What};
+use super::case::{Explainer, MAX_STEPS, is_timer, message_of};
+use super::standing_rules::RuleTopic;
+use crate::sim::event::{Event, EventId, EventKind, LossReason};
 use crate::sim::fault::Fault;
-use crate::sim::history::Act;
-use crate::sim::place::Place;
-use crate::sim::reign::{Role, Standing};
-use crate::sim::request::Answer;
+use crate::sim::history::Action;
+use crate::sim::place::ProcessId;
+use crate::sim::reign::{Role, RoleState};
+use crate::sim::request::Response;
 use crate::words::ledger;
-use crate::words::numbers::{counted, span};
+use crate::words::numbers::{format_duration, spell_count};
 
-/// How many others that said yes are listed by name.
-const MOST_VOTERS: usize = 5;
+/// The maximum number of votes listed in addition to the deciding one.
+const MAX_LISTED_VOTERS: usize = 5;
 
-impl<'a> Case<'a> {
-    /// Why an event happened.
-    pub(super) fn why_event(&mut self, id: EventId) {
-        let Some(event) = self.event(id) else { return self.forgotten() };
-        if self.refusal(event) {
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_event(&mut self, id: EventId) {
+        let Some(event) = self.event(id) else { return self.note_truncated_history() };
+        if self.try_explain_rejection(event) {
             return;
         }
-        match event.what {
-            What::Became(standing) if standing.role == Role::Leader => self.why_elected(event, &standing),
-            What::Became(standing) if standing.role == Role::Candidate => self.why_ran(event),
-            What::Lost { .. } | What::Sent { lost: Some(_), .. } => self.why_lost(event),
-            What::Answered { id: read, answer: Answer::Read { .. } } => self.why_read(event, read),
-            _ => self.back_from(Some(id)),
+        match event.kind {
+            EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => {
+                self.explain_election_win(event, &role_state)
+            }
+            EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => self.explain_candidacy(event),
+            EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. } => self.explain_message_loss(event),
+            EventKind::ClientResponse { id: read, response: Response::Read { .. } } => self.explain_read(event, read),
+            _ => self.trace_causes(Some(id)),
         }
     }
 
-    /// The store's last harm: whose work it was, why the write was taken, and what led to it.
-    pub(super) fn why_damage(&mut self) {
+    /// Explains the last corrupting write: the data it damaged, why the store accepted it, and its causes.
+    pub(super) fn explain_corruption(&mut self) {
         let kernel = self.sim.kernel();
-        let Some(worst) = kernel.store.worst else { return self.say(t!("why-store-intact")) };
-        self.say(ledger::damage(kernel.work.job, &worst).unwrap_or_default());
-        self.say(ledger::guarded(&kernel.store, kernel.has_tokens));
-        self.back_from(Some(worst.event));
+        let Some(worst) = kernel.store.last_corruption else { return self.add_note(t!("why-store-intact")) };
+        self.add_note(ledger::describe_corruption(kernel.workload.job, &worst).unwrap_or_default());
+        self.add_note(ledger::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
+        self.trace_causes(Some(worst.event));
     }
 
-    /// Follows the causes, each told once, until there is none that says more.
-    pub(super) fn back_from(&mut self, from: Option<EventId>) {
+    /// Adds an event and its chain of causes, stopping at an action or a timeout.
+    pub(super) fn trace_causes(&mut self, from: Option<EventId>) {
         let mut next = from;
         let mut arrived = false;
         while let Some(id) = next {
-            if self.steps.len() >= MOST {
+            if self.steps.len() >= MAX_STEPS {
                 return;
             }
-            let Some(event) = self.event(id) else { return self.forgotten() };
-            // The sending of a message that arrived says nothing new, and neither does a disk that has written.
-            let repeats =
-                arrived && matches!(event.what, What::Sent { .. }) || matches!(event.what, What::Saved { .. });
-            if !repeats {
-                self.tell(id);
+            let Some(event) = self.event(id) else { return self.note_truncated_history() };
+            // Skip completed disk writes, and the sending of a message whose arrival or loss is already listed.
+            let is_redundant = arrived && matches!(event.kind, EventKind::Sent { .. })
+                || matches!(event.kind, EventKind::Persisted { .. });
+            if !is_redundant {
+                self.add_event(id);
             }
-            arrived = matches!(event.what, What::Delivered { .. } | What::Waits { .. } | What::Lost { .. });
-            match event.what {
-                What::Acted { .. } => return,
-                What::TimerFired { .. } => return self.silence(event),
+            arrived =
+                matches!(event.kind, EventKind::Delivered { .. } | EventKind::Queued { .. } | EventKind::Lost { .. });
+            match event.kind {
+                EventKind::Action { .. } => return,
+                EventKind::TimerFired { .. } => return self.explain_timeout(event),
                 _ => next = event.cause,
             }
         }
     }
 
-    /// A timer ran out: what had set it, and what kept the next sign of life away.
-    fn silence(&mut self, fired: &'a Event) {
+    /// Explains a timeout: the event that set the timer, and why no heartbeat arrived in time.
+    fn explain_timeout(&mut self, fired: &'a Event) {
         let Some(setter) = fired.cause.and_then(|cause| self.event(cause)) else { return };
         if is_timer(Some(setter)) {
-            // It runs again and again by itself.
+            // A periodic timer needs no explanation.
             return;
         }
-        let waited = span(fired.at - setter.at);
-        self.tell_as(setter.id, t!("why-timer-started", duration = waited));
-        let Some(awaited) = self.followed_before(fired.place, fired.id) else { return };
+        let waited = format_duration(fired.at - setter.at);
+        self.add_event_with_remark(setter.id, t!("why-timer-started", duration = waited));
+        let Some(leader) = self.last_followed_leader(fired.process, fired.id) else { return };
         let mut lost: Option<&Event> = None;
-        let mut more = 0;
-        for event in self.between(setter.id, fired.id) {
-            let fell_out = matches!(event.what, What::Crashed | What::Paused { .. }) && event.place == awaited;
-            let stepped_back =
-                event.place == awaited && matches!(event.what, What::Became(standing) if standing.role != Role::Leader);
-            if fell_out || stepped_back {
-                match self.act_behind(event) {
-                    Some(act) => self.tell(act.id),
-                    None => self.tell(event.id),
+        let mut more_lost = 0;
+        for event in self.events_between(setter.id, fired.id) {
+            let went_down =
+                matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. }) && event.process == leader;
+            let stepped_down = event.process == leader
+                && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role != Role::Leader);
+            if went_down || stepped_down {
+                match self.causing_action(event) {
+                    Some(action) => self.add_event(action.id),
+                    None => self.add_event(event.id),
                 }
-            } else if is_lost(event, awaited, fired.place) {
-                more += usize::from(lost.is_some());
+            } else if is_lost(event, leader, fired.process) {
+                more_lost += usize::from(lost.is_some());
                 lost = lost.or(Some(event));
             }
         }
         if let Some(event) = lost {
-            let rest = match more {
+            let remark = match more_lost {
                 0 => String::new(),
                 1 => t!("why-one-more-lost").into(),
-                more => t!("why-more-lost", count = counted(more)),
+                count => t!("why-more-lost", count = spell_count(count)),
             };
-            self.tell_as(event.id, rest);
-            self.what_cut(event);
+            self.add_event_with_remark(event.id, remark);
+            self.add_loss_cause(event);
             return;
         }
-        self.down_before(awaited, setter.id);
+        self.add_earlier_outage(leader, setter.id);
     }
 
-    /// It may have been gone already when the timer was set.
-    fn down_before(&mut self, place: Place, end: EventId) {
-        let last = self.last_before(end, |event| {
-            event.place == place
+    /// Adds the crash or pause of a process that was already down or paused at `end`.
+    fn add_earlier_outage(&mut self, process: ProcessId, end: EventId) {
+        let last = self.find_last_before(end, |event| {
+            event.process == process
                 && matches!(
-                    event.what,
-                    What::Crashed | What::Paused { .. } | What::Booted { .. } | What::Resumed { .. }
+                    event.kind,
+                    EventKind::Crashed
+                        | EventKind::Paused { .. }
+                        | EventKind::Started { .. }
+                        | EventKind::Resumed { .. }
                 )
         });
-        if let Some(event) = last.filter(|event| matches!(event.what, What::Crashed | What::Paused { .. })) {
-            match self.act_behind(event) {
-                Some(act) => self.tell(act.id),
-                None => self.tell(event.id),
+        if let Some(event) = last.filter(|event| matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })) {
+            match self.causing_action(event) {
+                Some(action) => self.add_event(action.id),
+                None => self.add_event(event.id),
             }
         }
     }
 
-    /// Whom this place took for the leader, if that was another.
-    pub(super) fn followed_before(&self, place: Place, end: EventId) -> Option<Place> {
-        let follows = |event: &Event| match event.what {
-            What::Became(standing) if event.place == place => standing.follows.filter(|&leader| leader != place),
+    /// The last leader other than itself that the process followed before `end`.
+    pub(super) fn last_followed_leader(&self, process: ProcessId, end: EventId) -> Option<ProcessId> {
+        let followed_leader = |event: &Event| match event.kind {
+            EventKind::RoleChanged(role_state) if event.process == process => {
+                role_state.leader.filter(|&leader| leader != process)
+            }
             _ => None,
         };
-        self.last_before(end, |event| follows(event).is_some()).and_then(follows)
+        self.find_last_before(end, |event| followed_leader(event).is_some()).and_then(followed_leader)
     }
 
-    /// The act in whose course something befell a place.
-    pub(super) fn act_behind(&self, event: &Event) -> Option<&'a Event> {
-        event.cause.and_then(|cause| self.event(cause)).filter(|cause| matches!(cause.what, What::Acted { .. }))
+    /// The action event that directly caused `event`, if any.
+    pub(super) fn causing_action(&self, event: &Event) -> Option<&'a Event> {
+        event.cause.and_then(|cause| self.event(cause)).filter(|cause| matches!(cause.kind, EventKind::Action { .. }))
     }
 
-    /// Why a message did not arrive.
-    pub(super) fn why_lost(&mut self, event: &'a Event) {
-        self.tell(event.id);
-        self.what_cut(event);
-        let sent = match event.what {
-            What::Lost { .. } => event.cause,
+    pub(super) fn explain_message_loss(&mut self, event: &'a Event) {
+        self.add_event(event.id);
+        self.add_loss_cause(event);
+        let sent = match event.kind {
+            EventKind::Lost { .. } => event.cause,
             _ => Some(event.id),
         };
-        self.back_from(sent.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
+        self.trace_causes(sent.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
     }
 
-    /// The act that took a lost message its way.
-    fn what_cut(&mut self, lost: &Event) {
-        let (Some(message), Some(why)) = (message_of(lost), loss_of(lost)) else { return };
+    /// Adds the action or outage that caused a message to be lost.
+    fn add_loss_cause(&mut self, lost: &Event) {
+        let (Some(message), Some(loss)) = (message_of(lost), loss_of(lost)) else { return };
         let (from, to) = (message.from, message.to);
-        let act = match why {
-            Loss::Cut | Loss::ConnectionBroke => self.parted(from, to, lost.id),
-            Loss::Dropped => self.acted_before(lost.id, |act| matches!(act.fault, Fault::Drop(_))),
-            Loss::ReceiverDown => return self.down_before(to, lost.id),
-            Loss::Chance => None,
+        let action = match loss {
+            LossReason::LinkCut | LossReason::ConnectionReset => self.last_partition(from, to, lost.id),
+            LossReason::Dropped => self.find_last_action(lost.id, |action| matches!(action.fault, Fault::Drop(_))),
+            LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),
+            LossReason::Random => None,
         };
-        if let Some(act) = act {
-            self.tell(act.id);
+        if let Some(action) = action {
+            self.add_event(action.id);
         }
     }
 
-    /// The newest act before `end` that cut these two from each other.
-    pub(super) fn parted(&self, one: Place, other: Place, end: EventId) -> Option<&'a Event> {
-        let cuts = |act: &Act| match &act.fault {
-            Fault::Isolate(_) => act.target.is_some_and(|target| target == one || target == other),
-            Fault::Partition(_) | Fault::Cut { .. } => true,
+    /// The latest action before `end` that isolated either process, partitioned the network or cut any link.
+    pub(super) fn last_partition(&self, one: ProcessId, other: ProcessId, end: EventId) -> Option<&'a Event> {
+        let separates = |action: &Action| match &action.fault {
+            Fault::Isolate(_) => action.target.is_some_and(|target| target == one || target == other),
+            Fault::Partition(_) | Fault::CutLink { .. } => true,
             _ => false,
         };
-        self.acted_before(end, cuts)
+        self.find_last_action(end, separates)
     }
 
-    pub(super) fn acted_before(&self, end: EventId, fits: impl Fn(&Act) -> bool) -> Option<&'a Event> {
-        self.last_before(end, |event| self.act(event).is_some_and(&fits))
+    pub(super) fn find_last_action(&self, end: EventId, predicate: impl Fn(&Action) -> bool) -> Option<&'a Event> {
+        self.find_last_before(end, |event| self.action(event).is_some_and(&predicate))
     }
 
-    // ---- elections --------------------------------------------------------------------------------------------
-
-    /// Why a node came to lead: what decided, who else had said yes, and why it ran.
-    pub(super) fn why_elected(&mut self, won: &'a Event, standing: &Standing) {
-        self.tell_won(won);
-        let ran = self.ran_before(won.place, won.id);
-        let step = self.step_of(won);
-        if let Some(step) = step.filter(|step| !matches!(step.what, What::Became(_))) {
-            if matches!(step.what, What::Saved { .. }) {
-                self.say(t!("why-disk-write-finished"));
+    /// Explains how a node became leader: the deciding event, the other votes and the cause of its candidacy.
+    pub(super) fn explain_election_win(&mut self, win: &'a Event, role_state: &RoleState) {
+        self.add_election_win(win);
+        let candidacy = self.candidacy_start(win.process, win.id);
+        let trigger = self.trigger_of(win);
+        if let Some(trigger) = trigger.filter(|trigger| !matches!(trigger.kind, EventKind::RoleChanged(_))) {
+            if matches!(trigger.kind, EventKind::Persisted { .. }) {
+                self.add_note(t!("why-disk-write-finished"));
             } else {
-                self.tell(step.id);
+                self.add_event(trigger.id);
             }
-            self.who_else_agreed(step, ran.map_or(0, |ran| ran.id), standing);
+            self.add_other_votes(trigger, candidacy.map_or(0, |candidacy| candidacy.id), role_state);
         }
-        match ran {
-            Some(ran) => self.why_ran(ran),
-            None => self.back_from(step.and_then(|step| step.cause)),
+        match candidacy {
+            Some(candidacy) => self.explain_candidacy(candidacy),
+            None => self.trace_causes(trigger.and_then(|trigger| trigger.cause)),
         }
     }
 
-    /// In its last step a new leader goes on to its first work: what made it leader is the rule before.
-    pub(super) fn tell_won(&mut self, won: &Event) {
-        let made = self.rule_on(Topic::Winning).filter(|rule| matches!(rule.family, 'R' | 'P'));
-        self.tell_by(won.id, made);
+    /// Adds an election win and cites the rule for winning. In Raft and Paxos the recorded rule is a later one, because
+    /// the new leader starts working in the same step.
+    pub(super) fn add_election_win(&mut self, win: &Event) {
+        let rule = self.rule_for(RuleTopic::Winning).filter(|rule| matches!(rule.prefix, 'R' | 'P'));
+        self.add_event_with_rule(win.id, rule);
     }
 
-    fn who_else_agreed(&mut self, last: &'a Event, since: EventId, standing: &Standing) {
-        let Some(decisive) = message_of(last) else { return };
-        let reign = standing.reign.map(|reign| reign.number);
-        let agrees = |event: &&Event| {
-            matches!(event.what, What::Delivered { .. }) && event.place == last.place && {
+    fn add_other_votes(&mut self, deciding_event: &'a Event, since: EventId, role_state: &RoleState) {
+        let Some(decisive) = message_of(deciding_event) else { return };
+        let won_term = role_state.term.map(|won_term| won_term.number);
+        let is_grant = |event: &&Event| {
+            matches!(event.kind, EventKind::Delivered { .. }) && event.process == deciding_event.process && {
                 let message = message_of(event).unwrap_or(decisive);
-                let same = message.kind == decisive.kind && message.from != decisive.from;
-                let says_yes = self.fact(&message, "granted").is_none_or(|granted| granted == 1);
-                let of_this_reign = self.fact(&message, "term").is_none_or(|term| Some(term) == reign);
-                same && says_yes && of_this_reign && event.reason.is_none_or(|reason| reason.0.starts_with("needs"))
+                let is_other_reply = message.kind == decisive.kind && message.from != decisive.from;
+                let is_granted = self.message_field(&message, "granted").is_none_or(|granted| granted == 1);
+                let is_same_term = self.message_field(&message, "term").is_none_or(|term| Some(term) == won_term);
+                is_other_reply
+                    && is_granted
+                    && is_same_term
+                    && event.reason.is_none_or(|reason| reason.0.starts_with("needs"))
             }
         };
-        let mut voters: Vec<(Place, EventId)> = Vec::new();
-        for event in self.between(since, last.id).filter(agrees) {
-            let from = message_of(event).map_or(event.place, |message| message.from);
+        let mut voters: Vec<(ProcessId, EventId)> = Vec::new();
+        for event in self.events_between(since, deciding_event.id).filter(is_grant) {
+            let from = message_of(event).map_or(event.process, |message| message.from);
             if !voters.iter().any(|(voter, _)| *voter == from) {
                 voters.push((from, event.id));
             }
         }
-        for (_, event) in voters.into_iter().rev().take(MOST_VOTERS) {
-            self.tell(event);
+        for (_, event) in voters.into_iter().rev().take(MAX_LISTED_VOTERS) {
+            self.add_event(event);
         }
     }
 
-    /// Why a node stood for election.
-    pub(super) fn why_ran(&mut self, ran: &'a Event) {
-        self.tell(ran.id);
-        self.back_from(ran.cause);
+    /// Explains why a node started an election.
+    pub(super) fn explain_candidacy(&mut self, candidacy: &'a Event) {
+        self.add_event(candidacy.id);
+        self.trace_causes(candidacy.cause);
     }
 }
 
-fn loss_of(event: &Event) -> Option<Loss> {
-    match event.what {
-        What::Lost { why, .. } => Some(why),
-        What::Sent { lost, .. } => lost,
+fn loss_of(event: &Event) -> Option<LossReason> {
+    match event.kind {
+        EventKind::Lost { reason: loss, .. } => Some(loss),
+        EventKind::Sent { loss: lost, .. } => lost,
         _ => None,
     }
 }
 
-fn is_lost(event: &Event, from: Place, to: Place) -> bool {
+fn is_lost(event: &Event, from: ProcessId, to: ProcessId) -> bool {
     loss_of(event).is_some() && message_of(event).is_some_and(|message| message.from == from && message.to == to)
 }

@@ -1,112 +1,116 @@
-//! Why an entry is not committed: who holds it, what became of it on the way to the others, and what else it takes.
+//! Explains why an entry is not committed: which nodes have it, why the others don't, and what else a commit requires.
 
-use super::case::{Case, message_of};
-use super::standing_rules::Topic;
-use crate::sim::event::{Event, What};
+use super::case::{Explainer, message_of};
+use super::standing_rules::RuleTopic;
+use crate::sim::event::{Event, EventKind};
 use crate::sim::flights::FlightState;
 use crate::sim::measures::Status;
 use crate::sim::message::Purpose;
-use crate::sim::place::Place;
-use crate::sim::reign::Reign;
-use crate::words::numbers::{grouped, listed, span};
+use crate::sim::place::ProcessId;
+use crate::sim::reign::Term;
+use crate::words::numbers::{format_duration, format_nodes, format_number};
 
-impl<'a> Case<'a> {
-    /// Where this entry, counted from 1, stands on its way.
-    pub(super) fn why_not_committed(&mut self, at: Place, index: u64) {
-        let Some((reign, settled)) = self.entry(at, index) else {
-            return self.say(t!("why-entry-gone", node = at, index = grouped(index)));
+impl<'a> Explainer<'a> {
+    /// Explains how far the entry at `index` (1-based) in the process's log is from being committed.
+    pub(super) fn explain_commit_status(&mut self, process: ProcessId, index: u64) {
+        let Some((term, is_committed)) = self.entry(process, index) else {
+            return self.add_note(t!("why-entry-gone", node = process, index = format_number(index)));
         };
-        if settled {
-            return self
-                .say_by(t!("why-entry-committed", node = at, index = grouped(index)), self.rule_on(Topic::Committing));
+        if is_committed {
+            return self.add_note_with_rule(
+                t!("why-entry-committed", node = process, index = format_number(index)),
+                self.rule_for(RuleTopic::Committing),
+            );
         }
-        let holds = |node: &Place| self.entry(*node, index).is_some_and(|(theirs, _)| theirs == reign);
+        let has_entry = |node: &ProcessId| self.entry(*node, index).is_some_and(|(other_term, _)| other_term == term);
         let members = self.sim.kernel().members;
         let voters = self.nodes().filter(|&node| members.may_vote(node));
-        let (holders, others): (Vec<Place>, Vec<Place>) = voters.partition(holds);
+        let (holders, others): (Vec<ProcessId>, Vec<ProcessId>) = voters.partition(has_entry);
         let quorum = members.quorum();
-        self.say_by(
+        self.add_note_with_rule(
             t!(
                 "why-entry-replicas",
-                index = grouped(index),
-                term = self.words.reign(reign),
-                nodes = listed(&holders),
+                index = format_number(index),
+                term = self.words.term(term),
+                nodes = format_nodes(&holders),
                 count = holders.len(),
                 total = members.voters.len(),
                 quorum
             ),
-            self.rule_on(Topic::Committing),
+            self.rule_for(RuleTopic::Committing),
         );
-        if let Some(known) = self.who_knows(at, index) {
-            self.say(t!("why-commit-not-propagated", other = known, node = at));
+        if let Some(informed_node) = self.node_aware_of_commit(process, index) {
+            self.add_note(t!("why-commit-not-propagated", other = informed_node, node = process));
         } else if members.is_majority(holders.iter().copied().collect()) {
-            self.held_but_open(at, reign);
+            self.explain_pending_commit(process, term);
         }
         for other in others {
-            self.why_it_lacks(other, at);
+            self.explain_missing_entry(other, process);
         }
     }
 
-    /// Somebody who knows that the entry of this place is committed.
-    pub(super) fn who_knows(&self, at: Place, index: u64) -> Option<Place> {
-        let (reign, _) = self.entry(at, index)?;
-        self.nodes().find(|&node| self.entry(node, index) == Some((reign, true)))
+    /// A node that knows that the process's entry at `index` is committed.
+    pub(super) fn node_aware_of_commit(&self, process: ProcessId, index: u64) -> Option<ProcessId> {
+        let (term, _) = self.entry(process, index)?;
+        self.nodes().find(|&node| self.entry(node, index) == Some((term, true)))
     }
 
-    /// The entry as this place has it: its reign, and whether it is known to be committed.
-    fn entry(&self, at: Place, index: u64) -> Option<(Reign, bool)> {
-        let page = self.sim.inspect(at);
-        let offset = usize::try_from(index.checked_sub(page.strip_start)?).ok()?;
-        page.strip.get(offset).filter(|cell| cell.letter == ' ').map(|cell| (cell.reign, cell.settled))
+    /// The term of the process's entry at `index`, and whether the process knows that it is committed.
+    fn entry(&self, process: ProcessId, index: u64) -> Option<(Term, bool)> {
+        let inspection = self.sim.inspect(process);
+        let offset = usize::try_from(index.checked_sub(inspection.log_start)?).ok()?;
+        inspection.log.get(offset).filter(|cell| cell.prefix == ' ').map(|cell| (cell.term, cell.settled))
     }
 
-    /// A majority has it in its log, and still it is not known to be committed.
-    fn held_but_open(&mut self, at: Place, reign: Reign) {
-        if !self.leads(at) {
-            return self.say(t!("why-follower-learns-commit", node = at));
+    /// Explains why an entry that a majority has stored is not yet known to be committed.
+    fn explain_pending_commit(&mut self, process: ProcessId, term: Term) {
+        if !self.is_leader(process) {
+            return self.add_note(t!("why-follower-learns-commit", node = process));
         }
-        let mine = self.standing(at).reign;
-        if mine.is_some_and(|mine| mine > reign) {
-            let mine = mine.map_or_else(String::new, |mine| self.words.reign(mine));
-            return self.say(t!(
+        let leader_term = self.role_state(process).term;
+        if leader_term.is_some_and(|leader_term| leader_term > term) {
+            let leader_term = leader_term.map_or_else(String::new, |leader_term| self.words.term(leader_term));
+            return self.add_note(t!(
                 "why-entry-from-earlier-term",
-                term_word = self.words.reign_word(),
-                node = at,
-                leader_term = mine
+                term_word = self.words.term_word(),
+                node = process,
+                leader_term = leader_term
             ));
         }
-        self.say(t!("why-too-few-acks", node = at));
+        self.add_note(t!("why-too-few-acks", node = process));
     }
 
-    /// What became of the newest message by which this place could have got it.
-    fn why_it_lacks(&mut self, other: Place, from: Place) {
+    /// Explains why `other` lacks an entry, based on the last message that `from` sent it.
+    fn explain_missing_entry(&mut self, other: ProcessId, from: ProcessId) {
         if self.status(other) == Status::Down {
-            self.say(t!("why-node-down", node = other));
+            self.add_note(t!("why-node-down", node = other));
             return;
         }
         let flights = self.sim.kernel().flights.iter();
-        let flying = flights.filter(|flight| flight.state == FlightState::Flying).find(|flight| {
-            flight.message.from == from && flight.message.to == other && self.is_for(&flight.message, Purpose::Work)
+        let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight).find(|flight| {
+            flight.message.from == from
+                && flight.message.to == other
+                && self.has_purpose(&flight.message, Purpose::Replication)
         });
-        if let Some(flight) = flying {
-            let left = span(flight.arrives_at.saturating_sub(self.sim.now()));
-            return self.tell_as(flight.sent_event, t!("why-arrives-in", duration = left));
+        if let Some(flight) = in_flight {
+            let remaining = format_duration(flight.arrives_at.saturating_sub(self.sim.now()));
+            return self.add_event_with_remark(flight.sent_event, t!("why-arrives-in", duration = remaining));
         }
-        let lost = self.last(|event: &Event| {
-            matches!(event.what, What::Lost { .. } | What::Sent { lost: Some(_), .. })
+        let lost = self.find_last(|event: &Event| {
+            matches!(event.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. })
                 && message_of(event).is_some_and(|message| message.from == from && message.to == other)
         });
         let is_cut = self.sim.kernel().network.is_cut(from, other);
         match lost.filter(|_| is_cut) {
             Some(lost) => {
-                self.tell(lost.id);
-                if let Some(cut) = self.parted(from, other, lost.id) {
-                    self.tell(cut.id);
+                self.add_event(lost.id);
+                if let Some(cut) = self.last_partition(from, other, lost.id) {
+                    self.add_event(cut.id);
                 }
             }
-            None if is_cut => self.say(t!("why-link-cut", from, to = other)),
-            None if self.status(other) == Status::Paused => self.say(t!("why-node-paused", node = other)),
-            None => self.say(t!("why-entry-not-replicated", node = other)),
+            None if is_cut => self.add_note(t!("why-link-cut", from, to = other)),
+            None if self.status(other) == Status::Paused => self.add_note(t!("why-node-paused", node = other)),
+            None => self.add_note(t!("why-entry-not-replicated", node = other)),
         }
     }
 }

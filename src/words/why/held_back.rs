@@ -1,23 +1,25 @@
-//! What keeps a node from leading although it is up and nobody else leads: a limit that its settings draw.
+//! Explains why a running node is not eligible to lead: a configured limit excludes it.
 
-use super::case::Case;
+use super::case::Explainer;
 use crate::sim::event::Event;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::rule::Rule;
 
-/// The reason that stands on the event, and the rule that draws the limit.
+/// The reason id of each limit, and the rule that imposes it.
 const LIMITS: [(&str, Rule); 2] = [("lags_too_far", Rule::new('L', 10)), ("too_few_answer", Rule::new('B', 10))];
 
-impl Case<'_> {
-    /// The last time that it met one since somebody led.
-    pub(super) fn held_back(&mut self, place: Place) {
-        let tenures = &self.sim.kernel().measures.tenures;
-        let ended = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);
-        let limit = |event: &Event| LIMITS.iter().find(|(id, _)| event.reason.is_some_and(|reason| reason.0 == *id));
-        let met = self.last(|event| event.place == place && event.at >= ended && limit(event).is_some());
-        if let Some(met) = met.filter(|_| self.status(place) == Status::Up) {
-            self.tell_by(met.id, limit(met).map(|(_, rule)| *rule));
+impl Explainer<'_> {
+    /// Adds the last time a limit blocked this process since the previous tenure ended.
+    pub(super) fn explain_ineligibility(&mut self, process: ProcessId) {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        let leaderless_since = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);
+        let find_limit =
+            |event: &Event| LIMITS.iter().find(|(id, _)| event.reason.is_some_and(|reason| reason.0 == *id));
+        let blocked = self
+            .find_last(|event| event.process == process && event.at >= leaderless_since && find_limit(event).is_some());
+        if let Some(blocked) = blocked.filter(|_| self.status(process) == Status::Up) {
+            self.add_event_with_rule(blocked.id, find_limit(blocked).map(|(_, rule)| *rule));
         }
     }
 }

@@ -1,349 +1,365 @@
-//! Why somebody leads, still leads, or does not; why nobody does; why two do.
+//! Explains why a node is or is not the leader, and why a cluster has no leader or several.
 
-use super::case::{Case, message_of};
-use super::standing_rules::Topic;
-use crate::sim::event::{Event, EventId, What};
+use super::case::{Explainer, message_of};
+use super::standing_rules::RuleTopic;
+use crate::sim::event::{Event, EventId, EventKind};
 use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Bench, Seat};
+use crate::sim::inspection::{QuorumCount, VoterStatus};
 use crate::sim::measures::Status;
-use crate::sim::order::put_in_order;
-use crate::sim::place::Place;
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
-use crate::words::headline::{headline, reach, waits};
-use crate::words::numbers::{counted, listed, span};
+use crate::words::headline::{describe_next_timeout, headline, reachable_voters};
+use crate::words::numbers::{format_duration, format_nodes, spell_count};
 
-impl<'a> Case<'a> {
-    // ---- one node -------------------------------------------------------------------------------------------
-
-    /// Why this node does not lead now.
-    pub(super) fn why_not_leader(&mut self, place: Place) {
-        match self.status(place) {
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_not_leader(&mut self, node: ProcessId) {
+        match self.status(node) {
             Status::Down => {
-                self.say(t!("why-down-cannot-lead", node = place));
-                return self.fell_out(place);
+                self.add_note(t!("why-down-cannot-lead", node));
+                return self.add_outage(node);
             }
             Status::Paused => {
-                self.say(t!("why-paused-until-resumed", node = place));
-                self.fell_out(place);
+                self.add_note(t!("why-paused-until-resumed", node));
+                self.add_outage(node);
             }
-            Status::Up => self.held_back(place),
+            Status::Up => self.explain_ineligibility(node),
         }
-        match self.standing(place).role {
-            Role::Candidate => self.what_it_lacks(place),
-            _ => self.why_it_only_follows(place),
+        match self.role_state(node).role {
+            Role::Candidate => self.explain_candidate(node),
+            _ => self.explain_follower(node),
         }
     }
 
-    /// What took it down, or froze it.
-    fn fell_out(&mut self, place: Place) {
-        let fell = self.last(|event| event.place == place && matches!(event.what, What::Crashed | What::Paused { .. }));
-        match fell {
-            Some(fell) => match self.act_behind(fell) {
-                Some(act) => self.tell(act.id),
-                None => self.tell(fell.id),
+    /// Adds the node's last crash or pause, or the action that caused it.
+    fn add_outage(&mut self, node: ProcessId) {
+        let outage = self.find_last(|event| {
+            event.process == node && matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })
+        });
+        match outage {
+            Some(outage) => match self.causing_action(outage) {
+                Some(action) => self.add_event(action.id),
+                None => self.add_event(outage.id),
             },
-            None => self.say(t!("why-history-no-crash", node = place)),
+            None => self.add_note(t!("why-history-no-crash", node)),
         }
     }
 
-    fn why_it_only_follows(&mut self, place: Place) {
-        let page = self.sim.inspect(place);
-        let standing = *self.standing(place);
-        match standing.follows.filter(|&leader| leader != place) {
+    fn explain_follower(&mut self, node: ProcessId) {
+        let inspection = self.sim.inspect(node);
+        let role_state = *self.role_state(node);
+        match role_state.leader.filter(|&leader| leader != node) {
             Some(leader) => {
-                let reign = self.words.in_reign(standing.reign);
-                self.say_by(
-                    t!("why-follows-leader", node = place, leader, in_term = reign),
-                    self.rule_on(Topic::Running),
+                let in_term = self.words.in_term(role_state.term);
+                self.add_note_with_rule(
+                    t!("why-follows-leader", node, leader, in_term = in_term),
+                    self.rule_for(RuleTopic::StartingElection),
                 );
-                let heard = self.last(|event| {
-                    event.place == place && matches!(event.what, What::Delivered { message } if message.from == leader)
+                let last_delivery = self.find_last(|event| {
+                    event.process == node
+                        && matches!(event.kind, EventKind::Delivered { message } if message.from == leader)
                 });
-                if let Some(heard) = heard {
-                    self.tell(heard.id);
+                if let Some(last_delivery) = last_delivery {
+                    self.add_event(last_delivery.id);
                 }
-                if let Some(&before) = page.waits_for.first() {
-                    self.say(t!("why-waits-for-predecessor", node = before));
+                if let Some(&predecessor) = inspection.waits_for.first() {
+                    self.add_note(t!("why-waits-for-predecessor", node = predecessor));
                 }
             }
             None => {
-                let text = match page.waits_for.first() {
-                    Some(before) => t!("why-node-waits-for", node = place, other = before),
-                    None => t!("why-no-known-leader", node = place),
+                let text = match inspection.waits_for.first() {
+                    Some(predecessor) => t!("why-node-waits-for", node, other = predecessor),
+                    None => t!("why-no-known-leader", node),
                 };
-                self.say_by(text, self.rule_on(Topic::Running));
+                self.add_note_with_rule(text, self.rule_for(RuleTopic::StartingElection));
             }
         }
-        if let Some(ring) = page.ring.filter(|ring| ring.due_at >= self.sim.now()) {
-            let timer = self.sim.timer_names().get(usize::from(ring.timer)).copied().unwrap_or("timer");
-            let left = span(ring.due_at - self.sim.now());
-            self.say(t!("why-timer-expires", timer = self.words.name("timer", timer), duration = left));
+        if let Some(deadline) = inspection.timer_progress.filter(|deadline| deadline.due_at >= self.sim.now()) {
+            let timer = self.sim.timer_names().get(usize::from(deadline.timer)).copied().unwrap_or("timer");
+            let remaining = format_duration(deadline.due_at - self.sim.now());
+            self.add_note(t!("why-timer-expires", timer = self.words.name("timer", timer), duration = remaining));
         }
-        // A leader that gave up, or a candidate that lost, tells when.
-        let changed = self.last(|event| event.place == place && matches!(event.what, What::Became(_)));
-        if let Some(changed) = changed.filter(|changed| !self.has_told(changed.id)) {
-            self.tell(changed.id);
-            self.back_from(changed.cause);
+        // For a former leader or candidate, show when it became a follower.
+        let role_change =
+            self.find_last(|event| event.process == node && matches!(event.kind, EventKind::RoleChanged(_)));
+        if let Some(role_change) = role_change.filter(|role_change| !self.has_event(role_change.id)) {
+            self.add_event(role_change.id);
+            self.trace_causes(role_change.cause);
         }
     }
 
-    /// A candidate: who has said yes, and what became of each question that has not been answered so.
-    fn what_it_lacks(&mut self, place: Place) {
-        let page = self.sim.inspect(place);
-        let Some(ran) = self.ran_before(place, EventId::MAX) else { return self.forgotten() };
-        // The questions left in the same step, before the change of standing was noted.
-        let since = self.step_of(ran).map_or(ran.id, |step| step.id);
-        match &page.bench {
-            Some(bench) => {
-                let taken = bench.seats.iter().filter(|(_, seat)| *seat == Seat::Taken).count();
-                let counts = self.words.name("bench", bench.counts);
-                self.say_by(
-                    t!("why-vote-count", node = place, count = taken, needed = bench.needed, unit = counts),
-                    self.rule_on(Topic::Winning),
+    /// Explains a candidate's vote count and each vote that it is still missing.
+    fn explain_candidate(&mut self, node: ProcessId) {
+        let inspection = self.sim.inspect(node);
+        let Some(candidacy) = self.candidacy_start(node, EventId::MAX) else { return self.note_truncated_history() };
+        // The vote requests were sent in the same step, before the role change was recorded.
+        let since = self.trigger_of(candidacy).map_or(candidacy.id, |trigger| trigger.id);
+        match &inspection.quorum {
+            Some(tally) => {
+                let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
+                let unit = self.words.name("bench", tally.label_id);
+                self.add_note_with_rule(
+                    t!("why-vote-count", node, count = granted, needed = tally.needed, unit = unit),
+                    self.rule_for(RuleTopic::Winning),
                 );
-                self.empty_seats(place, bench, since);
+                self.explain_missing_votes(node, tally, since);
             }
             None => {
-                self.say_by(t!("why-election-in-progress", node = place), self.rule_on(Topic::Winning));
-                if let Some(&awaited) = page.waits_for.first() {
-                    self.say(t!("why-candidate-waits-for", node = awaited));
+                self.add_note_with_rule(t!("why-election-in-progress", node), self.rule_for(RuleTopic::Winning));
+                if let Some(&awaited) = inspection.waits_for.first() {
+                    self.add_note(t!("why-candidate-waits-for", node = awaited));
                 }
             }
         }
-        self.why_ran(ran);
+        self.explain_candidacy(candidacy);
     }
 
-    fn empty_seats(&mut self, place: Place, bench: &Bench, since: EventId) {
-        for &(voter, seat) in &bench.seats {
-            if voter == place && seat != Seat::Taken {
-                self.say(t!("why-own-vote-not-persisted"));
-            } else if voter != place && seat != Seat::Taken {
-                self.empty_seat(place, voter, since);
+    fn explain_missing_votes(&mut self, node: ProcessId, tally: &QuorumCount, since: EventId) {
+        for &(voter, vote) in &tally.voters {
+            if voter == node && vote != VoterStatus::Counted {
+                self.add_note(t!("why-own-vote-not-persisted"));
+            } else if voter != node && vote != VoterStatus::Counted {
+                self.explain_missing_vote(node, voter, since);
             }
         }
     }
 
-    /// Why this voter is not counted: the newest thing that became of question or answer.
-    fn empty_seat(&mut self, place: Place, voter: Place, since: EventId) {
+    /// Explains a missing vote from the last request or reply between the candidate and the voter.
+    fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
         let flights = self.sim.kernel().flights.iter();
-        let mut on_its_way = flights.filter(|flight| flight.state == FlightState::Flying && flight.sent_event > since);
+        let mut in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);
         let between = |from, to| {
             move |flight: &&crate::sim::flights::Flight| flight.message.from == from && flight.message.to == to
         };
         let now = self.sim.now();
-        if let Some(flight) = on_its_way.clone().find(between(voter, place)) {
-            let remark = t!("why-arrives-in", duration = span(flight.arrives_at.saturating_sub(now)));
-            return self.tell_as(flight.sent_event, remark);
+        if let Some(flight) = in_flight.clone().find(between(voter, node)) {
+            let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
+            return self.add_event_with_remark(flight.sent_event, remark);
         }
-        if let Some(flight) = on_its_way.find(between(place, voter)) {
-            let remark = t!("why-arrives-in", duration = span(flight.arrives_at.saturating_sub(now)));
-            return self.tell_as(flight.sent_event, remark);
+        if let Some(flight) = in_flight.find(between(node, voter)) {
+            let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
+            return self.add_event_with_remark(flight.sent_event, remark);
         }
-        let concerns = |event: &&Event| {
+        let is_exchanged = |event: &&Event| {
             message_of(event).is_some_and(|message| {
-                message.from == place && message.to == voter || message.from == voter && message.to == place
+                message.from == node && message.to == voter || message.from == voter && message.to == node
             })
         };
-        let last = self.between(since, EventId::MAX).filter(concerns).last();
+        let last = self.events_between(since, EventId::MAX).filter(is_exchanged).last();
         let Some(last) = last else {
-            return self.say(t!("why-no-reply", node = voter));
+            return self.add_note(t!("why-no-reply", node = voter));
         };
-        let is_lost = matches!(last.what, What::Lost { .. } | What::Sent { lost: Some(_), .. });
+        let is_lost = matches!(last.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. });
         if self.status(voter) == Status::Down {
-            self.say(t!("why-node-down", node = voter));
-            self.fell_out(voter);
+            self.add_note(t!("why-node-down", node = voter));
+            self.add_outage(voter);
         } else if is_lost {
-            self.tell(last.id);
+            self.add_event(last.id);
             if let Some(message) = message_of(last)
-                && let Some(cut) = self.parted(message.from, message.to, last.id)
+                && let Some(cut) = self.last_partition(message.from, message.to, last.id)
                 && self.sim.kernel().network.is_cut(message.from, message.to)
             {
-                self.tell(cut.id);
+                self.add_event(cut.id);
             }
-        } else if let Some(refused) = self.refused_by(place, voter, since) {
-            let why = self.reason_of(refused);
-            let said =
-                if why.is_empty() { String::new() } else { t!("why-request-rejected", node = voter, reason = why) };
-            self.tell_as(refused.id, said);
+        } else if let Some(rejection) = self.last_rejection_by(node, voter, since) {
+            let reason = self.reason_sentence(rejection);
+            let remark =
+                if reason.is_empty() { String::new() } else { t!("why-request-rejected", node = voter, reason) };
+            self.add_event_with_remark(rejection.id, remark);
         } else {
-            self.tell(last.id);
+            self.add_event(last.id);
         }
     }
 
-    fn refused_by(&self, candidate: Place, voter: Place, since: EventId) -> Option<&'a Event> {
-        self.between(since, EventId::MAX)
-            .filter(|event| event.place == voter && self.is_refused(event))
+    fn last_rejection_by(&self, candidate: ProcessId, voter: ProcessId, since: EventId) -> Option<&'a Event> {
+        self.events_between(since, EventId::MAX)
+            .filter(|event| event.process == voter && self.is_rejected_request(event))
             .filter(|event| message_of(event).is_some_and(|message| message.from == candidate))
             .last()
     }
 
-    // ---- a leader -------------------------------------------------------------------------------------------
-
-    /// Why this node leads, and goes on leading.
-    pub(super) fn why_leads(&mut self, place: Place) {
-        let Some(won) = self.took_the_lead(place) else { return self.forgotten() };
-        let newer = self.nodes().filter(|&other| other != place && self.leads(other)).find(|&other| {
-            self.standing(other).reign > self.standing(place).reign
-                || self.took_the_lead(other).is_some_and(|later| later.id > won.id)
+    /// Explains how a node became leader and, if it is stale, why it has not stepped down.
+    pub(super) fn explain_leader(&mut self, node: ProcessId) {
+        let Some(win) = self.leadership_start(node) else { return self.note_truncated_history() };
+        let new_leader = self.nodes().filter(|&other| other != node && self.is_leader(other)).find(|&other| {
+            self.role_state(other).term > self.role_state(node).term
+                || self.leadership_start(other).is_some_and(|later| later.id > win.id)
         });
-        if let Some(newer) = newer {
-            self.why_it_does_not_know(place, newer, won);
+        if let Some(new_leader) = new_leader {
+            self.explain_stale_leader(node, new_leader, win);
         }
-        if self.status(place) == Status::Paused {
-            self.say(t!("why-paused-unaware", node = place));
-            self.fell_out(place);
+        if self.status(node) == Status::Paused {
+            self.add_note(t!("why-paused-unaware", node));
+            self.add_outage(node);
         }
-        match won.what {
-            What::Became(standing) if newer.is_none() => self.why_elected(won, &standing),
-            _ => self.tell_won(won),
+        match win.kind {
+            EventKind::RoleChanged(role_state) if new_leader.is_none() => self.explain_election_win(win, &role_state),
+            _ => self.add_election_win(win),
         }
     }
 
-    fn why_it_does_not_know(&mut self, place: Place, newer: Place, won: &'a Event) {
-        self.say_by(t!("why-unaware-of-new-leader", node = place, leader = newer), self.rule_on(Topic::Staying));
-        if let Some(later) = self.took_the_lead(newer) {
-            self.tell_won(later);
+    fn explain_stale_leader(&mut self, node: ProcessId, new_leader: ProcessId, win: &'a Event) {
+        self.add_note_with_rule(
+            t!("why-unaware-of-new-leader", node, leader = new_leader),
+            self.rule_for(RuleTopic::StayingLeader),
+        );
+        if let Some(later) = self.leadership_start(new_leader) {
+            self.add_election_win(later);
         }
-        let hears: Vec<Place> = self.nodes().filter(|&other| other != place && self.can_talk(other, place)).collect();
-        self.say(match hears.as_slice() {
-            [] => t!("why-unreachable", node = place),
-            hears => t!("why-still-reachable", node = place, others = listed(hears)),
+        let reachable_from: Vec<ProcessId> =
+            self.nodes().filter(|&other| other != node && self.can_send(other, node)).collect();
+        self.add_note(match reachable_from.as_slice() {
+            [] => t!("why-unreachable", node),
+            reachable_from => t!("why-still-reachable", node, others = format_nodes(reachable_from)),
         });
-        match self.switch(place, "check_quorum") {
-            Some(false) => self.say(t!("why-check-quorum-off")),
-            Some(true) => self.say(t!("why-check-quorum-on")),
+        match self.bool_setting(node, "check_quorum") {
+            Some(false) => self.add_note(t!("why-check-quorum-off")),
+            Some(true) => self.add_note(t!("why-check-quorum-on")),
             None => {}
         }
-        let cut = self.parted(place, newer, EventId::MAX).filter(|cut| cut.id > won.id || !self.can_talk(newer, place));
-        if let Some(cut) = cut.filter(|_| !self.can_talk(newer, place)) {
-            self.tell(cut.id);
+        let cut = self
+            .last_partition(node, new_leader, EventId::MAX)
+            .filter(|cut| cut.id > win.id || !self.can_send(new_leader, node));
+        if let Some(cut) = cut.filter(|_| !self.can_send(new_leader, node)) {
+            self.add_event(cut.id);
         }
     }
 
-    fn can_talk(&self, from: Place, to: Place) -> bool {
+    fn can_send(&self, from: ProcessId, to: ProcessId) -> bool {
         self.status(from) == Status::Up && !self.sim.kernel().network.is_cut(from, to)
     }
 
-    // ---- the whole ------------------------------------------------------------------------------------------
-
-    /// Why there are several leaders.
-    pub(super) fn why_several_lead(&mut self) {
-        let leaders: Vec<Place> = self.nodes().filter(|&node| self.leads(node)).collect();
+    pub(super) fn explain_multiple_leaders(&mut self) {
+        let leaders: Vec<ProcessId> = self.nodes().filter(|&node| self.is_leader(node)).collect();
         if leaders.len() < 2 {
-            return self.say(t!("why-at-most-one-leader"));
+            return self.add_note(t!("why-at-most-one-leader"));
         }
-        let state = headline(self.words, self.sim);
-        self.say(t!(
+        let summary = headline(self.words, self.sim);
+        self.add_note(t!(
             "why-multiple-leaders",
-            count = counted(leaders.len()),
-            nodes = listed(&leaders),
-            details = state.why
+            count = spell_count(leaders.len()),
+            nodes = format_nodes(&leaders),
+            details = summary.details
         ));
-        let mut by_age: Vec<(EventId, Place)> =
-            leaders.iter().filter_map(|&leader| Some((self.took_the_lead(leader)?.id, leader))).collect();
-        put_in_order(&mut by_age, |&(event, _)| event);
+        let mut by_age: Vec<(EventId, ProcessId)> =
+            leaders.iter().filter_map(|&leader| Some((self.leadership_start(leader)?.id, leader))).collect();
+        insertion_sort_by_key(&mut by_age, |&(event, _)| event);
         let (Some(&(_, oldest)), Some(&(_, newest))) = (by_age.first(), by_age.last()) else {
-            return self.forgotten();
+            return self.note_truncated_history();
         };
-        if let Some(won) = self.took_the_lead(oldest) {
-            self.why_it_does_not_know(oldest, newest, won);
+        if let Some(win) = self.leadership_start(oldest) {
+            self.explain_stale_leader(oldest, newest, win);
             if self.status(oldest) == Status::Paused {
-                self.fell_out(oldest);
+                self.add_outage(oldest);
             }
-            self.tell_won(won);
+            self.add_election_win(win);
         }
-        if let Some(ran) = self.took_the_lead(newest).and_then(|won| self.ran_before(newest, won.id)) {
-            self.why_ran(ran);
+        if let Some(candidacy) = self.leadership_start(newest).and_then(|win| self.candidacy_start(newest, win.id)) {
+            self.explain_candidacy(candidacy);
         }
     }
 
-    /// Why nobody leads now.
-    pub(super) fn why_nobody_leads(&mut self) {
+    pub(super) fn explain_no_leader(&mut self) {
         let kernel = self.sim.kernel();
         let voters = kernel.members.voters;
-        let all = voters.len();
+        let total = voters.len();
         let up = self.nodes().filter(|&node| self.status(node) == Status::Up && voters.contains(node)).count();
-        let best = self.nodes().filter(|&node| self.status(node) == Status::Up).map(|node| reach(self.sim, node)).max();
+        let best = self
+            .nodes()
+            .filter(|&node| self.status(node) == Status::Up)
+            .map(|node| reachable_voters(self.sim, node))
+            .max();
         let quorum = kernel.members.quorum();
-        let needs_majority = self.words.majority_counts() && kernel.census.servers == 0;
+        let needs_majority = self.words.requires_majority() && kernel.topology.servers == 0;
         if needs_majority && up < quorum {
-            let who =
-                if all == usize::from(kernel.census.nodes) { t!("headline-nodes") } else { t!("headline-voters") };
-            self.say_by(t!("why-too-few-up", up, total = all, members = who, quorum), self.rule_on(Topic::Winning));
-            let gone: Vec<Place> =
+            let members =
+                if total == usize::from(kernel.topology.nodes) { t!("headline-nodes") } else { t!("headline-voters") };
+            self.add_note_with_rule(
+                t!("why-too-few-up", up, total, members = members, quorum),
+                self.rule_for(RuleTopic::Winning),
+            );
+            let unavailable: Vec<ProcessId> =
                 self.nodes().filter(|&node| self.status(node) != Status::Up && voters.contains(node)).collect();
-            gone.into_iter().for_each(|node| self.fell_out(node));
+            unavailable.into_iter().for_each(|node| self.add_outage(node));
             return;
         }
         if needs_majority && let Some(best) = best.filter(|&best| best < quorum) {
-            self.say_by(t!("why-too-few-connected", count = best, total = all, quorum), self.rule_on(Topic::Winning));
-            let cut = self.acted_before(EventId::MAX, |act| {
+            self.add_note_with_rule(
+                t!("why-too-few-connected", count = best, total, quorum),
+                self.rule_for(RuleTopic::Winning),
+            );
+            let cut = self.find_last_action(EventId::MAX, |action| {
                 use crate::sim::fault::Fault;
-                matches!(act.fault, Fault::Isolate(_) | Fault::Partition(_) | Fault::Cut { .. })
+                matches!(action.fault, Fault::Isolate(_) | Fault::Partition(_) | Fault::CutLink { .. })
             });
             if let Some(cut) = cut {
-                self.tell(cut.id);
+                self.add_event(cut.id);
             }
             return;
         }
-        self.nodes().for_each(|node| self.held_back(node));
-        if let Some(ahead) = self.ahead() {
-            self.what_it_lacks(ahead);
+        self.nodes().for_each(|node| self.explain_ineligibility(node));
+        if let Some(front_runner) = self.front_runner() {
+            self.explain_candidate(front_runner);
         } else {
-            self.who_runs_next();
+            self.add_next_timeout();
         }
-        self.how_the_last_one_ended();
+        self.explain_last_tenure_end();
     }
 
-    /// The candidate with the newest reign and the most seats.
-    fn ahead(&self) -> Option<Place> {
-        let running =
-            self.nodes().filter(|&node| self.status(node) == Status::Up && self.standing(node).role == Role::Candidate);
+    /// The running candidate with the highest term and the most votes.
+    fn front_runner(&self) -> Option<ProcessId> {
+        let running = self
+            .nodes()
+            .filter(|&node| self.status(node) == Status::Up && self.role_state(node).role == Role::Candidate);
         running.max_by_key(|&node| {
-            let bench = self.sim.inspect(node).bench;
-            let taken = bench.map_or(0, |bench| bench.seats.iter().filter(|(_, seat)| *seat == Seat::Taken).count());
-            (self.standing(node).reign, taken, std::cmp::Reverse(node))
+            let tally = self.sim.inspect(node).quorum;
+            let granted =
+                tally.map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count());
+            (self.role_state(node).term, granted, std::cmp::Reverse(node))
         })
     }
 
-    fn who_runs_next(&mut self) {
+    fn add_next_timeout(&mut self) {
         let now = self.sim.now();
         let up = self.nodes().filter(|&node| self.status(node) == Status::Up);
-        let rings = up.filter_map(|node| self.sim.inspect(node).ring.map(|ring| (ring.due_at, node)));
-        let first = rings.filter(|&(due, _)| due >= now).min();
+        let deadlines =
+            up.filter_map(|node| self.sim.inspect(node).timer_progress.map(|deadline| (deadline.due_at, node)));
+        let first = deadlines.filter(|&(due, _)| due >= now).min();
         match first {
-            Some((due, node)) => self.say_by(
-                t!("why-no-candidate-yet", next = waits(self.words, self.sim, node, due - now)),
-                self.rule_on(Topic::Running),
+            Some((due, node)) => self.add_note_with_rule(
+                t!("why-no-candidate-yet", next = describe_next_timeout(self.words, self.sim, node, due - now)),
+                self.rule_for(RuleTopic::StartingElection),
             ),
-            None => self.say(t!("why-no-candidate-or-timer")),
+            None => self.add_note(t!("why-no-candidate-or-timer")),
         }
     }
 
-    fn how_the_last_one_ended(&mut self) {
-        let tenures = &self.sim.kernel().measures.tenures;
-        let ended = tenures.iter().rev().filter_map(|tenure| Some((tenure.until?, tenure.place))).max();
-        let Some((until, place)) = ended else {
-            let paused = self.nodes().find(|&node| self.leads(node) && self.status(node) == Status::Paused);
+    fn explain_last_tenure_end(&mut self) {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        let ended = tenures.iter().rev().filter_map(|tenure| Some((tenure.until?, tenure.process))).max();
+        let Some((until, node)) = ended else {
+            let paused = self.nodes().find(|&node| self.is_leader(node) && self.status(node) == Status::Paused);
             return match paused {
                 Some(paused) => {
-                    self.say(t!("why-leader-paused", node = paused));
-                    self.fell_out(paused);
+                    self.add_note(t!("why-leader-paused", node = paused));
+                    self.add_outage(paused);
                 }
-                None if tenures.is_empty() => self.say(t!("why-no-leader-so-far")),
+                None if tenures.is_empty() => self.add_note(t!("why-no-leader-so-far")),
                 None => {}
             };
         };
-        let ending = self.last(|event| {
-            event.at == until && event.place == place && matches!(event.what, What::Crashed | What::Became(_))
+        let ending = self.find_last(|event| {
+            event.at == until
+                && event.process == node
+                && matches!(event.kind, EventKind::Crashed | EventKind::RoleChanged(_))
         });
         if let Some(ending) = ending {
-            let act = self.act_behind(ending).filter(|_| ending.what == What::Crashed);
-            match act {
-                Some(act) => self.tell(act.id),
+            let action = self.causing_action(ending).filter(|_| ending.kind == EventKind::Crashed);
+            match action {
+                Some(action) => self.add_event(action.id),
                 None => {
-                    self.tell(ending.id);
-                    self.back_from(ending.cause);
+                    self.add_event(ending.id);
+                    self.trace_causes(ending.cause);
                 }
             }
         }

@@ -1,62 +1,64 @@
-//! Why a promise stands as it does.
+//! Explains why an invariant holds, was violated or is not guaranteed.
 
-use super::case::Case;
-use crate::sim::event::What;
-use crate::sim::place::Place;
-use crate::sim::property::{Break, Property, Verdict};
+use super::case::Explainer;
+use crate::sim::event::EventKind;
+use crate::sim::place::ProcessId;
+use crate::sim::property::{InvariantStatus, Verdict, Violation};
 use crate::sim::reign::Role;
-use crate::words::headline::broken_line;
-use crate::words::numbers::grouped;
+use crate::words::headline::describe_violation;
+use crate::words::numbers::format_number;
 
-/// Of a promise that was kept whenever something put it to the test.
-pub fn tested(checks: u64) -> String {
+/// Says how often an invariant that holds has been checked.
+pub fn describe_checks(checks: u64) -> String {
     match checks {
         0 => t!("why-property-unchecked").into(),
         1 => t!("why-property-checked-once").into(),
-        times => t!("why-property-checked", count = grouped(times)),
+        times => t!("why-property-checked", count = format_number(times)),
     }
 }
 
-impl Case<'_> {
-    pub(super) fn why_promise(&mut self, index: usize) {
-        let Some(property) = self.sim.properties().get(index).copied() else { return };
-        match property.verdict {
-            Verdict::Kept => self.say(tested(property.checks)),
-            Verdict::NotPromised => self.say(t!("why-property-never-guaranteed")),
-            Verdict::Broken(found) => self.why_broken(&property, found),
-            Verdict::Withdrawn { at, place, then } => {
-                self.say(t!("why-property-needs-durability", node = place));
-                let wiped = self.last(|event| event.at == at && event.place == place && event.what == What::Wiped);
-                if let Some(wiped) = wiped {
-                    self.back_from(Some(wiped.id));
+impl Explainer<'_> {
+    pub(super) fn explain_invariant(&mut self, index: usize) {
+        let Some(invariant) = self.sim.invariants().get(index).copied() else { return };
+        match invariant.verdict {
+            Verdict::Holds => self.add_note(describe_checks(invariant.checks)),
+            Verdict::NotGuaranteed => self.add_note(t!("why-property-never-guaranteed")),
+            Verdict::Violated(violation) => self.explain_violation(&invariant, violation),
+            Verdict::Voided { at, process, violation: later_violation } => {
+                self.add_note(t!("why-property-needs-durability", node = process));
+                let wipe = self
+                    .find_last(|event| event.at == at && event.process == process && event.kind == EventKind::Wiped);
+                if let Some(wipe) = wipe {
+                    self.trace_causes(Some(wipe.id));
                 }
-                if let Some(found) = then {
-                    self.why_broken(&property, found);
+                if let Some(violation) = later_violation {
+                    self.explain_violation(&invariant, violation);
                 }
             }
-            Verdict::Suspended { why, then, .. } => {
-                self.say(t!("why-property-suspended", reason = self.words.risk(why)));
-                if let Some(found) = then {
-                    self.why_broken(&property, found);
+            Verdict::Suspended { reason, violation: later_violation, .. } => {
+                self.add_note(t!("why-property-suspended", reason = self.words.suspension_reason(reason)));
+                if let Some(violation) = later_violation {
+                    self.explain_violation(&invariant, violation);
                 }
             }
         }
     }
 
-    /// The event after which it did not hold, what led there, and how the places in it came to where they stood.
-    fn why_broken(&mut self, property: &Property, found: Break) {
-        if let Some(line) = broken_line(self.words, property) {
-            self.say(line);
+    /// Adds the violating event, its causes, and the elections that the nodes involved had won.
+    fn explain_violation(&mut self, invariant: &InvariantStatus, violation: Violation) {
+        if let Some(line) = describe_violation(self.words, invariant) {
+            self.add_note(line);
         }
-        let last = self.last_before(found.event + 1, |event| event.at <= found.at);
+        let last = self.find_last_before(violation.event + 1, |event| event.at <= violation.at);
         match last {
-            Some(event) => self.back_from(Some(event.id)),
-            None => self.forgotten(),
+            Some(event) => self.trace_causes(Some(event.id)),
+            None => self.note_truncated_history(),
         }
-        let places: Vec<Place> = found.places.iter().flatten().copied().filter(|place| place.is_node()).collect();
-        for place in places {
-            if let Some(led) = self.became_before(place, found.event + 1, Role::Leader) {
-                self.tell(led.id);
+        let nodes: Vec<ProcessId> =
+            violation.processes.iter().flatten().copied().filter(|process| process.is_node()).collect();
+        for node in nodes {
+            if let Some(win) = self.last_role_change(node, violation.event + 1, Role::Leader) {
+                self.add_event(win.id);
             }
         }
     }

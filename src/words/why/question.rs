@@ -1,111 +1,108 @@
-//! What can be asked of a run, a place, an event, a promise; and the way to the answer.
+//! The questions that a user can ask about a run, a node, an event or an invariant, and the entry point that answers
+//! them.
 
-use super::case::{Answer, Case};
-use crate::sim::event::{Event, EventId, What};
-use crate::sim::linearizability::judge;
+use super::case::{Explainer, Explanation};
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::measures::Status;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::property::Verdict;
 use crate::sim::reign::Role;
 use crate::sim::simulation::Simulation;
-use crate::words::event_line::event_line;
+use crate::words::event_line::describe_event;
 use crate::words::ledger;
 use crate::words::lookup::Words;
-use crate::words::numbers::grouped;
+use crate::words::numbers::format_number;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Question {
-    /// Why it is as the headline says.
+    /// Why the run is in the state that the headline describes.
     Headline,
-    /// Why this happened. A message is asked about by the event of its sending.
+    /// Why this event happened. For a message, use its send event.
     Event(EventId),
-    /// Why nobody leads now.
-    NobodyLeads,
-    /// Why the store lost work.
-    Damage,
-    /// Why several lead now.
-    SeveralLead,
-    /// Why this node does not lead now.
-    NotLeader(Place),
-    /// Why this node leads, and goes on doing so.
-    Leads(Place),
-    /// Why it started its newest election.
-    Ran(Place),
-    /// Why it refused what it was asked last.
-    Refused(Place),
-    /// Why the store refused it last.
-    Fenced(Place),
-    /// Why the entry with this index is not committed, or why this place does not know it.
-    NotCommitted(Place, u64),
-    /// Why the promise with this index stands as it does.
-    Promise(usize),
+    /// Why there is no leader.
+    NoLeader,
+    /// Why the store's data is corrupted.
+    Corruption,
+    /// Why there are several leaders.
+    MultipleLeaders,
+    /// Why this node is not the leader.
+    NotLeader(ProcessId),
+    /// Why this node is, or still acts as, the leader.
+    Leader(ProcessId),
+    /// Why this node started its last election.
+    StartedElection(ProcessId),
+    /// Why this node last rejected a request.
+    Rejected(ProcessId),
+    /// Why the store last rejected a write from this node.
+    Fenced(ProcessId),
+    /// Why the entry at this index is not committed, or why this node does not know that it is.
+    NotCommitted(ProcessId, u64),
+    /// Why the invariant at this index holds, was violated or is not guaranteed.
+    Invariant(usize),
 }
 
-/// Answers from the history and the present state.
-pub fn answer(words: &Words, sim: &dyn Simulation, question: Question) -> Answer {
-    let question = if question == Question::Headline { of_headline(sim) } else { question };
-    let mut case = Case::new(words, sim);
+/// Answers a question from the run's history and current state.
+pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Explanation {
+    let question = if question == Question::Headline { headline_question(sim) } else { question };
+    let mut explainer = Explainer::new(words, sim);
     match question {
         Question::Headline => {}
-        Question::Event(event) => case.why_event(event),
-        Question::Damage => case.why_damage(),
-        Question::NobodyLeads => case.why_nobody_leads(),
-        Question::SeveralLead => case.why_several_lead(),
-        Question::NotLeader(place) => case.why_not_leader(place),
-        Question::Leads(place) => case.why_leads(place),
-        Question::Ran(place) => match case.ran_before(place, EventId::MAX) {
-            Some(ran) => case.why_ran(ran),
-            None => case.say(t!("why-history-no-election", node = place)),
+        Question::Event(event) => explainer.explain_event(event),
+        Question::Corruption => explainer.explain_corruption(),
+        Question::NoLeader => explainer.explain_no_leader(),
+        Question::MultipleLeaders => explainer.explain_multiple_leaders(),
+        Question::NotLeader(node) => explainer.explain_not_leader(node),
+        Question::Leader(node) => explainer.explain_leader(node),
+        Question::StartedElection(node) => match explainer.candidacy_start(node, EventId::MAX) {
+            Some(candidacy) => explainer.explain_candidacy(candidacy),
+            None => explainer.add_note(t!("why-history-no-election", node)),
         },
-        Question::Refused(place) => match case.last_refusal(place) {
-            Some(refused) => case.why_refused(refused),
-            None => case.say(t!("why-history-no-rejection", node = place)),
+        Question::Rejected(node) => match explainer.last_rejection(node) {
+            Some(rejection) => explainer.explain_rejection(rejection),
+            None => explainer.add_note(t!("why-history-no-rejection", node)),
         },
-        Question::Fenced(place) => match case.last_fenced(place) {
-            Some(fenced) => case.why_event(fenced.id),
-            None => case.say(t!("why-history-no-store-rejection", node = place)),
+        Question::Fenced(node) => match explainer.last_fenced_write(node) {
+            Some(fenced) => explainer.explain_event(fenced.id),
+            None => explainer.add_note(t!("why-history-no-store-rejection", node)),
         },
-        Question::NotCommitted(place, index) => case.why_not_committed(place, index),
-        Question::Promise(index) => case.why_promise(index),
+        Question::NotCommitted(node, index) => explainer.explain_commit_status(node, index),
+        Question::Invariant(index) => explainer.explain_invariant(index),
     }
-    let question = asked(words, sim, question);
-    Answer { question, steps: case.steps }
+    let question = question_text(words, sim, question);
+    Explanation { question, steps: explainer.steps }
 }
 
-/// The question as a person asks it.
-pub fn asked(words: &Words, sim: &dyn Simulation, question: Question) -> String {
+/// Phrases a question for display.
+pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) -> String {
     match question {
-        Question::Headline => asked(words, sim, of_headline(sim)),
+        Question::Headline => question_text(words, sim, headline_question(sim)),
         Question::Event(id) => match sim.history().event(id) {
-            Some(event) => asked_of_event(words, sim, event),
+            Some(event) => event_question_text(words, sim, event),
             None => t!("why-question-generic").into(),
         },
-        Question::Damage => t!("why-question-store-corrupted").into(),
-        Question::NobodyLeads => t!("why-question-no-leader").into(),
-        Question::SeveralLead => t!("why-question-multiple-leaders").into(),
-        Question::NotLeader(place) => {
-            let runs = sim.kernel().standings[sim.kernel().census.slot(place)].role == Role::Candidate;
-            if runs {
-                t!("why-question-not-leader-yet", node = place)
-            } else {
-                t!("why-question-not-leader", node = place)
-            }
+        Question::Corruption => t!("why-question-store-corrupted").into(),
+        Question::NoLeader => t!("why-question-no-leader").into(),
+        Question::MultipleLeaders => t!("why-question-multiple-leaders").into(),
+        Question::NotLeader(node) => {
+            let is_candidate = sim.kernel().role_states[sim.kernel().topology.slot(node)].role == Role::Candidate;
+            if is_candidate { t!("why-question-not-leader-yet", node) } else { t!("why-question-not-leader", node) }
         }
-        Question::Leads(place) if is_outdated(sim, place) => t!("why-question-stale-leader", node = place),
-        Question::Leads(place) => t!("why-question-leader", node = place),
-        Question::Ran(place) => t!("why-question-started-election", node = place),
-        Question::Refused(place) => t!("why-question-last-rejection", node = place),
-        Question::Fenced(place) => t!("why-question-store-rejected", node = place),
-        Question::NotCommitted(place, index) => match Case::new(words, sim).who_knows(place, index) {
-            Some(_) => t!("why-question-commit-unknown", node = place, index = grouped(index)),
-            None => t!("why-question-not-committed", index = grouped(index)),
+        Question::Leader(node) if is_stale_leader(sim, node) => t!("why-question-stale-leader", node),
+        Question::Leader(node) => t!("why-question-leader", node),
+        Question::StartedElection(node) => t!("why-question-started-election", node),
+        Question::Rejected(node) => t!("why-question-last-rejection", node),
+        Question::Fenced(node) => t!("why-question-store-rejected", node),
+        Question::NotCommitted(node, index) => match Explainer::new(words, sim).node_aware_of_commit(node, index) {
+            Some(_) => t!("why-question-commit-unknown", node, index = format_number(index)),
+            None => t!("why-question-not-committed", index = format_number(index)),
         },
-        Question::Promise(index) => match sim.properties().get(index) {
-            Some(property) => {
-                let name = words.name("property", property.promise.id);
-                match property.verdict {
-                    Verdict::Kept => t!("why-question-property-holds", property = name),
-                    Verdict::Broken(_) => t!("why-question-property-violated", property = name),
+        Question::Invariant(index) => match sim.invariants().get(index) {
+            Some(invariant) => {
+                let name = words.name("property", invariant.invariant.id);
+                match invariant.verdict {
+                    Verdict::Holds => t!("why-question-property-holds", property = name),
+                    Verdict::Violated(_) => t!("why-question-property-violated", property = name),
                     _ => t!("why-question-property-not-guaranteed", property = name),
                 }
             }
@@ -114,99 +111,106 @@ pub fn asked(words: &Words, sim: &dyn Simulation, question: Question) -> String 
     }
 }
 
-fn asked_of_event(words: &Words, sim: &dyn Simulation, event: &Event) -> String {
-    let case = Case::new(words, sim);
-    match event.what {
-        What::Became(standing) if standing.role == Role::Leader => t!("why-question-became-leader", node = event.place),
-        What::Became(standing) if standing.role == Role::Candidate => {
-            t!("why-question-started-election", node = event.place)
+fn event_question_text(words: &Words, sim: &dyn Simulation, event: &Event) -> String {
+    let explainer = Explainer::new(words, sim);
+    match event.kind {
+        EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => {
+            t!("why-question-became-leader", node = event.process)
         }
-        What::Sent { message, .. } | What::Delivered { message }
-            if crate::sim::leader_work::is_refusal(message.kind) =>
+        EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
+            t!("why-question-started-election", node = event.process)
+        }
+        EventKind::Sent { message, .. } | EventKind::Delivered { message }
+            if crate::sim::leader_work::is_store_rejection(message.kind) =>
         {
             t!("why-question-write-rejected", node = message.to)
         }
-        What::Sent { message, .. } | What::Delivered { message } if case.says_no(&message) => {
+        EventKind::Sent { message, .. } | EventKind::Delivered { message } if explainer.is_rejection(&message) => {
             t!("why-question-rejection", node = message.from, sender = message.to)
         }
-        What::Delivered { message } if case.is_refused(event) => {
-            t!("why-question-rejection", node = event.place, sender = message.from)
+        EventKind::Delivered { message } if explainer.is_rejected_request(event) => {
+            t!("why-question-rejection", node = event.process, sender = message.from)
         }
-        _ => t!("why-question-event", event = event_line(words, sim, event).text),
+        _ => t!("why-question-event", event = describe_event(words, sim, event).text),
     }
 }
 
-/// Another leads since.
-fn is_outdated(sim: &dyn Simulation, place: Place) -> bool {
-    let tenures = &sim.kernel().measures.tenures;
-    let own = tenures.iter().rposition(|tenure| tenure.place == place && tenure.until.is_none());
-    own.is_some_and(|own| tenures[own + 1..].iter().any(|tenure| tenure.place != place))
+/// Whether another node became leader during this node's ongoing tenure.
+fn is_stale_leader(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let tenures = &sim.kernel().metrics.tenures;
+    let own = tenures.iter().rposition(|tenure| tenure.process == node && tenure.until.is_none());
+    own.is_some_and(|own| tenures[own + 1..].iter().any(|tenure| tenure.process != node))
 }
 
-/// What can be asked of the run as it stands: one question, if any.
-pub fn of_run(sim: &dyn Simulation) -> Question {
+/// The most relevant question about the current state of a run.
+pub fn run_question(sim: &dyn Simulation) -> Question {
     let kernel = sim.kernel();
-    if let Some(broken) = sim.properties().iter().position(|property| matches!(property.verdict, Verdict::Broken(_))) {
-        return Question::Promise(broken);
+    if let Some(violated) =
+        sim.invariants().iter().position(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))
+    {
+        return Question::Invariant(violated);
     }
-    if ledger::news_of_damage(kernel).is_some() {
-        return Question::Damage;
+    if ledger::recent_corruption(kernel).is_some() {
+        return Question::Corruption;
     }
-    let leads = |&node: &Place| {
-        let slot = kernel.census.slot(node);
-        kernel.statuses[slot] != Status::Down && kernel.standings[slot].role == Role::Leader
+    let is_leader = |&node: &ProcessId| {
+        let slot = kernel.topology.slot(node);
+        kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader
     };
-    let leaders: Vec<Place> = kernel.census.nodes().filter(leads).collect();
+    let leaders: Vec<ProcessId> = kernel.topology.nodes().filter(is_leader).collect();
     match leaders.as_slice() {
-        [] => Question::NobodyLeads,
-        [one] => Question::Leads(*one),
-        _ => Question::SeveralLead,
+        [] => Question::NoLeader,
+        [one] => Question::Leader(*one),
+        _ => Question::MultipleLeaders,
     }
 }
 
-/// What a client was told that is not so, where all else is well; else what can be asked of the run.
-fn of_headline(sim: &dyn Simulation) -> Question {
-    let of_run = of_run(sim);
+/// The question behind the headline. With a single leader and no other problem, a lost write or stale read takes
+/// priority.
+fn headline_question(sim: &dyn Simulation) -> Question {
+    let general = run_question(sim);
     let clients = &sim.kernel().clients;
-    let is_loss = |event: &Event| matches!(event.what, What::WriteLost { .. });
-    let lost = || sim.history().events().rfind(|event| is_loss(event)).filter(|_| clients.tally().lost > 0);
-    let stale = || judge(clients).stale.first().and_then(|stale| clients.request(stale.read)?.answered);
-    match of_run {
-        Question::Leads(_) => {
-            let told = lost().map(|event| event.id).or_else(|| stale().map(|(_, event)| event));
-            told.filter(|&event| sim.history().event(event).is_some()).map_or(of_run, Question::Event)
+    let is_loss = |event: &Event| matches!(event.kind, EventKind::WriteLost { .. });
+    let lost = || sim.history().events().rfind(|event| is_loss(event)).filter(|_| clients.write_counts().lost > 0);
+    let stale =
+        || check_linearizability(clients).stale_reads.first().and_then(|stale| clients.request(stale.read)?.completed);
+    match general {
+        Question::Leader(_) => {
+            let event_id = lost().map(|event| event.id).or_else(|| stale().map(|(_, event)| event));
+            event_id.filter(|&event| sim.history().event(event).is_some()).map_or(general, Question::Event)
         }
-        _ => of_run,
+        _ => general,
     }
 }
 
-/// What can be asked of a node, the most telling first.
-pub fn of_place(words: &Words, sim: &dyn Simulation, place: Place) -> Vec<Question> {
+/// The questions that apply to a node, most relevant first.
+pub fn node_questions(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Vec<Question> {
     let kernel = sim.kernel();
-    if !place.is_node() {
+    if !node.is_node() {
         return Vec::new();
     }
-    let slot = kernel.census.slot(place);
-    let case = Case::new(words, sim);
+    let slot = kernel.topology.slot(node);
+    let explainer = Explainer::new(words, sim);
     let mut questions = Vec::new();
-    questions.push(match case.leads(place) {
-        true => Question::Leads(place),
-        false => Question::NotLeader(place),
+    questions.push(match explainer.is_leader(node) {
+        true => Question::Leader(node),
+        false => Question::NotLeader(node),
     });
-    let page = sim.inspect(place);
-    let open = page.strip.iter().rposition(|cell| !cell.settled && cell.letter == ' ');
-    let counts = kernel.census.servers == 0 && words.majority_counts() && kernel.statuses[slot] != Status::Down;
-    if let Some(open) = open.filter(|_| counts) {
-        questions.push(Question::NotCommitted(place, page.strip_start + open as u64));
+    let inspection = sim.inspect(node);
+    let uncommitted = inspection.log.iter().rposition(|cell| !cell.settled && cell.prefix == ' ');
+    let commits_by_quorum =
+        kernel.topology.servers == 0 && words.requires_majority() && kernel.statuses[slot] != Status::Down;
+    if let Some(uncommitted) = uncommitted.filter(|_| commits_by_quorum) {
+        questions.push(Question::NotCommitted(node, inspection.log_start + uncommitted as u64));
     }
-    if kernel.standings[slot].role != Role::Candidate && case.ran_before(place, EventId::MAX).is_some() {
-        questions.push(Question::Ran(place));
+    if kernel.role_states[slot].role != Role::Candidate && explainer.candidacy_start(node, EventId::MAX).is_some() {
+        questions.push(Question::StartedElection(node));
     }
-    if case.last_refusal(place).is_some() {
-        questions.push(Question::Refused(place));
+    if explainer.last_rejection(node).is_some() {
+        questions.push(Question::Rejected(node));
     }
-    if case.last_fenced(place).is_some() {
-        questions.push(Question::Fenced(place));
+    if explainer.last_fenced_write(node).is_some() {
+        questions.push(Question::Fenced(node));
     }
     questions
 }

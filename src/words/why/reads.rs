@@ -1,27 +1,28 @@
-//! Why a read was answered as it was: what speaks against the answer, and why whoever gave it did not know.
+//! Explains the result of a read. For a stale read, shows the operation it contradicts and why the node was out of
+//! date.
 
-use super::case::Case;
+use super::case::Explainer;
 use crate::sim::event::Event;
-use crate::sim::linearizability::judge;
+use crate::sim::linearizability::check_linearizability;
 use crate::sim::reign::Role;
 use crate::sim::request::RequestId;
-use crate::words::reads::stale_read;
+use crate::words::reads::describe_stale_read;
 
-impl<'a> Case<'a> {
-    pub(super) fn why_read(&mut self, answered: &'a Event, read: RequestId) {
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_read(&mut self, response: &'a Event, read: RequestId) {
         let clients = &self.sim.kernel().clients;
-        let stale = judge(clients).stale.into_iter().find(|stale| stale.read == read);
-        let Some(stale) = stale else { return self.back_from(Some(answered.id)) };
-        self.say(stale_read(clients, &stale));
-        self.tell(answered.id);
-        let against = stale.against.and_then(|id| clients.request(id)?.answered);
-        if let Some((_, event)) = against {
-            self.tell(event);
+        let stale = check_linearizability(clients).stale_reads.into_iter().find(|stale| stale.read == read);
+        let Some(stale) = stale else { return self.trace_causes(Some(response.id)) };
+        self.add_note(describe_stale_read(clients, &stale));
+        self.add_event(response.id);
+        let contradicted = stale.witness.and_then(|id| clients.request(id)?.completed);
+        if let Some((_, event)) = contradicted {
+            self.add_event(event);
         }
-        let led = self.became_before(answered.place, answered.id, Role::Leader);
-        let cut = self.parted(answered.place, answered.place, answered.id);
-        for event in [cut, led].into_iter().flatten() {
-            self.tell(event.id);
+        let win = self.last_role_change(response.process, response.id, Role::Leader);
+        let cut = self.last_partition(response.process, response.process, response.id);
+        for event in [cut, win].into_iter().flatten() {
+            self.add_event(event.id);
         }
     }
 }

@@ -1,201 +1,205 @@
-//! Why somebody said no: what it was asked, the rule, and the earlier event that the rule looks at. The store's
-//! refusals too.
+//! Explains why a node or the store rejected a request: the request, the rule, and the earlier event that made the rule
+//! apply.
 
-use super::case::{Case, message_of};
-use crate::sim::event::{Event, EventId, MessageRef, What};
-use crate::sim::leader_work::{STORE_KIND, is_refusal};
+use super::case::{Explainer, message_of};
+use crate::sim::event::{Event, EventId, EventKind, MessageRef};
+use crate::sim::leader_work::{FIRST_STORE_KIND, is_store_rejection};
 use crate::sim::message::Purpose;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 use crate::sim::reign::Role;
 use crate::words::lookup::sentence_case;
-use crate::words::numbers::grouped;
+use crate::words::numbers::format_number;
 
-impl<'a> Case<'a> {
-    /// Whether this message says no.
-    pub(super) fn says_no(&self, message: &MessageRef) -> bool {
-        let answer = self.fact(message, "granted").or_else(|| self.fact(message, "success"));
-        is_refusal(message.kind) || answer == Some(0) || self.is_for(message, Purpose::Refusal)
+impl<'a> Explainer<'a> {
+    /// Whether a message is a negative reply from a node or the store.
+    pub(super) fn is_rejection(&self, message: &MessageRef) -> bool {
+        let granted = self.message_field(message, "granted").or_else(|| self.message_field(message, "success"));
+        is_store_rejection(message.kind) || granted == Some(0) || self.has_purpose(message, Purpose::Rejection)
     }
 
-    /// Answers if the event is a refusal, or carries one; false if it is not.
-    pub(super) fn refusal(&mut self, event: &'a Event) -> bool {
+    /// Explains the event if it involves a rejection, and returns whether it does.
+    pub(super) fn try_explain_rejection(&mut self, event: &'a Event) -> bool {
         let Some(message) = message_of(event) else { return false };
-        if is_refusal(message.kind) {
-            self.why_fenced(event, &message);
+        if is_store_rejection(message.kind) {
+            self.explain_fenced_write(event, &message);
             return true;
         }
-        if self.says_no(&message) {
-            let sent = if matches!(event.what, What::Sent { .. }) { Some(event.id) } else { event.cause };
-            let step = sent.and_then(|sent| self.event(sent)).and_then(|sent| self.step_of(sent));
-            self.tell(event.id);
-            match step {
-                Some(step) => self.why_refused(step),
-                None => self.forgotten(),
+        if self.is_rejection(&message) {
+            let sent = if matches!(event.kind, EventKind::Sent { .. }) { Some(event.id) } else { event.cause };
+            let trigger = sent.and_then(|sent| self.event(sent)).and_then(|sent| self.trigger_of(sent));
+            self.add_event(event.id);
+            match trigger {
+                Some(trigger) => self.explain_rejection(trigger),
+                None => self.note_truncated_history(),
             }
             return true;
         }
-        if matches!(event.what, What::Delivered { .. }) && self.is_refused(event) {
-            self.why_refused(event);
+        if matches!(event.kind, EventKind::Delivered { .. }) && self.is_rejected_request(event) {
+            self.explain_rejection(event);
             return true;
         }
         false
     }
 
-    /// Whether what arrived here was something asked for, and was not granted.
-    pub(super) fn is_refused(&self, arrival: &Event) -> bool {
-        let asks = message_of(arrival)
-            .is_some_and(|message| self.is_for(&message, Purpose::Candidacy) || self.is_for(&message, Purpose::Demand));
-        matches!(arrival.what, What::Delivered { .. }) && asks && arrival.reason.is_some()
+    /// Whether the event delivers a request that the receiver rejected.
+    pub(super) fn is_rejected_request(&self, arrival: &Event) -> bool {
+        let is_request = message_of(arrival).is_some_and(|message| {
+            self.has_purpose(&message, Purpose::Candidacy) || self.has_purpose(&message, Purpose::Request)
+        });
+        matches!(arrival.kind, EventKind::Delivered { .. }) && is_request && arrival.reason.is_some()
     }
 
-    /// The newest refusal by this place.
-    pub(super) fn last_refusal(&self, by: Place) -> Option<&'a Event> {
-        self.last(|event| event.place == by && self.is_refused(event))
+    /// The last request that this process rejected.
+    pub(super) fn last_rejection(&self, process: ProcessId) -> Option<&'a Event> {
+        self.find_last(|event| event.process == process && self.is_rejected_request(event))
     }
 
-    /// `asked` is the step in which the refuser was asked.
-    pub(super) fn why_refused(&mut self, asked: &'a Event) {
-        // A disk that had to write first: what was asked came before.
-        let asked = match asked.what {
-            What::Saved { .. } => asked.cause.and_then(|cause| self.event(cause)).unwrap_or(asked),
-            _ => asked,
+    /// Explains a rejection. `request` is the event that triggered the step in which the rejection was sent.
+    pub(super) fn explain_rejection(&mut self, request: &'a Event) {
+        // If the reply had to wait for a disk write, the request is the cause of that write.
+        let request = match request.kind {
+            EventKind::Persisted { .. } => request.cause.and_then(|cause| self.event(cause)).unwrap_or(request),
+            _ => request,
         };
-        let said = message_of(asked).map(|message| self.numbers_of(&message)).unwrap_or_default();
-        self.tell_as(asked.id, said);
-        if let Some(before) = self.what_the_rule_looks_at(asked) {
-            self.tell(before);
+        let remark = message_of(request).map(|message| self.describe_fields(&message)).unwrap_or_default();
+        self.add_event_with_remark(request.id, remark);
+        if let Some(earlier) = self.rejection_cause(request) {
+            self.add_event(earlier);
         }
-        self.back_from(asked.cause.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
+        self.trace_causes(request.cause.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
     }
 
-    /// What a request carried, in words.
-    fn numbers_of(&self, message: &MessageRef) -> String {
-        let Some(kind) = crate::words::event_line::kind_of(self.sim, message.kind) else { return String::new() };
-        let told = kind.fields.iter().filter(|field| **field != "force");
-        let facts: Vec<String> = told
+    /// Lists the fields of a request in a sentence. Empty if it has none.
+    fn describe_fields(&self, message: &MessageRef) -> String {
+        let Some(kind) = crate::words::event_line::message_kind(self.sim, message.kind) else { return String::new() };
+        let fields = kind.fields.iter().filter(|field| **field != "force");
+        let values: Vec<String> = fields
             .filter_map(|field| {
-                let number = self.fact(message, field)?;
-                Some(format!("{} {}", self.words.name("field", field), grouped(number)))
+                let number = self.message_field(message, field)?;
+                Some(format!("{} {}", self.words.name("field", field), format_number(number)))
             })
             .collect();
-        if facts.is_empty() { String::new() } else { t!("why-message-fields", fields = facts.join(", ")) }
+        if values.is_empty() { String::new() } else { t!("why-message-fields", fields = values.join(", ")) }
     }
 
-    /// The earlier event at the same place that settled the matter.
-    fn what_the_rule_looks_at(&self, asked: &Event) -> Option<EventId> {
-        let message = message_of(asked)?;
-        let place = asked.place;
-        let sent_by_it = |event: &Event| match event.what {
-            What::Sent { message, .. } if event.place == place => Some(message),
+    /// The earlier event on the same process that made it reject the request.
+    fn rejection_cause(&self, request: &Event) -> Option<EventId> {
+        let message = message_of(request)?;
+        let process = request.process;
+        let sent_message = |event: &Event| match event.kind {
+            EventKind::Sent { message, .. } if event.process == process => Some(message),
             _ => None,
         };
-        let found = match asked.reason?.0 {
+        let found = match request.reason?.0 {
             "voted_already" => {
-                let term = self.fact(&message, "term");
-                let gave = |event: &Event| {
-                    sent_by_it(event).is_some_and(|sent| {
-                        self.fact(&sent, "granted") == Some(1)
-                            && self.is_for(&sent, Purpose::Pledge)
-                            && self.fact(&sent, "term") == term
+                let term = self.message_field(&message, "term");
+                let is_grant = |event: &Event| {
+                    sent_message(event).is_some_and(|sent| {
+                        self.message_field(&sent, "granted") == Some(1)
+                            && self.has_purpose(&sent, Purpose::DurableVote)
+                            && self.message_field(&sent, "term") == term
                     })
                 };
-                // A candidate gave its vote to itself when it stood.
-                self.last_before(asked.id, gave).or_else(|| self.became_before(place, asked.id, Role::Candidate))
+                // A candidate votes for itself when it starts an election.
+                self.find_last_before(request.id, is_grant).or_else(|| self.last_role_change(process, request.id, Role::Candidate))
             }
             "hears_a_leader" | "lease_granted" | "not_following" => {
-                let leader = self.standing(place).follows.filter(|&leader| leader != place);
-                let leader = self.followed_before(place, asked.id).or(leader)?;
-                self.last_before(asked.id, |event| {
-                    event.place == place
-                        && matches!(event.what, What::Delivered { message } if message.from == leader)
+                let leader = self.role_state(process).leader.filter(|&leader| leader != process);
+                let leader = self.last_followed_leader(process, request.id).or(leader)?;
+                self.find_last_before(request.id, |event| {
+                    event.process == process
+                        && matches!(event.kind, EventKind::Delivered { message } if message.from == leader)
                 })
             }
-            "promised_a_higher_ballot" | "promised_a_newer_epoch" => self.last_before(asked.id, |event| {
-                sent_by_it(event).is_some_and(|sent| self.is_for(&sent, Purpose::Pledge))
+            "promised_a_higher_ballot" | "promised_a_newer_epoch" => self.find_last_before(request.id, |event| {
+                sent_message(event).is_some_and(|sent| self.has_purpose(&sent, Purpose::DurableVote))
             }),
-            "log_not_up_to_date" => self.last_before(asked.id, |event| {
-                event.place == place
-                    && matches!(event.what, What::Delivered { message } if self.fact(&message, "entries").unwrap_or(0) > 0)
+            "log_not_up_to_date" => self.find_last_before(request.id, |event| {
+                event.process == process
+                    && matches!(event.kind, EventKind::Delivered { message } if self.message_field(&message, "entries").unwrap_or(0) > 0)
             }),
             "old_term" => {
-                self.last_before(asked.id, |event| event.place == place && matches!(event.what, What::Became(_)))
+                self.find_last_before(request.id, |event| event.process == process && matches!(event.kind, EventKind::RoleChanged(_)))
             }
             _ => None,
         };
         found.map(|event| event.id)
     }
 
-    // ---- the store --------------------------------------------------------------------------------------------
-
-    /// Why the store refused a write: who had shown it a newer token, and why the writer went on.
-    fn why_fenced(&mut self, event: &'a Event, refusal: &MessageRef) {
-        let sent = match event.what {
-            What::Sent { .. } => Some(event),
+    /// Explains why the store rejected a write: which leader had sent it a newer token, and why the writer kept
+    /// writing.
+    fn explain_fenced_write(&mut self, event: &'a Event, rejection: &MessageRef) {
+        let sent = match event.kind {
+            EventKind::Sent { .. } => Some(event),
             _ => event.cause.and_then(|cause| self.event(cause)),
         };
-        let Some(sent) = sent else { return self.forgotten() };
-        let (writer, seen) = (refusal.to, refusal.facts[1]);
+        let Some(sent) = sent else { return self.note_truncated_history() };
+        let (writer, highest_token) = (rejection.to, rejection.values[1]);
         if event.id != sent.id {
-            self.tell(event.id);
+            self.add_event(event.id);
         }
-        self.tell(sent.id);
-        let Some(write) = self.step_of(sent) else { return self.forgotten() };
-        self.tell(write.id);
-        let raised = self.first_with_token(seen, write.id);
-        if let Some(raised) = raised {
-            self.tell_as(raised.id, t!("why-store-saw-token", token = grouped(seen)));
-            if let Some(newer) = message_of(raised).map(|message| message.from) {
-                self.tell_reign_of(newer, raised.id);
+        self.add_event(sent.id);
+        let Some(write) = self.trigger_of(sent) else { return self.note_truncated_history() };
+        self.add_event(write.id);
+        let first_seen = self.first_with_token(highest_token, write.id);
+        if let Some(first_seen) = first_seen {
+            self.add_event_with_remark(first_seen.id, t!("why-store-saw-token", token = format_number(highest_token)));
+            if let Some(new_leader) = message_of(first_seen).map(|message| message.from) {
+                self.add_tenure_start(new_leader, first_seen.id);
             }
         }
-        self.tell_reign_of(writer, write.id);
-        if let Some(taken) = self.became_before(writer, write.id, Role::Leader) {
+        self.add_tenure_start(writer, write.id);
+        if let Some(win) = self.last_role_change(writer, write.id, Role::Leader) {
             let changed = self
-                .between(taken.id, write.id)
-                .any(|event| event.place == writer && matches!(event.what, What::Became(_)));
+                .events_between(win.id, write.id)
+                .any(|event| event.process == writer && matches!(event.kind, EventKind::RoleChanged(_)));
             if !changed {
-                self.say(t!("why-writer-unaware", node = writer));
-                let froze = self
-                    .between(taken.id, write.id)
-                    .filter(|event| event.place == writer && matches!(event.what, What::Paused { .. }))
+                self.add_note(t!("why-writer-unaware", node = writer));
+                let pause = self
+                    .events_between(win.id, write.id)
+                    .filter(|event| event.process == writer && matches!(event.kind, EventKind::Paused { .. }))
                     .last();
-                if let Some(froze) = froze {
-                    self.tell(froze.id);
+                if let Some(pause) = pause {
+                    self.add_event(pause.id);
                 }
             }
         }
-        if let Some(cut) = self.parted(writer, writer, write.id).filter(|cut| self.is_still_cut(cut.id, write.id)) {
-            self.tell(cut.id);
+        if let Some(cut) =
+            self.last_partition(writer, writer, write.id).filter(|cut| self.is_still_cut(cut.id, write.id))
+        {
+            self.add_event(cut.id);
         }
     }
 
     fn is_still_cut(&self, cut: EventId, until: EventId) -> bool {
         use crate::sim::fault::Fault;
-        !self.between(cut, until).any(|event| self.act(event).is_some_and(|act| act.fault == Fault::Heal))
+        !self
+            .events_between(cut, until)
+            .any(|event| self.action(event).is_some_and(|action| action.fault == Fault::Heal))
     }
 
-    fn tell_reign_of(&mut self, place: Place, end: EventId) {
-        if let Some(taken) = self.became_before(place, end, Role::Leader) {
-            self.tell(taken.id);
+    fn add_tenure_start(&mut self, process: ProcessId, end: EventId) {
+        if let Some(win) = self.last_role_change(process, end, Role::Leader) {
+            self.add_event(win.id);
         }
     }
 
-    /// The arrival at the store that first showed it this token.
+    /// The first delivery to the store that carried this token.
     fn first_with_token(&self, token: u64, end: EventId) -> Option<&'a Event> {
-        self.between(0, end).find(|event| {
-            event.place == Place::Store
-                && matches!(event.what, What::Delivered { message }
-                    if message.kind >= STORE_KIND && self.fact(&message, "token") == Some(token))
+        self.events_between(0, end).find(|event| {
+            event.process == ProcessId::Store
+                && matches!(event.kind, EventKind::Delivered { message }
+                    if message.kind >= FIRST_STORE_KIND && self.message_field(&message, "token") == Some(token))
         })
     }
 
-    /// The newest refusal that a leader got from the store.
-    pub(super) fn last_fenced(&self, writer: Place) -> Option<&'a Event> {
-        self.last(|event| matches!(event.what, What::Sent { message, .. } if is_refusal(message.kind) && message.to == writer))
+    /// The last rejection that the store sent to this writer.
+    pub(super) fn last_fenced_write(&self, writer: ProcessId) -> Option<&'a Event> {
+        self.find_last(|event| matches!(event.kind, EventKind::Sent { message, .. } if is_store_rejection(message.kind) && message.to == writer))
     }
 
-    /// A reason as a sentence.
-    pub(super) fn reason_of(&self, event: &Event) -> String {
+    /// The event's reason as a sentence. Empty if it has none.
+    pub(super) fn reason_sentence(&self, event: &Event) -> String {
         event.reason.map_or_else(String::new, |reason| sentence_case(&self.words.name("reason", reason.0)) + ".")
     }
 }

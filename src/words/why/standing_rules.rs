@@ -1,39 +1,39 @@
-//! Which rule of a family answers for a state: events carry their rule, states do not.
+//! Finds the protocol rule to cite for a state. Unlike events, states do not record a rule.
 
-use super::case::Case;
+use super::case::Explainer;
 use crate::sim::rule::Rule;
 
-/// What a state rests on.
+/// An aspect of a protocol for which its catalog names a rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Topic {
-    /// What it takes to become the leader.
+pub(super) enum RuleTopic {
+    /// How a node becomes leader.
     Winning,
-    /// Why a leader goes on, or stops.
-    Staying,
-    /// Why a leader gives up for a newer reign.
-    Yielding,
-    /// What it takes for a decision to stand.
+    /// When a leader keeps or gives up leadership.
+    StayingLeader,
+    /// When a leader steps down for a higher term.
+    SteppingDown,
+    /// When an entry is committed.
     Committing,
-    /// When somebody runs.
-    Running,
+    /// When a node starts an election.
+    StartingElection,
 }
 
-impl Topic {
+impl RuleTopic {
     fn id(self) -> &'static str {
         match self {
-            Topic::Winning => "rule_on.winning",
-            Topic::Staying => "rule_on.staying",
-            Topic::Yielding => "rule_on.yielding",
-            Topic::Committing => "rule_on.committing",
-            Topic::Running => "rule_on.running",
+            RuleTopic::Winning => "rule_on.winning",
+            RuleTopic::StayingLeader => "rule_on.staying",
+            RuleTopic::SteppingDown => "rule_on.yielding",
+            RuleTopic::Committing => "rule_on.committing",
+            RuleTopic::StartingElection => "rule_on.running",
         }
     }
 }
 
-impl Case<'_> {
-    /// The family's rule on this, if it has one.
-    pub(super) fn rule_on(&self, topic: Topic) -> Option<Rule> {
-        let (letter, number) = self.words.find(topic.id())?.split_once('-')?;
-        Some(Rule::new(letter.chars().next()?, number.parse().ok()?))
+impl Explainer<'_> {
+    /// The protocol's rule for this topic, if it has one.
+    pub(super) fn rule_for(&self, topic: RuleTopic) -> Option<Rule> {
+        let (prefix, number) = self.words.find(topic.id())?.split_once('-')?;
+        Some(Rule::new(prefix.chars().next()?, number.parse().ok()?))
     }
 }

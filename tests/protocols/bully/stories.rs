@@ -1,219 +1,223 @@
-//! Bully's stories and its message counts.
+//! Bully failure scenarios and message complexity.
 
-use crate::story::{Story, ms, n};
-use conclave::protocols::bully::{Bully, BullySettings, Part};
-use conclave::sim::fault::Waking;
-use conclave::sim::place::Place;
+use crate::story::{TestCluster, ms, n};
+use conclave::protocols::bully::{Bully, BullySettings, State};
+use conclave::sim::fault::ResumeOrder;
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::rng::Pcg;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{END_OF_TIME, HOUR};
 
-/// A settled cluster whose nodes suspect nobody by themselves: who detects is for the story to say.
-fn patient(nodes: u8) -> Story<Bully> {
-    let mut story = Story::new(nodes, BullySettings { silence: HOUR, ..BullySettings::default() });
-    story.run(ms(1_000));
-    story
+/// A converged cluster whose timeouts never expire, so the test decides which node detects a failure.
+fn manual_cluster(nodes: u8) -> TestCluster<Bully> {
+    let mut cluster = TestCluster::new(nodes, BullySettings { silence_timeout: HOUR, ..BullySettings::default() });
+    cluster.run_for(ms(1_000));
+    cluster
 }
 
-/// How many messages of an election were sent: heartbeats are detection and do not count.
-fn sent(story: &Story<Bully>) -> [u64; 3] {
-    ["election", "ok", "coordinator"].map(|kind| story.sent(kind))
+/// The number of Election, OK and Coordinator messages sent. Heartbeats are not part of the election.
+fn message_counts(cluster: &TestCluster<Bully>) -> [u64; 3] {
+    ["election", "ok", "coordinator"].map(|kind| cluster.sent_count(kind))
 }
 
-/// Crashes the highest node, lets these suspect it, and counts until all is quiet.
-fn count(nodes: u8, detectors: &[u8]) -> ([u64; 3], Place) {
-    let mut story = patient(nodes);
-    story.crash(n(nodes)).run(ms(100));
-    let before = sent(&story);
+/// Crashes the highest node and times out `detectors`. Returns the election's message counts and its winner.
+fn run_failover(nodes: u8, detectors: &[u8]) -> ([u64; 3], ProcessId) {
+    let mut cluster = manual_cluster(nodes);
+    cluster.crash(n(nodes)).run_for(ms(100));
+    let before = message_counts(&cluster);
     for &detector in detectors {
-        story.hup(n(detector));
+        cluster.time_out(n(detector));
     }
-    story.run(ms(1_000));
-    story.keeps_its_promises();
-    let after = sent(&story);
-    assert_eq!(story.leaders().len(), 1);
-    ([0, 1, 2].map(|kind| after[kind] - before[kind]), story.leaders()[0])
+    cluster.run_for(ms(1_000));
+    cluster.assert_no_violations();
+    let after = message_counts(&cluster);
+    assert_eq!(cluster.leaders().len(), 1);
+    ([0, 1, 2].map(|kind| after[kind] - before[kind]), cluster.leaders()[0])
 }
 
 #[test]
-fn q11_best_case_is_one_election_and_n_minus_2_announcements() {
+fn best_case_sends_one_election_and_n_minus_2_announcements() {
     for nodes in 3..=10_u8 {
-        let (counts, winner) = count(nodes, &[nodes - 1]);
+        let (counts, winner) = run_failover(nodes, &[nodes - 1]);
         assert_eq!(counts, [1, 0, u64::from(nodes) - 2]);
         assert_eq!(winner, n(nodes - 1));
     }
 }
 
 #[test]
-fn q11_worst_case_is_n_squared_minus_n_minus_1() {
-    for (nodes, printed) in [(3_u8, 5), (5, 19), (7, 41), (10, 89)] {
+fn worst_case_sends_n_squared_minus_n_minus_1_messages() {
+    for (nodes, published) in [(3_u8, 5), (5, 19), (7, 41), (10, 89)] {
         let size = u64::from(nodes);
         let expected = [size * (size - 1) / 2, (size - 1) * (size - 2) / 2, size - 2];
-        assert_eq!(expected.iter().sum::<u64>(), printed);
-        let everybody: Vec<u8> = (1..nodes).collect();
-        assert_eq!(count(nodes, &[1]), (expected, n(nodes - 1)), "the lowest detects");
-        assert_eq!(count(nodes, &everybody), (expected, n(nodes - 1)), "everybody detects at once");
+        assert_eq!(expected.iter().sum::<u64>(), published);
+        let all_nodes: Vec<u8> = (1..nodes).collect();
+        assert_eq!(run_failover(nodes, &[1]), (expected, n(nodes - 1)), "the lowest node detects the crash");
+        assert_eq!(run_failover(nodes, &all_nodes), (expected, n(nodes - 1)), "all nodes detect the crash at once");
     }
 }
 
 #[test]
-fn q11_recovery_of_the_highest_is_n_minus_1_announcements_and_nothing_else() {
+fn recovered_highest_node_sends_only_n_minus_1_announcements() {
     for nodes in 2..=10_u8 {
-        let mut story: Story<Bully> = Story::new(nodes, BullySettings::default());
-        story.run(ms(1_000));
-        story.crash(n(nodes)).run(ms(2_000));
-        let before = sent(&story);
-        story.restart(n(nodes)).run(ms(2_000));
-        assert_eq!(sent(&story), [before[0], before[1], before[2] + u64::from(nodes) - 1]);
-        assert_eq!(story.leaders(), [n(nodes)]);
-        story.keeps_its_promises();
+        let mut cluster: TestCluster<Bully> = TestCluster::new(nodes, BullySettings::default());
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(nodes)).run_for(ms(2_000));
+        let before = message_counts(&cluster);
+        cluster.restart(n(nodes)).run_for(ms(2_000));
+        assert_eq!(message_counts(&cluster), [before[0], before[1], before[2] + u64::from(nodes) - 1]);
+        assert_eq!(cluster.leaders(), [n(nodes)]);
+        cluster.assert_no_violations();
     }
 }
 
 #[test]
-fn s_b1_cascade() {
-    assert_eq!(count(5, &[1]), ([10, 6, 3], n(4)));
+fn detection_by_lowest_node_cascades() {
+    assert_eq!(run_failover(5, &[1]), ([10, 6, 3], n(4)));
 }
 
 #[test]
-fn s_b2_best_case() {
-    assert_eq!(count(5, &[4]), ([1, 0, 3], n(4)));
+fn detection_by_second_highest_node_is_best_case() {
+    assert_eq!(run_failover(5, &[4]), ([1, 0, 3], n(4)));
 }
 
 #[test]
-fn s_b3_comeback() {
-    let mut story = patient(5);
-    story.crash(n(5)).hup(n(4)).run(ms(500));
-    let before = sent(&story);
-    story.restart(n(5)).run(ms(500));
-    assert_eq!(sent(&story), [before[0], before[1], before[2] + 4]);
-    assert_eq!(story.leaders(), [n(5)]);
+fn restarted_highest_node_reclaims_leadership() {
+    let mut cluster = manual_cluster(5);
+    cluster.crash(n(5)).time_out(n(4)).run_for(ms(500));
+    let before = message_counts(&cluster);
+    cluster.restart(n(5)).run_for(ms(500));
+    assert_eq!(message_counts(&cluster), [before[0], before[1], before[2] + 4]);
+    assert_eq!(cluster.leaders(), [n(5)]);
 }
 
 #[test]
-fn s_b4_split_brain_is_shown_and_was_not_promised() {
-    let mut story: Story<Bully> = Story::new(5, BullySettings::default());
-    story.run(ms(1_000));
-    assert_eq!(story.world.properties()[0].verdict, Verdict::Kept);
-    story.partition(&[&[1, 2], &[3, 4, 5]]).run(ms(1_000));
-    assert_eq!(story.leaders(), [n(2), n(5)]);
-    let verdict = story.world.properties()[0].verdict;
-    assert!(matches!(verdict, Verdict::Suspended { why: "message_lost", then: Some(_), .. }), "{verdict:?}");
-    assert_eq!(story.world.properties()[1].verdict, Verdict::NotPromised);
-    story.heal().run(ms(500));
-    assert_eq!(story.leaders(), [n(5)]);
-    story.run(ms(2_000));
-    assert_eq!(story.world.properties()[0].verdict, Verdict::Kept, "promised again once the wires are whole");
+fn partition_causes_split_brain_and_suspends_invariant() {
+    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
+    cluster.run_for(ms(1_000));
+    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds);
+    cluster.partition(&[&[1, 2], &[3, 4, 5]]).run_for(ms(1_000));
+    assert_eq!(cluster.leaders(), [n(2), n(5)]);
+    let verdict = cluster.world.invariants()[0].verdict;
+    assert!(matches!(verdict, Verdict::Suspended { reason: "message_lost", violation: Some(_), .. }), "{verdict:?}");
+    assert_eq!(cluster.world.invariants()[1].verdict, Verdict::NotGuaranteed);
+    cluster.heal().run_for(ms(500));
+    assert_eq!(cluster.leaders(), [n(5)]);
+    cluster.run_for(ms(2_000));
+    assert_eq!(
+        cluster.world.invariants()[0].verdict,
+        Verdict::Holds,
+        "the invariant applies again after the partition heals"
+    );
 }
 
 #[test]
-fn s_b5_a_pause_makes_a_second_coordinator_and_the_old_one_still_believes() {
-    let mut story: Story<Bully> = Story::new(5, BullySettings::default());
-    story.run(ms(1_000));
-    story.pause(n(5)).run(ms(1_000));
-    assert_eq!(story.process(n(4)).part, Part::Coordinator);
-    story.resume(n(5), Waking::TimersFirst);
-    assert_eq!(story.process(n(5)).part, Part::Coordinator);
-    let verdict = story.world.properties()[0].verdict;
-    assert!(matches!(verdict, Verdict::Suspended { why: "node_pauses", then: Some(_), .. }), "{verdict:?}");
-    story.run(ms(300));
-    assert_eq!(story.leaders(), [n(5)]);
+fn pause_creates_second_coordinator_and_suspends_invariant() {
+    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
+    cluster.run_for(ms(1_000));
+    cluster.pause(n(5)).run_for(ms(1_000));
+    assert_eq!(cluster.process(n(4)).state, State::Coordinator);
+    cluster.resume(n(5), ResumeOrder::TimersFirst);
+    assert_eq!(cluster.process(n(5)).state, State::Coordinator);
+    let verdict = cluster.world.invariants()[0].verdict;
+    assert!(matches!(verdict, Verdict::Suspended { reason: "node_pauses", violation: Some(_), .. }), "{verdict:?}");
+    cluster.run_for(ms(300));
+    assert_eq!(cluster.leaders(), [n(5)]);
 }
 
 #[test]
-fn s_b6_a_flapping_highest_node_takes_over_each_time() {
-    let mut story: Story<Bully> = Story::new(5, BullySettings::default());
+fn flapping_highest_node_takes_over_each_time() {
+    let mut cluster: TestCluster<Bully> = TestCluster::new(5, BullySettings::default());
     for _ in 0..10 {
-        story.run(ms(500)).crash(n(5)).run(ms(1_000));
-        assert_eq!(story.leaders(), [n(4)]);
-        story.restart(n(5)).run(ms(100));
-        assert_eq!(story.leaders(), [n(5)]);
+        cluster.run_for(ms(500)).crash(n(5)).run_for(ms(1_000));
+        assert_eq!(cluster.leaders(), [n(4)]);
+        cluster.restart(n(5)).run_for(ms(100));
+        assert_eq!(cluster.leaders(), [n(5)]);
     }
-    assert!(story.world.kernel().measures.tenures.len() >= 20, "leadership never settles");
-    story.keeps_its_promises();
+    assert!(cluster.world.kernel().metrics.tenures.len() >= 20, "leadership should keep changing");
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn a_delay_longer_than_t_makes_several_coordinators_and_voids_the_promise() {
-    let mut story: Story<Bully> =
-        Story::with(5, BullySettings::default(), |opening| opening.wires.latency = (ms(120), ms(120)));
-    story.run(ms(115));
-    assert_eq!(story.leaders().len(), 5);
-    assert!(matches!(story.world.properties()[0].verdict, Verdict::Suspended { why: "message_late", .. }));
+fn latency_above_timeout_creates_several_coordinators() {
+    let mut cluster: TestCluster<Bully> =
+        TestCluster::with_config(5, BullySettings::default(), |config| config.network.latency = (ms(120), ms(120)));
+    cluster.run_for(ms(115));
+    assert_eq!(cluster.leaders().len(), 5);
+    assert!(matches!(cluster.world.invariants()[0].verdict, Verdict::Suspended { reason: "message_late", .. }));
 }
 
 #[test]
-fn a_single_lost_answer_is_enough() {
-    let mut story = patient(5);
-    story.crash(n(5)).run(ms(50)).drop_kind("ok").hup(n(3)).run(ms(125));
-    assert_eq!(story.leaders(), [n(3), n(4)]);
-    assert!(matches!(story.world.properties()[0].verdict, Verdict::Suspended { then: Some(_), .. }));
+fn one_lost_ok_creates_two_coordinators() {
+    let mut cluster = manual_cluster(5);
+    cluster.crash(n(5)).run_for(ms(50)).drop_kind("ok").time_out(n(3)).run_for(ms(125));
+    assert_eq!(cluster.leaders(), [n(3), n(4)]);
+    assert!(matches!(cluster.world.invariants()[0].verdict, Verdict::Suspended { violation: Some(_), .. }));
 }
 
-/// Crashes and restarts, which the model allows, for a million events: the promise is judged all along.
+/// Bully's failure model allows crashes and restarts, so the invariant is checked throughout the run.
 #[test]
-fn a_million_events_of_crashes_break_no_promise() {
-    let mut story: Story<Bully> =
-        Story::with(5, BullySettings::default(), |opening| opening.wires.latency = (ms(1), ms(50)));
-    story.world.keep_history(0);
-    let mut chance = Pcg::new(7, 7);
-    while story.world.events() < 1_000_000 {
-        story.run(chance.between(ms(1), ms(2_000)));
-        let node = n(chance.between(1, 5) as u8);
-        match chance.between(0, 3) {
-            0 => story.crash(node),
-            1 => story.hup(node),
-            2 => story.wipe(node),
-            _ => story.restart(node),
+fn a_million_events_with_crashes_violate_no_invariant() {
+    let mut cluster: TestCluster<Bully> =
+        TestCluster::with_config(5, BullySettings::default(), |config| config.network.latency = (ms(1), ms(50)));
+    cluster.world.enable_history(0);
+    let mut rng = Pcg::new(7, 7);
+    while cluster.world.event_count() < 1_000_000 {
+        cluster.run_for(rng.between(ms(1), ms(2_000)));
+        let node = n(rng.between(1, 5) as u8);
+        match rng.between(0, 3) {
+            0 => cluster.crash(node),
+            1 => cluster.time_out(node),
+            2 => cluster.wipe(node),
+            _ => cluster.restart(node),
         };
     }
-    assert_eq!(story.world.properties()[0].verdict, Verdict::Kept, "at {} us", story.now());
-    assert!(story.world.properties()[0].checks > 1_000);
+    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds, "at {} us", cluster.now());
+    assert!(cluster.world.invariants()[0].checks > 1_000);
 }
 
-/// Every fault there is: nothing is promised then, but nothing gets stuck, and afterwards all agree again.
+/// Arbitrary faults suspend the invariant, but no node may get stuck, and the cluster must converge afterward.
 #[test]
-fn a_million_events_of_every_fault_end_in_agreement() {
-    let mut story: Story<Bully> = Story::with(5, BullySettings::default(), |opening| {
-        opening.wires.loss = 50_000;
-        opening.wires.duplicate = 20_000;
-        opening.wires.tail_chance = 10_000;
-        opening.pauses.every = ms(5_000);
+fn a_million_events_with_all_faults_converge() {
+    let mut cluster: TestCluster<Bully> = TestCluster::with_config(5, BullySettings::default(), |config| {
+        config.network.loss = 50_000;
+        config.network.duplicate = 20_000;
+        config.network.tail_probability = 10_000;
+        config.pauses.interval = ms(5_000);
     });
-    story.world.keep_history(0);
-    let mut chance = Pcg::new(8, 8);
-    while story.world.events() < 1_000_000 {
-        story.run(chance.between(ms(1), ms(1_000)));
-        let (a, b) = (n(chance.between(1, 5) as u8), n(chance.between(1, 5) as u8));
-        match chance.between(0, 7) {
-            0 => story.crash(a),
-            1 => story.cut(a, b),
-            2 => story.cut_one_way(a, b),
-            3 => story.isolate(a),
-            4 => story.heal(),
-            5 => story.hup(a),
-            6 => story.act(conclave::sim::fault::Fault::Drift(conclave::sim::fault::Who::At(a), 100_000)),
-            _ => story.restart(a),
+    cluster.world.enable_history(0);
+    let mut rng = Pcg::new(8, 8);
+    while cluster.world.event_count() < 1_000_000 {
+        cluster.run_for(rng.between(ms(1), ms(1_000)));
+        let (a, b) = (n(rng.between(1, 5) as u8), n(rng.between(1, 5) as u8));
+        match rng.between(0, 7) {
+            0 => cluster.crash(a),
+            1 => cluster.cut_link(a, b),
+            2 => cluster.cut_one_way(a, b),
+            3 => cluster.isolate(a),
+            4 => cluster.heal(),
+            5 => cluster.time_out(a),
+            6 => cluster.inject(conclave::sim::fault::Fault::Drift(conclave::sim::fault::Target::Process(a), 100_000)),
+            _ => cluster.restart(a),
         };
     }
-    assert!(story.now() < END_OF_TIME);
-    story.keeps_its_promises();
-    calm(&mut story);
-    story.run(ms(20_000));
-    assert_eq!(story.leaders(), [n(5)]);
+    assert!(cluster.now() < END_OF_TIME);
+    cluster.assert_no_violations();
+    clear_faults(&mut cluster);
+    cluster.run_for(ms(20_000));
+    assert_eq!(cluster.leaders(), [n(5)]);
 }
 
-fn calm(story: &mut Story<Bully>) {
-    use conclave::sim::fault::{Fault, Scope, Who};
+fn clear_faults(cluster: &mut TestCluster<Bully>) {
+    use conclave::sim::fault::{Fault, SettingScope, Target};
     use conclave::sim::settings::Value;
-    story.heal();
+    cluster.heal();
     for key in [1, 3, 4] {
-        story.act(Fault::Tune(Scope::Wires, key, Value::Chance(0)));
+        cluster.inject(Fault::ChangeSetting(SettingScope::Network, key, Value::Probability(0)));
     }
-    story.act(Fault::Tune(Scope::Pauses, 0, Value::Span(0)));
+    cluster.inject(Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(0)));
     for node in 1..=5 {
-        story.act(Fault::Resume(Who::At(n(node)), Waking::Either)).restart(n(node));
-        story.act(Fault::Drift(Who::At(n(node)), 0));
+        cluster.inject(Fault::Resume(Target::Process(n(node)), ResumeOrder::Random)).restart(n(node));
+        cluster.inject(Fault::Drift(Target::Process(n(node)), 0));
     }
 }

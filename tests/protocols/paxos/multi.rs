@@ -1,19 +1,19 @@
-//! Multi-Paxos with an elected leader, rule by rule (P-8 to P-14), and its stories.
+//! Multi-Paxos with an elected leader: rules P-8 to P-14 and failure scenarios.
 
-use crate::story::{Story, ms, n};
-use conclave::protocols::paxos::{Acceptance, Ballot, Part, Paxos, PaxosDisk, PaxosSettings, Value};
-use conclave::sim::event::What;
-use conclave::sim::fault::{Fault, Waking, Who};
-use conclave::sim::place::Place;
+use crate::story::{TestCluster, ms, n};
+use conclave::protocols::paxos::{Acceptance, Ballot, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
+use conclave::sim::event::EventKind;
+use conclave::sim::fault::{Fault, ResumeOrder, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
 use conclave::sim::reign::Role;
-use conclave::sim::request::{Answer, Word};
+use conclave::sim::request::{Response, ShortText};
 use conclave::sim::rule::Reason;
 use conclave::sim::settings::Settings;
 use conclave::sim::simulation::Simulation;
 
-fn five() -> Story<Paxos> {
-    Story::new(5, PaxosSettings::default())
+fn five_nodes() -> TestCluster<Paxos> {
+    TestCluster::new(5, PaxosSettings::default())
 }
 
 fn no_lease() -> PaxosSettings {
@@ -21,358 +21,362 @@ fn no_lease() -> PaxosSettings {
 }
 
 fn ballot(number: u64, by: u8) -> Ballot {
-    Ballot { number, by }
+    Ballot { number, node: by }
 }
 
 fn value(text: &str) -> Value {
-    Value::Write { request: 0, word: Word::new(text).expect("short") }
+    Value::Write { request: 0, text: ShortText::new(text).expect("the text fits") }
 }
 
-fn log(story: &Story<Paxos>, node: Place) -> Vec<String> {
-    story.process(node).chosen().iter().map(Value::to_string).collect()
+fn chosen_log(cluster: &TestCluster<Paxos>, node: ProcessId) -> Vec<String> {
+    cluster.process(node).chosen().iter().map(Value::to_string).collect()
 }
 
-fn answers(story: &Story<Paxos>) -> Vec<Answer> {
-    let answer = |event: &conclave::sim::event::Event| match event.what {
-        What::Answered { answer, .. } => Some(answer),
+fn responses(cluster: &TestCluster<Paxos>) -> Vec<Response> {
+    let as_response = |event: &conclave::sim::event::Event| match event.kind {
+        EventKind::ClientResponse { response, .. } => Some(response),
         _ => None,
     };
-    story.world.history().events().filter_map(answer).collect()
+    cluster.world.history().events().filter_map(as_response).collect()
 }
 
-fn last_answer(story: &Story<Paxos>) -> Option<Answer> {
-    answers(story).last().copied()
+fn last_response(cluster: &TestCluster<Paxos>) -> Option<Response> {
+    responses(cluster).last().copied()
 }
 
-fn is_refused(answer: Option<Answer>, why: &str) -> bool {
-    matches!(answer, Some(Answer::Refused(reason)) if reason.0 == why)
-}
-
-#[test]
-fn a_leader_stands_within_a_second_and_writes_are_chosen() {
-    let mut story = five();
-    let leader = story.until_elected();
-    assert!(story.now() < ms(1_000), "{}", story.now());
-    assert_eq!(story.standing(leader).token, story.process(leader).ballot(), "P-14: the ballot is the token");
-    for word in ["a", "b", "c"] {
-        story.request(leader, word).run(ms(20));
-    }
-    let written = |index| Answer::Written { index };
-    assert_eq!(answers(&story), [written(1), written(2), written(3)]);
-    story.run(ms(200));
-    for node in story.nodes() {
-        assert_eq!(log(&story, node), ["a", "b", "c"], "{node}");
-    }
-    story.keeps_its_promises();
+fn is_rejected(response: Option<Response>, expected_reason: &str) -> bool {
+    matches!(response, Some(Response::Rejected(reason)) if reason.0 == expected_reason)
 }
 
 #[test]
-fn p8_a_leader_is_elected_with_one_phase_1_for_all_slots() {
-    let hasty = PaxosSettings { window: ms(300), ..PaxosSettings::default() };
-    let mut story: Story<Paxos> =
-        Story::with(5, PaxosSettings::default(), |opening| opening.own_settings = vec![(n(4), hasty)]);
-    let leader = story.until_elected();
-    assert_eq!(leader, n(4));
-    assert_eq!((story.sent("prepare"), story.sent("promise")), (4, 4));
-    for _ in 0..10 {
-        story.request(leader, "v");
+fn leader_is_elected_within_a_second_and_writes_are_chosen() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    assert!(cluster.now() < ms(1_000), "{}", cluster.now());
+    assert_eq!(cluster.role_state(leader).token, cluster.process(leader).ballot(), "P-14: the ballot is the token");
+    for text in ["a", "b", "c"] {
+        cluster.request(leader, text).run_for(ms(20));
     }
-    story.run(ms(100));
-    assert_eq!(story.sent("prepare"), 4, "P-10: no further phase 1");
-    assert_eq!((story.sent("accept"), story.sent("accepted")), (40, 40));
+    let written = |index| Response::Written { index };
+    assert_eq!(responses(&cluster), [written(1), written(2), written(3)]);
+    cluster.run_for(ms(200));
+    for node in cluster.nodes() {
+        assert_eq!(chosen_log(&cluster, node), ["a", "b", "c"], "{node}");
+    }
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn s_p5_p9_a_new_leader_adopts_values_and_fills_holes() {
-    let mut one = PaxosDisk { promised: ballot(3, 1), ..PaxosDisk::default() };
-    one.accepted.insert(1, Acceptance { ballot: ballot(3, 1), value: value("x") });
-    one.accepted.insert(3, Acceptance { ballot: ballot(3, 1), value: value("z") });
-    let two = PaxosDisk { promised: ballot(3, 1), ..one.clone() };
-    let mut story: Story<Paxos> = Story::with(3, PaxosSettings::default(), |opening| {
-        opening.disks = vec![(n(1), one), (n(2), two)];
-        opening.down = vec![n(1)];
+fn p8_one_phase_1_covers_all_slots() {
+    let short_timeout = PaxosSettings { leader_timeout: ms(300), ..PaxosSettings::default() };
+    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(5, PaxosSettings::default(), |config| {
+        config.setting_overrides = vec![(n(4), short_timeout)]
     });
-    let leader = story.until_elected();
-    story.run(ms(300));
-    assert_eq!(log(&story, leader), ["x", "no-op", "z"]);
-    assert_eq!((story.told("hole_filled"), story.told("adopted")), (1, 2));
-    // Re-stamped with the new ballot.
-    let stamped = story.process(leader).accepted(1).expect("accepted");
-    assert_eq!(Some(stamped.ballot), story.process(leader).ballot());
-    story.restart(n(1)).run(ms(500));
-    assert_eq!(log(&story, n(1)), ["x", "no-op", "z"]);
-    story.keeps_its_promises();
+    let leader = cluster.wait_for_leader();
+    assert_eq!(leader, n(4));
+    assert_eq!((cluster.sent_count("prepare"), cluster.sent_count("promise")), (4, 4));
+    for _ in 0..10 {
+        cluster.request(leader, "v");
+    }
+    cluster.run_for(ms(100));
+    assert_eq!(cluster.sent_count("prepare"), 4, "P-10: no further phase 1");
+    assert_eq!((cluster.sent_count("accept"), cluster.sent_count("accepted")), (40, 40));
 }
 
 #[test]
-fn p9_of_several_reported_values_the_highest_ballots_counts() {
+fn p9_new_leader_adopts_values_and_fills_gaps() {
+    let mut first_disk = PaxosDisk { promised: ballot(3, 1), ..PaxosDisk::default() };
+    first_disk.accepted.insert(1, Acceptance { ballot: ballot(3, 1), value: value("x") });
+    first_disk.accepted.insert(3, Acceptance { ballot: ballot(3, 1), value: value("z") });
+    let second_disk = PaxosDisk { promised: ballot(3, 1), ..first_disk.clone() };
+    let mut cluster: TestCluster<Paxos> = TestCluster::with_config(3, PaxosSettings::default(), |config| {
+        config.disks = vec![(n(1), first_disk), (n(2), second_disk)];
+        config.down = vec![n(1)];
+    });
+    let leader = cluster.wait_for_leader();
+    cluster.run_for(ms(300));
+    assert_eq!(chosen_log(&cluster, leader), ["x", "no-op", "z"]);
+    assert_eq!((cluster.note_count("hole_filled"), cluster.note_count("adopted")), (1, 2));
+    // The adopted value is accepted again under the new ballot.
+    let acceptance = cluster.process(leader).accepted(1).expect("accepted");
+    assert_eq!(Some(acceptance.ballot), cluster.process(leader).ballot());
+    cluster.restart(n(1)).run_for(ms(500));
+    assert_eq!(chosen_log(&cluster, n(1)), ["x", "no-op", "z"]);
+    cluster.assert_no_violations();
+}
+
+#[test]
+fn p9_value_with_highest_reported_ballot_wins() {
     let disk = |ballot: Ballot, text: &str| {
         let mut disk = PaxosDisk { promised: ballot, ..PaxosDisk::default() };
         disk.accepted.insert(1, Acceptance { ballot, value: value(text) });
         disk
     };
     for (first, second) in [(n(1), n(2)), (n(2), n(1))] {
-        let mut story: Story<Paxos> = Story::with(3, PaxosSettings::default(), |opening| {
-            opening.disks = vec![(first, disk(ballot(1, 1), "old")), (second, disk(ballot(2, 2), "new"))];
-            opening.down = vec![n(3)];
+        let mut cluster: TestCluster<Paxos> = TestCluster::with_config(3, PaxosSettings::default(), |config| {
+            config.disks = vec![(first, disk(ballot(1, 1), "old")), (second, disk(ballot(2, 2), "new"))];
+            config.down = vec![n(3)];
         });
-        let leader = story.until_elected();
-        story.run(ms(100));
-        assert_eq!(log(&story, leader), ["new"]);
-        story.keeps_its_promises();
+        let leader = cluster.wait_for_leader();
+        cluster.run_for(ms(100));
+        assert_eq!(chosen_log(&cluster, leader), ["new"]);
+        cluster.assert_no_violations();
     }
 }
 
 #[test]
-fn p10_what_is_lost_is_asked_for_again_and_laggards_catch_up() {
-    let mut story = five();
-    let leader = story.until_elected();
-    story.drop_kind("accept").request(leader, "v").run(ms(50));
-    assert_eq!(answers(&story), []);
-    story.heal().run(ms(400));
-    assert_eq!(answers(&story), [Answer::Written { index: 1 }]);
-    let other = story.nodes().find(|&node| node != leader).expect("others");
-    story.crash(other);
+fn p10_lost_accepts_are_retried_and_lagging_nodes_catch_up() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.drop_kind("accept").request(leader, "v").run_for(ms(50));
+    assert_eq!(responses(&cluster), []);
+    cluster.heal().run_for(ms(400));
+    assert_eq!(responses(&cluster), [Response::Written { index: 1 }]);
+    let other = cluster.nodes().find(|&node| node != leader).expect("another node");
+    cluster.crash(other);
     for _ in 0..100 {
-        story.request(leader, "w");
+        cluster.request(leader, "w");
     }
-    story.run(ms(500)).restart(other).run(ms(500));
-    assert_eq!(log(&story, other).len(), 101);
-    assert!(story.sent("chosen") >= 2);
-    story.keeps_its_promises();
+    cluster.run_for(ms(500)).restart(other).run_for(ms(500));
+    assert_eq!(chosen_log(&cluster, other).len(), 101);
+    assert!(cluster.sent_count("chosen") >= 2);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn p11_a_leader_stops_when_it_hears_of_a_higher_ballot() {
-    let mut story: Story<Paxos> = Story::new(5, no_lease());
-    let old = story.until_elected();
-    let new = story.nodes().find(|&node| node != old).expect("others");
-    story.hup(new).run(ms(10));
-    assert_eq!(story.role(old), Role::Follower, "by the prepare it granted");
-    story.run(ms(10));
-    assert_eq!(story.leaders(), [new]);
-    story.keeps_its_promises();
+fn p11_leader_steps_down_on_higher_ballot() {
+    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, no_lease());
+    let old = cluster.wait_for_leader();
+    let new = cluster.nodes().find(|&node| node != old).expect("another node");
+    cluster.time_out(new).run_for(ms(10));
+    assert_eq!(cluster.role(old), Role::Follower, "promising the new ballot deposes the old leader");
+    cluster.run_for(ms(10));
+    assert_eq!(cluster.leaders(), [new]);
+    cluster.assert_no_violations();
 
-    // By the nack of a heartbeat.
-    let mut story: Story<Paxos> = Story::new(5, no_lease());
-    let old = story.until_elected();
-    story.isolate(old).run(ms(2_000));
-    assert_eq!(story.leaders().len(), 2, "the cut-off leader still believes");
-    story.heal().run(ms(200));
-    assert_eq!(story.leaders().len(), 1);
-    assert_ne!(story.leaders(), [old]);
-    story.keeps_its_promises();
+    // A rejected heartbeat also deposes the leader.
+    let mut cluster: TestCluster<Paxos> = TestCluster::new(5, no_lease());
+    let old = cluster.wait_for_leader();
+    cluster.isolate(old).run_for(ms(2_000));
+    assert_eq!(cluster.leaders().len(), 2, "the isolated node is a stale leader");
+    cluster.heal().run_for(ms(200));
+    assert_eq!(cluster.leaders().len(), 1);
+    assert_ne!(cluster.leaders(), [old]);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn a_leader_can_resign_and_the_next_token_is_greater() {
-    let mut story = five();
-    let leader = story.until_elected();
-    let token = story.standing(leader).token.expect("a leader has one");
-    story.act(Fault::Resign(Who::At(leader)));
-    assert_eq!(story.role(leader), Role::Follower);
-    let next = story.until_elected();
-    assert!(story.standing(next).token > Some(token), "tokens only grow");
+fn token_increases_after_leader_resigns() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    let token = cluster.role_state(leader).token.expect("a leader has a token");
+    cluster.inject(Fault::Resign(Target::Process(leader)));
+    assert_eq!(cluster.role(leader), Role::Follower);
+    let next = cluster.wait_for_leader();
+    assert!(cluster.role_state(next).token > Some(token), "tokens must increase");
 }
 
 #[test]
-fn p12_silence_for_the_window_and_no_earlier() {
-    // cocagne/paxos, test_functional in our own numbers: a heartbeat before the window is over keeps everybody quiet.
-    let settings = PaxosSettings { slack: 0, ..PaxosSettings::default() };
-    let mut story: Story<Paxos> = Story::with(3, settings, |opening| opening.down = vec![n(2), n(3)]);
-    story.run(ms(499));
-    assert_eq!(story.role(n(1)), Role::Follower);
-    story.run(ms(1));
-    assert_eq!(story.role(n(1)), Role::Candidate);
-    let mut story = five();
-    story.until_elected();
-    let prepares = story.sent("prepare");
-    story.run(ms(60_000));
-    assert_eq!(story.sent("prepare"), prepares, "heartbeats keep the peace");
+fn p12_election_starts_only_after_leader_timeout() {
+    // cocagne/paxos, test_functional, with our timings: a heartbeat within the timeout prevents an election.
+    let settings = PaxosSettings { jitter: 0, ..PaxosSettings::default() };
+    let mut cluster: TestCluster<Paxos> =
+        TestCluster::with_config(3, settings, |config| config.down = vec![n(2), n(3)]);
+    cluster.run_for(ms(499));
+    assert_eq!(cluster.role(n(1)), Role::Follower);
+    cluster.run_for(ms(1));
+    assert_eq!(cluster.role(n(1)), Role::Candidate);
+    let mut cluster = five_nodes();
+    cluster.wait_for_leader();
+    let prepares = cluster.sent_count("prepare");
+    cluster.run_for(ms(60_000));
+    assert_eq!(cluster.sent_count("prepare"), prepares, "heartbeats prevent elections");
 }
 
 #[test]
-fn p12_who_has_seen_a_foreign_prepare_defers() {
-    let settings = PaxosSettings { slack: 0, leases: false, ..PaxosSettings::default() };
-    let mut story: Story<Paxos> = Story::new(3, settings);
-    story.run(ms(400)).hup(n(1)).run(ms(10)).crash(n(1));
-    // N2 and N3 would have run at 500 ms; now they wait the deference of 750 ms from 410 ms on.
-    assert!(!story.within(ms(740), |story| story.role(n(2)) == Role::Candidate));
-    assert!(story.within(ms(20), |story| story.role(n(2)) == Role::Candidate));
-    story.keeps_its_promises();
+fn p12_node_defers_after_seeing_another_prepare() {
+    let settings = PaxosSettings { jitter: 0, leases: false, ..PaxosSettings::default() };
+    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, settings);
+    cluster.run_for(ms(400)).time_out(n(1)).run_for(ms(10)).crash(n(1));
+    // N2 and N3 would have timed out at 500 ms. Instead, they defer for 750 ms, starting at 410 ms.
+    assert!(!cluster.holds_within(ms(740), |cluster| cluster.role(n(2)) == Role::Candidate));
+    assert!(cluster.holds_within(ms(20), |cluster| cluster.role(n(2)) == Role::Candidate));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn p13_a_granted_lease_refuses_everybody_else() {
-    let mut story = five();
-    let leader = story.until_elected();
-    story.run(ms(300));
-    let rival = story.nodes().find(|&node| node != leader).expect("others");
-    story.hup(rival);
-    assert_eq!(story.reasons("lease_granted"), 1, "its own acceptor refuses already");
-    // One that granted nothing is refused by the others.
-    story.isolate(rival).run(ms(700)).heal();
-    story.until("a rival runs", |story| story.role(rival) == Role::Candidate || story.leaders() != [leader]);
-    story.run(ms(3_000));
-    assert_eq!(story.leaders().len(), 1);
-    story.keeps_its_promises();
+fn p13_granted_lease_blocks_other_proposers() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.run_for(ms(300));
+    let rival = cluster.nodes().find(|&node| node != leader).expect("another node");
+    cluster.time_out(rival);
+    assert_eq!(cluster.reason_count("lease_granted"), 1, "the rival's own acceptor rejects it");
+    // Once the rival's own grant has expired, the other acceptors reject it.
+    cluster.isolate(rival).run_for(ms(700)).heal();
+    cluster.step_until("the rival starts an election", |cluster| {
+        cluster.role(rival) == Role::Candidate || cluster.leaders() != [leader]
+    });
+    cluster.run_for(ms(3_000));
+    assert_eq!(cluster.leaders().len(), 1);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn p13_reads_under_a_lease_are_served_at_once_and_never_stale() {
-    let mut story = five();
-    let leader = story.until_elected();
-    story.request(leader, "v").run(ms(100));
-    story.read(leader);
-    assert_eq!(last_answer(&story), Some(Answer::Read { as_of: 1 }));
-    let other = story.nodes().find(|&node| node != leader).expect("others");
-    story.read(other);
-    assert!(is_refused(last_answer(&story), "not_the_leader"));
-    story.keeps_its_promises();
+fn p13_lease_reads_are_immediate_and_never_stale() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.request(leader, "v").run_for(ms(100));
+    cluster.read(leader);
+    assert_eq!(last_response(&cluster), Some(Response::Read { as_of: 1 }));
+    let other = cluster.nodes().find(|&node| node != leader).expect("another node");
+    cluster.read(other);
+    assert!(is_rejected(last_response(&cluster), "not_the_leader"));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn cp18_without_a_lease_a_read_waits_for_a_quorum() {
-    let mut story: Story<Paxos> = Story::new(3, no_lease());
-    let leader = story.until_elected();
-    story.request(leader, "v").run(ms(100));
-    let before = answers(&story).len();
-    story.read(leader);
-    assert_eq!(answers(&story).len(), before, "not trusted: the followers are asked first");
-    story.run(ms(20));
-    assert_eq!(last_answer(&story), Some(Answer::Read { as_of: 1 }));
-    // Followers do not answer: neither does the leader. After healing a read is served again.
-    story.isolate(leader).read(leader).run(ms(300));
-    assert_eq!(answers(&story).len(), before + 1);
-    story.heal().run(ms(5_000));
-    let leader = story.until_elected();
-    story.read(leader).run(ms(50));
-    assert!(matches!(last_answer(&story), Some(Answer::Read { .. })));
-    story.keeps_its_promises();
+fn read_without_lease_waits_for_quorum() {
+    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, no_lease());
+    let leader = cluster.wait_for_leader();
+    cluster.request(leader, "v").run_for(ms(100));
+    let before = responses(&cluster).len();
+    cluster.read(leader);
+    assert_eq!(responses(&cluster).len(), before, "the leader must confirm with the followers first");
+    cluster.run_for(ms(20));
+    assert_eq!(last_response(&cluster), Some(Response::Read { as_of: 1 }));
+    // An isolated leader cannot serve reads. They succeed again after the partition heals.
+    cluster.isolate(leader).read(leader).run_for(ms(300));
+    assert_eq!(responses(&cluster).len(), before + 1);
+    cluster.heal().run_for(ms(5_000));
+    let leader = cluster.wait_for_leader();
+    cluster.read(leader).run_for(ms(50));
+    assert!(matches!(last_response(&cluster), Some(Response::Read { .. })));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn s_p6_a_leader_that_slept_past_its_lease_does_not_answer_reads() {
-    for waking in [Waking::InboxFirst, Waking::TimersFirst] {
-        let mut story = five();
-        let old = story.until_elected();
-        story.request(old, "v").run(ms(100));
-        story.pause(old).run(ms(2_000));
-        let new = story.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
-        story.request(new, "w").run(ms(100));
-        let before = answers(&story).len();
-        story.resume(old, waking).read(old);
-        assert_eq!(story.role(old), Role::Leader, "it still believes");
-        assert_eq!(answers(&story).len(), before, "but it does not answer");
-        story.run(ms(300));
-        assert!(is_refused(last_answer(&story), "not_the_leader"));
-        story.keeps_its_promises();
+fn leader_paused_past_its_lease_serves_no_reads() {
+    for resume_order in [ResumeOrder::InboxFirst, ResumeOrder::TimersFirst] {
+        let mut cluster = five_nodes();
+        let old = cluster.wait_for_leader();
+        cluster.request(old, "v").run_for(ms(100));
+        cluster.pause(old).run_for(ms(2_000));
+        let new = cluster.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
+        cluster.request(new, "w").run_for(ms(100));
+        let before = responses(&cluster).len();
+        cluster.resume(old, resume_order).read(old);
+        assert_eq!(cluster.role(old), Role::Leader, "the old leader is stale");
+        assert_eq!(responses(&cluster).len(), before, "a stale leader must not serve the read");
+        cluster.run_for(ms(300));
+        assert!(is_rejected(last_response(&cluster), "not_the_leader"));
+        cluster.assert_no_violations();
     }
 }
 
 #[test]
-fn p13_a_restarted_acceptor_waits_out_what_it_may_have_granted() {
-    let mut story: Story<Paxos> = Story::new(3, PaxosSettings::default());
-    let leader = story.until_elected();
-    story.run(ms(100));
+fn p13_restarted_acceptor_waits_out_possible_lease() {
+    let mut cluster: TestCluster<Paxos> = TestCluster::new(3, PaxosSettings::default());
+    let leader = cluster.wait_for_leader();
+    cluster.run_for(ms(100));
     let [a, b] = [1, 2, 3].map(n).into_iter().filter(|&node| node != leader).collect::<Vec<_>>()[..] else {
-        panic!("two others")
+        panic!("expected two followers")
     };
-    story.isolate(leader).crash(a).restart(a).crash(b).restart(b);
-    story.hup(a);
-    assert_eq!(story.role(a), Role::Follower);
-    assert!(story.reasons("lease_granted") >= 1);
-    story.run(ms(3_000));
-    assert_eq!(story.leaders().len(), 2, "after the lease they elect");
-    story.keeps_its_promises();
+    cluster.isolate(leader).crash(a).restart(a).crash(b).restart(b);
+    cluster.time_out(a);
+    assert_eq!(cluster.role(a), Role::Follower);
+    assert!(cluster.reason_count("lease_granted") >= 1);
+    cluster.run_for(ms(3_000));
+    assert_eq!(cluster.leaders().len(), 2, "a new leader is elected after the lease expires");
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn s_p7_a_leader_in_the_minority_gets_nothing_chosen() {
-    let mut story = five();
-    let old = story.until_elected();
-    let friend = story.nodes().find(|&node| node != old).expect("others");
-    story.partition(&[&[old.number(), friend.number()]]);
+fn minority_leader_cannot_get_values_chosen() {
+    let mut cluster = five_nodes();
+    let old = cluster.wait_for_leader();
+    let minority_peer = cluster.nodes().find(|&node| node != old).expect("another node");
+    cluster.partition(&[&[old.number(), minority_peer.number()]]);
     let others: Vec<u8> =
-        story.nodes().map(Place::number).filter(|&node| n(node) != old && n(node) != friend).collect();
-    story.heal().partition(&[&[old.number(), friend.number()], &others]);
-    story.request(old, "lost").run(ms(3_000));
-    assert_eq!(story.told("chosen"), 0);
-    let new = story.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
-    story.request(new, "kept").run(ms(100));
-    story.heal().run(ms(1_000));
-    assert!(answers(&story).contains(&Answer::Unknown(Reason("outcome_unknown"))));
-    assert_eq!(log(&story, old), ["kept"]);
-    story.keeps_its_promises();
+        cluster.nodes().map(ProcessId::number).filter(|&node| n(node) != old && n(node) != minority_peer).collect();
+    cluster.heal().partition(&[&[old.number(), minority_peer.number()], &others]);
+    cluster.request(old, "lost").run_for(ms(3_000));
+    assert_eq!(cluster.note_count("chosen"), 0);
+    let new = cluster.leaders().into_iter().find(|&leader| leader != old).expect("a new leader");
+    cluster.request(new, "kept").run_for(ms(100));
+    cluster.heal().run_for(ms(1_000));
+    assert!(responses(&cluster).contains(&Response::Unknown(Reason("outcome_unknown"))));
+    assert_eq!(chosen_log(&cluster, old), ["kept"]);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn s_p3_a_chosen_value_survives_its_leader() {
-    let mut story = five();
-    let old = story.until_elected();
-    story.request(old, "v").run(ms(20)).crash(old);
-    assert_eq!(answers(&story), [Answer::Written { index: 1 }]);
-    let new = story.until_elected();
-    story.run(ms(100));
-    assert_eq!(log(&story, new), ["v"]);
-    story.keeps_its_promises();
+fn chosen_value_survives_leader_crash() {
+    let mut cluster = five_nodes();
+    let old = cluster.wait_for_leader();
+    cluster.request(old, "v").run_for(ms(20)).crash(old);
+    assert_eq!(responses(&cluster), [Response::Written { index: 1 }]);
+    let new = cluster.wait_for_leader();
+    cluster.run_for(ms(100));
+    assert_eq!(chosen_log(&cluster, new), ["v"]);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn presets_elect_at_their_own_pace() {
+fn each_preset_elects_within_its_deadline() {
     for (index, deadline) in [(0, 1_000), (1, 8_000), (2, 7_000)] {
         let (name, preset) = PaxosSettings::PRESETS[index];
-        let mut story: Story<Paxos> = Story::new(5, preset());
-        story.until_elected();
-        assert!(story.now() < ms(deadline), "{name} took {} us", story.now());
-        let leader = story.who(Who::Leader);
-        story.request(leader, "v").run(ms(100)).crash(leader);
-        story.until_elected();
-        story.keeps_its_promises();
+        let mut cluster: TestCluster<Paxos> = TestCluster::new(5, preset());
+        cluster.wait_for_leader();
+        assert!(cluster.now() < ms(deadline), "{name} took {} us", cluster.now());
+        let leader = cluster.resolve(Target::Leader);
+        cluster.request(leader, "v").run_for(ms(100)).crash(leader);
+        cluster.wait_for_leader();
+        cluster.assert_no_violations();
     }
 }
 
 #[test]
-fn switching_between_one_decree_and_a_log_during_a_run_keeps_what_is_promised() {
+fn switching_mode_mid_run_preserves_invariants() {
     use conclave::sim::settings::Value as Setting;
-    let mut story = five();
-    let leader = story.until_elected();
-    story.request(leader, "v").run(ms(100));
-    story.tune(0, Setting::Choice(0)).run(ms(2_000));
-    assert_eq!(story.leaders(), []);
-    story.request(leader, "w").run(ms(500));
-    assert!(is_refused(last_answer(&story), "already_chosen"));
-    story.tune(0, Setting::Choice(1));
-    story.until_elected();
-    story.keeps_its_promises();
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.request(leader, "v").run_for(ms(100));
+    cluster.change_setting(0, Setting::Choice(0)).run_for(ms(2_000));
+    assert_eq!(cluster.leaders(), []);
+    cluster.request(leader, "w").run_for(ms(500));
+    assert!(is_rejected(last_response(&cluster), "already_chosen"));
+    cluster.change_setting(0, Setting::Choice(1));
+    cluster.wait_for_leader();
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn clocks_that_differ_more_than_leases_allow_void_fresh_reads_only() {
-    let mut story = five();
-    let leader = story.until_elected();
-    story.act(Fault::Drift(Who::At(leader), -5_000));
-    assert_eq!(story.world.properties()[5].verdict, Verdict::Kept, "within what the lease takes off");
-    story.act(Fault::Drift(Who::At(leader), -500_000));
-    assert!(matches!(story.world.properties()[5].verdict, Verdict::Suspended { .. }));
-    assert_eq!(story.world.properties()[0].verdict, Verdict::Kept);
-    story.act(Fault::Drift(Who::At(leader), 0)).run(ms(3_000));
-    assert_eq!(story.world.properties()[5].verdict, Verdict::Kept);
+fn excess_drift_suspends_only_the_stale_read_invariant() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.inject(Fault::Drift(Target::Process(leader), -5_000));
+    assert_eq!(cluster.world.invariants()[5].verdict, Verdict::Holds, "within the lease's drift margin");
+    cluster.inject(Fault::Drift(Target::Process(leader), -500_000));
+    assert!(matches!(cluster.world.invariants()[5].verdict, Verdict::Suspended { .. }));
+    assert_eq!(cluster.world.invariants()[0].verdict, Verdict::Holds);
+    cluster.inject(Fault::Drift(Target::Process(leader), 0)).run_for(ms(3_000));
+    assert_eq!(cluster.world.invariants()[5].verdict, Verdict::Holds);
 }
 
 #[test]
-fn the_picture_of_a_leader_shows_lease_and_bench() {
-    let mut story = five();
-    let leader = story.until_elected();
-    story.run(ms(300));
-    let page = story.world.inspect(leader);
-    assert_eq!(page.bench.as_ref().map(|bench| bench.counts), Some("heard"));
-    let ring = page.ring.expect("the lease runs");
-    assert_eq!(story.world.timer_names()[usize::from(ring.timer)], "lease");
-    story.request(leader, "v");
-    assert_eq!(story.world.inspect(leader).bench.map(|bench| bench.counts), Some("accepts"));
-    let follower = story.nodes().find(|&node| node != leader).expect("others");
-    let ring = story.world.inspect(follower).ring.expect("the granted lease runs");
-    assert_eq!(story.world.timer_names()[usize::from(ring.timer)], "grant");
-    assert!(matches!(story.process(leader).part, Part::Leading(_)));
+fn inspection_shows_lease_and_quorum() {
+    let mut cluster = five_nodes();
+    let leader = cluster.wait_for_leader();
+    cluster.run_for(ms(300));
+    let inspection = cluster.world.inspect(leader);
+    assert_eq!(inspection.quorum.as_ref().map(|quorum| quorum.label_id), Some("heard"));
+    let progress = inspection.timer_progress.expect("the lease timer is running");
+    assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "lease");
+    cluster.request(leader, "v");
+    assert_eq!(cluster.world.inspect(leader).quorum.map(|quorum| quorum.label_id), Some("accepts"));
+    let follower = cluster.nodes().find(|&node| node != leader).expect("another node");
+    let progress = cluster.world.inspect(follower).timer_progress.expect("the grant timer is running");
+    assert_eq!(cluster.world.timer_names()[usize::from(progress.timer)], "grant");
+    assert!(matches!(cluster.process(leader).phase, Phase::Leading(_)));
 }

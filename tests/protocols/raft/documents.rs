@@ -1,173 +1,187 @@
-//! Raft's known stories as documents, the way `conclave-cli run` plays them: duels, stuck servers, handovers, logs
-//! that differ. Nothing happens by itself in them but heartbeats; every act comes 200 ms after the one before.
+//! Well-known Raft cases as scenario files: dueling candidates, stuck servers, leadership transfer and diverging logs.
+//! Only heartbeat timers expire on their own, and actions are 200 ms apart.
 
-use crate::played::{Summary, play};
+use crate::played::{SummaryJson, play};
 use std::collections::BTreeSet;
 
-/// Plays these acts, and a little more.
-fn raft(nodes: u8, settings: &str, initial: &str, acts: &[&str]) -> Summary {
-    let entry = |(turn, act): (usize, &&str)| format!(r#"{{ "at": "{}ms", {act} }}"#, 200 * (turn + 1));
-    let script: Vec<String> = acts.iter().enumerate().map(entry).collect();
-    let document = format!(
+/// Runs `actions` and stops just before another would be due. `settings` starts with the heartbeat interval.
+fn run_raft(nodes: u8, settings: &str, initial: &str, actions: &[&str]) -> SummaryJson {
+    let entry = |(index, action): (usize, &&str)| format!(r#"{{ "at": "{}ms", {action} }}"#, 200 * (index + 1));
+    let script: Vec<String> = actions.iter().enumerate().map(entry).collect();
+    let json = format!(
         r#"{{ "algorithm": "raft", "nodes": {nodes}, "wires": {{ "latency": "10ms" }}, "initial": {{ {initial} }},
         "settings": {{ "election_timeout": "1h", "heartbeat": {settings} }}, "script": [ {} ] }}"#,
         script.join(", ")
     );
-    play(&document, 200 * (acts.len() as u64 + 1) - 1)
+    play(&json, 200 * (actions.len() as u64 + 1) - 1)
 }
 
-/// One fact of all nodes.
-fn all(run: &Summary, fact: &str) -> Vec<String> {
-    run.keeps_its_promises();
-    (1..=25).map(|node| run.node(node, fact)).take_while(|fact| !fact.is_empty()).collect()
+/// Checks the invariants and returns one summary field for every node.
+fn field_of_all(run: &SummaryJson, field: &str) -> Vec<String> {
+    run.assert_no_violations();
+    (1..=25).map(|node| run.node_field(node, field)).take_while(|field| !field.is_empty()).collect()
 }
 
-const BEATS: &str = r#""50ms""#;
-const SILENT: &str = r#""1h""#;
+const HEARTBEATS: &str = r#""50ms""#;
+const NO_HEARTBEATS: &str = r#""1h""#;
 const HEAL: &str = r#""heal": true"#;
 const WRITE: &str = r#""request": "x""#;
-const ONE: &str = r#""timeout_now": 1"#;
-const TWO: &str = r#""timeout_now": 2"#;
-const THREE: &str = r#""timeout_now": 3"#;
-const WITHOUT_ONE: &str = r#""isolate": 1"#;
-const WITHOUT_THREE: &str = r#""isolate": 3"#;
-const BEAT_NOW: &str = r#""tune": { "heartbeat": "50ms" }"#;
+const TIMEOUT_1: &str = r#""timeout_now": 1"#;
+const TIMEOUT_2: &str = r#""timeout_now": 2"#;
+const TIMEOUT_3: &str = r#""timeout_now": 3"#;
+const ISOLATE_1: &str = r#""isolate": 1"#;
+const ISOLATE_3: &str = r#""isolate": 3"#;
+const START_HEARTBEATS: &str = r#""tune": { "heartbeat": "50ms" }"#;
 
 #[test]
-fn the_loser_of_a_duel_deposes_the_winner_unless_it_asks_first() {
-    let acts = [r#""cut": { "from": 1, "to": 3 }"#, ONE, THREE, HEAL, THREE];
-    let run = raft(3, SILENT, "", &acts);
-    assert_eq!(all(&run, "title"), ["follower", "follower", "candidate"]);
+fn losing_candidate_deposes_winner_unless_pre_vote_is_on() {
+    let actions = [r#""cut": { "from": 1, "to": 3 }"#, TIMEOUT_1, TIMEOUT_3, HEAL, TIMEOUT_3];
+    let run = run_raft(3, NO_HEARTBEATS, "", &actions);
+    assert_eq!(field_of_all(&run, "title"), ["follower", "follower", "candidate"]);
     assert_eq!(
-        (all(&run, "term"), all(&run, "last_index")),
+        (field_of_all(&run, "term"), field_of_all(&run, "last_index")),
         (vec!["2".into(); 3], vec!["1".into(), "1".into(), "0".into()])
     );
-    let run = raft(3, r#""1h", "pre_vote": true"#, "", &acts);
-    assert_eq!((run.with_role("leader"), all(&run, "term")), (vec![1], vec!["1".into(); 3]));
+    let run = run_raft(3, r#""1h", "pre_vote": true"#, "", &actions);
+    assert_eq!((run.nodes_with_role("leader"), field_of_all(&run, "term")), (vec![1], vec!["1".into(); 3]));
 }
 
 #[test]
-fn a_stuck_candidate_is_freed_by_its_answer_to_the_leader() {
+fn stuck_candidate_rejoins_by_replying_to_leader() {
     let settings = r#""1h", "check_quorum": true"#;
-    let acts = [ONE, WITHOUT_ONE, THREE, THREE, HEAL, BEAT_NOW, THREE];
-    let run = raft(3, settings, "", &acts[..5]);
+    let actions = [TIMEOUT_1, ISOLATE_1, TIMEOUT_3, TIMEOUT_3, HEAL, START_HEARTBEATS, TIMEOUT_3];
+    let run = run_raft(3, settings, "", &actions[..5]);
     assert_eq!(
-        (all(&run, "title"), all(&run, "term")),
+        (field_of_all(&run, "title"), field_of_all(&run, "term")),
         (vec!["leader".into(), "follower".into(), "candidate".into()], vec!["1".into(), "1".into(), "3".into()])
     );
-    assert!(raft(3, settings, "", &acts[..6]).with_role("leader").is_empty());
-    let run = raft(3, settings, "", &acts);
-    assert_eq!((run.with_role("leader"), all(&run, "term")), (vec![3], vec!["4".into(); 3]));
+    assert!(run_raft(3, settings, "", &actions[..6]).nodes_with_role("leader").is_empty());
+    let run = run_raft(3, settings, "", &actions);
+    assert_eq!((run.nodes_with_role("leader"), field_of_all(&run, "term")), (vec![3], vec!["4".into(); 3]));
 }
 
 #[test]
-fn two_that_were_both_promised_votes_split_them_and_try_again() {
+fn two_successful_pre_candidates_split_vote_and_retry() {
     let both = r#""crash": 1 }, { "after": "100ms", "timeout_now": 2 }, { "after": "0ms", "timeout_now": 3"#;
-    let run = raft(3, r#""1h", "pre_vote": true"#, "", &[ONE, both]);
-    assert_eq!([2, 3].map(|node| run.node(node, "title")), ["candidate"; 2]);
-    let run = raft(3, r#""1h", "pre_vote": true"#, "", &[ONE, both, r#""heal": true"#, TWO]);
-    assert_eq!((run.with_role("leader"), run.node(2, "term")), (vec![2], "3".into()));
+    let run = run_raft(3, r#""1h", "pre_vote": true"#, "", &[TIMEOUT_1, both]);
+    assert_eq!([2, 3].map(|node| run.node_field(node, "title")), ["candidate"; 2]);
+    let run = run_raft(3, r#""1h", "pre_vote": true"#, "", &[TIMEOUT_1, both, r#""heal": true"#, TIMEOUT_2]);
+    assert_eq!((run.nodes_with_role("leader"), run.node_field(2, "term")), (vec![2], "3".into()));
 }
 
 #[test]
-fn terms_that_ran_apart_do_not_keep_servers_from_electing() {
+fn diverged_terms_do_not_prevent_election() {
     for etcd in ["", r#", "refused_by_quorum_steps_back": true"#] {
         let settings = format!(r#""1h", "pre_vote": true{etcd}"#);
-        let run = raft(3, &settings, "", &[ONE, WITHOUT_THREE, TWO, THREE, HEAL, r#""isolate": 2"#, THREE, ONE]);
-        assert_eq!((run.reigned(), run.node(1, "term")), (vec![1, 2, 1], "3".into()));
+        let run = run_raft(
+            3,
+            &settings,
+            "",
+            &[TIMEOUT_1, ISOLATE_3, TIMEOUT_2, TIMEOUT_3, HEAL, r#""isolate": 2"#, TIMEOUT_3, TIMEOUT_1],
+        );
+        assert_eq!((run.leader_history(), run.node_field(1, "term")), (vec![1, 2, 1], "3".into()));
     }
 }
 
 #[test]
-fn an_entry_of_an_old_term_waits_for_one_of_the_new() {
-    let alone = r#""partition": [[1, 2], [3, 4, 5]]"#;
-    let mute = r#""drop": { "kind": "append", "every": true }"#;
-    let acts = [ONE, alone, WRITE, WRITE, HEAL, mute, TWO, HEAL];
-    assert_eq!(raft(5, SILENT, "", &acts[..7]).node(2, "commit"), "1");
-    let run = raft(5, BEATS, "", &[ONE, alone, WRITE, WRITE, HEAL, TWO]);
-    assert_eq!(all(&run, "commit"), ["4"; 5]);
+fn old_term_entry_commits_only_with_current_term_entry() {
+    let split = r#""partition": [[1, 2], [3, 4, 5]]"#;
+    let drop_appends = r#""drop": { "kind": "append", "every": true }"#;
+    let actions = [TIMEOUT_1, split, WRITE, WRITE, HEAL, drop_appends, TIMEOUT_2, HEAL];
+    assert_eq!(run_raft(5, NO_HEARTBEATS, "", &actions[..7]).node_field(2, "commit"), "1");
+    let run = run_raft(5, HEARTBEATS, "", &[TIMEOUT_1, split, WRITE, WRITE, HEAL, TIMEOUT_2]);
+    assert_eq!(field_of_all(&run, "commit"), ["4"; 5]);
 }
 
 #[test]
-fn followers_hear_what_is_committed_with_the_next_message_or_as_in_etcd_at_once() {
+fn commit_index_reaches_followers_with_next_message_or_immediately_in_etcd() {
     for (preset, commits) in [("paper", ["2", "1", "1"]), ("etcd", ["2"; 3]), ("raft_rs", ["2"; 3])] {
-        let run = raft(3, &format!(r#""1h", "preset": "{preset}""#), "", &[ONE, WRITE]);
-        assert_eq!(all(&run, "commit"), commits, "{preset}");
+        let run = run_raft(3, &format!(r#""1h", "preset": "{preset}""#), "", &[TIMEOUT_1, WRITE]);
+        assert_eq!(field_of_all(&run, "commit"), commits, "{preset}");
     }
-    // A new leader's first entry commits what others had left: all know, the old leader too.
-    let apart = r#""partition": [[1, 2], [3, 4, 5]]"#;
-    let run = raft(5, r#""1h", "tell_commits_at_once": true"#, "", &[ONE, apart, WRITE, WRITE, HEAL, TWO]);
-    assert_eq!(all(&run, "commit"), ["4"; 5]);
+    // A new leader's no-op commits the earlier entries, and every server learns of it, including the old leader.
+    let split = r#""partition": [[1, 2], [3, 4, 5]]"#;
+    let run =
+        run_raft(5, r#""1h", "tell_commits_at_once": true"#, "", &[TIMEOUT_1, split, WRITE, WRITE, HEAL, TIMEOUT_2]);
+    assert_eq!(field_of_all(&run, "commit"), ["4"; 5]);
 }
 
 #[test]
-fn leadership_is_handed_over_to_whoever_is_up_to_date_in_time() {
-    let to = |node: u8| format!(r#""transfer": {node}"#);
-    let (one, two, three) = (to(1), to(2), to(3));
-    let reigned = |acts: &[&str]| raft(3, r#""50ms", "check_quorum": true"#, "", acts).reigned();
-    assert_eq!(reigned(&[ONE, &two, WRITE, &one]), [1, 2, 1], "there and back");
-    assert_eq!(reigned(&[ONE, WITHOUT_THREE, WRITE, HEAL, &three]), [1, 3], "one that lags is brought up to date");
-    assert_eq!(reigned(&[ONE, WITHOUT_THREE, &three, &two]), [1, 2], "another one in its place");
-    let run = raft(3, BEATS, "", &[ONE, WITHOUT_THREE, &three, WRITE, &one, WRITE]);
-    assert_eq!((run.reigned(), run.node(1, "commit")), (vec![1], "2".into()), "no writes until it is called off");
+fn leadership_transfers_to_target_that_catches_up_in_time() {
+    let transfer_to = |node: u8| format!(r#""transfer": {node}"#);
+    let (one, two, three) = (transfer_to(1), transfer_to(2), transfer_to(3));
+    let leaders = |actions: &[&str]| run_raft(3, r#""50ms", "check_quorum": true"#, "", actions).leader_history();
+    assert_eq!(leaders(&[TIMEOUT_1, &two, WRITE, &one]), [1, 2, 1], "there and back");
+    assert_eq!(leaders(&[TIMEOUT_1, ISOLATE_3, WRITE, HEAL, &three]), [1, 3], "a lagging target catches up first");
+    assert_eq!(leaders(&[TIMEOUT_1, ISOLATE_3, &three, &two]), [1, 2], "a new target replaces the first");
+    let run = run_raft(3, HEARTBEATS, "", &[TIMEOUT_1, ISOLATE_3, &three, WRITE, &one, WRITE]);
+    assert_eq!(
+        (run.leader_history(), run.node_field(1, "commit")),
+        (vec![1], "2".into()),
+        "no writes until the transfer is canceled"
+    );
 }
 
 #[test]
-fn a_leader_overwrites_what_was_never_committed() {
+fn leader_overwrites_uncommitted_entries() {
     let initial = r#""1": { "term": 1, "vote": 1, "log": [1] }, "2": { "term": 1, "vote": 1, "log": [1] },
         "3": { "term": 2, "vote": 3, "log": [2] }, "4": { "term": 2, "vote": 3 }, "5": { "term": 2, "vote": 3 }"#;
-    let run = raft(5, BEATS, initial, &[ONE]);
-    assert_eq!((run.with_role("leader"), run.node(1, "term")), (vec![], "2".into()), "a majority has voted in term 2");
-    let run = raft(5, BEATS, initial, &[ONE, ONE]);
-    assert_eq!(all(&run, "log"), ["1 3"; 5]);
+    let run = run_raft(5, HEARTBEATS, initial, &[TIMEOUT_1]);
+    assert_eq!(
+        (run.nodes_with_role("leader"), run.node_field(1, "term")),
+        (vec![], "2".into()),
+        "a majority has voted in term 2"
+    );
+    let run = run_raft(5, HEARTBEATS, initial, &[TIMEOUT_1, TIMEOUT_1]);
+    assert_eq!(field_of_all(&run, "log"), ["1 3"; 5]);
 }
 
 #[test]
-fn a_partition_adds_to_the_one_before() {
-    let parted = |groups: &str| format!(r#""partition": {groups}"#);
-    let (first, second) = (parted("[[1, 2], [3, 4, 5]]"), parted("[[1, 2, 3], [4, 5]]"));
-    let run = raft(5, BEATS, "", &[ONE, &first, &second, WRITE]);
-    assert_eq!(all(&run, "commit"), ["1"; 5]);
-    let run = raft(5, BEATS, "", &[ONE, &first, HEAL, &second, WRITE]);
-    assert_eq!(all(&run, "commit"), ["2", "2", "2", "1", "1"]);
-    // A role may name who is in a group before: there it stays.
-    let run = raft(5, BEATS, "", &[ONE, &parted(r#"[["leader", 2, 3], [1, 4, 5]]"#), WRITE]);
-    assert_eq!(all(&run, "commit"), ["2", "2", "2", "1", "1"]);
+fn partitions_accumulate() {
+    let partition = |groups: &str| format!(r#""partition": {groups}"#);
+    let (first, second) = (partition("[[1, 2], [3, 4, 5]]"), partition("[[1, 2, 3], [4, 5]]"));
+    let run = run_raft(5, HEARTBEATS, "", &[TIMEOUT_1, &first, &second, WRITE]);
+    assert_eq!(field_of_all(&run, "commit"), ["1"; 5]);
+    let run = run_raft(5, HEARTBEATS, "", &[TIMEOUT_1, &first, HEAL, &second, WRITE]);
+    assert_eq!(field_of_all(&run, "commit"), ["2", "2", "2", "1", "1"]);
+    // A node that a role puts in one group stays there, even if a later group lists it too.
+    let run = run_raft(5, HEARTBEATS, "", &[TIMEOUT_1, &partition(r#"[["leader", 2, 3], [1, 4, 5]]"#), WRITE]);
+    assert_eq!(field_of_all(&run, "commit"), ["2", "2", "2", "1", "1"]);
 }
 
 #[test]
-fn next_lies_behind_what_matches_the_leaders_own_included() {
-    let run = raft(3, BEATS, "", &[ONE, WRITE]);
-    assert_eq!((run.node(1, "match"), run.node(1, "next")), ("2 2 2".into(), "3 3 3".into()));
+fn next_index_follows_match_index_including_leaders_own() {
+    let run = run_raft(3, HEARTBEATS, "", &[TIMEOUT_1, WRITE]);
+    assert_eq!((run.node_field(1, "match"), run.node_field(1, "next")), ("2 2 2".into(), "3 3 3".into()));
 }
 
 #[test]
-fn a_timeout_of_its_own_says_when_a_server_campaigns_and_nothing_else() {
+fn per_node_timeout_affects_only_when_node_campaigns() {
     let first = r#"{ "algorithm": "raft", "nodes": 3, "settings": { "preset": "etcd" },
         "initial": { "1": { "election_timeout": "10ms" } } }"#;
-    assert_eq!(play(first, 10_000).reigned(), [1], "it need not be answered within 10 ms to stay");
+    assert_eq!(play(first, 10_000).leader_history(), [1], "CheckQuorum must not use the 10 ms timeout");
     let never = r#"{ "election_timeout": ["1h", "1h"] }"#;
     let run = |script: &str| {
-        let document = format!(
+        let json = format!(
             r#"{{ "algorithm": "raft", "nodes": 3, "settings": {{ "check_quorum": true }},
             "initial": {{ "1": {never}, "2": {never}, "3": {never} }},
             "script": [{{ "at": "100ms", "timeout_now": 1 }}, {{ "at": "500ms", "isolate": 1 }} {script}] }}"#
         );
-        play(&document, 1_500)
+        play(&json, 1_500)
     };
-    assert!(run("").with_role("leader").is_empty(), "a leader whom nobody answers steps down");
+    assert!(run("").nodes_with_role("leader").is_empty(), "a leader without replies steps down");
     let run = run(r#", { "at": "1s", "timeout_now": 3 }"#);
-    assert_eq!(run.with_role("leader"), [3], "voters are loyal only while they hear their leader");
+    assert_eq!(run.nodes_with_role("leader"), [3], "stickiness lasts only while voters hear from the leader");
 }
 
 #[test]
-fn timeouts_in_whole_ticks_are_no_shorter_than_what_is_set() {
-    let alone = |timeout: &str, seed: u32| {
+fn timeouts_are_rounded_up_to_whole_ticks() {
+    let elected_at = |timeout: &str, seed: u32| {
         let settings = format!(r#"{{ "preset": "etcd", "election_timeout": {timeout} }}"#);
-        let document = format!(r#"{{ "algorithm": "raft", "nodes": 1, "seed": {seed}, "settings": {settings} }}"#);
-        play(&document, 1_000).at("leaders.0.from_us")
+        let json = format!(r#"{{ "algorithm": "raft", "nodes": 1, "seed": {seed}, "settings": {settings} }}"#);
+        play(&json, 1_000).get("leaders.0.from_us")
     };
-    let drawn: BTreeSet<String> = (1..=20).map(|seed| alone(r#"["150ms", "300ms"]"#, seed)).collect();
-    assert_eq!(drawn, ["200000".into(), "300000".into()].into());
-    assert_eq!(alone(r#""150ms""#, 1), "200000");
+    let election_times: BTreeSet<String> = (1..=20).map(|seed| elected_at(r#"["150ms", "300ms"]"#, seed)).collect();
+    assert_eq!(election_times, ["200000".into(), "300000".into()].into());
+    assert_eq!(elected_at(r#""150ms""#, 1), "200000");
 }

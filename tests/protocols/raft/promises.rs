@@ -1,48 +1,55 @@
-//! The promises themselves: that they are put to the test, and what a lost disk does to them.
+//! Raft's invariant checks: each one is exercised, and losing a disk voids some of them.
 
-use crate::quiet::{Case, quiet, still};
-use crate::story::{Story, ms, n};
+use crate::quiet::{RaftOps, manual_raft, manual_settings};
+use crate::story::{TestCluster, ms, n};
 use conclave::protocols::raft::{Raft, Settings};
 use conclave::sim::property::Verdict;
 use conclave::sim::simulation::Simulation;
 
 #[test]
-fn after_a_wipe_promises_are_withdrawn_and_one_then_breaks() {
-    let mut c = quiet(3, still(), &[]);
-    c.only(&[1, 2]).hupped(1).writes(1, "x").beats(1);
-    c.wipe(n(2)).dies(1).returns(2);
-    c.only(&[2, 3]).hupped(3);
-    c.writes(3, "y").beats(3);
-    let of = |id: &str| c.world.properties().iter().find(|p| p.promise.id == id).map(|p| p.verdict);
+fn wipe_voids_invariants_and_allows_a_violation() {
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.connect_only(&[1, 2]).campaign(1).write(1, "x").send_heartbeats(1);
+    cluster.wipe(n(2)).crash_node(1).restart_node(2);
+    cluster.connect_only(&[2, 3]).campaign(3);
+    cluster.write(3, "y").send_heartbeats(3);
+    let verdict = |id: &str| {
+        cluster.world.invariants().iter().find(|status| status.invariant.id == id).map(|status| status.verdict)
+    };
     assert!(
-        matches!(of("one_leader_per_term"), Some(Verdict::Withdrawn { then: Some(_), .. })),
+        matches!(verdict("one_leader_per_term"), Some(Verdict::Voided { violation: Some(_), .. })),
         "{:?}",
-        of("one_leader_per_term")
+        verdict("one_leader_per_term")
     );
-    assert!(matches!(of("committed_survive"), Some(Verdict::Withdrawn { .. })));
-    assert_eq!(of("commit_never_falls"), Some(Verdict::Kept), "a lost disk does not void it");
+    assert!(matches!(verdict("committed_survive"), Some(Verdict::Voided { .. })));
+    assert_eq!(verdict("commit_never_falls"), Some(Verdict::Holds), "a lost disk does not void it");
 }
 
 #[test]
-fn every_promise_is_put_to_the_test_and_one_is_not_made() {
-    let mut c = Story::<Raft>::new(5, Settings::paper());
-    let leader = c.until_elected();
-    c.run(ms(300)).request(leader, "x").run(ms(100)).read(leader).run(ms(300)).crash(leader);
-    c.until_elected();
-    for property in c.world.properties() {
-        assert_eq!(property.promise.promised, property.checks > 0, "{}", property.promise.id);
+fn only_guaranteed_invariants_are_checked() {
+    let mut cluster = TestCluster::<Raft>::new(5, Settings::paper());
+    let leader = cluster.wait_for_leader();
+    cluster.run_for(ms(300)).request(leader, "x").run_for(ms(100)).read(leader).run_for(ms(300)).crash(leader);
+    cluster.wait_for_leader();
+    for status in cluster.world.invariants() {
+        assert_eq!(status.invariant.guaranteed, status.checks > 0, "{}", status.invariant.id);
     }
-    let believes = c.world.properties().iter().find(|p| p.promise.id == "one_believes").map(|p| p.verdict);
-    assert_eq!(believes, Some(Verdict::NotPromised));
+    let verdict = cluster
+        .world
+        .invariants()
+        .iter()
+        .find(|status| status.invariant.id == "one_believes")
+        .map(|status| status.verdict);
+    assert_eq!(verdict, Some(Verdict::NotGuaranteed));
 }
 
 #[test]
-fn two_may_believe_they_lead_and_no_promise_breaks() {
-    let mut c = Story::<Raft>::new(5, Settings::paper());
-    let old = c.until_elected();
-    c.run(ms(200)).isolate(old);
-    c.until("a second leader", |c| c.leaders().len() == 2);
-    c.run(ms(1_000));
-    assert!(c.world.kernel().measures.multi_leader >= ms(1_000));
-    c.keeps_its_promises();
+fn stale_leader_violates_no_invariant() {
+    let mut cluster = TestCluster::<Raft>::new(5, Settings::paper());
+    let old = cluster.wait_for_leader();
+    cluster.run_for(ms(200)).isolate(old);
+    cluster.step_until("a second leader", |cluster| cluster.leaders().len() == 2);
+    cluster.run_for(ms(1_000));
+    assert!(cluster.world.kernel().metrics.multi_leader >= ms(1_000));
+    cluster.assert_no_violations();
 }

@@ -1,152 +1,156 @@
-//! A million events of everything that may befall a cluster, but a lost disk: no promise breaks.
+//! Raft's invariants hold for up to a million events under every fault except disk loss.
 
 use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::fault::{By, Fault, LinkWires, Scope, Waking, Which, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::property::Verdict;
-use conclave::sim::request::Word;
+use conclave::sim::request::ShortText;
 use conclave::sim::rng::Pcg;
 use conclave::sim::settings::Value;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::{Opening, World};
+use conclave::sim::world::{World, WorldConfig};
 
 const MS: Micros = MILLISECOND;
 
-struct Storm {
+struct FaultInjector {
     world: World<Raft>,
-    chance: Pcg,
+    rng: Pcg,
     elections: u64,
 }
 
-impl Storm {
-    fn new(nodes: u8, seed: u64, settings: Settings) -> Storm {
-        let mut opening = Opening::<Raft>::new(nodes, seed, settings);
-        opening.wires.latency = (5 * MS, 25 * MS);
-        opening.wires.tail_chance = 5_000;
-        opening.wires.loss = 20_000;
-        opening.wires.duplicate = 20_000;
-        opening.wires.disk = (MS, 12 * MS);
-        opening.pauses.every = 20_000 * MS;
-        Storm { world: World::new(opening), chance: Pcg::new(seed, 99), elections: 0 }
+impl FaultInjector {
+    fn new(nodes: u8, seed: u64, settings: Settings) -> FaultInjector {
+        let mut config = WorldConfig::<Raft>::new(nodes, seed, settings);
+        config.network.latency = (5 * MS, 25 * MS);
+        config.network.tail_probability = 5_000;
+        config.network.loss = 20_000;
+        config.network.duplicate = 20_000;
+        config.network.disk_latency = (MS, 12 * MS);
+        config.pauses.interval = 20_000 * MS;
+        FaultInjector { world: World::new(config), rng: Pcg::new(seed, 99), elections: 0 }
     }
 
     fn between(&mut self, low: u64, high: u64) -> u64 {
-        self.chance.between(low, high)
+        self.rng.between(low, high)
     }
 
-    fn place(&mut self) -> Who {
-        let nodes = u64::from(self.world.kernel().census.nodes);
+    fn random_target(&mut self) -> Target {
+        let nodes = u64::from(self.world.kernel().topology.nodes);
         match self.between(0, 5) {
-            0 => Who::Leader,
-            1 => Who::OldLeader,
-            _ => Who::At(Place::Node(self.between(1, nodes) as u8)),
+            0 => Target::Leader,
+            1 => Target::OldLeader,
+            _ => Target::Process(ProcessId::Node(self.between(1, nodes) as u8)),
         }
     }
 
-    fn fault(&mut self) -> Fault {
-        let (who, other) = (self.place(), self.place());
-        let which = Which::Like { kind: None, from: Some(who), to: None };
+    fn random_fault(&mut self) -> Fault {
+        let (target, other) = (self.random_target(), self.random_target());
+        let selector = MessageSelector::Matching { kind: None, from: Some(target), to: None };
         match self.between(0, 44) {
-            0 => Fault::Crash(who),
-            1..=2 => Fault::Restart(who),
-            4 => Fault::Pause(who),
-            3 | 5..=7 => Fault::Resume(who, Waking::Either),
-            8 => Fault::Cut { from: who, to: other, both: false },
-            9 => Fault::Cut { from: who, to: other, both: true },
-            10 => Fault::Isolate(who),
-            11 => Fault::Rejoin(who),
-            12 => Fault::Partition(vec![vec![who], vec![other]]),
+            0 => Fault::Crash(target),
+            1..=2 => Fault::Restart(target),
+            4 => Fault::Pause(target),
+            3 | 5..=7 => Fault::Resume(target, ResumeOrder::Random),
+            8 => Fault::CutLink { from: target, to: other, both: false },
+            9 => Fault::CutLink { from: target, to: other, both: true },
+            10 => Fault::Isolate(target),
+            11 => Fault::Rejoin(target),
+            12 => Fault::Partition(vec![vec![target], vec![other]]),
             13 => Fault::Heal,
-            16 => Fault::Drop(which),
-            17 => Fault::Duplicate(which),
-            18 => Fault::Delay(which, 300 * MS),
-            19 => Fault::Deliver(which),
-            20 => Fault::Drift(who, self.between(0, 400_000) as i32 - 200_000),
-            21..=24 => Fault::Request(Word::from_number(self.between(1, 1 << 40)), Who::Leader),
-            25 => Fault::Request(Word::from_number(self.between(1, 1 << 40)), who),
-            26 => Fault::Read(Word::default(), who),
-            27..=30 => Fault::Read(Word::default(), Who::Leader),
+            16 => Fault::Drop(selector),
+            17 => Fault::Duplicate(selector),
+            18 => Fault::Delay(selector, 300 * MS),
+            19 => Fault::Deliver(selector),
+            20 => Fault::Drift(target, self.between(0, 400_000) as i32 - 200_000),
+            21..=24 => Fault::Write(ShortText::from_u64(self.between(1, 1 << 40)), Target::Leader),
+            25 => Fault::Write(ShortText::from_u64(self.between(1, 1 << 40)), target),
+            26 => Fault::Read(ShortText::default(), target),
+            27..=30 => Fault::Read(ShortText::default(), Target::Leader),
             31..=35 => Fault::Heal,
-            36 => Fault::TimeOutNow(who),
-            37 => Fault::Transfer { from: Who::Leader, to: Some(other) },
-            38 => Fault::Resign(who),
-            39 => Fault::ForgetLeader(who),
+            36 => Fault::TimeoutNow(target),
+            37 => Fault::Transfer { from: Target::Leader, to: Some(other) },
+            38 => Fault::Resign(target),
+            39 => Fault::ForgetLeader(target),
             40 => {
-                let slow = LinkWires { latency: Some((20 * MS, 120 * MS)), loss: Some(200_000) };
-                let wires = if self.between(0, 1) == 0 { slow } else { LinkWires::default() };
-                Fault::Rewire { from: who, to: other, both: false, wires }
+                let slow = LinkConfig { latency: Some((20 * MS, 120 * MS)), loss: Some(200_000) };
+                let link = if self.between(0, 1) == 0 { slow } else { LinkConfig::default() };
+                Fault::ConfigureLink { from: target, to: other, both: false, config: link }
             }
-            41 => Fault::Tune(Scope::Protocol, self.between(3, 7) as u8, Value::Switch(self.between(0, 1) == 0)),
-            _ => Fault::Restart(who),
+            41 => Fault::ChangeSetting(
+                SettingScope::Protocol,
+                self.between(3, 7) as u8,
+                Value::Bool(self.between(0, 1) == 0),
+            ),
+            _ => Fault::Restart(target),
         }
     }
 
-    fn blow(&mut self, steps: u64) {
+    fn run(&mut self, steps: u64) {
         while self.world.kernel().steps < steps {
-            let fault = self.fault();
-            self.world.inject(By::Script, &fault);
+            let fault = self.random_fault();
+            self.world.inject(Initiator::Script, &fault);
             for _ in 0..self.between(1, 60) {
                 self.world.step();
             }
-            self.keeps_its_promises();
+            self.assert_invariants();
         }
-        self.elections += self.world.kernel().measures.tenures.len() as u64;
+        self.elections += self.world.kernel().metrics.tenures.len() as u64;
     }
 
     #[track_caller]
-    fn keeps_its_promises(&self) {
-        let broken = self.world.properties().iter().find(|p| matches!(p.verdict, Verdict::Broken(_)));
-        assert!(broken.is_none(), "seed {}: {broken:?}", self.world.kernel().seed);
+    fn assert_invariants(&self) {
+        let violated = self.world.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
+        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.kernel().seed);
     }
 
-    /// Everything is repaired: then a leader comes, and it serves.
-    fn calms_down(&mut self) {
-        let census = self.world.kernel().census;
-        self.world.inject(By::Script, &Fault::Heal);
-        for node in census.nodes() {
+    /// Repairs all faults and asserts that a majority follows a leader within a minute.
+    fn recover(&mut self) {
+        let topology = self.world.kernel().topology;
+        self.world.inject(Initiator::Script, &Fault::Heal);
+        for node in topology.nodes() {
             for fault in [
-                Fault::Restart(Who::At(node)),
-                Fault::Resume(Who::At(node), Waking::Either),
-                Fault::Drift(Who::At(node), 0),
+                Fault::Restart(Target::Process(node)),
+                Fault::Resume(Target::Process(node), ResumeOrder::Random),
+                Fault::Drift(Target::Process(node), 0),
             ] {
-                self.world.inject(By::Script, &fault);
+                self.world.inject(Initiator::Script, &fault);
             }
         }
-        let until = self.world.now() + 60_000 * MS;
-        while !self.world.kernel().measures.majority_is_led() {
-            assert!(self.world.now() < until, "nobody leads a minute after everything was repaired");
+        let deadline = self.world.now() + 60_000 * MS;
+        while !self.world.kernel().metrics.has_quorum_leader() {
+            assert!(self.world.now() < deadline, "no leader one minute after recovery");
             self.world.step();
         }
     }
 }
 
-fn storm(nodes: u8, seed: u64, settings: Settings, events: u64) {
-    let mut storm = Storm::new(nodes, seed, settings);
-    storm.blow(events);
-    storm.calms_down();
-    assert!(storm.elections > 100, "only {} elections", storm.elections);
-    for property in storm.world.properties().iter().filter(|p| p.promise.promised) {
-        assert!(property.checks > 100, "{} was hardly tested: {}", property.promise.id, property.checks);
+fn run_random_faults(nodes: u8, seed: u64, settings: Settings, events: u64) {
+    let mut injector = FaultInjector::new(nodes, seed, settings);
+    injector.run(events);
+    injector.recover();
+    assert!(injector.elections > 100, "only {} elections", injector.elections);
+    for status in injector.world.invariants().iter().filter(|status| status.invariant.guaranteed) {
+        assert!(status.checks > 100, "{} was checked too rarely: {}", status.invariant.id, status.checks);
     }
 }
 
 #[test]
-fn no_promise_breaks_under_the_papers_settings() {
-    storm(5, 1, Settings::paper(), 1_000_000);
+fn invariants_hold_with_paper_settings() {
+    run_random_faults(5, 1, Settings::paper(), 1_000_000);
 }
 
 #[test]
-fn no_promise_breaks_with_three_servers() {
-    storm(3, 2, Settings::paper(), 300_000);
+fn invariants_hold_with_three_servers() {
+    run_random_faults(3, 2, Settings::paper(), 300_000);
 }
 
 #[test]
-fn no_promise_breaks_with_pre_vote_and_check_quorum() {
-    storm(5, 3, Settings { pre_vote: true, check_quorum: true, ..Settings::paper() }, 1_000_000);
+fn invariants_hold_with_pre_vote_and_check_quorum() {
+    run_random_faults(5, 3, Settings { pre_vote: true, check_quorum: true, ..Settings::paper() }, 1_000_000);
 }
 
 #[test]
-fn no_promise_breaks_under_etcds_settings() {
-    storm(5, 4, Settings::etcd(), 300_000);
+fn invariants_hold_with_etcd_settings() {
+    run_random_faults(5, 4, Settings::etcd(), 300_000);
 }

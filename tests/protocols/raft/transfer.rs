@@ -1,14 +1,14 @@
-//! Handing leadership over, resigning, and being told by the store.
+//! Leadership transfer, resignation, and stepping down after being fenced by the store.
 
-use crate::quiet::{Case, quiet, still};
-use crate::server::{Server, acked, ballot, disk, n, vote};
-use conclave::protocols::raft::{Ballot, Message, Role, Settings, Timer};
-use conclave::sim::fault::{Fault, Who};
-use conclave::sim::reign::Reign;
-use conclave::sim::request::Order;
+use crate::quiet::{RaftOps, manual_raft, manual_settings};
+use crate::server::{RaftHarness, append_ok, disk, n, vote, vote_args};
+use conclave::protocols::raft::{Message, RequestVote, Role, Settings, Timer};
+use conclave::sim::fault::{Fault, Target};
+use conclave::sim::reign::Term;
+use conclave::sim::request::AdminCommand;
 use conclave::sim::time::{MILLISECOND, SECOND};
 
-fn still_cq() -> Settings {
+fn manual_check_quorum() -> Settings {
     let minutes = (60 * SECOND, 120 * SECOND);
     Settings {
         election_timeout: minutes,
@@ -19,152 +19,152 @@ fn still_cq() -> Settings {
     }
 }
 
-fn leader_of_3() -> Server {
-    let mut server = Server::new(3, Settings::paper(), disk(0, None, &[]));
-    server.lead().hears(2, acked(1, 1)).take_sent();
+fn leader_of_3() -> RaftHarness {
+    let mut server = RaftHarness::new(3, Settings::paper(), disk(0, None, &[]));
+    server.become_leader().receive(2, append_ok(1, 1)).take_sent();
     server
 }
 
 #[test]
-fn cr_76_loyal_voters_yield_to_a_handover() {
-    let mut c = quiet(3, still_cq(), &[]);
-    c.hupped(1).transfers(1, 2);
-    assert_eq!((c.leaders(), c.term(2)), (vec![n(2)], 2));
-    c.writes(2, "x");
-    c.transfers(2, 1);
-    assert_eq!((c.leaders(), c.term(1)), (vec![n(1)], 3));
-    assert_eq!(c.sent("pre_vote_request"), 2, "only the first election asked first");
-    c.keeps_its_promises();
+fn transfer_overrides_leader_stickiness() {
+    let mut cluster = manual_raft(3, manual_check_quorum(), &[]);
+    cluster.campaign(1).transfer(1, 2);
+    assert_eq!((cluster.leaders(), cluster.term(2)), (vec![n(2)], 2));
+    cluster.write(2, "x");
+    cluster.transfer(2, 1);
+    assert_eq!((cluster.leaders(), cluster.term(1)), (vec![n(1)], 3));
+    assert_eq!(cluster.sent_count("pre_vote_request"), 2, "only the first election uses PreVote");
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn cr_78_a_handover_that_takes_too_long_is_called_off() {
+fn transfer_is_aborted_after_timeout() {
     let settings =
         Settings { election_timeout: (SECOND, 2 * SECOND), heartbeat: 100 * MILLISECOND, ..Settings::paper() };
-    let mut c = quiet(3, settings, &[]);
-    c.hupped(1).cut_off(3).transfers(1, 3);
-    c.run(500 * MILLISECOND);
-    assert_eq!(pending(c.raft(1)), Some(n(3)));
-    c.request(n(1), "x");
-    assert_eq!(c.reasons("handing_over"), 1);
-    c.run(600 * MILLISECOND);
-    assert_eq!((pending(c.raft(1)), c.leaders()), (None, vec![n(1)]));
-    assert_eq!(c.told("handover_failed"), 1);
-    c.writes(1, "y");
-    assert_eq!(c.terms(1), [1, 1]);
-    c.keeps_its_promises();
+    let mut cluster = manual_raft(3, settings, &[]);
+    cluster.campaign(1).isolate_node(3).transfer(1, 3);
+    cluster.run_for(500 * MILLISECOND);
+    assert_eq!(transfer_target(cluster.raft(1)), Some(n(3)));
+    cluster.request(n(1), "x");
+    assert_eq!(cluster.reason_count("handing_over"), 1);
+    cluster.run_for(600 * MILLISECOND);
+    assert_eq!((transfer_target(cluster.raft(1)), cluster.leaders()), (None, vec![n(1)]));
+    assert_eq!(cluster.note_count("handover_failed"), 1);
+    cluster.write(1, "y");
+    assert_eq!(cluster.log_terms(1), [1, 1]);
+    cluster.assert_no_violations();
 }
 
-fn pending(raft: &conclave::protocols::raft::Raft) -> Option<conclave::sim::place::Place> {
+fn transfer_target(raft: &conclave::protocols::raft::Raft) -> Option<conclave::sim::place::ProcessId> {
     match &raft.role {
-        Role::Leader(leader) => leader.transfer,
+        Role::Leader(leader) => leader.transfer_target,
         _ => None,
     }
 }
 
 #[test]
-fn cr_81_another_target_replaces_the_first_and_oneself_cancels() {
-    let mut c = quiet(3, still(), &[]);
-    c.hupped(1).cut_off(3).transfers(1, 3).transfers(1, 2);
-    assert_eq!(c.leaders(), [n(2)]);
-    let mut c = quiet(3, still(), &[]);
-    c.hupped(1).cut_off(3).transfers(1, 3).transfers(1, 1);
-    assert_eq!((c.leaders(), pending(c.raft(1))), (vec![n(1)], None));
-    c.keeps_its_promises();
+fn new_target_replaces_pending_transfer_and_self_cancels_it() {
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.campaign(1).isolate_node(3).transfer(1, 3).transfer(1, 2);
+    assert_eq!(cluster.leaders(), [n(2)]);
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.campaign(1).isolate_node(3).transfer(1, 3).transfer(1, 1);
+    assert_eq!((cluster.leaders(), transfer_target(cluster.raft(1))), (vec![n(1)], None));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn cr_82_a_higher_term_ends_a_pending_handover() {
-    let mut c = quiet(3, still(), &[]);
-    c.hupped(1).cut_off(3).transfers(1, 3).hupped(2);
-    assert_eq!((c.leaders(), c.title(1), c.term(1)), (vec![n(2)], "follower", 2));
-    c.keeps_its_promises();
+fn higher_term_aborts_pending_transfer() {
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.campaign(1).isolate_node(3).transfer(1, 3).campaign(2);
+    assert_eq!((cluster.leaders(), cluster.title(1), cluster.term(1)), (vec![n(2)], "follower", 2));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn a_target_that_lags_is_brought_up_to_date_first() {
-    let mut c = quiet(3, still(), &[]);
-    c.hupped(1).cut_off(3).writes(1, "a").writes(1, "b").healed();
-    c.transfers(1, 3);
-    assert_eq!((c.leaders(), c.terms(3)), (vec![n(3)], vec![1, 1, 1, 2]));
-    c.keeps_its_promises();
+fn lagging_target_catches_up_before_transfer() {
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.campaign(1).isolate_node(3).write(1, "a").write(1, "b").heal_and_deliver();
+    cluster.transfer(1, 3);
+    assert_eq!((cluster.leaders(), cluster.log_terms(3)), (vec![n(3)], vec![1, 1, 1, 2]));
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn the_target_starts_an_election_at_once_without_pre_vote_and_with_force() {
-    let mut server = Server::new(3, Settings { pre_vote: true, ..Settings::paper() }, disk(1, None, &[]));
-    server.hears(2, crate::server::heartbeat(1)).take_sent();
-    server.hears(2, Message::TimeoutNow { term: 1 });
+fn timeout_now_starts_forced_election_without_pre_vote() {
+    let mut server = RaftHarness::new(3, Settings { pre_vote: true, ..Settings::paper() }, disk(1, None, &[]));
+    server.receive(2, crate::server::heartbeat(1)).take_sent();
+    server.receive(2, Message::TimeoutNow { term: 1 });
     assert_eq!(server.raft.current_term, 2);
-    let forced = Message::VoteRequest(Ballot { force: true, ..ballot(2, 0, 0) });
+    let forced = Message::RequestVote(RequestVote { force: true, ..vote_args(2, 0, 0) });
     assert_eq!(server.take_sent(), [(n(2), forced.clone()), (n(3), forced)]);
 }
 
 #[test]
-fn a_late_or_repeated_order_to_time_out_is_ignored() {
-    let mut server = Server::new(3, Settings::paper(), disk(2, None, &[]));
-    server.hears(2, Message::TimeoutNow { term: 1 });
+fn stale_or_duplicate_timeout_now_is_ignored() {
+    let mut server = RaftHarness::new(3, Settings::paper(), disk(2, None, &[]));
+    server.receive(2, Message::TimeoutNow { term: 1 });
     assert_eq!((server.raft.current_term, server.reasons.last()), (2, Some(&"old_term")));
-    server.hears(2, Message::TimeoutNow { term: 2 }).hears(2, Message::TimeoutNow { term: 2 });
+    server.receive(2, Message::TimeoutNow { term: 2 }).receive(2, Message::TimeoutNow { term: 2 });
     assert_eq!(server.raft.current_term, 3);
-    server.hears(2, Message::TimeoutNow { term: 3 });
+    server.receive(2, Message::TimeoutNow { term: 3 });
     assert_eq!((server.raft.current_term, server.reasons.last()), (3, Some(&"not_following")));
 }
 
 #[test]
-fn r_25_asking_again_for_the_same_target_does_not_move_the_deadline() {
+fn r_25_repeated_transfer_request_does_not_extend_deadline() {
     let mut server = leader_of_3();
-    server.order(Order::Transfer(Some(n(3))));
+    server.command(AdminCommand::Transfer(Some(n(3))));
     assert!(server.is_running(Timer::Transfer));
-    server.order(Order::Transfer(Some(n(3))));
+    server.command(AdminCommand::Transfer(Some(n(3))));
     assert_eq!(server.reasons.last(), Some(&"handing_over_already"));
-    server.timer(Timer::Transfer);
-    assert_eq!(pending(&server.raft), None);
+    server.fire_timer(Timer::Transfer);
+    assert_eq!(transfer_target(&server.raft), None);
 }
 
 #[test]
-fn without_a_target_the_best_log_is_chosen() {
+fn transfer_without_target_picks_most_up_to_date_follower() {
     let mut server = leader_of_3();
-    server.order(Order::Transfer(None));
-    assert_eq!(server.only_sent(), (n(2), Message::TimeoutNow { term: 1 }));
+    server.command(AdminCommand::Transfer(None));
+    assert_eq!(server.take_one_sent(), (n(2), Message::TimeoutNow { term: 1 }));
 }
 
 #[test]
-fn only_a_leader_hands_over_and_only_to_a_node() {
-    let mut follower = Server::new(3, Settings::paper(), disk(1, None, &[]));
-    follower.order(Order::Transfer(Some(n(2))));
+fn only_leader_transfers_and_only_to_voter() {
+    let mut follower = RaftHarness::new(3, Settings::paper(), disk(1, None, &[]));
+    follower.command(AdminCommand::Transfer(Some(n(2))));
     assert_eq!(follower.reasons.last(), Some(&"not_the_leader"));
     let mut leader = leader_of_3();
-    leader.order(Order::Transfer(Some(conclave::sim::place::Place::Store)));
-    assert_eq!((leader.reasons.last(), pending(&leader.raft)), (Some(&"not_a_voter"), None));
+    leader.command(AdminCommand::Transfer(Some(conclave::sim::place::ProcessId::Store)));
+    assert_eq!((leader.reasons.last(), transfer_target(&leader.raft)), (Some(&"not_a_voter"), None));
 }
 
 #[test]
-fn a_lost_order_to_time_out_is_sent_again_with_the_next_answer() {
+fn timeout_now_is_resent_on_next_append_reply() {
     let mut server = leader_of_3();
-    server.order(Order::Transfer(Some(n(2)))).hears(2, acked(1, 1));
-    let orders = server.sent.iter().filter(|(_, message)| matches!(message, Message::TimeoutNow { .. }));
-    assert_eq!(orders.count(), 2);
+    server.command(AdminCommand::Transfer(Some(n(2)))).receive(2, append_ok(1, 1));
+    let timeout_nows = server.sent.iter().filter(|(_, message)| matches!(message, Message::TimeoutNow { .. }));
+    assert_eq!(timeout_nows.count(), 2);
 }
 
 #[test]
-fn who_resigns_keeps_the_term_and_waits_like_the_others() {
-    let mut c = quiet(3, still(), &[]);
-    c.hupped(1).act(Fault::Resign(Who::At(n(1)))).drained();
-    assert_eq!((c.title(1), c.term(1), c.leader_of(1)), ("follower", 1, None));
-    c.hupped(1);
-    assert_eq!(c.term(1), 2);
-    c.keeps_its_promises();
+fn resigning_leader_becomes_follower_in_same_term() {
+    let mut cluster = manual_raft(3, manual_settings(), &[]);
+    cluster.campaign(1).inject(Fault::Resign(Target::Process(n(1)))).deliver_all();
+    assert_eq!((cluster.title(1), cluster.term(1), cluster.leader_of(1)), ("follower", 1, None));
+    cluster.campaign(1);
+    assert_eq!(cluster.term(1), 2);
+    cluster.assert_no_violations();
 }
 
 #[test]
-fn a_leader_that_the_store_refused_stops() {
+fn fenced_leader_steps_down() {
     let mut server = leader_of_3();
-    server.order(Order::Fenced(Reign::counted(1)));
-    assert!(server.raft.leads(), "its own token");
-    server.order(Order::Fenced(Reign::counted(4)));
+    server.command(AdminCommand::Fenced(Term::new(1)));
+    assert!(server.raft.is_leader(), "its own token");
+    server.command(AdminCommand::Fenced(Term::new(4)));
     assert_eq!(server.raft.role, Role::Follower { leader: None });
     assert_eq!(server.raft.current_term, 1, "terms come from servers, not from stores");
-    server.hup().hears(2, vote(2, true));
-    assert!(server.raft.leads());
+    server.time_out().receive(2, vote(2, true));
+    assert!(server.raft.is_leader());
 }

@@ -1,34 +1,38 @@
-//! A million random events with every fault that the recipe allows: nothing promised is broken.
+//! The recipe's invariants hold for a million random events with every fault that it tolerates.
 
-use crate::chaos::{Allowed, Chaos};
+use crate::chaos::{AllowedFaults, Chaos};
 use conclave::protocols::zookeeper::{Process, RecipeSettings};
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::Opening;
+use conclave::sim::world::WorldConfig;
 
-fn a_million(nodes: u8, seed: u64, settings: RecipeSettings) {
-    let mut opening: Opening<Process> = Opening::new(nodes, seed, settings);
-    opening.wires.latency = (MILLISECOND, 20 * MILLISECOND);
-    opening.wires.disk = (0, 8 * MILLISECOND);
-    opening.wires.loss = 10_000;
-    let mut chaos = Chaos::new(opening, seed, Allowed { wipe: false, ..Allowed::all() });
-    chaos.asks = 0;
-    chaos.pace = 200 * MILLISECOND;
+fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {
+    let mut config: WorldConfig<Process> = WorldConfig::new(nodes, seed, settings);
+    config.network.latency = (MILLISECOND, 20 * MILLISECOND);
+    config.network.disk_latency = (0, 8 * MILLISECOND);
+    config.network.loss = 10_000;
+    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
+    chaos.request_ppm = 0;
+    chaos.mean_interval = 200 * MILLISECOND;
     chaos.run(1_000_000);
     chaos.report("recipe");
-    chaos.keeps_its_promises();
+    chaos.assert_no_violations();
     chaos.recover(120 * SECOND);
-    chaos.keeps_its_promises();
-    assert!(!chaos.world.kernel().measures.several_lead());
-    assert!(chaos.world.kernel().measures.majority_is_led(), "nobody leads in the end");
+    chaos.assert_no_violations();
+    assert!(!chaos.world.kernel().metrics.has_multiple_leaders());
+    assert!(chaos.world.kernel().metrics.has_quorum_leader(), "no leader after recovery");
 }
 
 #[test]
-fn a_million_events_of_three_contenders() {
-    a_million(3, 5, RecipeSettings::quick());
+fn a_million_events_with_three_contenders() {
+    run_random_faults(3, 5, RecipeSettings::quick());
 }
 
 #[test]
-fn a_million_events_of_five_contenders_as_a_herd() {
-    a_million(5, 9, RecipeSettings { lead_until_lost: true, give_up_alone: true, ..RecipeSettings::herd() });
+fn a_million_events_with_five_contenders_watching_one_znode() {
+    run_random_faults(
+        5,
+        9,
+        RecipeSettings { lead_until_lost: true, client_side_expiry: true, ..RecipeSettings::herd() },
+    );
 }

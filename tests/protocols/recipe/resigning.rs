@@ -1,86 +1,87 @@
-//! Contenders that resign for good (K-7), whatever they were about: they never lead again and leave no znode.
+//! A contender that resigns permanently (K-7), in any state, never leads again and leaves no znode behind.
 
-use crate::story::{Story, ms, n};
+use crate::story::{TestCluster, ms, n};
 use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{Fault, Which, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, MessageSelector, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::simulation::Simulation;
 
-type Contenders = Story<Process>;
+type Contenders = TestCluster<Process>;
 
-const SERVERS: [Place; 3] = [Place::Server(1), Place::Server(2), Place::Server(3)];
+const SERVERS: [ProcessId; 3] = [ProcessId::Server(1), ProcessId::Server(2), ProcessId::Server(3)];
 
-fn for_good() -> RecipeSettings {
+fn no_requeue() -> RecipeSettings {
     RecipeSettings { requeue: false, ..RecipeSettings::zookeeper() }
 }
 
 fn resign(contenders: &mut Contenders) -> &mut Contenders {
-    contenders.act(Fault::Resign(Who::At(n(1))))
+    contenders.inject(Fault::Resign(Target::Process(n(1))))
 }
 
-/// The only contender has resigned, and it stays so.
-fn stays_away(contenders: &mut Contenders) {
-    let turns = contenders.told("leads");
-    contenders.run(ms(30_000));
-    assert_eq!(contenders.standing(n(1)).title, "resigned");
-    assert_eq!(contenders.told("leads"), turns, "it led afterwards");
+/// Asserts that the only contender stays resigned and leaves no znode behind.
+fn assert_stays_resigned(contenders: &mut Contenders) {
+    let times_led = contenders.note_count("leads");
+    contenders.run_for(ms(30_000));
+    assert_eq!(contenders.role_state(n(1)).label_id, "resigned");
+    assert_eq!(contenders.note_count("leads"), times_led, "the contender led after resigning");
     for server in SERVERS {
-        assert!(contenders.world.inspect(server).strip.is_empty(), "it left a znode");
+        assert!(contenders.world.inspect(server).log.is_empty(), "the contender left a znode");
     }
-    contenders.keeps_its_promises();
+    contenders.assert_no_violations();
 }
 
 #[test]
-fn before_it_has_a_session() {
-    let mut contenders = Contenders::new(1, for_good());
-    stays_away(resign(contenders.run(ms(100))));
+fn resigns_before_session_is_created() {
+    let mut contenders = Contenders::new(1, no_requeue());
+    assert_stays_resigned(resign(contenders.run_for(ms(100))));
 }
 
 #[test]
-fn while_the_service_is_down() {
-    let mut contenders = Contenders::with(1, for_good(), |opening| opening.down.extend(SERVERS));
-    resign(contenders.run(ms(5_000)));
+fn resigns_while_ensemble_is_down() {
+    let mut contenders = Contenders::with_config(1, no_requeue(), |config| config.down.extend(SERVERS));
+    resign(contenders.run_for(ms(5_000)));
     for server in SERVERS {
         contenders.restart(server);
     }
-    stays_away(&mut contenders);
+    assert_stays_resigned(&mut contenders);
 }
 
 #[test]
-fn while_its_znode_is_created() {
-    for wait in [1, 15, 25] {
-        let mut contenders = Contenders::new(1, for_good());
-        contenders.until("it asks for a znode", |contenders| contenders.sent("create") == 1);
-        stays_away(resign(contenders.run(ms(wait))));
-        assert_eq!(contenders.sent("delete"), 1);
+fn resigns_while_znode_is_being_created() {
+    for wait_ms in [1, 15, 25] {
+        let mut contenders = Contenders::new(1, no_requeue());
+        contenders.step_until("a create request", |contenders| contenders.sent_count("create") == 1);
+        assert_stays_resigned(resign(contenders.run_for(ms(wait_ms))));
+        assert_eq!(contenders.sent_count("delete"), 1);
     }
 }
 
 #[test]
-fn after_it_missed_what_became_of_its_znode() {
+fn resigns_after_create_request_or_reply_is_lost() {
     for lost in ["create", "created"] {
-        let mut contenders = Contenders::new(1, for_good());
-        let kind = Some(contenders.kind(lost));
-        contenders.act(Fault::Drop(Which::Like { kind, from: None, to: None }));
-        contenders.until("it misses it", |contenders| contenders.standing(n(1)).title == "disconnected");
-        stays_away(resign(&mut contenders));
-        assert_eq!(contenders.sent("delete"), u64::from(lost == "created"));
+        let mut contenders = Contenders::new(1, no_requeue());
+        let kind = Some(contenders.kind_index(lost));
+        contenders.inject(Fault::Drop(MessageSelector::Matching { kind, from: None, to: None }));
+        contenders
+            .step_until("the client disconnects", |contenders| contenders.role_state(n(1)).label_id == "disconnected");
+        assert_stays_resigned(resign(&mut contenders));
+        assert_eq!(contenders.sent_count("delete"), u64::from(lost == "created"));
     }
 }
 
 #[test]
-fn while_its_session_expires() {
-    let mut contenders = Contenders::new(1, for_good());
-    contenders.until_elected();
-    contenders.isolate(n(1)).run(ms(500));
-    resign(&mut contenders).run(ms(10_000)).heal();
-    contenders.until("it hears of it", |contenders| contenders.told("lost_session") == 1);
-    stays_away(&mut contenders);
+fn resigns_while_session_expires() {
+    let mut contenders = Contenders::new(1, no_requeue());
+    contenders.wait_for_leader();
+    contenders.isolate(n(1)).run_for(ms(500));
+    resign(&mut contenders).run_for(ms(10_000)).heal();
+    contenders.step_until("the client learns of the expiry", |contenders| contenders.note_count("lost_session") == 1);
+    assert_stays_resigned(&mut contenders);
 }
 
 #[test]
-fn but_who_is_to_queue_again_does() {
+fn contender_with_requeue_leads_again() {
     let mut contenders = Contenders::new(1, RecipeSettings::zookeeper());
-    resign(contenders.run(ms(100)));
-    assert_eq!(contenders.until_elected(), n(1));
+    resign(contenders.run_for(ms(100)));
+    assert_eq!(contenders.wait_for_leader(), n(1));
 }

@@ -1,28 +1,28 @@
-//! A million random events with every fault that Zab allows: nothing promised is broken.
+//! Zab's invariants hold for a million random events with every fault that it tolerates.
 
-use crate::chaos::{Allowed, Chaos};
+use crate::chaos::{AllowedFaults, Chaos};
 use conclave::protocols::zab::{Zab, ZabSettings};
 use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::Opening;
+use conclave::sim::world::WorldConfig;
 
-fn a_million(nodes: u8, seed: u64, settings: ZabSettings) {
-    let mut opening: Opening<Zab> = Opening::new(nodes, seed, settings);
-    opening.wires.latency = (MILLISECOND, 20 * MILLISECOND);
-    opening.wires.disk = (0, 8 * MILLISECOND);
-    opening.wires.loss = 10_000;
-    let mut chaos = Chaos::new(opening, seed, Allowed { wipe: false, ..Allowed::all() });
+fn run_random_faults(nodes: u8, seed: u64, settings: ZabSettings) {
+    let mut config: WorldConfig<Zab> = WorldConfig::new(nodes, seed, settings);
+    config.network.latency = (MILLISECOND, 20 * MILLISECOND);
+    config.network.disk_latency = (0, 8 * MILLISECOND);
+    config.network.loss = 10_000;
+    let mut chaos = Chaos::new(config, seed, AllowedFaults { wipe: false, ..AllowedFaults::all() });
     chaos.run(1_000_000);
     chaos.report("zab");
-    chaos.keeps_its_promises();
+    chaos.assert_no_violations();
 }
 
 #[test]
-fn a_million_events_of_three_servers() {
-    let settings = ZabSettings { log_kept: 8, ..ZabSettings::zookeeper_fast() };
-    a_million(3, 7, settings);
+fn a_million_events_with_three_servers() {
+    let settings = ZabSettings { log_retention: 8, ..ZabSettings::zookeeper_fast() };
+    run_random_faults(3, 7, settings);
 }
 
 #[test]
-fn a_million_events_of_five_servers() {
-    a_million(5, 11, ZabSettings { log_kept: 3, ..ZabSettings::quick() });
+fn a_million_events_with_five_servers() {
+    run_random_faults(5, 11, ZabSettings { log_retention: 3, ..ZabSettings::quick() });
 }

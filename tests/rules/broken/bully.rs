@@ -1,107 +1,115 @@
-//! Bully with one rule taken out: each mutation of docs/protocols/bully.md shows what its rule is for.
+//! Disables each Bully rule in docs/protocols/bully.md to show why it is needed.
 
-use crate::story::{Story, ms, n};
-use conclave::protocols::bully::{Bully, BullySettings, Part, Switch};
-use conclave::sim::fault::{Fault, LinkWires, Who};
+use crate::story::{TestCluster, ms, n};
+use conclave::protocols::bully::{Bully, BullySettings, State, Switch};
+use conclave::sim::fault::{Fault, LinkConfig, Target};
 use conclave::sim::property::Verdict;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::HOUR;
 
-/// Plays the same story with the rule and without it.
-fn with_and_without(switch: Switch, settings: BullySettings, play: impl Fn(BullySettings) -> bool) {
-    assert!(play(settings.clone()), "with the rule it ends well");
-    assert!(!play(settings.without(switch)), "without the rule ({switch:?}) it must not");
+/// Asserts that `run` succeeds with the rule and fails without it.
+fn assert_rule_needed(rule: Switch, settings: BullySettings, run: impl Fn(BullySettings) -> bool) {
+    assert!(run(settings.clone()), "must succeed with the rule");
+    assert!(!run(settings.without(rule)), "must fail with {rule:?}");
 }
 
-fn patient() -> BullySettings {
-    BullySettings { silence: HOUR, ..BullySettings::default() }
+fn no_failure_detection() -> BullySettings {
+    BullySettings { silence_timeout: HOUR, ..BullySettings::default() }
 }
 
-fn kept(story: &Story<Bully>) -> bool {
-    story.world.properties()[0].verdict == Verdict::Kept
+fn invariant_holds(cluster: &TestCluster<Bully>) -> bool {
+    cluster.world.invariants()[0].verdict == Verdict::Holds
 }
 
 #[test]
-fn without_answers_every_detector_announces_itself() {
-    with_and_without(Switch::NoAnswer, patient(), |settings| {
-        let mut story: Story<Bully> = Story::new(5, settings);
-        story.run(ms(1_000));
-        story.crash(n(5)).hup(n(1)).hup(n(2)).run(ms(300));
-        kept(&story)
+fn without_ok_replies_every_initiator_becomes_coordinator() {
+    assert_rule_needed(Switch::SkipOkReply, no_failure_detection(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(5, settings);
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(5)).time_out(n(1)).time_out(n(2)).run_for(ms(300));
+        invariant_holds(&cluster)
     });
 }
 
 #[test]
-fn without_starting_over_nobody_coordinates() {
-    with_and_without(Switch::NoStartingOver, patient(), |settings| {
-        let mut story: Story<Bully> = Story::new(3, settings);
-        story.run(ms(1_000));
-        story.crash(n(3)).hup(n(1)).run(ms(20)).crash(n(2)).run(ms(5_000));
-        story.leaders() == [n(1)]
+fn without_election_restart_no_coordinator_is_elected() {
+    assert_rule_needed(Switch::SkipElectionRestart, no_failure_detection(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(3, settings);
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(3)).time_out(n(1)).run_for(ms(20)).crash(n(2)).run_for(ms(5_000));
+        cluster.leaders() == [n(1)]
     });
 }
 
 #[test]
-fn without_starting_over_the_promise_breaks_at_its_deadline() {
-    with_and_without(Switch::NoStartingOver, BullySettings::default(), |settings| {
-        let mut story: Story<Bully> = Story::new(3, settings);
-        story.run(ms(1_000));
-        story.crash(n(3)).hup(n(1)).run(ms(20)).crash(n(2)).run(ms(5_000));
-        story.heal();
-        kept(&story)
+fn without_election_restart_the_invariant_is_violated_at_its_deadline() {
+    assert_rule_needed(Switch::SkipElectionRestart, BullySettings::default(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(3, settings);
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(3)).time_out(n(1)).run_for(ms(20)).crash(n(2)).run_for(ms(5_000));
+        cluster.heal();
+        invariant_holds(&cluster)
     });
 }
 
 #[test]
-fn without_the_lower_id_test_a_returned_node_follows_a_lower_one() {
-    with_and_without(Switch::AnyClaim, BullySettings::default(), |settings| {
-        let mut story: Story<Bully> = Story::new(5, settings);
-        story.run(ms(1_000));
-        story.crash(n(5)).run(ms(1_000));
-        // A heartbeat of N4 is on its way when N5 comes back.
-        story.until("a heartbeat of N4", |story| story.sent("heartbeat") % 4 == 0 && story.role(n(4)) as u8 == 2);
-        let before = story.sent("heartbeat");
-        story.until("a heartbeat", |story| story.sent("heartbeat") > before);
-        story.restart(n(5)).run(ms(100));
-        kept(&story)
+fn without_the_id_check_a_restarted_node_follows_a_lower_node() {
+    assert_rule_needed(Switch::AcceptAnyClaim, BullySettings::default(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(5, settings);
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(5)).run_for(ms(1_000));
+        // A heartbeat from N4 is in flight when N5 restarts.
+        cluster.step_until("a heartbeat from N4", |cluster| {
+            cluster.sent_count("heartbeat") % 4 == 0 && cluster.role(n(4)) as u8 == 2
+        });
+        let before = cluster.sent_count("heartbeat");
+        cluster.step_until("a heartbeat", |cluster| cluster.sent_count("heartbeat") > before);
+        cluster.restart(n(5)).run_for(ms(100));
+        invariant_holds(&cluster)
     });
 }
 
 #[test]
-fn with_t_too_short_several_coordinate_without_any_failure() {
-    with_and_without(Switch::ShortAnswerTimeout, BullySettings::default(), |settings| {
-        let mut story: Story<Bully> = Story::with(5, settings, |opening| opening.wires.latency = (ms(40), ms(40)));
-        story.run(ms(1_000));
-        assert!(story.leaders() == [n(5)] && kept(&story));
-        story.hup(n(1)).run(ms(79));
-        kept(&story)
+fn short_answer_timeout_elects_several_coordinators_without_a_failure() {
+    assert_rule_needed(Switch::HalveAnswerTimeout, BullySettings::default(), |settings| {
+        let mut cluster: TestCluster<Bully> =
+            TestCluster::with_config(5, settings, |config| config.network.latency = (ms(40), ms(40)));
+        cluster.run_for(ms(1_000));
+        assert!(cluster.leaders() == [n(5)] && invariant_holds(&cluster));
+        cluster.time_out(n(1)).run_for(ms(79));
+        invariant_holds(&cluster)
     });
 }
 
 #[test]
-fn without_attempt_numbers_it_waits_for_nobody() {
-    with_and_without(Switch::NoAttemptNumber, patient(), |settings| {
-        let mut story: Story<Bully> = Story::new(3, settings);
-        story.run(ms(1_000));
-        // N3's answer takes so long that it reaches N1 in its second attempt; both higher nodes are dead by then.
-        let slow = LinkWires { latency: Some((ms(260), ms(260))), loss: None };
-        story.act(Fault::Rewire { from: Who::At(n(3)), to: Who::At(n(1)), both: false, wires: slow });
-        story.hup(n(1)).run(ms(15)).crash(n(3)).run(ms(10)).crash(n(2));
-        // T' of the first attempt is over 240 ms after the start; T of the second 110 ms later.
-        story.run(ms(240 + 110 - 25 + 5));
-        story.process(n(1)).part == Part::Coordinator
+fn without_attempt_numbers_a_stale_ok_blocks_the_election() {
+    assert_rule_needed(Switch::SkipAttemptCheck, no_failure_detection(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(3, settings);
+        cluster.run_for(ms(1_000));
+        // N3's OK is so slow that it reaches N1 during its second attempt. Both higher nodes have crashed by then.
+        let slow = LinkConfig { latency: Some((ms(260), ms(260))), loss: None };
+        cluster.inject(Fault::ConfigureLink {
+            from: Target::Process(n(3)),
+            to: Target::Process(n(1)),
+            both: false,
+            config: slow,
+        });
+        cluster.time_out(n(1)).run_for(ms(15)).crash(n(3)).run_for(ms(10)).crash(n(2));
+        // The first attempt's timeout T' expires 240 ms after the start, and the second attempt's T 110 ms later.
+        cluster.run_for(ms(240 + 110 - 25 + 5));
+        cluster.process(n(1)).state == State::Coordinator
     });
 }
 
 #[test]
-fn without_the_incarnation_an_answer_to_an_earlier_life_counts() {
-    with_and_without(Switch::NoIncarnation, patient(), |settings| {
-        let mut story: Story<Bully> = Story::new(3, settings);
-        story.run(ms(1_000));
-        story.crash(n(3)).crash(n(1)).run(ms(100)).restart(n(1));
-        // N2 answers; then both die, and only N1 comes back, before the answer arrives.
-        story.run(ms(15)).crash(n(2)).crash(n(1)).restart(n(1));
-        story.run(ms(120));
-        story.process(n(1)).part == Part::Coordinator
+fn without_incarnations_an_ok_from_before_a_restart_counts() {
+    assert_rule_needed(Switch::ReuseIncarnation, no_failure_detection(), |settings| {
+        let mut cluster: TestCluster<Bully> = TestCluster::new(3, settings);
+        cluster.run_for(ms(1_000));
+        cluster.crash(n(3)).crash(n(1)).run_for(ms(100)).restart(n(1));
+        // N2 replies. Both nodes then crash, and only N1 restarts before the reply arrives.
+        cluster.run_for(ms(15)).crash(n(2)).crash(n(1)).restart(n(1));
+        cluster.run_for(ms(120));
+        cluster.process(n(1)).state == State::Coordinator
     });
 }

@@ -1,45 +1,49 @@
-//! Paxos with one rule taken out: each mutation of docs/protocols/paxos.md shows what its rule is for.
+//! Disables each Paxos rule in docs/protocols/paxos.md to show why it is needed.
 
-use crate::story::{Story, ms, n};
+use crate::story::{TestCluster, ms, n};
 use conclave::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Switch, Value};
-use conclave::sim::fault::{Fault, Which, Who};
-use conclave::sim::members::Step;
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, MessageSelector, Target};
+use conclave::sim::members::MembershipChange;
+use conclave::sim::place::ProcessId;
 use conclave::sim::reign::Role;
-use conclave::sim::request::Word;
+use conclave::sim::request::ShortText;
 use conclave::sim::simulation::Simulation;
 use conclave::sim::time::{Micros, SECOND};
 
-type Tale = Story<Paxos>;
+type PaxosCluster = TestCluster<Paxos>;
 
-/// Plays the same story with the rule and without it; names the promises that broke.
-fn broken_without(switch: Switch, settings: PaxosSettings, play: impl Fn(PaxosSettings) -> Tale) -> Vec<&'static str> {
-    play(settings.clone()).keeps_its_promises();
-    let broken = play(settings.without(switch)).broken();
-    assert!(!broken.is_empty(), "without the rule ({switch:?}) a promise must break");
-    broken
+/// Asserts that `run` is safe with the rule and unsafe without it, and returns the violated invariants.
+fn violations_without(
+    rule: Switch,
+    settings: PaxosSettings,
+    run: impl Fn(PaxosSettings) -> PaxosCluster,
+) -> Vec<&'static str> {
+    run(settings.clone()).assert_no_violations();
+    let violations = run(settings.without(rule)).violations();
+    assert!(!violations.is_empty(), "expected a violation with {rule:?}");
+    violations
 }
 
-/// One decree; nobody tries again by itself for as long as the stories last.
-fn single() -> PaxosSettings {
+/// Single-decree Paxos with timeouts so long that no proposer retries during a test.
+fn single_decree() -> PaxosSettings {
     PaxosSettings {
-        mode: Mode::Single,
-        round: 100 * SECOND,
-        back_off: (100 * SECOND, 100 * SECOND),
+        mode: Mode::SingleDecree,
+        round_timeout: 100 * SECOND,
+        backoff: (100 * SECOND, 100 * SECOND),
         ..PaxosSettings::default()
     }
 }
 
-fn multi() -> PaxosSettings {
+fn multi_paxos() -> PaxosSettings {
     PaxosSettings::default()
 }
 
-fn ballot(number: u64, by: u8) -> Ballot {
-    Ballot { number, by }
+fn ballot(number: u64, proposer: u8) -> Ballot {
+    Ballot { number, node: proposer }
 }
 
 fn value(text: &str) -> Value {
-    Value::Write { request: 0, word: Word::new(text).expect("short") }
+    Value::Write { request: 0, text: ShortText::new(text).expect("within the size limit") }
 }
 
 fn disk(promised: Ballot, slots: &[(u64, Ballot, &str)]) -> PaxosDisk {
@@ -50,251 +54,268 @@ fn disk(promised: Ballot, slots: &[(u64, Ballot, &str)]) -> PaxosDisk {
     disk
 }
 
-fn like(story: &Tale, kind: &str, from: u8, to: u8) -> Which {
-    Which::Like { kind: Some(story.kind(kind)), from: Some(Who::At(n(from))), to: Some(Who::At(n(to))) }
+fn selector(cluster: &PaxosCluster, kind: &str, from: u8, to: u8) -> MessageSelector {
+    MessageSelector::Matching {
+        kind: Some(cluster.kind_index(kind)),
+        from: Some(Target::Process(n(from))),
+        to: Some(Target::Process(n(to))),
+    }
 }
 
-fn delay(story: &mut Tale, kind: &str, from: u8, to: u8, by: Micros) {
-    let which = like(story, kind, from, to);
-    story.act(Fault::Delay(which, by));
+fn delay(cluster: &mut PaxosCluster, kind: &str, from: u8, to: u8, duration: Micros) {
+    let messages = selector(cluster, kind, from, to);
+    cluster.inject(Fault::Delay(messages, duration));
 }
 
-/// N1's ballot 1 is promised by N1 and N2, and its accepts, also its own, are late; then N3's ballot is promised
-/// by N2 and N3, and its accept to N2 is later still.
-fn late_accepts(settings: PaxosSettings) -> Tale {
-    let mut story: Tale = Story::new(3, settings);
-    story.cut(n(1), n(3)).request(n(1), "v").run(ms(20));
-    delay(&mut story, "accept", 1, 2, ms(200));
-    story.run(ms(10)).request(n(3), "w").run(ms(20));
-    delay(&mut story, "accept", 3, 2, ms(400));
-    story
+/// N1 and N2 promise N1's ballot 1, but its Accept to N2 is delayed. N2 and N3 then promise N3's ballot, whose Accept
+/// to N2 is delayed even longer.
+fn delayed_accepts(settings: PaxosSettings) -> PaxosCluster {
+    let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+    cluster.cut_link(n(1), n(3)).request(n(1), "v").run_for(ms(20));
+    delay(&mut cluster, "accept", 1, 2, ms(200));
+    cluster.run_for(ms(10)).request(n(3), "w").run_for(ms(20));
+    delay(&mut cluster, "accept", 3, 2, ms(400));
+    cluster
 }
 
 #[test]
 fn promises_must_be_durable() {
-    let broken = broken_without(Switch::PromisesForgotten, single(), |settings| {
-        let mut story = late_accepts(settings);
-        story.crash(n(2)).restart(n(2)).run(ms(1_000));
-        story
+    let violations = violations_without(Switch::ForgetPromises, single_decree(), |settings| {
+        let mut cluster = delayed_accepts(settings);
+        cluster.crash(n(2)).restart(n(2)).run_for(ms(1_000));
+        cluster
     });
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
-fn accepted_pairs_must_be_durable() {
-    let broken = broken_without(Switch::AcceptedForgotten, single(), |settings| {
-        let mut story: Tale = Story::new(3, settings);
-        story.isolate(n(3)).request(n(1), "v").run(ms(100)).crash(n(2)).restart(n(2));
-        story.heal().crash(n(1)).request(n(3), "w").run(ms(200));
-        if story.process(n(3)).chosen().is_empty() {
-            // Its first ballot was too low; it has heard of a higher one by now.
-            story.hup(n(3)).run(ms(200));
+fn accepted_values_must_be_durable() {
+    let violations = violations_without(Switch::ForgetAccepted, single_decree(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        cluster.isolate(n(3)).request(n(1), "v").run_for(ms(100)).crash(n(2)).restart(n(2));
+        cluster.heal().crash(n(1)).request(n(3), "w").run_for(ms(200));
+        if cluster.process(n(3)).chosen().is_empty() {
+            // N3's first ballot was too low. It has seen a higher one by now, so retry.
+            cluster.time_out(n(3)).run_for(ms(200));
         }
-        story
+        cluster
     });
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
-fn a_proposer_must_adopt() {
-    let broken = broken_without(Switch::NothingAdopted, single(), |settings| {
-        let mut story: Tale = Story::new(3, settings);
-        story.isolate(n(3)).request(n(1), "v").run(ms(100));
-        story.heal().crash(n(1)).request(n(3), "w").run(ms(200));
-        story
+fn proposer_must_adopt_a_reported_value() {
+    let violations = violations_without(Switch::IgnoreReportedValues, single_decree(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        cluster.isolate(n(3)).request(n(1), "v").run_for(ms(100));
+        cluster.heal().crash(n(1)).request(n(3), "w").run_for(ms(200));
+        cluster
     });
-    assert!(broken.contains(&"accepted_is_safe"), "{broken:?}");
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"accepted_is_safe"), "{violations:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
-fn of_several_values_it_must_adopt_the_highest_ballots() {
-    let broken = broken_without(Switch::LowestAdopted, single(), |settings| {
-        let mut story: Tale = Story::with(3, settings, |opening| {
-            // Ballot 1: v at N1 alone. Ballot 2 chose w at N2 and N3.
-            opening.disks = vec![
+fn proposer_must_adopt_the_value_with_the_highest_ballot() {
+    let violations = violations_without(Switch::AdoptLowestBallot, single_decree(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| {
+            // Only N1 accepted v in ballot 1. N2 and N3 chose w in ballot 2.
+            config.disks = vec![
                 (n(1), disk(ballot(1, 1), &[(1, ballot(1, 1), "v")])),
                 (n(2), disk(ballot(2, 2), &[(1, ballot(2, 2), "w")])),
                 (n(3), disk(ballot(2, 2), &[(1, ballot(2, 2), "w")])),
             ];
-            opening.down = vec![n(3)];
+            config.down = vec![n(3)];
         });
-        story.hup(n(2)).run(ms(200));
-        story
+        cluster.time_out(n(2)).run_for(ms(200));
+        cluster
     });
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
-fn an_acceptor_must_check_its_promise() {
-    let broken = broken_without(Switch::AnyBallotAccepted, single(), |settings| {
-        let mut story = late_accepts(settings);
-        story.run(ms(1_000));
-        story
+fn acceptor_must_honor_its_promise() {
+    let violations = violations_without(Switch::AcceptAnyBallot, single_decree(), |settings| {
+        let mut cluster = delayed_accepts(settings);
+        cluster.run_for(ms(1_000));
+        cluster
     });
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
 fn ballots_must_be_unique() {
-    let broken = broken_without(Switch::BallotsShared, single(), |settings| {
-        let mut story: Tale = Story::new(3, settings);
-        // N1 and N3, apart, both use the ballot after none; N2 promises to both.
-        story.cut(n(1), n(3)).request(n(1), "v").request(n(3), "w").run(ms(1_000));
-        story
+    let violations = violations_without(Switch::ShareBallots, single_decree(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        // N1 and N3 can't reach each other and pick the same first ballot. N2 promises both.
+        cluster.cut_link(n(1), n(3)).request(n(1), "v").request(n(3), "w").run_for(ms(1_000));
+        cluster
     });
-    assert!(broken.contains(&"one_value_per_ballot"), "{broken:?}");
+    assert!(violations.contains(&"one_value_per_ballot"), "{violations:?}");
 }
 
 #[test]
-fn a_learner_must_count_one_ballot() {
-    let broken = broken_without(Switch::CountedByValue, single(), |settings| {
-        let mut story: Tale = Story::new(5, settings);
-        // v is accepted under ballot 1 at N1 and N2 alone.
-        story.request(n(1), "v").run(ms(20));
+fn learner_must_count_acceptances_per_ballot() {
+    let violations = violations_without(Switch::CountByValue, single_decree(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::new(5, settings);
+        // Only N1 and N2 accept v in ballot 1.
+        cluster.request(n(1), "v").run_for(ms(20));
         for to in 3..=5 {
-            let which = like(&story, "accept", 1, to);
-            story.act(Fault::Drop(which));
+            let messages = selector(&cluster, "accept", 1, to);
+            cluster.inject(Fault::Drop(messages));
         }
-        story.run(ms(15));
-        // N5 asks N3 and N4, which know of nothing, and gets w accepted at itself alone.
-        story.partition(&[&[1, 2], &[3, 4, 5]]).request(n(5), "w").run(ms(20));
+        cluster.run_for(ms(15));
+        // N5 prepares with N3 and N4, which report no value. Only N5 accepts w.
+        cluster.partition(&[&[1, 2], &[3, 4, 5]]).request(n(5), "w").run_for(ms(20));
         for to in 1..=4 {
-            let which = like(&story, "accept", 5, to);
-            story.act(Fault::Drop(which));
+            let messages = selector(&cluster, "accept", 5, to);
+            cluster.inject(Fault::Drop(messages));
         }
-        story.run(ms(50)).heal();
-        // N3 asks N1 and N2, adopts v, and gets it accepted at itself alone: v was accepted by three, never at once.
-        story.cut(n(3), n(5)).cut(n(3), n(4)).hup(n(3)).run(ms(20));
+        cluster.run_for(ms(50)).heal();
+        // N3 prepares with N1 and N2, adopts v, and accepts it alone. Three nodes have now accepted v, but not in one
+        // ballot.
+        cluster.cut_link(n(3), n(5)).cut_link(n(3), n(4)).time_out(n(3)).run_for(ms(20));
         for to in [1, 2] {
-            let which = like(&story, "accept", 3, to);
-            story.act(Fault::Drop(which));
+            let messages = selector(&cluster, "accept", 3, to);
+            cluster.inject(Fault::Drop(messages));
         }
-        story.run(ms(50));
-        story
+        cluster.run_for(ms(50));
+        cluster
     });
-    assert_eq!(broken, ["learned_is_chosen"]);
+    assert_eq!(violations, ["learned_is_chosen"]);
 }
 
 #[test]
-fn a_proposer_must_remember_its_ballots() {
-    let broken = broken_without(Switch::BallotsForgotten, single(), |settings| {
-        // N1 crashes before its own acceptance is on disk; its request to N2 is late.
-        let mut story: Tale = Story::with(3, settings, |opening| opening.wires.disk = (ms(30), ms(30)));
-        story.cut(n(1), n(3)).request(n(1), "v").run(ms(85));
-        delay(&mut story, "accept", 1, 2, ms(500));
-        story.crash(n(1)).restart(n(1)).request(n(1), "w").run(ms(1_000));
-        story
+fn proposer_must_persist_its_ballots() {
+    let violations = violations_without(Switch::ForgetBallots, single_decree(), |settings| {
+        // N1 crashes before its own acceptance is durable, and its Accept to N2 is delayed.
+        let mut cluster: PaxosCluster =
+            TestCluster::with_config(3, settings, |config| config.network.disk_latency = (ms(30), ms(30)));
+        cluster.cut_link(n(1), n(3)).request(n(1), "v").run_for(ms(85));
+        delay(&mut cluster, "accept", 1, 2, ms(500));
+        cluster.crash(n(1)).restart(n(1)).request(n(1), "w").run_for(ms(1_000));
+        cluster
     });
-    assert!(broken.contains(&"one_value_per_ballot"), "{broken:?}");
+    assert!(violations.contains(&"one_value_per_ballot"), "{violations:?}");
 }
 
 #[test]
-fn promises_must_report_from_the_slot_asked_for() {
-    let broken = broken_without(Switch::ReportedFromOwnEnd, multi(), |settings| {
-        let mut story: Tale = Story::with(3, settings, |opening| opening.down = vec![n(3)]);
-        let old = story.until_elected();
-        story.request(old, "a").run(ms(500)).restart(n(3)).crash(old);
-        // N3, which knows nothing, must win: the other is too slow to run.
-        story.run(ms(450)).hup(n(3));
-        story.until("N3 leads", |story| story.leaders() == [n(3)]);
-        story.request(n(3), "b").run(ms(500));
-        story
+fn promise_must_report_from_the_requested_slot() {
+    let violations = violations_without(Switch::OmitChosenFromPromise, multi_paxos(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| config.down = vec![n(3)]);
+        let old = cluster.wait_for_leader();
+        cluster.request(old, "a").run_for(ms(500)).restart(n(3)).crash(old);
+        // N3 has an empty log. It starts an election before the other survivor times out, and wins.
+        cluster.run_for(ms(450)).time_out(n(3));
+        cluster.step_until("N3 leads", |cluster| cluster.leaders() == [n(3)]);
+        cluster.request(n(3), "b").run_for(ms(500));
+        cluster
     });
-    assert!(broken.contains(&"one_value_chosen"), "{broken:?}");
+    assert!(violations.contains(&"one_value_chosen"), "{violations:?}");
 }
 
 #[test]
-fn holes_must_be_filled() {
-    let play = |settings: PaxosSettings| {
-        let one = disk(ballot(3, 1), &[(1, ballot(3, 1), "x"), (3, ballot(3, 1), "z")]);
-        let mut story: Tale = Story::with(3, settings, |opening| {
-            opening.disks = vec![(n(1), one.clone()), (n(2), one)];
-            opening.down = vec![n(1)];
+fn new_leader_must_fill_log_gaps() {
+    let run = |settings: PaxosSettings| {
+        let with_gap = disk(ballot(3, 1), &[(1, ballot(3, 1), "x"), (3, ballot(3, 1), "z")]);
+        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings, |config| {
+            config.disks = vec![(n(1), with_gap.clone()), (n(2), with_gap)];
+            config.down = vec![n(1)];
         });
-        let leader = story.until_elected();
-        story.request(leader, "w").run(10 * SECOND);
-        story.process(leader).chosen().len()
+        let leader = cluster.wait_for_leader();
+        cluster.request(leader, "w").run_for(10 * SECOND);
+        cluster.process(leader).chosen().len()
     };
-    assert_eq!(play(multi()), 4);
-    assert_eq!(play(multi().without(Switch::HolesLeft)), 1, "the log is stuck at the hole");
+    assert_eq!(run(multi_paxos()), 4);
+    assert_eq!(run(multi_paxos().without(Switch::LeaveGaps)), 1, "the log is stuck at the gap");
 }
 
-/// N1 leads; its followers are N2 and N3. Reads it answers after N2 and N3 have moved on must not be stale.
-fn hasty(node: Place, settings: &PaxosSettings) -> (Place, PaxosSettings) {
-    (node, PaxosSettings { window: ms(300), slack: 0, ..settings.clone() })
+/// Settings that make `node` time out first, so that it becomes the leader.
+fn short_timeout(node: ProcessId, settings: &PaxosSettings) -> (ProcessId, PaxosSettings) {
+    (node, PaxosSettings { leader_timeout: ms(300), jitter: 0, ..settings.clone() })
 }
 
 #[test]
-fn the_lease_must_count_from_the_sending() {
-    let settings = PaxosSettings { slack: 0, ..multi() };
-    let broken = broken_without(Switch::LeaseFromReceipt, settings, |settings| {
-        let mut story: Tale =
-            Story::with(3, settings.clone(), |opening| opening.own_settings = vec![hasty(n(1), &settings)]);
-        assert_eq!(story.until_elected(), n(1));
-        story.request(n(1), "v").run(ms(500));
-        // The last answers take 700 ms, and nothing else gets through any more.
-        story.until("answers are under way", |story| {
-            let answers = |flight: &&conclave::sim::flights::Flight| {
-                flight.message.kind == 6 && flight.state == conclave::sim::flights::FlightState::Flying
+fn lease_must_start_when_the_heartbeat_is_sent() {
+    let settings = PaxosSettings { jitter: 0, ..multi_paxos() };
+    let violations = violations_without(Switch::StartLeaseOnReply, settings, |settings| {
+        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings.clone(), |config| {
+            config.setting_overrides = vec![short_timeout(n(1), &settings)]
+        });
+        assert_eq!(cluster.wait_for_leader(), n(1));
+        cluster.request(n(1), "v").run_for(ms(500));
+        // Delay the last heartbeat replies by 700 ms, and block all later messages.
+        cluster.step_until("both replies are in flight", |cluster| {
+            let is_reply = |flight: &&conclave::sim::flights::Flight| {
+                flight.message.kind == 6 && flight.state == conclave::sim::flights::FlightState::InFlight
             };
-            story.world.kernel().flights.iter().filter(answers).count() == 2
+            cluster.world.kernel().flights.iter().filter(is_reply).count() == 2
         });
-        delay(&mut story, "heartbeat_reply", 2, 1, ms(700));
-        delay(&mut story, "heartbeat_reply", 3, 1, ms(700));
-        story.isolate(n(1));
-        story.until("a new leader", |story| story.leaders().len() == 2);
-        let new = story.leaders().into_iter().find(|&leader| leader != n(1)).expect("another");
-        story.request(new, "w").run(ms(50));
+        delay(&mut cluster, "heartbeat_reply", 2, 1, ms(700));
+        delay(&mut cluster, "heartbeat_reply", 3, 1, ms(700));
+        cluster.isolate(n(1));
+        cluster.step_until("a new leader", |cluster| cluster.leaders().len() == 2);
+        let new = cluster.leaders().into_iter().find(|&leader| leader != n(1)).expect("a second leader");
+        cluster.request(new, "w").run_for(ms(50));
         for _ in 0..20 {
-            story.read(n(1)).run(ms(20));
+            cluster.read(n(1)).run_for(ms(20));
         }
-        story
+        cluster
     });
-    assert_eq!(broken, ["reads_are_fresh"]);
+    assert_eq!(violations, ["reads_are_fresh"]);
 }
 
 #[test]
-fn a_restarted_acceptor_must_wait_out_the_lease() {
-    let long = PaxosSettings { lease: ms(3_000), window: ms(3_500), slack: 0, deference: ms(4_000), ..multi() };
-    let broken = broken_without(Switch::LeaseForgotten, long, |settings| {
-        let mut story: Tale =
-            Story::with(3, settings.clone(), |opening| opening.own_settings = vec![hasty(n(1), &settings)]);
-        assert_eq!(story.until_elected(), n(1));
-        story.request(n(1), "v").run(ms(500));
-        story.isolate(n(1)).crash(n(2)).restart(n(2)).crash(n(3)).restart(n(3));
-        story.hup(n(2)).run(ms(100));
-        if story.role(n(2)) == Role::Leader {
-            story.request(n(2), "w").run(ms(100));
-        }
-        story.read(n(1)).run(ms(100));
-        story
-    });
-    assert_eq!(broken, ["reads_are_fresh"]);
-}
-
-#[test]
-fn without_back_off_a_duel_lasts() {
-    let duel = |settings: PaxosSettings| {
-        let mut story: Tale = Story::new(3, settings);
-        story.request(n(1), "v").run(ms(15)).request(n(3), "w");
-        story.within(20 * SECOND, |story| story.told("chosen") > 0)
+fn restarted_acceptor_must_wait_out_the_lease() {
+    let long = PaxosSettings {
+        lease_duration: ms(3_000),
+        leader_timeout: ms(3_500),
+        jitter: 0,
+        deferral_timeout: ms(4_000),
+        ..multi_paxos()
     };
-    let settings = PaxosSettings { mode: Mode::Single, ..PaxosSettings::default() };
-    assert!(duel(settings.clone()));
-    assert!(!duel(settings.without(Switch::NoBackOff)));
+    let violations = violations_without(Switch::ForgetLease, long, |settings| {
+        let mut cluster: PaxosCluster = TestCluster::with_config(3, settings.clone(), |config| {
+            config.setting_overrides = vec![short_timeout(n(1), &settings)]
+        });
+        assert_eq!(cluster.wait_for_leader(), n(1));
+        cluster.request(n(1), "v").run_for(ms(500));
+        cluster.isolate(n(1)).crash(n(2)).restart(n(2)).crash(n(3)).restart(n(3));
+        cluster.time_out(n(2)).run_for(ms(100));
+        if cluster.role(n(2)) == Role::Leader {
+            cluster.request(n(2), "w").run_for(ms(100));
+        }
+        cluster.read(n(1)).run_for(ms(100));
+        cluster
+    });
+    assert_eq!(violations, ["reads_are_fresh"]);
 }
 
 #[test]
-fn while_voters_change_the_old_ones_must_agree() {
-    let broken = broken_without(Switch::NewVotersAlone, multi(), |settings| {
-        let mut story: Tale = Story::new(5, PaxosSettings { members: 3, ..settings });
-        let leader = story.until_elected();
+fn without_backoff_dueling_proposers_livelock() {
+    let duel = |settings: PaxosSettings| {
+        let mut cluster: PaxosCluster = TestCluster::new(3, settings);
+        cluster.request(n(1), "v").run_for(ms(15)).request(n(3), "w");
+        cluster.holds_within(20 * SECOND, |cluster| cluster.note_count("chosen") > 0)
+    };
+    let settings = PaxosSettings { mode: Mode::SingleDecree, ..PaxosSettings::default() };
+    assert!(duel(settings.clone()));
+    assert!(!duel(settings.without(Switch::SkipBackoff)));
+}
+
+#[test]
+fn membership_change_needs_a_quorum_of_the_old_voters() {
+    let violations = violations_without(Switch::SkipJointQuorum, multi_paxos(), |settings| {
+        let mut cluster: PaxosCluster = TestCluster::new(5, PaxosSettings { members: 3, ..settings });
+        let leader = cluster.wait_for_leader();
         let others: Vec<u8> = (1..=3).filter(|&node| n(node) != leader).collect();
-        story.partition(&[&[leader.number(), 4, 5], &others]);
+        cluster.partition(&[&[leader.number(), 4, 5], &others]);
         let voters = [leader, n(4), n(5)].into_iter().collect();
-        story.act(Fault::Voters(Step::Replace, voters, Who::At(leader))).request(leader, "x").run(ms(5_000));
-        story
+        cluster
+            .inject(Fault::SetVoters(MembershipChange::Replace, voters, Target::Process(leader)))
+            .request(leader, "x")
+            .run_for(ms(5_000));
+        cluster
     });
-    assert!(broken.contains(&"learned_is_chosen"), "{broken:?}");
+    assert!(violations.contains(&"learned_is_chosen"), "{violations:?}");
 }

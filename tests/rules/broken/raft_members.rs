@@ -1,97 +1,104 @@
-//! The rules of members and of snapshots taken out: each schedule breaks a promise without its rule, and none with it.
+//! Disables the Raft membership and snapshot rules. Each schedule is safe only with its rule.
 
-use super::raft::breaks;
-use crate::quiet::{Case, Quiet, quiet};
+use super::raft::assert_violates;
+use crate::quiet::{ManualRaft, RaftOps, manual_raft};
 use crate::story::n;
 use conclave::protocols::raft::{Settings, Switch};
-use conclave::sim::fault::{Fault, Who};
-use conclave::sim::members::Step;
+use conclave::sim::fault::{Fault, Target};
+use conclave::sim::members::MembershipChange;
 
-/// Of so many nodes these first ones vote at the start, and server 1 leads them.
-fn led(nodes: u8, members: u8, settings: Settings) -> Quiet {
-    let mut c = quiet(nodes, Settings { members, ..settings }, &[]);
-    c.hupped(1);
+/// A cluster whose first `members` nodes are voters, led by server 1.
+fn elected_cluster(nodes: u8, members: u8, settings: Settings) -> ManualRaft {
+    let mut c = manual_raft(nodes, Settings { members, ..settings }, &[]);
+    c.campaign(1);
     c
 }
 
-fn changes(c: &mut Quiet, by: u8, step: Step, node: u8) {
-    c.act(Fault::Member(step, Who::At(n(node)), Who::At(n(by)))).drained();
+fn change_member(c: &mut ManualRaft, leader: u8, step: MembershipChange, node: u8) {
+    c.inject(Fault::ChangeMember(step, Target::Process(n(node)), Target::Process(n(leader)))).deliver_all();
 }
 
-/// The bug of 2015: one leader adds a server, the next removes another, and their majorities do not meet.
+/// The single-server change bug from 2015: one leader adds a server, the next removes another, and their majorities
+/// don't overlap.
 #[test]
-fn members_change_before_an_entry_of_the_own_term_is_committed() {
-    breaks(Switch::ChangeInOldTerm, &["committed_survive"], |settings| {
-        let mut c = led(5, 4, settings);
-        // Server 1 adds 5, and nobody else hears of it.
-        c.only(&[1, 5]);
-        changes(&mut c, 1, Step::Add, 5);
-        // Server 2 is elected by 3 and 4, and removes 1. That stands on 2 and 3.
-        c.only(&[2, 3, 4]).drops("append", None, Some(4)).hupped(2);
-        changes(&mut c, 2, Step::Remove, 1);
-        // Server 4 tells server 1 of the newer term, and then votes for it, as 5 does.
-        c.only(&[1, 4, 5]).beats(1).hupped(1).beats(1);
+fn changing_members_before_committing_in_the_term_loses_committed_entries() {
+    assert_violates(Switch::ChangeBeforeTermCommit, &["committed_survive"], |settings| {
+        let mut c = elected_cluster(5, 4, settings);
+        // Server 1 adds server 5, and no other server learns of it.
+        c.connect_only(&[1, 5]);
+        change_member(&mut c, 1, MembershipChange::Add, 5);
+        // Servers 3 and 4 elect server 2, which removes server 1. That entry reaches only servers 2 and 3.
+        c.connect_only(&[2, 3, 4]).drop_messages("append", None, Some(4)).campaign(2);
+        change_member(&mut c, 2, MembershipChange::Remove, 1);
+        // Server 1 learns the newer term from server 4, then wins the votes of servers 4 and 5.
+        c.connect_only(&[1, 4, 5]).send_heartbeats(1).campaign(1).send_heartbeats(1);
         c
     });
 }
 
 #[test]
-fn two_changes_at_once() {
-    breaks(Switch::ChangesOverlap, &["committed_survive"], |settings| {
-        let mut c = led(5, 3, settings);
-        c.only(&[1, 4, 5]);
-        changes(&mut c, 1, Step::Add, 4);
-        changes(&mut c, 1, Step::Add, 5);
-        c.writes(1, "x").only(&[2, 3]).hupped(2);
+fn concurrent_membership_changes_lose_committed_entries() {
+    assert_violates(Switch::AllowConcurrentChanges, &["committed_survive"], |settings| {
+        let mut c = elected_cluster(5, 3, settings);
+        c.connect_only(&[1, 4, 5]);
+        change_member(&mut c, 1, MembershipChange::Add, 4);
+        change_member(&mut c, 1, MembershipChange::Add, 5);
+        c.write(1, "x").connect_only(&[2, 3]).campaign(2);
         c
     });
 }
 
 #[test]
-fn a_removed_leader_counts_itself() {
-    breaks(Switch::CountTheRemoved, &["commit_has_quorum"], |settings| {
-        let mut c = led(3, 3, settings);
-        c.only(&[1, 2]);
-        changes(&mut c, 1, Step::Remove, 1);
+fn removed_leader_that_counts_itself_commits_without_a_quorum() {
+    assert_violates(Switch::CountRemovedLeader, &["commit_has_quorum"], |settings| {
+        let mut c = elected_cluster(3, 3, settings);
+        c.connect_only(&[1, 2]);
+        change_member(&mut c, 1, MembershipChange::Remove, 1);
         c
     });
 }
 
 #[test]
-fn the_new_majority_decides_alone() {
-    breaks(Switch::NewMajorityAlone, &["committed_survive"], |settings| {
-        let mut c = led(5, 3, settings);
-        c.only(&[1, 4, 5]);
-        c.act(Fault::Voters(Step::Replace, [1, 4, 5].map(n).into_iter().collect(), Who::At(n(1)))).drained();
-        c.writes(1, "x").only(&[2, 3]).hupped(2);
+fn skipping_joint_consensus_loses_committed_entries() {
+    assert_violates(Switch::SkipJointConsensus, &["committed_survive"], |settings| {
+        let mut c = elected_cluster(5, 3, settings);
+        c.connect_only(&[1, 4, 5]);
+        c.inject(Fault::SetVoters(
+            MembershipChange::Replace,
+            [1, 4, 5].map(n).into_iter().collect(),
+            Target::Process(n(1)),
+        ))
+        .deliver_all();
+        c.write(1, "x").connect_only(&[2, 3]).campaign(2);
         c
     });
 }
 
-/// A server that restarts knows of no commit: it asks those who were members at first, and leads without what the others have decided.
+/// A restarted server has no commit index, so it falls back to the initial members and wins without the committed
+/// entries.
 #[test]
-fn members_count_only_once_that_is_known_to_be_committed() {
-    breaks(Switch::MembersOnceCommitted, &["committed_survive"], |settings| {
-        let mut c = led(5, 3, settings);
-        // Servers 4 and 5 join, and server 2 hears nothing of it.
-        c.only(&[1, 3, 4]);
-        changes(&mut c, 1, Step::Add, 4);
-        changes(&mut c, 1, Step::Add, 5);
-        c.only(&[1, 4, 5]).writes(1, "x");
-        c.dies(3).returns(3).only(&[2, 3]).hupped(3);
+fn using_only_committed_configurations_loses_committed_entries() {
+    assert_violates(Switch::UseCommittedConfig, &["committed_survive"], |settings| {
+        let mut c = elected_cluster(5, 3, settings);
+        // Servers 4 and 5 join without server 2 learning of it.
+        c.connect_only(&[1, 3, 4]);
+        change_member(&mut c, 1, MembershipChange::Add, 4);
+        change_member(&mut c, 1, MembershipChange::Add, 5);
+        c.connect_only(&[1, 4, 5]).write(1, "x");
+        c.crash_node(3).restart_node(3).connect_only(&[2, 3]).campaign(3);
         c
     });
 }
 
 #[test]
-fn a_snapshot_stands_for_what_is_not_committed() {
-    breaks(Switch::CutUncommitted, &["same_applied"], |settings| {
-        let mut c = led(5, 5, Settings { snapshot_every: 1, ..settings });
-        // The second word stands on server 1 alone when the first one is committed.
-        c.only(&[1, 2, 4, 5]).request(n(1), "a").run(1_500);
-        c.drops("append", Some(1), None).request(n(1), "b").drained();
-        // Server 3 needs a snapshot; then the others go on without both.
-        c.only(&[1, 3]).beats(1).only(&[2, 4, 5]).hupped(2);
+fn compacting_uncommitted_entries_violates_state_machine_safety() {
+    assert_violates(Switch::CompactUncommitted, &["same_applied"], |settings| {
+        let mut c = elected_cluster(5, 5, Settings { snapshot_every: 1, ..settings });
+        // When the first write commits, only server 1 has the second.
+        c.connect_only(&[1, 2, 4, 5]).request(n(1), "a").run_for(1_500);
+        c.drop_messages("append", Some(1), None).request(n(1), "b").deliver_all();
+        // Server 3 receives a snapshot. The others then continue without servers 1 and 3.
+        c.connect_only(&[1, 3]).send_heartbeats(1).connect_only(&[2, 4, 5]).campaign(2);
         c
     });
 }

@@ -1,75 +1,74 @@
-//! The ring election with one rule taken out: each mutation of docs/protocols/ring.md shows what its rule is for.
+//! Disables each ring election rule in docs/protocols/ring.md to show why it is needed.
 
-use crate::story::{Story, ms, n};
+use crate::story::{TestCluster, ms, n};
 use conclave::protocols::ring::{Ring, RingSettings, Switch};
 use conclave::sim::time::{HOUR, SECOND};
 
-/// Nobody loses patience by itself.
-fn patient() -> RingSettings {
-    RingSettings { patience: (HOUR, HOUR), ..RingSettings::default() }
+fn no_timeouts() -> RingSettings {
+    RingSettings { leader_timeout: (HOUR, HOUR), ..RingSettings::default() }
 }
 
-/// Plays the same story with the rule and without it.
-fn with_and_without(switch: Switch, settings: RingSettings, play: impl Fn(RingSettings) -> bool) {
-    assert!(play(settings.clone()), "with the rule it ends well");
-    assert!(!play(settings.without(switch)), "without the rule ({switch:?}) it must not");
+/// Asserts that `run` succeeds with the rule and fails without it.
+fn assert_rule_needed(rule: Switch, settings: RingSettings, run: impl Fn(RingSettings) -> bool) {
+    assert!(run(settings.clone()), "must succeed with the rule");
+    assert!(!run(settings.without(rule)), "must fail with {rule:?}");
 }
 
 #[test]
-fn without_replacing_whoever_asks_first_wins() {
-    with_and_without(Switch::NoReplacing, patient(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
-        story.hup(n(1)).run(SECOND);
-        story.leaders() == [n(5)]
+fn without_id_replacement_the_initiator_wins() {
+    assert_rule_needed(Switch::SkipIdReplacement, no_timeouts(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
+        cluster.time_out(n(1)).run_for(SECOND);
+        cluster.leaders() == [n(5)]
     });
 }
 
 #[test]
-fn without_stopping_every_id_goes_all_the_way_round() {
-    with_and_without(Switch::NoStopping, patient(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
+fn forwarding_lower_ids_sends_every_id_around_the_ring() {
+    assert_rule_needed(Switch::ForwardLowerIds, no_timeouts(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
         for node in 1..=5 {
-            story.hup(n(node));
+            cluster.time_out(n(node));
         }
-        story.run(ms(300));
-        story.sent("election") == 9
+        cluster.run_for(ms(300));
+        cluster.sent_count("election") == 9
     });
 }
 
 #[test]
-fn without_skipping_a_dead_neighbour_ends_every_election() {
-    with_and_without(Switch::NoSkipping, RingSettings::default(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
-        story.until_elected();
-        story.crash(n(5)).run(10 * SECOND);
-        story.leaders() == [n(4)]
+fn dead_successor_that_is_not_skipped_blocks_every_election() {
+    assert_rule_needed(Switch::KeepDeadSuccessor, RingSettings::default(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
+        cluster.wait_for_leader();
+        cluster.crash(n(5)).run_for(10 * SECOND);
+        cluster.leaders() == [n(4)]
     });
 }
 
 #[test]
-fn without_returning_a_node_stays_outside_the_ring() {
-    with_and_without(Switch::NoReturning, RingSettings::default(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
-        story.until_elected();
-        story.crash(n(2)).run(2 * SECOND).restart(n(2)).run(ms(500));
-        story.process(n(1)).neighbour() == Some(n(2))
+fn skipped_node_that_is_never_retried_stays_out_of_the_ring() {
+    assert_rule_needed(Switch::NeverRetrySkipped, RingSettings::default(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
+        cluster.wait_for_leader();
+        cluster.crash(n(2)).run_for(2 * SECOND).restart(n(2)).run_for(ms(500));
+        cluster.process(n(1)).successor() == Some(n(2))
     });
 }
 
 #[test]
-fn without_an_end_an_id_without_an_owner_goes_round_for_ever() {
-    with_and_without(Switch::NoEnd, patient(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
-        story.hup(n(5)).run(ms(15)).crash(n(5)).run(ms(1_000));
-        story.sent("election") < 10
+fn without_a_hop_limit_a_crashed_nodes_id_circulates_forever() {
+    assert_rule_needed(Switch::SkipHopLimit, no_timeouts(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
+        cluster.time_out(n(5)).run_for(ms(15)).crash(n(5)).run_for(ms(1_000));
+        cluster.sent_count("election") < 10
     });
 }
 
 #[test]
-fn without_starting_over_nobody_leads() {
-    with_and_without(Switch::NoStartingOver, patient(), |settings| {
-        let mut story: Story<Ring> = Story::new(5, settings);
-        story.hup(n(5)).run(ms(15)).crash(n(5)).run(5 * SECOND);
-        story.leaders() == [n(4)]
+fn without_election_restart_no_leader_is_elected() {
+    assert_rule_needed(Switch::SkipElectionRestart, no_timeouts(), |settings| {
+        let mut cluster: TestCluster<Ring> = TestCluster::new(5, settings);
+        cluster.time_out(n(5)).run_for(ms(15)).crash(n(5)).run_for(5 * SECOND);
+        cluster.leaders() == [n(4)]
     });
 }

@@ -1,145 +1,156 @@
-//! Every rule of the lease and of appointing that can be switched off: with the switch its schedule goes wrong.
+//! Disables each lease and Kafka rule to show why it is needed.
 
-use crate::story::{Story, ms, n};
+use crate::story::{TestCluster, ms, n};
 use conclave::protocols::{appointed, lease};
-use conclave::sim::fault::{Fault, LinkWires, Who};
-use conclave::sim::place::Place;
+use conclave::sim::fault::{Fault, LinkConfig, Target};
+use conclave::sim::place::ProcessId;
 use conclave::sim::protocol::Protocol;
 
-/// Runs the schedule with the rules on, then with one off: what broke.
+/// Asserts that the schedule is safe with the rule, and returns the invariants violated without it.
 #[track_caller]
-fn broken_by<P: Protocol, M: Copy>(switch: M, schedule: impl Fn(Option<M>) -> Story<P>) -> Vec<&'static str> {
-    assert_eq!(schedule(None).broken(), Vec::<&str>::new(), "with the rule");
-    schedule(Some(switch)).broken()
+fn violations_without<P: Protocol, M: Copy>(
+    rule: M,
+    schedule: impl Fn(Option<M>) -> TestCluster<P>,
+) -> Vec<&'static str> {
+    assert_eq!(schedule(None).violations(), Vec::<&str>::new(), "with the rule");
+    schedule(Some(rule)).violations()
 }
 
-// ---- the lease ------------------------------------------------------------------------------------------------
+type Candidates = TestCluster<lease::Process>;
 
-type Candidates = Story<lease::Process>;
-
-fn lease_without(switch: Option<lease::switches::Switch>) -> lease::LeaseSettings {
-    let switches = lease::switches::Switches::of(switch.as_slice());
-    lease::LeaseSettings { switches, jitter: 0, ..lease::LeaseSettings::quick() }
+fn lease_without(rule: Option<lease::switches::Switch>) -> lease::LeaseSettings {
+    let rules = lease::switches::Switches::of(rule.as_slice());
+    lease::LeaseSettings { switches: rules, jitter_percent: 0, ..lease::LeaseSettings::quick() }
 }
 
 #[test]
-fn the_last_writer_wins() {
-    // Five look at the same instant and find the lease free.
-    let schedule = |switch| {
-        let mut candidates = Candidates::new(5, lease_without(switch));
-        candidates.run(ms(1_000));
+fn skipping_the_version_check_overlaps_leases() {
+    // All five candidates read the lease at the same time and find it free.
+    let schedule = |rule| {
+        let mut candidates = Candidates::new(5, lease_without(rule));
+        candidates.run_for(ms(1_000));
         candidates
     };
-    assert!(broken_by(lease::switches::Switch::LastWriterWins, schedule).contains(&"leases_do_not_overlap"));
+    assert!(violations_without(lease::switches::Switch::SkipVersionCheck, schedule).contains(&"leases_do_not_overlap"));
 }
 
 #[test]
-fn a_held_lease_is_taken_at_once() {
-    let schedule = |switch| {
-        let mut candidates = Candidates::new(3, lease_without(switch));
-        candidates.run(ms(5_000));
+fn taking_a_held_lease_overlaps_leases() {
+    let schedule = |rule| {
+        let mut candidates = Candidates::new(3, lease_without(rule));
+        candidates.run_for(ms(5_000));
         candidates
     };
-    assert!(broken_by(lease::switches::Switch::TakeWhatIsHeld, schedule).contains(&"leases_do_not_overlap"));
+    assert!(violations_without(lease::switches::Switch::StealHeldLease, schedule).contains(&"leases_do_not_overlap"));
 }
 
 #[test]
-fn the_deadline_counts_from_the_answer() {
-    // The answers to the holder take 1.9 s; then what it asks for does not arrive any more.
-    let schedule = |switch, seed| {
+fn counting_the_deadline_from_the_response_overlaps_leases() {
+    // Responses to the holder take 1.9 s. Later, its requests stop arriving.
+    let schedule = |rule, seed| {
         let lease = lease::LeaseSettings {
             lease_duration: ms(6_000),
             renew_deadline: ms(5_000),
             retry_period: ms(2_000),
-            jitter: 20,
-            ..lease_without(switch)
+            jitter_percent: 20,
+            ..lease_without(rule)
         };
-        let mut candidates = Candidates::with(4, lease, |opening| opening.seed = seed);
-        let holder = candidates.until_elected();
-        let wires = LinkWires { latency: Some((ms(1_900), ms(1_900))), loss: None };
-        let service = Who::At(Place::Server(1));
-        candidates.act(Fault::Rewire { from: service, to: Who::At(holder), both: false, wires });
-        candidates.run(ms(7_000)).cut_one_way(holder, Place::Server(1)).run(ms(12_000));
+        let mut candidates = Candidates::with_config(4, lease, |config| config.seed = seed);
+        let holder = candidates.wait_for_leader();
+        let slow_link = LinkConfig { latency: Some((ms(1_900), ms(1_900))), loss: None };
+        let service = Target::Process(ProcessId::Server(1));
+        candidates.inject(Fault::ConfigureLink {
+            from: service,
+            to: Target::Process(holder),
+            both: false,
+            config: slow_link,
+        });
+        candidates.run_for(ms(7_000)).cut_one_way(holder, ProcessId::Server(1)).run_for(ms(12_000));
         candidates
     };
-    let switch = lease::switches::Switch::CountFromTheAnswer;
-    let broken = (1..=20).flat_map(|seed| broken_by(switch, |switch| schedule(switch, seed)));
-    assert!(broken.into_iter().any(|promise| promise == "leases_do_not_overlap"));
+    let rule = lease::switches::Switch::DeadlineFromResponse;
+    let violations = (1..=20).flat_map(|seed| violations_without(rule, |rule| schedule(rule, seed)));
+    assert!(violations.into_iter().any(|invariant| invariant == "leases_do_not_overlap"));
 }
 
 #[test]
-fn a_holder_that_never_gives_up() {
-    let schedule = |switch| {
-        let mut candidates = Candidates::new(3, lease_without(switch));
-        let holder = candidates.until_elected();
-        candidates.run(ms(1_000)).isolate(holder).run(ms(8_000));
+fn ignoring_the_renew_deadline_overlaps_leases() {
+    let schedule = |rule| {
+        let mut candidates = Candidates::new(3, lease_without(rule));
+        let holder = candidates.wait_for_leader();
+        candidates.run_for(ms(1_000)).isolate(holder).run_for(ms(8_000));
         candidates
     };
-    assert_eq!(broken_by(lease::switches::Switch::NeverGiveUp, schedule), ["leases_do_not_overlap"]);
+    assert_eq!(violations_without(lease::switches::Switch::IgnoreRenewDeadline, schedule), ["leases_do_not_overlap"]);
 }
 
-// ---- appointing -----------------------------------------------------------------------------------------------
+type Brokers = TestCluster<appointed::Process>;
 
-type Brokers = Story<appointed::Process>;
-
-fn appointed_without(switch: Option<appointed::switches::Switch>) -> Brokers {
-    let switches = appointed::switches::Switches::of(switch.as_slice());
+fn kafka_without(rule: Option<appointed::switches::Switch>) -> Brokers {
+    let rules = appointed::switches::Switches::of(rule.as_slice());
     let mut brokers =
-        Brokers::new(3, appointed::AppointedSettings { switches, ..appointed::AppointedSettings::quick() });
-    brokers.until_elected();
-    brokers.run(ms(1_000)).request(n(1), "a").run(ms(1_000));
+        Brokers::new(3, appointed::KafkaSettings { switches: rules, ..appointed::KafkaSettings::quick() });
+    brokers.wait_for_leader();
+    brokers.run_for(ms(1_000)).request(n(1), "a").run_for(ms(1_000));
     brokers
 }
 
 #[test]
-fn a_new_reign_with_the_old_epoch() {
-    let schedule = |switch| {
-        let mut brokers = appointed_without(switch);
-        brokers.crash(n(1)).run(ms(5_000));
+fn reusing_the_leader_epoch_gives_two_leaders_in_one_epoch() {
+    let schedule = |rule| {
+        let mut brokers = kafka_without(rule);
+        brokers.crash(n(1)).run_for(ms(5_000));
         brokers
     };
-    assert!(broken_by(appointed::switches::Switch::SameEpoch, schedule).contains(&"one_leader_per_epoch"));
+    assert!(
+        violations_without(appointed::switches::Switch::ReuseLeaderEpoch, schedule).contains(&"one_leader_per_epoch")
+    );
 }
 
-/// The leader is cut off, writes alone, and others go on without it; then the wires heal.
-fn cut_off_and_healed(switch: Option<appointed::switches::Switch>) -> Brokers {
-    let mut brokers = appointed_without(switch);
-    brokers.isolate(n(1)).request(n(1), "b").run(ms(5_000));
-    brokers.request(n(2), "c").run(ms(1_000)).heal().run(ms(3_000));
+/// The isolated leader appends a record while the others move on without it. Then the network heals.
+fn isolate_and_heal(rule: Option<appointed::switches::Switch>) -> Brokers {
+    let mut brokers = kafka_without(rule);
+    brokers.isolate(n(1)).request(n(1), "b").run_for(ms(5_000));
+    brokers.request(n(2), "c").run_for(ms(1_000)).heal().run_for(ms(3_000));
     brokers
 }
 
 #[test]
-fn committed_is_what_the_leader_alone_has() {
-    let broken = broken_by(appointed::switches::Switch::CommitAlone, cut_off_and_healed);
-    assert_eq!(broken, ["nothing_committed_is_lost"]);
+fn committing_without_the_isr_loses_records() {
+    let violations = violations_without(appointed::switches::Switch::CommitWithoutIsr, isolate_and_heal);
+    assert_eq!(violations, ["nothing_committed_is_lost"]);
 }
 
 #[test]
-fn a_follower_that_keeps_its_own_records() {
-    // It counts as in sync with another record in place of the committed one, and leads next.
-    let schedule = |switch| {
-        let mut brokers = cut_off_and_healed(switch);
-        brokers.crash(n(2)).crash(n(3)).run(ms(6_000));
-        brokers.act(Fault::Heal).run(ms(1_000));
+fn skipping_follower_truncation_loses_records() {
+    // The old leader rejoins the ISR with its own record in place of the committed one, and then leads again.
+    let schedule = |rule| {
+        let mut brokers = isolate_and_heal(rule);
+        brokers.crash(n(2)).crash(n(3)).run_for(ms(6_000));
+        brokers.inject(Fault::Heal).run_for(ms(1_000));
         brokers
     };
-    let schedule = |switch| {
-        let mut brokers = schedule(switch);
-        brokers.restart(n(2)).restart(n(3)).run(ms(8_000));
+    let schedule = |rule| {
+        let mut brokers = schedule(rule);
+        brokers.restart(n(2)).restart(n(3)).run_for(ms(8_000));
         brokers
     };
-    assert!(broken_by(appointed::switches::Switch::NoTruncation, schedule).contains(&"nothing_committed_is_lost"));
+    assert!(
+        violations_without(appointed::switches::Switch::SkipTruncation, schedule)
+            .contains(&"nothing_committed_is_lost")
+    );
 }
 
 #[test]
-fn anybody_counts_as_in_sync() {
-    // Broker 3 is down while the others commit; then only broker 3 lives.
-    let schedule = |switch| {
-        let mut brokers = appointed_without(switch);
-        brokers.crash(n(3)).run(ms(4_000)).request(n(1), "b").run(ms(1_000));
-        brokers.crash(n(1)).crash(n(2)).restart(n(3)).run(ms(6_000));
+fn skipping_the_isr_check_loses_records() {
+    // Broker 3 is down while the others commit. Then it is the only broker that is up.
+    let schedule = |rule| {
+        let mut brokers = kafka_without(rule);
+        brokers.crash(n(3)).run_for(ms(4_000)).request(n(1), "b").run_for(ms(1_000));
+        brokers.crash(n(1)).crash(n(2)).restart(n(3)).run_for(ms(6_000));
         brokers
     };
-    assert!(broken_by(appointed::switches::Switch::AnybodyIsInSync, schedule).contains(&"nothing_committed_is_lost"));
+    assert!(
+        violations_without(appointed::switches::Switch::SkipIsrCheck, schedule).contains(&"nothing_committed_is_lost")
+    );
 }

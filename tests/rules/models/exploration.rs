@@ -1,18 +1,18 @@
-//! Every run of a small cluster, explored: the shipped step functions, told in every order what may be told.
+//! A stateright model that runs the real protocol handlers of a small cluster in every possible event order.
 //!
-//! What was sent once may arrive at any time, never, or again and again: loss, delay and doubling in one. Writes to disk take no time. A crash
-//! and the restart are one step, since whatever was to arrive meanwhile may as well be lost. Random draws only set
-//! the spans of timers, and any timer that runs may run out next, so that draws do not matter.
+//! A sent message may arrive at any time, repeatedly or never, which covers delay, duplication and loss. Disk writes
+//! are instant. A crash and its restart are one step, because messages that arrive in between may as well be lost.
+//! Randomness only sets timer durations and any active timer may fire next, so random values don't matter.
 //!
-//! Over connections ([`Wires::InOrder`]) what was sent on one arrives in order and once, until a crash breaks it. Then
-//! time may pass in leaps, so that sessions end, and draws name things: each node has a stream of its own.
+//! With `NetworkMode::Ordered`, each connection delivers its messages once and in order until a crash breaks it. Time
+//! may then jump forward so that sessions expire. Random values are used as IDs, so each node has its own stream.
 #![allow(dead_code)]
 
 use conclave::sim::effects::{Effect, EffectOf, Effects};
-use conclave::sim::members::Step;
+use conclave::sim::members::MembershipChange;
 use conclave::sim::node_set::NodeSet;
-use conclave::sim::place::{Census, Place};
-use conclave::sim::protocol::{Disk, LinkChange, Protocol, Ticket, Timer};
+use conclave::sim::place::{ProcessId, Topology};
+use conclave::sim::protocol::{Disk, LinkChange, Protocol, Timer, WriteId};
 use conclave::sim::request::Request;
 use conclave::sim::rng::Pcg;
 use conclave::sim::time::Micros;
@@ -21,389 +21,399 @@ use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// A message that was sent. The fingerprint gives an order, so that the same messages make the same state.
+/// A message in flight. Sorting by fingerprint makes states with the same messages equal.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Flight<M> {
+pub struct Envelope<M> {
     fingerprint: u64,
-    pub from: Place,
-    pub to: Place,
+    pub from: ProcessId,
+    pub to: ProcessId,
     pub message: M,
 }
 
-/// One state of the whole cluster. `H` is what the properties remember.
+/// The state of the whole cluster. `H` is the history that the properties check.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Cluster<P: Protocol, H> {
+pub struct ClusterState<P: Protocol, H> {
     pub processes: Vec<P>,
     pub disks: Vec<P::Disk>,
-    running: Vec<u32>,
-    pub flights: Vec<Flight<P::Message>>,
-    crashes: u8,
-    /// By node: how often a timer may still run out.
-    fires: Vec<u8>,
-    /// Requests not yet made.
-    requests: Vec<(Place, Request)>,
-    /// Changes of members not yet wanted.
-    changes: Vec<(Place, Step, NodeSet)>,
-    /// How many of the moments have come.
-    moment: u8,
-    /// By slot: how many steps drew a number, where that matters.
-    draws: Vec<u8>,
+    /// A bit mask of the active timers of each process.
+    active_timers: Vec<u32>,
+    pub in_flight: Vec<Envelope<P::Message>>,
+    crashes_left: u8,
+    /// How many more timers may fire on each process.
+    timer_fires_left: Vec<u8>,
+    /// Client requests that have not been submitted yet.
+    requests: Vec<(ProcessId, Request)>,
+    /// Membership changes that have not been requested yet.
+    membership_changes: Vec<(ProcessId, MembershipChange, NodeSet)>,
+    /// The index of the current time in `ClusterModel::times`.
+    time_index: u8,
+    /// How many steps of each process used the RNG. Counted only on an ordered network.
+    rng_draws: Vec<u8>,
     pub history: H,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happens {
-    Arrives(u64),
-    /// The next moment comes.
-    TimePasses,
-    RunsOut(Place, u8),
-    CrashesAndRestarts(Place),
-    IsAsked(usize),
-    /// An operator wants other members.
-    Changes(usize),
+pub enum ModelAction {
+    Deliver(u64),
+    AdvanceTime,
+    FireTimer(ProcessId, u8),
+    CrashAndRestart(ProcessId),
+    SubmitRequest(usize),
+    ChangeMembership(usize),
 }
 
-/// What the properties remember of a run.
-pub trait Remembers<P: Protocol>: Clone + Eq + Hash + Debug + Default + Send + Sync + 'static {
-    /// A record became durable.
-    fn saved(&mut self, _by: Place, _record: &<P::Disk as Disk>::Record) {}
-    /// After a step of this process.
-    fn stepped(&mut self, _by: Place, _process: &P) {}
+/// Records the facts about a run that the properties need.
+pub trait History<P: Protocol>: Clone + Eq + Hash + Debug + Default + Send + Sync + 'static {
+    /// Called when a record becomes durable.
+    fn on_persist(&mut self, _id: ProcessId, _record: &<P::Disk as Disk>::Record) {}
+    /// Called after each step of a process.
+    fn on_step(&mut self, _id: ProcessId, _process: &P) {}
 }
 
-/// A family whose states can be kept anywhere.
-pub trait Explorable: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync {}
-impl<P: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync> Explorable for P {}
+/// A protocol whose state can be shared between threads, as stateright requires.
+pub trait ThreadSafeProtocol:
+    Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync
+{
+}
+impl<P: Protocol<Settings: Send + Sync, Message: Send + Sync, Disk: Send + Sync> + Send + Sync> ThreadSafeProtocol
+    for P
+{
+}
 
-/// How messages travel.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Wires {
-    /// Lost, doubled and late.
-    Loose,
-    /// In order and once, on connections that a crash breaks visibly.
-    InOrder,
+pub enum NetworkMode {
+    /// Messages may be lost, duplicated or delayed.
+    Unreliable,
+    /// Each connection delivers once and in order. A crash breaks it and notifies the peer.
+    Ordered,
 }
 
-/// What is explored, and how far.
-pub struct Exploration<P: Explorable, H: Remembers<P>> {
-    pub census: Census,
+/// The cluster to check, its properties, and the bounds of the search.
+pub struct ClusterModel<P: ThreadSafeProtocol, H: History<P>> {
+    pub topology: Topology,
     pub settings: P::Settings,
-    /// Only these timers run out.
+    /// The timers that may fire.
     pub timers: Vec<u8>,
-    /// By node: how often.
-    pub fires: Vec<u8>,
+    /// How many timers may fire on each process.
+    pub timer_budget: Vec<u8>,
     pub crashes: u8,
-    /// Only these crash.
-    pub mortal: Vec<Place>,
-    pub requests: Vec<(Place, Request)>,
-    /// Who is told to change the members, and how.
-    pub changes: Vec<(Place, Step, NodeSet)>,
-    /// Messages that leave no trace worth exploring are lost at once.
-    pub carries: fn(Place, &P::Message) -> bool,
-    pub wires: Wires,
-    /// Messages that take no time: who else is told of anything sees them done.
-    pub at_once: fn(&Flight<P::Message>) -> bool,
-    /// By slot; empty ones for those not named.
-    pub seeded: Vec<P::Disk>,
-    /// What the clocks show in turn; the first is where the run starts.
-    pub moments: Vec<Micros>,
-    /// Brings the cluster to where the exploration starts.
-    pub prelude: fn(&Exploration<P, H>, &mut Cluster<P, H>),
-    pub promises: Vec<Property<Exploration<P, H>>>,
+    /// The processes that may crash.
+    pub crashable: Vec<ProcessId>,
+    pub requests: Vec<(ProcessId, Request)>,
+    /// Each change to request, with the node that receives the request.
+    pub membership_changes: Vec<(ProcessId, MembershipChange, NodeSet)>,
+    /// Messages for which this returns false are dropped, which shrinks the state space.
+    pub message_filter: fn(ProcessId, &P::Message) -> bool,
+    pub network: NetworkMode,
+    /// Selects messages that are delivered within the step that sends them.
+    pub is_instant: fn(&Envelope<P::Message>) -> bool,
+    /// The initial disk of each process. Processes beyond the end start with an empty disk.
+    pub initial_disks: Vec<P::Disk>,
+    /// The times that the clock jumps through. The run starts at the first.
+    pub times: Vec<Micros>,
+    /// Moves the cluster to the state where the search starts.
+    pub setup: fn(&ClusterModel<P, H>, &mut ClusterState<P, H>),
+    pub properties: Vec<Property<ClusterModel<P, H>>>,
 }
 
-impl<P: Explorable, H: Remembers<P>> Exploration<P, H> {
-    /// Calls a process, then carries out what it asked for as the world does with disks that take no time.
-    fn tell(&self, cluster: &mut Cluster<P, H>, node: Place, tell: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
-        let slot = self.census.slot(node);
-        let mut out: Vec<EffectOf<P>> = Vec::new();
-        let mut chance = self.chance(cluster, slot);
-        let fresh = chance;
-        let hands = (self.now(cluster), &mut chance);
-        self.with_hands(hands, &mut cluster.running[slot], &mut 0, &mut out, node, |fx| {
-            tell(&mut cluster.processes[slot], fx);
+impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
+    /// Calls a handler of a process, then applies its effects with instant disk writes.
+    fn step(&self, state: &mut ClusterState<P, H>, node: ProcessId, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
+        let slot = self.topology.slot(node);
+        let mut effects: Vec<EffectOf<P>> = Vec::new();
+        let mut rng = self.rng(state, slot);
+        let initial_rng = rng;
+        let context = (self.now(state), &mut rng);
+        self.with_fx(context, &mut state.active_timers[slot], &mut 0, &mut effects, node, |fx| {
+            handler(&mut state.processes[slot], fx);
         });
-        self.count_draws(cluster, slot, chance != fresh);
-        self.carry_out(cluster, node, out);
-        self.deliver_at_once(cluster);
+        self.count_draws(state, slot, rng != initial_rng);
+        self.apply_effects(state, node, effects);
+        self.deliver_instant(state);
     }
 
-    fn now(&self, cluster: &Cluster<P, H>) -> Micros {
-        self.moments.get(usize::from(cluster.moment)).copied().unwrap_or(0)
+    fn now(&self, state: &ClusterState<P, H>) -> Micros {
+        self.times.get(usize::from(state.time_index)).copied().unwrap_or(0)
     }
 
-    fn chance(&self, cluster: &Cluster<P, H>, slot: usize) -> Pcg {
-        Pcg::new(1 + u64::from(cluster.draws[slot]), slot as u64)
+    fn rng(&self, state: &ClusterState<P, H>, slot: usize) -> Pcg {
+        Pcg::new(1 + u64::from(state.rng_draws[slot]), slot as u64)
     }
 
-    /// Where draws only set spans they are no part of the state.
-    fn count_draws(&self, cluster: &mut Cluster<P, H>, slot: usize, drew: bool) {
-        cluster.draws[slot] += u8::from(drew && self.wires == Wires::InOrder);
+    /// On an unreliable network, randomness only sets timer durations and is left out of the state.
+    fn count_draws(&self, state: &mut ClusterState<P, H>, slot: usize, drew: bool) {
+        state.rng_draws[slot] += u8::from(drew && self.network == NetworkMode::Ordered);
     }
 
-    fn deliver_at_once(&self, cluster: &mut Cluster<P, H>) {
-        while let Some(index) = cluster.flights.iter().position(self.at_once) {
-            let Flight { from, to, message, .. } = cluster.flights.remove(index);
-            self.tell_message(cluster, from, to, message);
+    fn deliver_instant(&self, state: &mut ClusterState<P, H>) {
+        while let Some(index) = state.in_flight.iter().position(self.is_instant) {
+            let Envelope { from, to, message, .. } = state.in_flight.remove(index);
+            self.deliver(state, from, to, message);
         }
     }
 
-    fn tell_message(&self, cluster: &mut Cluster<P, H>, from: Place, to: Place, message: P::Message) {
-        self.tell(cluster, to, |process, fx| process.on_message(from, message, fx));
+    fn deliver(&self, state: &mut ClusterState<P, H>, from: ProcessId, to: ProcessId, message: P::Message) {
+        self.step(state, to, |process, fx| process.on_message(from, message, fx));
     }
 
-    /// Delivers everything between these, in one order, until nothing flies there.
-    pub fn settle(&self, cluster: &mut Cluster<P, H>, among: &[Place]) {
-        let is_among = |flight: &Flight<P::Message>| among.contains(&flight.from) && among.contains(&flight.to);
-        while let Some(index) = cluster.flights.iter().position(is_among) {
-            let Flight { from, to, message, .. } = cluster.flights.remove(index);
-            self.tell_message(cluster, from, to, message);
+    /// Delivers messages between the given processes, in a fixed order, until none are left.
+    pub fn deliver_all(&self, state: &mut ClusterState<P, H>, among: &[ProcessId]) {
+        let is_among = |envelope: &Envelope<P::Message>| among.contains(&envelope.from) && among.contains(&envelope.to);
+        while let Some(index) = state.in_flight.iter().position(is_among) {
+            let Envelope { from, to, message, .. } = state.in_flight.remove(index);
+            self.deliver(state, from, to, message);
         }
     }
 
-    /// A timer runs out, if it runs.
-    pub fn run_out(&self, cluster: &mut Cluster<P, H>, node: Place, timer: u8) {
-        let slot = self.census.slot(node);
-        if cluster.running[slot] & 1 << timer != 0 {
-            cluster.running[slot] &= !(1 << timer);
-            self.tell(cluster, node, |process, fx| process.on_timer(P::Timer::from_number(timer), fx));
+    /// Fires a timer if it is active.
+    pub fn fire_timer(&self, state: &mut ClusterState<P, H>, node: ProcessId, timer: u8) {
+        let slot = self.topology.slot(node);
+        if state.active_timers[slot] & 1 << timer != 0 {
+            state.active_timers[slot] &= !(1 << timer);
+            self.step(state, node, |process, fx| process.on_timer(P::Timer::from_number(timer), fx));
         }
     }
 
-    /// What is under way next on each connection.
-    fn arriving<'a>(&self, cluster: &'a Cluster<P, H>) -> impl Iterator<Item = &'a Flight<P::Message>> {
-        let in_order = self.wires == Wires::InOrder;
-        cluster.flights.iter().enumerate().filter_map(move |(index, flight)| {
-            let before = &cluster.flights[..index];
-            let waits = in_order && before.iter().any(|other| (other.from, other.to) == (flight.from, flight.to));
-            (!waits).then_some(flight)
+    /// The messages that may arrive next: all of them, or the first on each ordered connection.
+    fn deliverable<'a>(&self, state: &'a ClusterState<P, H>) -> impl Iterator<Item = &'a Envelope<P::Message>> {
+        let in_order = self.network == NetworkMode::Ordered;
+        state.in_flight.iter().enumerate().filter_map(move |(index, envelope)| {
+            let before = &state.in_flight[..index];
+            let is_blocked =
+                in_order && before.iter().any(|other| (other.from, other.to) == (envelope.from, envelope.to));
+            (!is_blocked).then_some(envelope)
         })
     }
 
-    /// A process dies with its connections, and starts again.
-    fn crash_and_restart(&self, cluster: &mut Cluster<P, H>, node: Place) {
-        let others: Vec<Place> = self.census.all().filter(|&other| other != node && other != Place::Store).collect();
-        if self.wires == Wires::InOrder {
-            cluster.flights.retain(|flight| flight.from != node && flight.to != node);
+    /// Crashes a process, which breaks its connections, and restarts it.
+    fn crash_and_restart(&self, state: &mut ClusterState<P, H>, node: ProcessId) {
+        let others: Vec<ProcessId> =
+            self.topology.all().filter(|&other| other != node && other != ProcessId::Store).collect();
+        if self.network == NetworkMode::Ordered {
+            state.in_flight.retain(|envelope| envelope.from != node && envelope.to != node);
             for &other in &others {
-                self.tell(cluster, other, |process, fx| process.on_link(node, LinkChange::Down, fx));
+                self.step(state, other, |process, fx| process.on_link_change(node, LinkChange::Down, fx));
             }
-            // What was sent to the dead found nobody.
-            cluster.flights.retain(|flight| flight.to != node);
+            // Drop the messages that were sent to the process while it was down.
+            state.in_flight.retain(|envelope| envelope.to != node);
         }
-        self.boot(cluster, node);
-        if self.wires == Wires::InOrder {
+        self.boot(state, node);
+        if self.network == NetworkMode::Ordered {
             for &other in &others {
-                self.tell(cluster, other, |process, fx| process.on_link(node, LinkChange::Up, fx));
+                self.step(state, other, |process, fx| process.on_link_change(node, LinkChange::Up, fx));
             }
         }
     }
 
-    fn with_hands<T>(
+    fn with_fx<T>(
         &self,
-        (now, chance): (Micros, &mut Pcg),
-        running: &mut u32,
-        tickets: &mut u32,
-        out: &mut Vec<EffectOf<P>>,
-        node: Place,
+        (now, rng): (Micros, &mut Pcg),
+        active_timers: &mut u32,
+        last_write_id: &mut u32,
+        effects: &mut Vec<EffectOf<P>>,
+        node: ProcessId,
         call: impl FnOnce(&mut Effects<'_, P>) -> T,
     ) -> T {
-        call(&mut Effects::outside(node, self.census, &self.settings, now, chance, running, tickets, out))
+        call(&mut Effects::new(node, self.topology, &self.settings, now, rng, active_timers, last_write_id, effects))
     }
 
-    fn carry_out(&self, cluster: &mut Cluster<P, H>, node: Place, out: Vec<EffectOf<P>>) {
-        let slot = self.census.slot(node);
-        let mut durable: VecDeque<Ticket> = VecDeque::new();
-        let mut todo = VecDeque::from(out);
+    fn apply_effects(&self, state: &mut ClusterState<P, H>, node: ProcessId, effects: Vec<EffectOf<P>>) {
+        let slot = self.topology.slot(node);
+        let mut durable: VecDeque<WriteId> = VecDeque::new();
+        let mut pending = VecDeque::from(effects);
         loop {
-            while let Some(effect) = todo.pop_front() {
+            while let Some(effect) = pending.pop_front() {
                 match effect {
-                    Effect::Send { to, message, .. } => cluster.send(node, to, message, self.carries, self.wires),
-                    Effect::Save { record, ticket } => {
-                        cluster.disks[slot].apply(&record);
-                        cluster.history.saved(node, &record);
-                        durable.push_back(ticket);
+                    Effect::Send { to, message, .. } => {
+                        state.send(node, to, message, self.message_filter, self.network)
+                    }
+                    Effect::Persist { record, write_id } => {
+                        state.disks[slot].apply(&record);
+                        state.history.on_persist(node, &record);
+                        durable.push_back(write_id);
                     }
                     _ => {}
                 }
             }
-            let Some(ticket) = durable.pop_front() else { break };
-            let mut more = Vec::new();
-            // Tickets of one step must differ from those it has still to be told of.
-            let mut tickets = durable.back().map_or(ticket.0, |last| last.0);
-            let mut chance = self.chance(cluster, slot);
-            let fresh = chance;
-            let hands = (self.now(cluster), &mut chance);
-            let (process, running) = (&mut cluster.processes[slot], &mut cluster.running[slot]);
-            self.with_hands(hands, running, &mut tickets, &mut more, node, |fx| process.on_saved(ticket, fx));
-            self.count_draws(cluster, slot, chance != fresh);
-            todo.extend(more);
+            let Some(write_id) = durable.pop_front() else { break };
+            let mut new_effects = Vec::new();
+            // New write IDs must differ from those that are still awaiting completion.
+            let mut last_write_id = durable.back().map_or(write_id.0, |last| last.0);
+            let mut rng = self.rng(state, slot);
+            let initial_rng = rng;
+            let context = (self.now(state), &mut rng);
+            let (process, active_timers) = (&mut state.processes[slot], &mut state.active_timers[slot]);
+            self.with_fx(context, active_timers, &mut last_write_id, &mut new_effects, node, |fx| {
+                process.on_persisted(write_id, fx)
+            });
+            self.count_draws(state, slot, rng != initial_rng);
+            pending.extend(new_effects);
         }
-        cluster.history.stepped(node, &cluster.processes[slot]);
+        state.history.on_step(node, &state.processes[slot]);
     }
 
-    fn boot(&self, cluster: &mut Cluster<P, H>, node: Place) {
-        let slot = self.census.slot(node);
-        let mut out = Vec::new();
-        cluster.running[slot] = 0;
-        let mut running = 0;
-        let mut chance = self.chance(cluster, slot);
-        let fresh = chance;
-        let hands = (self.now(cluster), &mut chance);
-        let disk = &cluster.disks[slot];
-        let process = self.with_hands(hands, &mut running, &mut 0, &mut out, node, |fx| P::boot(disk, fx));
-        self.count_draws(cluster, slot, chance != fresh);
-        cluster.running[slot] = running;
-        if cluster.processes.len() == slot {
-            cluster.processes.push(process);
+    fn boot(&self, state: &mut ClusterState<P, H>, node: ProcessId) {
+        let slot = self.topology.slot(node);
+        let mut effects = Vec::new();
+        state.active_timers[slot] = 0;
+        let mut active_timers = 0;
+        let mut rng = self.rng(state, slot);
+        let initial_rng = rng;
+        let context = (self.now(state), &mut rng);
+        let disk = &state.disks[slot];
+        let process = self.with_fx(context, &mut active_timers, &mut 0, &mut effects, node, |fx| P::on_start(disk, fx));
+        self.count_draws(state, slot, rng != initial_rng);
+        state.active_timers[slot] = active_timers;
+        if state.processes.len() == slot {
+            state.processes.push(process);
         } else {
-            cluster.processes[slot] = process;
+            state.processes[slot] = process;
         }
-        self.carry_out(cluster, node, out);
+        self.apply_effects(state, node, effects);
     }
 }
 
-impl<P: Protocol, H> Cluster<P, H> {
+impl<P: Protocol, H> ClusterState<P, H> {
     fn send(
         &mut self,
-        from: Place,
-        to: Place,
+        from: ProcessId,
+        to: ProcessId,
         message: P::Message,
-        carries: fn(Place, &P::Message) -> bool,
-        wires: Wires,
+        message_filter: fn(ProcessId, &P::Message) -> bool,
+        network: NetworkMode,
     ) {
-        if !carries(to, &message) {
+        if !message_filter(to, &message) {
             return;
         }
         let mut hasher = DefaultHasher::new();
         (from, to, &message).hash(&mut hasher);
-        if wires == Wires::InOrder {
-            // By connection, so that the order of sends on different ones makes no difference.
+        if network == NetworkMode::Ordered {
+            // Sort by connection, so that the order of sends on different connections doesn't affect the state.
             let fingerprint = 1000 * u64::from(from.code()) + u64::from(to.code());
-            let after = self.flights.partition_point(|flight| flight.fingerprint <= fingerprint);
-            return self.flights.insert(after, Flight { fingerprint, from, to, message });
+            let after = self.in_flight.partition_point(|envelope| envelope.fingerprint <= fingerprint);
+            return self.in_flight.insert(after, Envelope { fingerprint, from, to, message });
         }
         let fingerprint = hasher.finish();
-        // The same message twice is as good as once, since it stays under way.
-        if let Err(index) = self.flights.binary_search_by_key(&fingerprint, |flight| flight.fingerprint) {
-            self.flights.insert(index, Flight { fingerprint, from, to, message });
+        // One copy is enough, because a message stays in flight after it is delivered.
+        if let Err(index) = self.in_flight.binary_search_by_key(&fingerprint, |envelope| envelope.fingerprint) {
+            self.in_flight.insert(index, Envelope { fingerprint, from, to, message });
         }
     }
 }
 
-impl<P: Explorable, H: Remembers<P>> Model for Exploration<P, H> {
-    type State = Cluster<P, H>;
-    type Action = Happens;
+impl<P: ThreadSafeProtocol, H: History<P>> Model for ClusterModel<P, H> {
+    type State = ClusterState<P, H>;
+    type Action = ModelAction;
 
-    fn init_states(&self) -> Vec<Cluster<P, H>> {
-        let places = self.census.processes();
-        let mut cluster = Cluster {
+    fn init_states(&self) -> Vec<ClusterState<P, H>> {
+        let process_count = self.topology.process_count();
+        let mut state = ClusterState {
             processes: Vec::new(),
-            disks: (0..places).map(|slot| self.seeded.get(slot).cloned().unwrap_or_default()).collect(),
-            running: vec![0; places],
-            flights: Vec::new(),
-            crashes: self.crashes,
-            fires: self.fires.clone(),
+            disks: (0..process_count).map(|slot| self.initial_disks.get(slot).cloned().unwrap_or_default()).collect(),
+            active_timers: vec![0; process_count],
+            in_flight: Vec::new(),
+            crashes_left: self.crashes,
+            timer_fires_left: self.timer_budget.clone(),
             requests: self.requests.clone(),
-            changes: self.changes.clone(),
-            moment: 0,
-            draws: vec![0; places],
+            membership_changes: self.membership_changes.clone(),
+            time_index: 0,
+            rng_draws: vec![0; process_count],
             history: H::default(),
         };
-        for slot in 0..places {
-            self.boot(&mut cluster, self.census.place(slot));
+        for slot in 0..process_count {
+            self.boot(&mut state, self.topology.process_at(slot));
         }
-        (self.prelude)(self, &mut cluster);
-        vec![cluster]
+        (self.setup)(self, &mut state);
+        vec![state]
     }
 
-    fn actions(&self, cluster: &Cluster<P, H>, actions: &mut Vec<Happens>) {
-        actions.extend(self.arriving(cluster).map(|flight| Happens::Arrives(flight.fingerprint)));
-        if usize::from(cluster.moment) + 1 < self.moments.len() {
-            actions.push(Happens::TimePasses);
+    fn actions(&self, state: &ClusterState<P, H>, actions: &mut Vec<ModelAction>) {
+        actions.extend(self.deliverable(state).map(|envelope| ModelAction::Deliver(envelope.fingerprint)));
+        if usize::from(state.time_index) + 1 < self.times.len() {
+            actions.push(ModelAction::AdvanceTime);
         }
-        for slot in 0..self.census.processes() {
-            let node = self.census.place(slot);
-            if cluster.fires[slot] > 0 {
-                let runs = |timer: &&u8| cluster.running[slot] & 1 << **timer != 0;
-                actions.extend(self.timers.iter().filter(runs).map(|&timer| Happens::RunsOut(node, timer)));
+        for slot in 0..self.topology.process_count() {
+            let node = self.topology.process_at(slot);
+            if state.timer_fires_left[slot] > 0 {
+                let is_active = |timer: &&u8| state.active_timers[slot] & 1 << **timer != 0;
+                actions.extend(self.timers.iter().filter(is_active).map(|&timer| ModelAction::FireTimer(node, timer)));
             }
-            if cluster.crashes > 0 && self.mortal.contains(&node) {
-                actions.push(Happens::CrashesAndRestarts(node));
+            if state.crashes_left > 0 && self.crashable.contains(&node) {
+                actions.push(ModelAction::CrashAndRestart(node));
             }
         }
-        actions.extend((0..cluster.requests.len()).map(Happens::IsAsked));
-        actions.extend((0..cluster.changes.len()).map(Happens::Changes));
+        actions.extend((0..state.requests.len()).map(ModelAction::SubmitRequest));
+        actions.extend((0..state.membership_changes.len()).map(ModelAction::ChangeMembership));
     }
 
-    fn next_state(&self, before: &Cluster<P, H>, action: Happens) -> Option<Cluster<P, H>> {
-        let mut cluster = before.clone();
+    fn next_state(&self, before: &ClusterState<P, H>, action: ModelAction) -> Option<ClusterState<P, H>> {
+        let mut state = before.clone();
         match action {
-            Happens::Arrives(fingerprint) => {
-                let index = before.flights.iter().position(|flight| flight.fingerprint == fingerprint)?;
-                let Flight { from, to, message, .. } = before.flights[index].clone();
-                if self.wires == Wires::InOrder {
-                    cluster.flights.remove(index);
+            ModelAction::Deliver(fingerprint) => {
+                let index = before.in_flight.iter().position(|envelope| envelope.fingerprint == fingerprint)?;
+                let Envelope { from, to, message, .. } = before.in_flight[index].clone();
+                if self.network == NetworkMode::Ordered {
+                    state.in_flight.remove(index);
                 }
-                self.tell_message(&mut cluster, from, to, message);
+                self.deliver(&mut state, from, to, message);
             }
-            Happens::TimePasses => cluster.moment += 1,
-            Happens::RunsOut(node, timer) => {
-                cluster.fires[self.census.slot(node)] -= 1;
-                self.run_out(&mut cluster, node, timer);
+            ModelAction::AdvanceTime => state.time_index += 1,
+            ModelAction::FireTimer(node, timer) => {
+                state.timer_fires_left[self.topology.slot(node)] -= 1;
+                self.fire_timer(&mut state, node, timer);
             }
-            Happens::CrashesAndRestarts(node) => {
-                cluster.crashes -= 1;
-                self.crash_and_restart(&mut cluster, node);
+            ModelAction::CrashAndRestart(node) => {
+                state.crashes_left -= 1;
+                self.crash_and_restart(&mut state, node);
             }
-            Happens::IsAsked(index) => {
-                let (node, request) = cluster.requests.remove(index);
-                self.tell(&mut cluster, node, |process, fx| process.on_request(index as u32 + 1, request, fx));
+            ModelAction::SubmitRequest(index) => {
+                let (node, request) = state.requests.remove(index);
+                self.step(&mut state, node, |process, fx| process.on_client_request(index as u32 + 1, request, fx));
             }
-            Happens::Changes(index) => {
-                let (node, step, nodes) = cluster.changes.remove(index);
-                self.tell(&mut cluster, node, |process, fx| process.on_change(step, nodes, fx));
+            ModelAction::ChangeMembership(index) => {
+                let (node, change, nodes) = state.membership_changes.remove(index);
+                self.step(&mut state, node, |process, fx| process.on_membership_change(change, nodes, fx));
             }
         }
-        (cluster != *before).then_some(cluster)
+        (state != *before).then_some(state)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        self.promises.clone()
+        self.properties.clone()
     }
 }
 
-impl<P: Explorable, H: Remembers<P>> Exploration<P, H> {
-    /// Nodes on loose wires, from their first start, at one moment; nothing may happen yet and nothing is promised.
-    pub fn of(nodes: u8, settings: P::Settings) -> Exploration<P, H> {
-        let census = Census { nodes, servers: P::servers(&settings) };
-        Exploration {
-            census,
+impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
+    /// A freshly started cluster on an unreliable network, with no timers, crashes, requests or properties.
+    pub fn new(nodes: u8, settings: P::Settings) -> ClusterModel<P, H> {
+        let topology = Topology { nodes, servers: P::server_count(&settings) };
+        ClusterModel {
+            topology,
             settings,
             timers: Vec::new(),
-            fires: vec![0; census.processes()],
+            timer_budget: vec![0; topology.process_count()],
             crashes: 0,
-            mortal: Vec::new(),
+            crashable: Vec::new(),
             requests: Vec::new(),
-            changes: Vec::new(),
-            carries: |_, _| true,
-            wires: Wires::Loose,
-            at_once: |_| false,
-            seeded: Vec::new(),
-            moments: Vec::new(),
-            prelude: |_, _| (),
-            promises: Vec::new(),
+            membership_changes: Vec::new(),
+            message_filter: |_, _| true,
+            network: NetworkMode::Unreliable,
+            is_instant: |_| false,
+            initial_disks: Vec::new(),
+            times: Vec::new(),
+            setup: |_, _| (),
+            properties: Vec::new(),
         }
     }
 }
 
-/// Explores everything within the bound, on one core; prints the bound and how much that was.
-#[allow(clippy::print_stdout, reason = "how much was explored is for people to see")]
-pub fn explore<P: Explorable, H: Remembers<P>>(
+/// Searches the whole state space on one thread, and prints `bound` with the number of states.
+#[allow(clippy::print_stdout, reason = "reports the size of the state space")]
+pub fn explore<P: ThreadSafeProtocol, H: History<P>>(
     bound: &str,
-    exploration: Exploration<P, H>,
-) -> impl Checker<Exploration<P, H>> + use<P, H> {
-    let checker = exploration.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_dfs().join();
+    model: ClusterModel<P, H>,
+) -> impl Checker<ClusterModel<P, H>> + use<P, H> {
+    let checker = model.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_dfs().join();
     println!(
         "{bound}: {} different states of {} reached, at most {} steps deep",
         checker.unique_state_count(),

@@ -1,180 +1,188 @@
-//! The ZooKeeper recipe with 3 clients: every run within a bound, with the shipped step functions.
+//! Bounded model checks of the ZooKeeper recipe with 3 clients.
 //!
-//! The three servers take part as shipped, but what they tell each other takes no time: clients see one service.
+//! The three servers run the real code, but messages between them are instant, so clients see a single service.
 
-use super::exploration::{Cluster, Exploration, Remembers, Wires, explore};
+use super::exploration::{ClusterModel, ClusterState, History, NetworkMode, explore};
 use conclave::protocols::zookeeper::message::{Message, Reply};
 use conclave::protocols::zookeeper::timer::Timer;
-use conclave::protocols::zookeeper::tree::{Tree, Znode};
+use conclave::protocols::zookeeper::tree::{DataTree, Znode};
 use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::place::Place;
+use conclave::sim::place::ProcessId;
 use conclave::sim::protocol::{Protocol, Timer as _};
 use conclave::sim::reign::Role;
 use conclave::sim::time::MILLISECOND;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
-/// Who led with which token.
+/// Each fencing token, with the client that led under it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-struct Turns(BTreeSet<(u64, Place)>);
+struct TokenHistory(BTreeSet<(u64, ProcessId)>);
 
-impl Remembers<Process> for Turns {
-    fn stepped(&mut self, by: Place, process: &Process) {
-        self.0.extend(process.standing().token.map(|token| (token.number, by)));
+impl History<Process> for TokenHistory {
+    fn on_step(&mut self, id: ProcessId, process: &Process) {
+        self.0.extend(process.role_state().token.map(|token| (token.number, id)));
     }
 }
 
-type World = Cluster<Process, Turns>;
-type Explored = Exploration<Process, Turns>;
+type State = ClusterState<Process, TokenHistory>;
+type ProtocolModel = ClusterModel<Process, TokenHistory>;
 
-/// The server that leads the others in every run: the first whose outage is over.
-const FIRST: Place = Place::Server(1);
-const SLOT_OF_FIRST: usize = 3;
+/// The server that leads the ensemble in every run, because its takeover timer fires first.
+const LEAD_SERVER: ProcessId = ProcessId::Server(1);
+const LEAD_SERVER_SLOT: usize = 3;
 
-fn tree(world: &World) -> &Tree {
-    &world.disks[SLOT_OF_FIRST].tree
+fn tree(state: &State) -> &DataTree {
+    &state.disks[LEAD_SERVER_SLOT].tree
 }
 
-fn leads(process: &Process) -> bool {
-    process.standing().role == Role::Leader
+fn is_leader(process: &Process) -> bool {
+    process.role_state().role == Role::Leader
 }
 
-/// Leaders whose znode the service still keeps.
-fn rightful(world: &World) -> Vec<Znode> {
-    let own = |process: &Process| process.client().filter(|_| leads(process)).and_then(|client| client.own());
-    world.processes.iter().filter_map(own).filter(|own| tree(world).znodes.get(&own.sequence) == Some(own)).collect()
+/// The znodes of leaders that the service has not deleted.
+fn valid_leader_znodes(state: &State) -> Vec<Znode> {
+    let own_znode =
+        |process: &Process| process.client().filter(|_| is_leader(process)).and_then(|client| client.own_znode());
+    state
+        .processes
+        .iter()
+        .filter_map(own_znode)
+        .filter(|znode| tree(state).znodes.get(&znode.sequence) == Some(znode))
+        .collect()
 }
 
-fn the_lowest_leads(world: &World) -> bool {
-    rightful(world).iter().all(|own| tree(world).lowest() == Some(own))
+fn lowest_znode_leads(state: &State) -> bool {
+    valid_leader_znodes(state).iter().all(|znode| tree(state).lowest() == Some(znode))
 }
 
-fn one_leader_per_token(world: &World) -> bool {
-    let tokens: BTreeSet<u64> = world.history.0.iter().map(|&(token, _)| token).collect();
-    tokens.len() == world.history.0.len()
+fn one_leader_per_token(state: &State) -> bool {
+    let tokens: BTreeSet<u64> = state.history.0.iter().map(|&(token, _)| token).collect();
+    tokens.len() == state.history.0.len()
 }
 
-/// Whoever is connected and waits for a znode that is gone has something coming to it.
-fn nobody_waits_in_vain(world: &World) -> bool {
-    let clients = world.processes.iter().enumerate().filter_map(|(slot, process)| Some((slot, process.client()?)));
+/// Whether every connected client that waits on a deleted znode has a message in flight to it.
+fn no_lost_watch_events(state: &State) -> bool {
+    let clients = state.processes.iter().enumerate().filter_map(|(slot, process)| Some((slot, process.client()?)));
     clients.filter(|(_, client)| client.is_connected()).all(|(slot, client)| {
-        let is_coming = || {
-            world.flights.iter().any(|flight| {
-                let tells = !matches!(flight.message, Message::Reply { reply: Reply::Pong, .. });
-                flight.to == Place::Node(slot as u8 + 1) && flight.from == client.server() && tells
+        let has_pending_message = || {
+            state.in_flight.iter().any(|envelope| {
+                let is_relevant = !matches!(envelope.message, Message::Reply { reply: Reply::Pong, .. });
+                envelope.to == ProcessId::Node(slot as u8 + 1) && envelope.from == client.server() && is_relevant
             })
         };
-        client.waits_for().is_none_or(|sequence| tree(world).znodes.contains_key(&sequence) || is_coming())
+        client
+            .watched_sequence()
+            .is_none_or(|sequence| tree(state).znodes.contains_key(&sequence) || has_pending_message())
     })
 }
 
-fn led_by(world: &World, client: u8) -> bool {
-    leads(&world.processes[usize::from(client) - 1])
+fn led_by(state: &State, client: u8) -> bool {
+    is_leader(&state.processes[usize::from(client) - 1])
 }
 
-fn two_believe(world: &World) -> bool {
-    (1..=3).filter(|&client| led_by(world, client)).count() >= 2
+fn has_two_leaders(state: &State) -> bool {
+    (1..=3).filter(|&client| led_by(state, client)).count() >= 2
 }
 
-/// The service is there; no client has come yet.
-fn service_is_up(exploration: &Explored, world: &mut World) {
-    exploration.settle(world, &exploration.census.all().collect::<Vec<Place>>());
-    exploration.run_out(world, FIRST, Timer::Takeover.number());
-    exploration.settle(world, &exploration.census.all().collect::<Vec<Place>>());
+/// Starts the service before any client connects.
+fn start_service(model: &ProtocolModel, state: &mut State) {
+    model.deliver_all(state, &model.topology.all().collect::<Vec<ProcessId>>());
+    model.fire_timer(state, LEAD_SERVER, Timer::Takeover.number());
+    model.deliver_all(state, &model.topology.all().collect::<Vec<ProcessId>>());
 }
 
-/// One client after the other has queued.
-fn all_have_queued(exploration: &Explored, world: &mut World) {
-    service_is_up(exploration, world);
+/// Starts the service and lets the clients join the queue one at a time.
+fn queue_all_clients(model: &ProtocolModel, state: &mut State) {
+    start_service(model, state);
     for client in 1..=3 {
-        exploration.run_out(world, Place::Node(client), Timer::Connect.number());
-        exploration.settle(world, &exploration.census.all().collect::<Vec<Place>>());
+        model.fire_timer(state, ProcessId::Node(client), Timer::Connect.number());
+        model.deliver_all(state, &model.topology.all().collect::<Vec<ProcessId>>());
     }
 }
 
-fn clients(settings: RecipeSettings, fires: [u8; 6], timers: &[Timer]) -> Explored {
-    Exploration {
+fn clients(settings: RecipeSettings, timer_budget: [u8; 6], timers: &[Timer]) -> ProtocolModel {
+    ClusterModel {
         timers: timers.iter().map(|timer| timer.number()).collect(),
-        fires: fires.to_vec(),
-        wires: Wires::InOrder,
-        at_once: |flight| !flight.from.is_node() && !flight.to.is_node(),
-        promises: vec![
-            Property::always("of those with a znode the lowest leads", |_, world: &World| the_lowest_leads(world)),
-            Property::always("one leader per token", |_, world: &World| one_leader_per_token(world)),
-            Property::always("nobody waits in vain", |_, world: &World| nobody_waits_in_vain(world)),
-            Property::sometimes("N1 leads", |_, world: &World| led_by(world, 1)),
-            Property::sometimes("another leads", |_, world: &World| led_by(world, 2) || led_by(world, 3)),
+        timer_budget: timer_budget.to_vec(),
+        network: NetworkMode::Ordered,
+        is_instant: |envelope| !envelope.from.is_node() && !envelope.to.is_node(),
+        properties: vec![
+            Property::always("of those with a znode the lowest leads", |_, state: &State| lowest_znode_leads(state)),
+            Property::always("one leader per token", |_, state: &State| one_leader_per_token(state)),
+            Property::always("nobody waits in vain", |_, state: &State| no_lost_watch_events(state)),
+            Property::sometimes("N1 leads", |_, state: &State| led_by(state, 1)),
+            Property::sometimes("another leads", |_, state: &State| led_by(state, 2) || led_by(state, 3)),
         ],
-        ..Exploration::of(3, settings)
+        ..ClusterModel::new(3, settings)
     }
 }
 
 #[test]
 fn three_clients_queue_in_any_order() {
-    let entering = clients(RecipeSettings::quick(), [1, 1, 1, 0, 0, 0], &[Timer::Connect]);
+    let model = clients(RecipeSettings::quick(), [1, 1, 1, 0, 0, 0], &[Timer::Connect]);
     let bound = "Recipe, 3 clients that connect once each, over connections, to 3 servers";
-    explore(bound, Exploration { prelude: service_is_up, ..entering }).assert_properties();
+    explore(bound, ClusterModel { setup: start_service, ..model }).assert_properties();
 }
 
-/// From a queue of three: time passes in leaps, so that sessions of the silent expire; connections time out and are
-/// made anew; clients crash.
-fn shaken(settings: RecipeSettings, fires: [u8; 6], crashes: u8, timers: &[Timer]) -> Explored {
-    let mut exploration = clients(settings, fires, timers);
-    exploration.promises.push(Property::sometimes("two believe that they lead", |_, world| two_believe(world)));
-    Exploration {
-        prelude: all_have_queued,
-        moments: vec![0, 700 * MILLISECOND, 1_400 * MILLISECOND],
+/// Starts from a queue of three clients. Time jumps forward so that idle sessions expire, connections time out and are
+/// reopened, and clients crash.
+fn queue_with_faults(settings: RecipeSettings, timer_budget: [u8; 6], crashes: u8, timers: &[Timer]) -> ProtocolModel {
+    let mut model = clients(settings, timer_budget, timers);
+    model.properties.push(Property::sometimes("two believe that they lead", |_, state| has_two_leaders(state)));
+    ClusterModel {
+        setup: queue_all_clients,
+        times: vec![0, 700 * MILLISECOND, 1_400 * MILLISECOND],
         crashes,
-        mortal: (1..=3).map(Place::Node).collect(),
-        ..exploration
+        crashable: (1..=3).map(ProcessId::Node).collect(),
+        ..model
     }
 }
 
 #[test]
-fn a_queue_of_three_whose_sessions_expire() {
-    let timers = [Timer::Ping, Timer::Expire, Timer::Beat];
-    let exploration = shaken(RecipeSettings::quick(), [1, 1, 1, 3, 0, 0], 0, &timers);
-    explore("Recipe, 3 clients in a queue that ping once each, three beats or times of expiry", exploration)
+fn queue_is_safe_when_sessions_expire() {
+    let timers = [Timer::Ping, Timer::Expire, Timer::Heartbeat];
+    let model = queue_with_faults(RecipeSettings::quick(), [1, 1, 1, 3, 0, 0], 0, &timers);
+    explore("Recipe, 3 clients in a queue that ping once each, three beats or times of expiry", model)
         .assert_properties();
 }
 
 #[test]
-fn a_queue_of_three_that_moves_between_servers() {
+fn queue_is_safe_when_a_client_changes_servers() {
     let timers = [Timer::Read, Timer::Connect, Timer::Expire];
-    let exploration = shaken(RecipeSettings::quick(), [0, 2, 0, 1, 0, 0], 0, &timers);
-    explore("Recipe, 3 clients in a queue of which the second changes its server, one expiry", exploration)
+    let model = queue_with_faults(RecipeSettings::quick(), [0, 2, 0, 1, 0, 0], 0, &timers);
+    explore("Recipe, 3 clients in a queue of which the second changes its server, one expiry", model)
         .assert_properties();
 }
 
 #[test]
-fn a_queue_of_three_with_one_crash() {
+fn queue_is_safe_with_one_crash() {
     let timers = [Timer::Ping, Timer::Expire];
-    let exploration = shaken(RecipeSettings::quick(), [0, 1, 1, 1, 0, 0], 1, &timers);
-    explore("Recipe, 3 clients in a queue, one crashes, one expiry", exploration).assert_properties();
+    let model = queue_with_faults(RecipeSettings::quick(), [0, 1, 1, 1, 0, 0], 1, &timers);
+    explore("Recipe, 3 clients in a queue, one crashes, one expiry", model).assert_properties();
 }
 
-/// The same explorations find what is wrong with rules taken out.
+/// The model checker finds the violations that disabled rules cause.
 mod switches {
     use super::*;
     use conclave::protocols::zookeeper::switches::{Switch, Switches};
 
-    fn without(switch: Switch) -> RecipeSettings {
-        RecipeSettings { switches: Switches::of(&[switch]), ..RecipeSettings::quick() }
+    fn without(rule: Switch) -> RecipeSettings {
+        RecipeSettings { switches: Switches::of(&[rule]), ..RecipeSettings::quick() }
     }
 
     #[test]
-    fn leading_as_soon_as_the_watch_fires_is_found() {
-        let timers = [Timer::Ping, Timer::Expire, Timer::Beat];
-        let exploration = shaken(without(Switch::LeadOnEvent), [1, 1, 1, 3, 0, 0], 0, &timers);
-        let checker = explore("Recipe that leads on the event", exploration);
+    fn detects_a_client_that_leads_on_a_watch_event() {
+        let timers = [Timer::Ping, Timer::Expire, Timer::Heartbeat];
+        let model = queue_with_faults(without(Switch::LeadOnWatchEvent), [1, 1, 1, 3, 0, 0], 0, &timers);
+        let checker = explore("Recipe that leads on the event", model);
         assert!(checker.discovery("of those with a znode the lowest leads").is_some());
     }
 
     #[test]
-    fn a_watch_that_is_not_set_again_is_found() {
+    fn detects_a_watch_that_is_not_restored() {
         let timers = [Timer::Read, Timer::Connect, Timer::Expire];
-        let exploration = shaken(without(Switch::NoRearm), [0, 2, 0, 1, 0, 0], 0, &timers);
-        let checker = explore("Recipe that sets no watch again", exploration);
+        let model = queue_with_faults(without(Switch::SkipWatchRestore), [0, 2, 0, 1, 0, 0], 0, &timers);
+        let checker = explore("Recipe that sets no watch again", model);
         assert!(checker.discovery("nobody waits in vain").is_some());
     }
 }

@@ -1,65 +1,70 @@
-//! What was seen in the whole run: who led which term, which entries exist, which are committed.
+//! Cluster-wide history of a run: the leader of each term, and the entries that were appended and committed.
 
 use super::first_seen::FirstSeen;
-use super::watched::{Print, Watched};
-use crate::sim::place::Place;
+use super::watched::{LogDigest, ObservedNode};
+use crate::sim::place::ProcessId;
 
 #[derive(Clone, Copy, Debug)]
-struct Committed {
-    print: Print,
-    by: Place,
-    /// The term of the server that was first seen to have it committed.
-    in_term: u64,
+struct CommittedEntry {
+    digest: LogDigest,
+    node: ProcessId,
+    /// The current term of the first server that was seen to commit the entry.
+    commit_term: u64,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Ledger {
-    /// By term: who led it, and in which life.
-    leaders: FirstSeen<u64, (Place, u32)>,
-    /// By index and term: the log up to that entry, and who had it first.
-    entries: FirstSeen<(u64, u64), (Print, Place)>,
-    /// From index 1.
-    committed: Vec<Committed>,
-    newly: Vec<u64>,
+pub struct History {
+    /// The leader of each term, with its incarnation.
+    leaders: FirstSeen<u64, (ProcessId, u32)>,
+    /// By index and term: the digest of the log up to that entry, and the first node that had it.
+    entries: FirstSeen<(u64, u64), (LogDigest, ProcessId)>,
+    /// The committed entries, starting at index 1.
+    committed: Vec<CommittedEntry>,
+    newly_committed: Vec<u64>,
 }
 
-impl Ledger {
-    /// The server, or the life of the same server, that led this term before.
-    pub fn other_leader(&mut self, term: u64, place: Place, life: u32) -> Option<(Place, u32)> {
-        let first = self.leaders.or_now(term, (place, life));
-        (first != (place, life)).then_some(first)
+impl History {
+    /// Records the leader of `term`. Returns the earlier leader if it was another node or another incarnation.
+    pub fn record_leader(&mut self, term: u64, node: ProcessId, incarnation: u32) -> Option<(ProcessId, u32)> {
+        let first = self.leaders.get_or_insert(term, (node, incarnation));
+        (first != (node, incarnation)).then_some(first)
     }
 
-    /// Who had the same index and term with another log up to it.
-    pub fn disagrees(&mut self, index: u64, term: u64, print: Print, place: Place) -> Option<Place> {
-        let (first, by) = self.entries.or_now((index, term), (print, place));
-        (first != print).then_some(by)
+    /// Records a log entry. Returns a node that had the same index and term but a different log up to that entry.
+    pub fn record_entry(&mut self, index: u64, term: u64, digest: LogDigest, node: ProcessId) -> Option<ProcessId> {
+        let (first, first_node) = self.entries.get_or_insert((index, term), (digest, node));
+        (first != digest).then_some(first_node)
     }
 
-    /// Books an entry as applied; who applied another one there before, if somebody did.
-    pub fn applied_otherwise(&mut self, index: u64, print: Print, by: Place, in_term: u64) -> Option<Place> {
+    /// Records a committed entry. Returns a node that committed a different entry at the same index.
+    pub fn record_commit(
+        &mut self,
+        index: u64,
+        digest: LogDigest,
+        node: ProcessId,
+        commit_term: u64,
+    ) -> Option<ProcessId> {
         let position = index as usize - 1;
         if let Some(first) = self.committed.get(position) {
-            return (first.print != print).then_some(first.by);
+            return (first.digest != digest).then_some(first.node);
         }
-        self.committed.push(Committed { print, by, in_term });
-        self.newly.push(index);
+        self.committed.push(CommittedEntry { digest, node, commit_term });
+        self.newly_committed.push(index);
         None
     }
 
     pub fn take_newly_committed(&mut self) -> Vec<u64> {
-        std::mem::take(&mut self.newly)
+        std::mem::take(&mut self.newly_committed)
     }
 
-    /// An index committed in an earlier term that this log lacks.
-    pub fn lacks_committed(&self, term: u64, log: &Watched) -> Option<u64> {
-        let position = self.committed.iter().rposition(|committed| committed.in_term < term)?;
+    /// The first index that was committed before `term` and is missing from the leader's log.
+    pub fn first_missing_commit(&self, term: u64, leader: &ObservedNode) -> Option<u64> {
+        let position = self.committed.iter().rposition(|committed| committed.commit_term < term)?;
         let index = position as u64 + 1;
-        if log.print_at(index) == self.committed[position].print {
+        if leader.digest_at(index) == self.committed[position].digest {
             return None;
         }
-        // Name the first one that is missing.
-        let lacks = |index: &u64| log.print_at(*index) != self.committed[*index as usize - 1].print;
-        (1..=index).find(lacks)
+        let is_missing = |index: &u64| leader.digest_at(*index) != self.committed[*index as usize - 1].digest;
+        (1..=index).find(is_missing)
     }
 }

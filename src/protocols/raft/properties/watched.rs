@@ -1,60 +1,60 @@
-//! One node as it was when last looked at.
+//! One node's state as the invariant checker last saw it.
 
 use super::super::disk::Disk;
 use super::super::log::{Command, Entry, Log};
 use super::super::server::Raft;
 use super::first_seen::FirstSeen;
 use crate::sim::node_set::NodeSet;
-use crate::sim::place::Place;
+use crate::sim::place::ProcessId;
 
-/// A number for a log up to some index: equal only if the logs are equal up to there.
-pub type Print = u64;
+/// A hash of a log prefix. Equal digests are taken to mean equal prefixes.
+pub type LogDigest = u64;
 
 #[derive(Clone, Debug, Default)]
-pub struct Watched {
-    pub life: u32,
+pub struct ObservedNode {
+    pub incarnation: u32,
     pub term: u64,
-    pub commit: u64,
-    pub leads: bool,
-    saved_all: bool,
-    /// The highest term that was on its disk.
-    pub saved_term: u64,
-    /// Whom it voted for, by term, as far as that was on its disk.
-    votes: FirstSeen<u64, Place>,
-    vote: Option<Place>,
-    entries: Vec<(Entry, Print)>,
+    pub commit_index: u64,
+    pub is_leader: bool,
+    is_fully_persisted: bool,
+    /// The highest term that the node has persisted.
+    pub durable_term: u64,
+    /// The node's persisted vote in each term.
+    votes: FirstSeen<u64, ProcessId>,
+    vote: Option<ProcessId>,
+    entries: Vec<(Entry, LogDigest)>,
 }
 
-impl Watched {
-    /// Whether nothing has changed that a promise is about.
-    pub fn is_up_to_date(&self, raft: &Raft, life: u32) -> bool {
-        self.life == life
+impl ObservedNode {
+    /// Whether all the state that the invariants depend on is unchanged.
+    pub fn is_up_to_date(&self, raft: &Raft, incarnation: u32) -> bool {
+        self.incarnation == incarnation
             && self.term == raft.current_term
-            && self.commit == raft.commit_index
-            && self.leads == raft.leads()
+            && self.commit_index == raft.commit_index
+            && self.is_leader == raft.is_leader()
             && self.vote == raft.voted_for
-            && self.saved_all == raft.has_saved_all()
-            && self.log_is(&raft.log)
+            && self.is_fully_persisted == raft.is_fully_persisted()
+            && self.has_same_log(&raft.log)
     }
 
-    pub fn remember(&mut self, raft: &Raft, life: u32) {
-        self.life = life;
+    pub fn update(&mut self, raft: &Raft, incarnation: u32) {
+        self.incarnation = incarnation;
         self.term = raft.current_term;
-        self.commit = raft.commit_index;
-        self.leads = raft.leads();
+        self.commit_index = raft.commit_index;
+        self.is_leader = raft.is_leader();
         self.vote = raft.voted_for;
-        self.saved_all = raft.has_saved_all();
+        self.is_fully_persisted = raft.is_fully_persisted();
     }
 
-    /// It crashed: what is on its disk remains.
-    pub fn forget(&mut self, disk: &Disk) {
-        self.saved_term = self.saved_term.max(disk.term);
-        self.leads = false;
+    /// Records a crash, which only the state on disk survives.
+    pub fn on_crash(&mut self, disk: &Disk) {
+        self.durable_term = self.durable_term.max(disk.term);
+        self.is_leader = false;
     }
 
-    /// Another vote of the same term, if there was one.
-    pub fn vote_differs(&mut self, term: u64, vote: Place) -> Option<Place> {
-        let first = self.votes.or_now(term, vote);
+    /// Records a vote. Returns the earlier vote in the same term if it went to another candidate.
+    pub fn record_vote(&mut self, term: u64, vote: ProcessId) -> Option<ProcessId> {
+        let first = self.votes.get_or_insert(term, vote);
         (first != vote).then_some(first)
     }
 
@@ -62,13 +62,13 @@ impl Watched {
         self.entries.len() as u64
     }
 
-    /// A log changes by losing its tail and gaining another, so its length and last entry tell.
-    pub fn log_is(&self, log: &Log) -> bool {
+    /// Whether `log` is unchanged. Only a log's suffix is ever replaced, so comparing length and last entry is enough.
+    pub fn has_same_log(&self, log: &Log) -> bool {
         self.last_index() == log.last_index() && self.entries.last().map(|(entry, _)| entry) == log.entries().last()
     }
 
-    /// How far the log is still the one last seen.
-    pub fn common_prefix(&self, log: &Log) -> u64 {
+    /// The number of leading entries that `log` shares with the observed log.
+    pub fn common_prefix_len(&self, log: &Log) -> u64 {
         let mut index = self.last_index().min(log.last_index());
         while index > 0 && self.entries.get(index as usize - 1).map(|(entry, _)| entry) != log.entry(index) {
             index -= 1;
@@ -80,30 +80,30 @@ impl Watched {
         self.entries.truncate(index as usize);
     }
 
-    pub fn push(&mut self, entry: Entry) -> Print {
-        let print = fold(self.print_at(self.last_index()), entry);
-        self.entries.push((entry, print));
-        print
+    pub fn push(&mut self, entry: Entry) -> LogDigest {
+        let digest = extend_digest(self.digest_at(self.last_index()), entry);
+        self.entries.push((entry, digest));
+        digest
     }
 
-    /// The print of the log up to this index; 0 past its end.
-    pub fn print_at(&self, index: u64) -> Print {
+    /// The digest of the log up to `index`, or 0 past its end.
+    pub fn digest_at(&self, index: u64) -> LogDigest {
         match index {
             0 => 0x5851_f42d_4c95_7f2d,
-            _ => self.entries.get(index as usize - 1).map_or(0, |&(_, print)| print),
+            _ => self.entries.get(index as usize - 1).map_or(0, |&(_, digest)| digest),
         }
     }
 }
 
-fn fold(print: Print, entry: Entry) -> Print {
+fn extend_digest(digest: LogDigest, entry: Entry) -> LogDigest {
     let command = match entry.command {
         Command::Noop => 0,
-        Command::Write(word) => word.number() | 1 << 63,
+        Command::Write(text) => text.to_u64() | 1 << 63,
         Command::Members(members) => {
             let bits = |nodes: NodeSet| u64::from(nodes.bits());
-            1 << 62 | bits(members.voters) << 37 ^ bits(members.before) << 18 ^ bits(members.learners)
+            1 << 62 | bits(members.voters) << 37 ^ bits(members.outgoing_voters) << 18 ^ bits(members.learners)
         }
     };
-    let step = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29);
-    step(step(print, entry.term), command)
+    let mix = |hash: u64, value: u64| (hash ^ value).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29);
+    mix(mix(digest, entry.term), command)
 }

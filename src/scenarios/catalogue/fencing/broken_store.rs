@@ -1,61 +1,61 @@
-//! `in_memory` to `clock_token`: a store, or a token, that looks like fencing and is none.
+//! Stores and tokens that implement fencing incorrectly (F-1).
 
 use super::paused_leader;
 use crate::scenarios::catalogue::writing::ms;
-use crate::scenarios::cue::Cue;
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Waking, Who};
-use crate::sim::place::Place;
+use crate::sim::fault::{Fault, ResumeOrder, Target};
+use crate::sim::place::ProcessId;
 use crate::sim::settings::Value;
-use crate::sim::store::Fencing;
+use crate::sim::store::FencingMode;
 
-/// The store compares tokens.
-fn fenced(mut story: Scenario) -> Scenario {
-    story.guard.fencing = Fencing::On;
-    story
+fn with_fencing(mut scenario: Scenario) -> Scenario {
+    scenario.store.fencing = FencingMode::On;
+    scenario
 }
 
-/// `in_memory`.
-pub fn forgets() -> Scenario {
-    let mut story = fenced(paused_leader::raft());
-    story.guard.fencing = Fencing::InMemory;
-    let store = Who::At(Place::Store);
-    story.script.splice(
+/// The store loses its highest token when it restarts.
+pub fn in_memory() -> Scenario {
+    let mut scenario = with_fencing(paused_leader::raft());
+    scenario.store.fencing = FencingMode::InMemory;
+    let store = Target::Process(ProcessId::Store);
+    scenario.script.splice(
         1..,
         [
-            Entry::when(Cue::AtWork(5), Fault::Crash(store)),
+            Entry::when(Condition::Working(5), Fault::Crash(store)),
             Entry::after(1, Fault::Restart(store)),
-            Entry::after(1, Fault::Resume(Who::OldLeader, Waking::TimersFirst)),
+            Entry::after(1, Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst)),
         ],
     );
-    story
+    scenario
 }
 
-/// `strict`.
+/// The store also rejects an equal token.
 pub fn strict() -> Scenario {
-    let mut story = fenced(paused_leader::raft());
-    story.guard.fencing = Fencing::Strict;
-    story.script.clear();
-    story
+    let mut scenario = with_fencing(paused_leader::raft());
+    scenario.store.fencing = FencingMode::Strict;
+    scenario.script.clear();
+    scenario
 }
 
-/// `check_then_apply`.
+/// The store checks the token and applies the write in separate steps.
 pub fn check_then_apply() -> Scenario {
-    let mut story = fenced(super::minority_leader::raft());
-    story.guard.fencing = Fencing::CheckThenApply;
-    story.seed = 3;
-    story
+    let mut scenario = with_fencing(super::minority_leader::raft());
+    scenario.store.fencing = FencingMode::CheckThenApply;
+    scenario.seed = 3;
+    scenario
 }
 
-/// `clock_token`.
+/// Leaders use their local time as the token.
 pub fn clock_token() -> Scenario {
-    let mut story = fenced(paused_leader::raft());
-    story.work.clock_token = true;
-    // N1 leads after a second, which its own clock takes for ten.
-    story.set("election_timeout", Value::Range(ms(2_000), ms(2_500)));
-    story.patience(1, ms(1_000), ms(1_000));
-    story.script[1] = Entry::after(ms(5_000), Fault::Resume(Who::At(Place::Node(1)), Waking::TimersFirst));
-    story.script.insert(0, Entry::at(ms(100), Fault::Drift(Who::At(Place::Node(1)), 9_000_000)));
-    story
+    let mut scenario = with_fencing(paused_leader::raft());
+    scenario.workload.clock_token = true;
+    // N1 is elected after one second, which its fast clock measures as ten.
+    scenario.set("election_timeout", Value::Range(ms(2_000), ms(2_500)));
+    scenario.set_election_timeout(1, ms(1_000), ms(1_000));
+    scenario.script[1] =
+        Entry::after(ms(5_000), Fault::Resume(Target::Process(ProcessId::Node(1)), ResumeOrder::TimersFirst));
+    scenario.script.insert(0, Entry::at(ms(100), Fault::Drift(Target::Process(ProcessId::Node(1)), 9_000_000)));
+    scenario
 }

@@ -1,18 +1,18 @@
-//! A lease rests on clocks that run alike: the holder's clock is slow, so it believes in a lease that others saw expire.
+//! The lease holder's clock runs slow, so it keeps using a lease that the other nodes consider expired.
 
-use crate::scenarios::catalogue::writing::{at_store, ms, part_from_all};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{ms, partition_off, with_workload};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::store::Job;
 
-pub fn story() -> Scenario {
-    let mut story = at_store("lease", Job::Scheduler);
-    story.script = vec![
-        Entry::when(Cue::AtWork(2), Fault::Drift(Who::Leader, -500_000)),
-        Entry::after(ms(500), part_from_all(Who::Leader)),
+pub fn scenario() -> Scenario {
+    let mut scenario = with_workload("lease", Job::Scheduler);
+    scenario.script = vec![
+        Entry::when(Condition::Working(2), Fault::Drift(Target::Leader, -500_000)),
+        Entry::after(ms(500), partition_off(Target::Leader)),
         Entry::after(ms(9_000), Fault::Heal),
     ];
-    story
+    scenario
 }

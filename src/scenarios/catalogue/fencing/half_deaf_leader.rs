@@ -1,54 +1,54 @@
-//! An asymmetric cut: what the leader says is lost, what others say arrives. The others replace it; it does not see why.
+//! The leader can receive but not send, so the other nodes replace it.
 
-use crate::scenarios::catalogue::writing::{LOCAL, at_store, cut_one_way, ms, node};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::store::Job;
 
 pub fn bully() -> Scenario {
-    let mut story = at_store("bully", Job::Scheduler);
-    story.wires.latency = LOCAL;
-    story.script = cut_out(5, 1..=4);
-    story.script.push(Entry::after(ms(4_000), Fault::Heal));
-    story
+    let mut scenario = with_workload("bully", Job::Scheduler);
+    scenario.network.latency = LAN_LATENCY;
+    scenario.script = cut_outbound(5, 1..=4);
+    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
+    scenario
 }
 
-/// With a number that grows, hearing is enough.
+/// The old leader steps down as soon as it receives a message with a higher term.
 pub fn raft() -> Scenario {
-    let mut story = at_store("raft", Job::Database);
-    story.patience_of_first();
-    story.script = cut_out(1, 2..=5);
-    story.script.push(Entry::after(ms(4_000), Fault::Heal));
-    story
+    let mut scenario = with_workload("raft", Job::Database);
+    scenario.elect_n1_first();
+    scenario.script = cut_outbound(1, 2..=5);
+    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
+    scenario
 }
 
-/// Whoever stands for a higher ballot asks everybody, the old leader too.
+/// A proposer with a higher ballot sends Prepare to every node, including the old leader.
 pub fn paxos() -> Scenario {
-    half_deaf("paxos")
+    mute_leader("paxos")
 }
 
-/// Followers that give up close their connections, which the leader hears; it looks only at its next full tick (Z-23).
+/// Followers that time out close their connections. The leader only checks its quorum at the next full tick (Z-23).
 pub fn zab() -> Scenario {
-    let mut story = half_deaf("zab");
-    story.preset = "zookeeper";
-    story
+    let mut scenario = mute_leader("zab");
+    scenario.preset = "zookeeper";
+    scenario
 }
 
-fn half_deaf(family: &str) -> Scenario {
-    let mut story = at_store(family, Job::Database);
-    let cut = |to| Fault::Cut { from: Who::Leader, to: node(to), both: false };
-    story.script = (1..=story.nodes).map(|to| Entry::after(0, cut(to))).collect();
-    story.script[0] = Entry::when(Cue::AtWork(4), cut(1));
-    story
+fn mute_leader(algorithm: &str) -> Scenario {
+    let mut scenario = with_workload(algorithm, Job::Database);
+    let cut = |to| Fault::CutLink { from: Target::Leader, to: node(to), both: false };
+    scenario.script = (1..=scenario.nodes).map(|to| Entry::after(0, cut(to))).collect();
+    scenario.script[0] = Entry::when(Condition::Working(4), cut(1));
+    scenario
 }
 
-/// What it sends is lost, what it is sent arrives.
-fn cut_out(from: u8, others: std::ops::RangeInclusive<u8>) -> Vec<Entry> {
+/// Script entries that cut the links from node `from` to `others`, in that direction only.
+fn cut_outbound(from: u8, others: std::ops::RangeInclusive<u8>) -> Vec<Entry> {
     let first = *others.start();
     let cut = |to| match to == first {
-        true => Entry::when(Cue::AtWork(4), cut_one_way(from, to)),
+        true => Entry::when(Condition::Working(4), cut_one_way(from, to)),
         false => Entry::after(0, cut_one_way(from, to)),
     };
     others.map(cut).collect()

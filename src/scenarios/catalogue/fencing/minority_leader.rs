@@ -1,42 +1,46 @@
-//!  with a store: a leader that is cut off from the others goes on writing to the store, which it can reach.
+//! A leader that is partitioned from the majority can still reach the store and keeps writing to it.
 
-use crate::scenarios::catalogue::writing::{at_store, ms, part_from_all, partition};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{ms, partition, partition_off, with_workload};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::store::Job;
 
-fn isolated(family: &str, job: Job) -> Scenario {
-    let mut story = at_store(family, job);
-    story.script =
-        vec![Entry::when(Cue::AtWork(3), part_from_all(Who::Leader)), Entry::when(Cue::AtWork(14), Fault::Heal)];
-    story
+fn isolated_leader(algorithm: &str, job: Job) -> Scenario {
+    let mut scenario = with_workload(algorithm, job);
+    scenario.script = vec![
+        Entry::when(Condition::Working(3), partition_off(Target::Leader)),
+        Entry::when(Condition::Working(14), Fault::Heal),
+    ];
+    scenario
 }
 
-/// N1 and N2 against the other three.
+/// Partitions N1 and N2 from the other three nodes.
 pub fn raft() -> Scenario {
-    let mut story = at_store("raft", Job::Database);
-    story.patience_of_first();
-    story.script =
-        vec![Entry::when(Cue::AtWork(3), partition(&[1, 2], &[3, 4, 5])), Entry::when(Cue::AtWork(14), Fault::Heal)];
-    story
+    let mut scenario = with_workload("raft", Job::Database);
+    scenario.elect_n1_first();
+    scenario.script = vec![
+        Entry::when(Condition::Working(3), partition(&[1, 2], &[3, 4, 5])),
+        Entry::when(Condition::Working(14), Fault::Heal),
+    ];
+    scenario
 }
 
 pub fn paxos() -> Scenario {
-    isolated("paxos", Job::Partition)
+    isolated_leader("paxos", Job::Partition)
 }
 
-/// With production's ticks of 2 s. The followers give up by the millisecond, the leader only at its next full tick (Z-23),
-/// and the others need no more than a few round trips; with short ticks it would have stepped down before.
+/// Uses the production tick of 2 s. Followers time out to the millisecond and elect a new leader within a few round
+/// trips, while the old leader waits for its next full tick (Z-23). With short ticks it would step down first.
 pub fn zab() -> Scenario {
-    let mut story = at_store("zab", Job::Database);
-    story.preset = "zookeeper";
-    story.script =
-        vec![Entry::when(Cue::AtWork(3), partition(&[4, 5], &[1, 2, 3])), Entry::after(ms(15_000), Fault::Heal)];
-    story
+    let mut scenario = with_workload("zab", Job::Database);
+    scenario.preset = "zookeeper";
+    scenario.script =
+        vec![Entry::when(Condition::Working(3), partition(&[4, 5], &[1, 2, 3])), Entry::after(ms(15_000), Fault::Heal)];
+    scenario
 }
 
 pub fn appointed() -> Scenario {
-    isolated("appointed", Job::Partition)
+    isolated_leader("appointed", Job::Partition)
 }

@@ -1,5 +1,5 @@
-//! Split brain carried to damage: what two leaders do to the store, unless it compares their tokens
-//! (docs/protocols/fencing.md). Every story starts with fencing off; the same run with fencing on is the repair.
+//! Scenarios in which split brain corrupts the store unless it checks fencing tokens (docs/protocols/fencing.md). Most
+//! start with fencing off, so that the same run with fencing on shows the fix.
 
 mod broken_store;
 mod drifting_clock;
@@ -12,4 +12,4 @@ mod store_grants;
 mod two_coordinators;
 mod zombie_client;
 
-pub use shelf::FENCING;
+pub use shelf::FENCING_SCENARIOS;

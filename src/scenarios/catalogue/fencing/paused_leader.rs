@@ -1,48 +1,48 @@
-//! A leader is paused in the middle of its work, another one takes over, and the first one wakes and
-//! finishes what it was doing. Holder 33 and holder 34 of the well-known story (Kleppmann 2016).
+//! A leader pauses in the middle of a job, is replaced, and then resumes and finishes its write. This is the example
+//! with tokens 33 and 34 in Kleppmann (2016).
 
-use crate::scenarios::catalogue::writing::at_store;
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::with_workload;
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Waking, Who};
+use crate::sim::fault::{Fault, ResumeOrder, Target};
 use crate::sim::store::Job;
 
-fn paused(family: &str, job: Job) -> Scenario {
-    let mut story = at_store(family, job);
-    story.script = vec![
-        Entry::when(Cue::AtWork(3), Fault::Pause(Who::Leader)),
-        Entry::when(Cue::AtWork(5), Fault::Resume(Who::OldLeader, Waking::TimersFirst)),
+fn pause_leader(algorithm: &str, job: Job) -> Scenario {
+    let mut scenario = with_workload(algorithm, job);
+    scenario.script = vec![
+        Entry::when(Condition::Working(3), Fault::Pause(Target::Leader)),
+        Entry::when(Condition::Working(5), Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst)),
     ];
-    story
+    scenario
 }
 
 pub fn raft() -> Scenario {
-    paused("raft", Job::Database)
+    pause_leader("raft", Job::Database)
 }
 
 pub fn paxos() -> Scenario {
-    paused("paxos", Job::Database)
+    pause_leader("paxos", Job::Database)
 }
 
 pub fn zab() -> Scenario {
-    paused("zab", Job::Database)
+    pause_leader("zab", Job::Database)
 }
 
 pub fn bully() -> Scenario {
-    let mut story = paused("bully", Job::Database);
-    story.wires.latency = super::super::writing::LOCAL;
-    story
+    let mut scenario = pause_leader("bully", Job::Database);
+    scenario.network.latency = super::super::writing::LAN_LATENCY;
+    scenario
 }
 
-pub fn recipe() -> Scenario {
-    paused("zookeeper", Job::Scheduler)
+pub fn zookeeper() -> Scenario {
+    pause_leader("zookeeper", Job::Scheduler)
 }
 
 pub fn lease() -> Scenario {
-    paused("lease", Job::Scheduler)
+    pause_leader("lease", Job::Scheduler)
 }
 
 pub fn appointed() -> Scenario {
-    paused("appointed", Job::Partition)
+    pause_leader("appointed", Job::Partition)
 }

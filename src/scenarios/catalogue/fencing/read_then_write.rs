@@ -1,34 +1,36 @@
-//! F-4 and F-5: a late write that arrives before the newer token was seen is legal. It does harm only to a
-//! successor that has read before and writes by what it read; raising the fence before reading prevents that.
+//! A delayed write is legal if it arrives before the store has seen a newer token (F-5). It only harms a new leader
+//! that has already read the data and writes based on that read. Registering the token before reading prevents this
+//! (F-4).
 
-use crate::scenarios::catalogue::writing::{at_store, ms};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{ms, with_workload};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, LinkWires, Which, Who};
-use crate::sim::leader_work::STORE_KIND;
-use crate::sim::place::Place;
-use crate::sim::store::{Fencing, Job};
+use crate::sim::fault::{Fault, LinkConfig, MessageSelector, Target};
+use crate::sim::leader_work::FIRST_STORE_KIND;
+use crate::sim::place::ProcessId;
+use crate::sim::store::{FencingMode, Job};
 use crate::sim::time::{Micros, SECOND};
 
-/// The leader's next write crawls; the leader crashes, and another is elected.
-fn slow_write(family: &str) -> Scenario {
-    let mut story = at_store(family, Job::Database);
-    story.guard.fencing = Fencing::On;
-    story.work.raise_fence = false;
-    story.script =
-        vec![Entry::when(Cue::AtWork(3), slow_to_store(60 * SECOND)), Entry::after(ms(400), Fault::Crash(Who::Leader))];
-    story
+/// Delays the leader's next write, then crashes the leader.
+fn delayed_write(algorithm: &str) -> Scenario {
+    let mut scenario = with_workload(algorithm, Job::Database);
+    scenario.store.fencing = FencingMode::On;
+    scenario.workload.raise_fence = false;
+    scenario.script = vec![
+        Entry::when(Condition::Working(3), set_store_latency(60 * SECOND)),
+        Entry::after(ms(400), Fault::Crash(Target::Leader)),
+    ];
+    scenario
 }
 
-fn slow_to_store(latency: Micros) -> Fault {
-    let wires = LinkWires { latency: Some((latency, latency)), loss: None };
-    Fault::Rewire { from: Who::Leader, to: Who::At(Place::Store), both: false, wires }
+fn set_store_latency(latency: Micros) -> Fault {
+    let link = LinkConfig { latency: Some((latency, latency)), loss: None };
+    Fault::ConfigureLink { from: Target::Leader, to: Target::Process(ProcessId::Store), both: false, config: link }
 }
 
-/// The write that crawls arrives now.
-fn it_arrives() -> Fault {
-    Fault::Deliver(Which::Like { kind: Some(STORE_KIND + 2), from: None, to: None })
+fn deliver_delayed_write() -> Fault {
+    Fault::Deliver(MessageSelector::Matching { kind: Some(FIRST_STORE_KIND + 2), from: None, to: None })
 }
 
 pub fn raft() -> Scenario {
@@ -43,7 +45,7 @@ pub fn zab() -> Scenario {
     race("zab")
 }
 
-pub fn recipe() -> Scenario {
+pub fn zookeeper() -> Scenario {
     race("zookeeper")
 }
 
@@ -51,18 +53,18 @@ pub fn appointed() -> Scenario {
     race("appointed")
 }
 
-/// Whatever elects, the store is where the race is run.
-fn race(family: &str) -> Scenario {
-    let mut story = slow_write(family);
-    story.script.push(Entry::when(Cue::AtWork(3), it_arrives()));
-    story
+/// Delivers the delayed write between the new leader's read and its write.
+fn race(algorithm: &str) -> Scenario {
+    let mut scenario = delayed_write(algorithm);
+    scenario.script.push(Entry::when(Condition::Working(3), deliver_delayed_write()));
+    scenario
 }
 
 pub fn late_but_legal() -> Scenario {
-    let mut story = slow_write("raft");
-    // The new leader's first question to the store takes its time.
-    story.script.push(Entry::when(Cue::Elected, slow_to_store(ms(250))));
-    story.script.push(Entry::after(ms(200), it_arrives()));
-    story.script.push(Entry::when(Cue::AtWork(4), slow_to_store(ms(35))));
-    story
+    let mut scenario = delayed_write("raft");
+    // Delay the new leader's first request to the store.
+    scenario.script.push(Entry::when(Condition::Elected, set_store_latency(ms(250))));
+    scenario.script.push(Entry::after(ms(200), deliver_delayed_write()));
+    scenario.script.push(Entry::when(Condition::Working(4), set_store_latency(ms(35))));
+    scenario
 }

@@ -1,19 +1,19 @@
-//! Protocols.md 6.3: where the algorithm has no token, the store can hand one out. Then the store is the real election.
+//! If the algorithm has no fencing token, the store can issue one. The store then effectively decides who leads.
 
 use super::{paused_leader, two_coordinators};
 use crate::scenarios::scenario::Scenario;
-use crate::sim::store::Fencing;
+use crate::sim::store::FencingMode;
 
-fn granted(mut story: Scenario) -> Scenario {
-    story.guard.grants_tokens = true;
-    story.guard.fencing = Fencing::On;
-    story
+fn with_store_tokens(mut scenario: Scenario) -> Scenario {
+    scenario.store.grants_tokens = true;
+    scenario.store.fencing = FencingMode::On;
+    scenario
 }
 
 pub fn bully() -> Scenario {
-    granted(two_coordinators::story())
+    with_store_tokens(two_coordinators::scenario())
 }
 
 pub fn lease() -> Scenario {
-    granted(paused_leader::lease())
+    with_store_tokens(paused_leader::lease())
 }

@@ -1,16 +1,16 @@
-//! Two against three, each side crowns its highest id, and both write.
+//! Bully under a partition: each side elects its highest ID, and both coordinators write.
 
-use crate::scenarios::catalogue::writing::{LOCAL, at_store, ms, partition};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{LAN_LATENCY, ms, partition, with_workload};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::fault::Fault;
 use crate::sim::store::Job;
 
-pub fn story() -> Scenario {
-    let mut story = at_store("bully", Job::Database);
-    story.wires.latency = LOCAL;
-    story.script =
-        vec![Entry::when(Cue::AtWork(3), partition(&[1, 2], &[3, 4, 5])), Entry::after(ms(5_000), Fault::Heal)];
-    story
+pub fn scenario() -> Scenario {
+    let mut scenario = with_workload("bully", Job::Database);
+    scenario.network.latency = LAN_LATENCY;
+    scenario.script =
+        vec![Entry::when(Condition::Working(3), partition(&[1, 2], &[3, 4, 5])), Entry::after(ms(5_000), Fault::Heal)];
+    scenario
 }

@@ -1,21 +1,22 @@
-//! `ignore_disconnect` as a setting: a client that goes on leading without a connection is a zombie from the moment its
-//! successor leads until it hears that its session is over. The page and the command line tell exactly how long.
+//! A ZooKeeper client keeps leading while disconnected (the `ignore_disconnect` bug, as a setting). It is a stale
+//! leader from its successor's election until it learns that its session expired. The web app and CLI report that
+//! duration.
 
-use crate::scenarios::catalogue::writing::{at_store, ms, part_from_all, write};
-use crate::scenarios::cue::Cue;
+use crate::scenarios::catalogue::writing::{ms, partition_off, with_workload, write};
+use crate::scenarios::cue::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
-use crate::sim::fault::{Fault, Who};
+use crate::sim::fault::{Fault, Target};
 use crate::sim::settings::Value;
 use crate::sim::store::Job;
 
-pub fn story() -> Scenario {
-    let mut story = at_store("zookeeper", Job::Scheduler);
-    story.set("lead_until_lost", Value::Switch(true));
-    story.script = vec![
-        Entry::when(Cue::AtWork(3), part_from_all(Who::Leader)),
-        Entry::when(Cue::TwoLeaders, write("late", Who::OldLeader)),
+pub fn scenario() -> Scenario {
+    let mut scenario = with_workload("zookeeper", Job::Scheduler);
+    scenario.set("lead_until_lost", Value::Bool(true));
+    scenario.script = vec![
+        Entry::when(Condition::Working(3), partition_off(Target::Leader)),
+        Entry::when(Condition::TwoLeaders, write("late", Target::OldLeader)),
         Entry::after(ms(1_500), Fault::Heal),
     ];
-    story
+    scenario
 }

@@ -1,10 +1,10 @@
-//! Acts on links: cut and mended, one by one or by sides.
+//! Network partitions: cuts and heals links, isolates processes and splits the cluster into groups.
 
-use super::{Acted, NOBODY};
-use crate::sim::fault::Who;
+use super::{ActionResult, NO_SUCH_TARGET};
+use crate::sim::fault::Target;
 use crate::sim::flights::FlightState;
-use crate::sim::order::put_in_order;
-use crate::sim::place::Place;
+use crate::sim::order::insertion_sort_by_key;
+use crate::sim::place::ProcessId;
 use crate::sim::protocol::Protocol;
 use crate::sim::rule::Reason;
 use crate::sim::world::World;
@@ -12,62 +12,62 @@ use crate::sim::world::World;
 const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
 
 impl<P: Protocol> World<P> {
-    fn cut_link(&mut self, from: Place, to: Place, cut: bool) {
+    fn set_link_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) {
         if from == to || !self.kernel.network.set_cut(from, to, cut) {
             return;
         }
-        self.kernel.touched.network = true;
+        self.kernel.changes.network = true;
         if cut {
             return;
         }
-        for index in self.kernel.network_order(from, to, FlightState::Stalled) {
-            let at = self.kernel.network.resume(from, to, self.kernel.now);
+        for index in self.kernel.flights_on_link(from, to, FlightState::Stalled) {
+            let at = self.kernel.network.reserve_arrival(from, to, self.kernel.now);
             self.reschedule(index, at);
         }
     }
 
-    pub(super) fn set_cut(&mut self, from: Who, to: Who, both: bool, cut: bool) -> Acted {
-        let (from, to) = (self.place(from)?, self.place(to)?);
-        self.cut_link(from, to, cut);
+    pub(super) fn set_cut(&mut self, from: Target, to: Target, both: bool, cut: bool) -> ActionResult {
+        let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+        self.set_link_cut(from, to, cut);
         if both {
-            self.cut_link(to, from, cut);
+            self.set_link_cut(to, from, cut);
         }
-        self.forget_groups_if_whole();
+        self.clear_groups_if_healed();
         Ok(())
     }
 
-    pub(super) fn set_all_cut(&mut self, who: Who, cut: bool) -> Acted {
-        let place = self.place(who)?;
-        for other in self.kernel.census.all() {
-            self.cut_link(place, other, cut);
-            self.cut_link(other, place, cut);
+    pub(super) fn set_isolated(&mut self, target: Target, cut: bool) -> ActionResult {
+        let process = self.resolve(target)?;
+        for other in self.kernel.topology.all() {
+            self.set_link_cut(process, other, cut);
+            self.set_link_cut(other, process, cut);
         }
-        let cut_off = &mut self.kernel.network.cut_off;
-        cut_off.retain(|&(other, _)| other != place);
+        let isolated = &mut self.kernel.network.isolated;
+        isolated.retain(|&(other, _)| other != process);
         if cut {
-            cut_off.push((place, self.kernel.standings[self.kernel.census.slot(place)].role));
+            isolated.push((process, self.kernel.role_states[self.kernel.topology.slot(process)].role));
         }
-        self.forget_groups_if_whole();
+        self.clear_groups_if_healed();
         Ok(())
     }
 
-    /// Adds to whatever is cut already.
-    pub(super) fn partition(&mut self, groups: &[Vec<Who>]) -> Acted {
-        let census = self.kernel.census;
-        let mut sides: Vec<Vec<Place>> = Vec::new();
+    /// Cuts all links between the groups. Links that are already cut stay cut.
+    pub(super) fn partition(&mut self, groups: &[Vec<Target>]) -> ActionResult {
+        let topology = self.kernel.topology;
+        let mut sides: Vec<Vec<ProcessId>> = Vec::new();
         for group in groups {
-            let mut side = group.iter().map(|&who| self.place(who)).collect::<Result<Vec<_>, _>>()?;
-            // A role may name who is in a group before.
-            side.retain(|place| !sides.iter().flatten().any(|other| other == place));
+            let mut side = group.iter().map(|&target| self.resolve(target)).collect::<Result<Vec<_>, _>>()?;
+            // A role may resolve to a process that is already in an earlier group.
+            side.retain(|process| !sides.iter().flatten().any(|other| other == process));
             sides.push(side);
         }
         if sides.is_empty() {
-            return Err(NOBODY);
+            return Err(NO_SUCH_TARGET);
         }
-        for place in census.all() {
-            // The store stands apart: whoever could reach it still can, unless a side claims it.
-            if place != Place::Store && !sides.iter().any(|side| side.contains(&place)) {
-                sides[0].push(place);
+        for process in topology.all() {
+            // Unlisted processes join the first group. An unlisted store keeps its links.
+            if process != ProcessId::Store && !sides.iter().any(|side| side.contains(&process)) {
+                sides[0].push(process);
             }
         }
         if sides.iter().filter(|side| !side.is_empty()).count() < 2 {
@@ -77,33 +77,33 @@ impl<P: Protocol> World<P> {
             for other in (0..sides.len()).filter(|&other| other != side) {
                 for from in 0..sides[side].len() {
                     for to in 0..sides[other].len() {
-                        self.cut_link(sides[side][from], sides[other][to], true);
+                        self.set_link_cut(sides[side][from], sides[other][to], true);
                     }
                 }
             }
         }
         for side in &mut sides {
-            put_in_order(side, |&place| place);
+            insertion_sort_by_key(side, |&process| process);
         }
         self.kernel.network.groups = sides;
         Ok(())
     }
 
-    pub(super) fn heal(&mut self) -> Acted {
-        for from in self.kernel.census.all() {
-            for to in self.kernel.census.all() {
-                self.cut_link(from, to, false);
+    pub(super) fn heal(&mut self) -> ActionResult {
+        for from in self.kernel.topology.all() {
+            for to in self.kernel.topology.all() {
+                self.set_link_cut(from, to, false);
             }
         }
-        self.kernel.drops.clear();
-        self.kernel.delays.clear();
-        self.kernel.network.cut_off.clear();
-        self.forget_groups_if_whole();
+        self.kernel.drop_filters.clear();
+        self.kernel.delay_filters.clear();
+        self.kernel.network.isolated.clear();
+        self.clear_groups_if_healed();
         Ok(())
     }
 
-    fn forget_groups_if_whole(&mut self) {
-        if self.kernel.network.cuts == 0 {
+    fn clear_groups_if_healed(&mut self) {
+        if self.kernel.network.cut_count == 0 {
             self.kernel.network.groups.clear();
         }
     }

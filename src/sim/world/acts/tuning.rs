@@ -1,69 +1,70 @@
-//! Settings changed while the world runs.
+//! Changes settings during a run.
 
-use super::Acted;
-use crate::sim::duty::Work;
-use crate::sim::fault::{Scope, Who};
+use super::ActionResult;
+use crate::sim::duty::WorkloadConfig;
+use crate::sim::fault::{SettingScope, Target};
 use crate::sim::measures::Status;
-use crate::sim::network::Wires;
-use crate::sim::pauses::Pauses;
+use crate::sim::network::NetworkConfig;
+use crate::sim::pauses::PauseConfig;
 use crate::sim::protocol::Protocol;
-use crate::sim::request::Order;
+use crate::sim::request::AdminCommand;
 use crate::sim::rule::Reason;
-use crate::sim::settings::{Settings, Value, WITHOUT};
-use crate::sim::store::Guard;
+use crate::sim::settings::{DISABLED_RULES_KEY, Settings, Value};
+use crate::sim::store::StoreConfig;
 use crate::sim::world::World;
 
 const BAD_VALUE: Reason = Reason("bad_value");
 
 impl<P: Protocol> World<P> {
-    pub(super) fn tune(&mut self, scope: Scope, key: u8, value: Value) -> Acted {
+    pub(super) fn change_setting(&mut self, scope: SettingScope, key: u8, value: Value) -> ActionResult {
         let fields = match scope {
-            Scope::Protocol | Scope::Node(_) => P::Settings::FIELDS,
-            Scope::Wires => Wires::FIELDS,
-            Scope::Pauses => Pauses::FIELDS,
-            Scope::Work => Work::FIELDS,
-            Scope::Store => Guard::FIELDS,
+            SettingScope::Protocol | SettingScope::Node(_) => P::Settings::FIELDS,
+            SettingScope::Network => NetworkConfig::FIELDS,
+            SettingScope::Pauses => PauseConfig::FIELDS,
+            SettingScope::Workload => WorkloadConfig::FIELDS,
+            SettingScope::Store => StoreConfig::FIELDS,
         };
         let field = fields.iter().find(|field| field.key == key);
-        let takes_out = key == WITHOUT && matches!(scope, Scope::Protocol | Scope::Node(_));
-        if !takes_out && field.is_none_or(|field| !field.kind.admits(value)) || takes_out && !P::Settings::can_go(value)
+        let is_rule_mask = key == DISABLED_RULES_KEY && matches!(scope, SettingScope::Protocol | SettingScope::Node(_));
+        if !is_rule_mask && field.is_none_or(|field| !field.kind.accepts(value))
+            || is_rule_mask && !P::Settings::is_valid_rule_mask(value)
         {
             return Err(BAD_VALUE);
         }
         match scope {
-            Scope::Wires => self.kernel.network.wires.set(key, value),
-            Scope::Pauses => {
+            SettingScope::Network => self.kernel.network.config.set(key, value),
+            SettingScope::Pauses => {
                 self.kernel.pauses.set(key, value);
                 self.schedule_pauses();
             }
-            Scope::Work => {
-                self.kernel.work.set(key, value);
+            SettingScope::Workload => {
+                self.kernel.workload.set(key, value);
                 self.kernel.change_job();
             }
-            Scope::Store => {
-                self.kernel.store.guard.set(key, value);
-                self.kernel.touched.slots |= 1 << self.kernel.census.processes();
+            SettingScope::Store => {
+                self.kernel.store.config.set(key, value);
+                self.kernel.changes.slots |= 1 << self.kernel.topology.process_count();
             }
-            Scope::Protocol => {
+            SettingScope::Protocol => {
                 for slot in 0..self.settings.len() {
-                    self.retune(slot, key, value, P::Settings::set);
+                    self.change_process_setting(slot, key, value, P::Settings::set);
                 }
-                self.kernel.has_tokens = P::has_tokens(&self.settings[0]);
+                self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.settings[0]);
             }
-            Scope::Node(place) => {
-                let slot = self.process_slot(Who::At(place))?;
-                self.retune(slot, key, value, P::Settings::set_own);
+            SettingScope::Node(process) => {
+                let slot = self.process_slot(Target::Process(process))?;
+                self.change_process_setting(slot, key, value, P::Settings::set_for_node);
             }
         }
         Ok(())
     }
 
-    fn retune(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
+    fn change_process_setting(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
         set(&mut self.settings[slot], key, value);
-        self.note_taken_out(slot);
+        self.record_disabled_rules(slot);
         if self.kernel.statuses[slot] == Status::Up {
-            self.tell(slot, |process, fx| process.on_order(Order::Retuned, fx));
-            self.judge(slot);
+            self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::SettingsChanged, fx));
+            self.after_event(slot);
         }
     }
 }

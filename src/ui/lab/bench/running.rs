@@ -1,131 +1,135 @@
-//! Having the crew run what is on the bench.
+//! Starts and stops an experiment, sends its jobs to the worker pool and collects the results.
 
-use super::LabBench;
-use crate::share::address::MOST_TRIALS;
-use crate::ui::lab::crew::{Answer, Crew, Job};
-use crate::ui::lab::entry::from_number;
-use crate::ui::lab::found::Found;
-use crate::ui::lab::work::{Phase, Progress, Work};
+use super::LabState;
+use crate::share::address::MAX_WEB_TRIALS;
+use crate::ui::lab::crew::{Job, WorkerPool, WorkerReply};
+use crate::ui::lab::entry::decode_value;
+use crate::ui::lab::found::CaseResults;
+use crate::ui::lab::work::{JobScheduler, Phase, Progress};
 use leptos::prelude::*;
 
-/// Before anybody asks for more, so many runs of each case are made.
-const FIRST_LOOK: u64 = 500;
+/// Maximum trials per case in the automatic preview.
+const PREVIEW_TRIALS: u64 = 500;
 
-impl LabBench {
-    pub(super) fn start_crew(&self) {
-        let bench = *self;
-        match Crew::start(move |hand, answer| bench.heard(hand, answer)) {
-            Ok(crew) => self.crew.set_value(Some(crew)),
-            Err(message) => self.problems.update(|problems| problems.push(message)),
+impl LabState {
+    pub(super) fn start_pool(&self) {
+        let lab = *self;
+        match WorkerPool::start(move |worker, reply| lab.on_reply(worker, reply)) {
+            Ok(pool) => self.pool.set_value(Some(pool)),
+            Err(message) => self.errors.update(|errors| errors.push(message)),
         }
     }
 
     pub fn run(&self) {
-        self.problems.set(Vec::new());
-        self.looks.set(false);
-        let (first, trials) = (self.first_seed.get_untracked(), self.trials.get_untracked().clamp(1, MOST_TRIALS));
+        self.errors.set(Vec::new());
+        self.is_preview.set(false);
+        let (first_seed, trials) =
+            (self.first_seed.get_untracked(), self.trials.get_untracked().clamp(1, MAX_WEB_TRIALS));
         if self.loaded.with_untracked(Option::is_some) {
-            self.address.update(|address| address.seeds = Some((first, first + trials - 1)));
-            self.write_address();
+            self.route.update(|route| route.seeds = Some((first_seed, first_seed + trials - 1)));
+            self.update_url();
         }
-        self.work_on(trials);
+        self.start_trials(trials);
     }
 
-    /// The first runs of a question, so that there is something to see as soon as it is chosen.
-    pub(super) fn look(&self) {
-        self.looks.set(true);
-        self.work_on(self.trials.get_untracked().clamp(1, FIRST_LOOK));
+    /// Runs the first few trials, so that a plot appears as soon as an experiment is selected.
+    pub(super) fn run_preview(&self) {
+        self.is_preview.set(true);
+        self.start_trials(self.trials.get_untracked().clamp(1, PREVIEW_TRIALS));
     }
 
-    fn work_on(&self, trials: u64) {
+    fn start_trials(&self, trials: u64) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
         let cases = loaded.experiment.cases.len();
-        let first = self.first_seed.get_untracked();
+        let first_seed = self.first_seed.get_untracked();
         let now = js_sys::Date::now();
-        // A crew that was stopped in the middle of a portion would answer late.
-        if self.work.with_value(|work| work.running) || !self.is_crew_idle() {
-            self.start_crew();
+        // Replace a busy pool. Its workers would otherwise deliver results for the previous run.
+        if self.scheduler.with_value(|scheduler| scheduler.running) || !self.is_pool_idle() {
+            self.start_pool();
         }
-        self.found.set_value(vec![Found::default(); cases]);
-        self.work.set_value(Work {
-            first,
+        self.results.set_value(vec![CaseResults::default(); cases]);
+        self.scheduler.set_value(JobScheduler {
+            first_seed,
             trials,
-            given: vec![0; cases],
-            cost: vec![0.0; cases],
+            dispatched: vec![0; cases],
+            cost_ms: vec![0.0; cases],
             done: 0,
-            began: now,
-            drawn: 0.0,
+            started_ms: now,
+            last_redraw_ms: 0.0,
             running: true,
         });
         let total = trials * cases as u64;
         self.progress.set(Progress { phase: Phase::Running, total, ..Progress::default() });
-        let hands = self.crew.with_value(|crew| crew.as_ref().map_or(0, Crew::size));
-        (0..hands).for_each(|hand| self.give_next(hand));
+        let worker_count = self.pool.with_value(|pool| pool.as_ref().map_or(0, WorkerPool::size));
+        (0..worker_count).for_each(|worker| self.dispatch_next(worker));
     }
 
-    /// What was found stays.
+    /// Stops the experiment and keeps the results so far.
     pub fn stop(&self) {
-        let was_running = self.work.try_update_value(|work| std::mem::take(&mut work.running)).unwrap_or(false);
+        let was_running =
+            self.scheduler.try_update_value(|scheduler| std::mem::take(&mut scheduler.running)).unwrap_or(false);
         if was_running {
             self.progress.update(|progress| {
                 progress.phase = Phase::Stopped;
-                progress.left = None;
+                progress.remaining_ms = None;
             });
             self.redraw();
         }
     }
 
-    fn is_crew_idle(&self) -> bool {
-        self.crew.with_value(|crew| crew.as_ref().is_some_and(|crew| (0..crew.size()).all(|hand| crew.is_idle(hand))))
+    fn is_pool_idle(&self) -> bool {
+        self.pool
+            .with_value(|pool| pool.as_ref().is_some_and(|pool| (0..pool.size()).all(|worker| pool.is_idle(worker))))
     }
 
-    fn give_next(&self, hand: usize) {
+    fn dispatch_next(&self, worker: usize) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
-        let idle = self.crew.with_value(|crew| crew.as_ref().is_some_and(|crew| crew.is_idle(hand)));
+        let idle = self.pool.with_value(|pool| pool.as_ref().is_some_and(|pool| pool.is_idle(worker)));
         if !idle {
             return;
         }
-        let job = self.work.try_update_value(|work| work.next_job()).flatten();
+        let job = self.scheduler.try_update_value(|scheduler| scheduler.next_job()).flatten();
         if let Some(job) = job {
-            self.crew.with_value(|crew| crew.as_ref().map(|crew| crew.give(hand, &loaded.document, job)));
+            self.pool.with_value(|pool| pool.as_ref().map(|pool| pool.send(worker, &loaded.document, job)));
         }
     }
 
-    fn heard(&self, hand: usize, answer: Answer) {
-        // The page may be gone by then.
-        if self.work.try_with_value(|work| work.running) != Some(true) {
+    fn on_reply(&self, worker: usize, reply: WorkerReply) {
+        // The page may have been closed by now.
+        if self.scheduler.try_with_value(|scheduler| scheduler.running) != Some(true) {
             return;
         }
-        match answer {
-            Answer::Ready => {}
-            Answer::Failed(message) => {
+        match reply {
+            WorkerReply::Ready => {}
+            WorkerReply::Failed(message) => {
                 self.stop();
-                self.problems.update(|problems| problems.push(message));
+                self.errors.update(|errors| errors.push(message));
                 return;
             }
-            Answer::Done { job, readings, took } => self.take_up(job, &readings, took),
+            WorkerReply::Done { job, values, elapsed_ms } => self.record_results(job, &values, elapsed_ms),
         }
-        self.give_next(hand);
+        self.dispatch_next(worker);
     }
 
-    fn take_up(&self, job: Job, readings: &[f64], took: f64) {
+    fn record_results(&self, job: Job, values: &[f64], elapsed_ms: f64) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
         let columns = loaded.experiment.metrics.len().max(1);
-        self.found.update_value(|found| {
-            let Some(found) = found.get_mut(job.case) else { return };
-            found.metrics.resize(columns, Vec::new());
-            for (row, seed) in readings.chunks(columns).zip(job.first..) {
-                found.seeds.push(seed);
-                for (metric, &number) in found.metrics.iter_mut().zip(row) {
-                    metric.push(from_number(number));
+        self.results.update_value(|results| {
+            let Some(results) = results.get_mut(job.case) else { return };
+            results.metrics.resize(columns, Vec::new());
+            for (row, seed) in values.chunks(columns).zip(job.first_seed..) {
+                results.seeds.push(seed);
+                for (metric, &number) in results.metrics.iter_mut().zip(row) {
+                    metric.push(decode_value(number));
                 }
             }
         });
         let now = js_sys::Date::now();
-        let hands = self.crew.with_value(|crew| crew.as_ref().map_or(1, Crew::size)).max(1);
-        let news = self.work.try_update_value(|work| work.note(job, took, now, hands));
-        let Some((progress, due)) = news else { return };
-        if due || progress.phase == Phase::Done {
+        let worker_count = self.pool.with_value(|pool| pool.as_ref().map_or(1, WorkerPool::size)).max(1);
+        let update =
+            self.scheduler.try_update_value(|scheduler| scheduler.complete(job, elapsed_ms, now, worker_count));
+        let Some((progress, should_redraw)) = update else { return };
+        if should_redraw || progress.phase == Phase::Done {
             self.progress.set(progress);
             self.redraw();
         }

@@ -1,50 +1,51 @@
-//! The frame of a plot: grid, numbers and the names of the axes.
+//! Lays out and draws a plot's grid, tick labels and axis titles.
 
 use super::scale::Scale;
-use super::sheet::{Ink, SOLID, Sheet};
+use super::sheet::{PlotCanvas, PlotColor, SOLID};
 
-/// Where the plot itself is, in pixels.
+/// The two scales that map data to the plot area.
 #[derive(Clone, Copy, Debug)]
-pub struct Frame {
+pub struct Axes {
     pub x: Scale,
     pub y: Scale,
 }
 
-impl Frame {
-    /// Leaves room for numbers at the left and below, and `margin` rem at the right.
-    pub fn on(sheet: &Sheet, x: Scale, y: Scale, margin: f64) -> Frame {
-        let rem = sheet.rem;
-        let widest = y.ticks(5.0).iter().map(|&tick| sheet.width_of(&y.text(tick), 0.8125, false)).fold(0.0, f64::max);
-        let (left, right) = (widest + 1.0 * rem, sheet.width - margin * rem);
-        let (top, bottom) = (1.9 * rem, sheet.height - 3.1 * rem);
-        Frame { x: x.between(left, right), y: y.between(bottom, top) }
+impl Axes {
+    /// Fits the scales to the canvas, with room for labels on the left and bottom, and `margin_rem` on the right.
+    pub fn new(canvas: &PlotCanvas, x: Scale, y: Scale, margin_rem: f64) -> Axes {
+        let rem = canvas.rem;
+        let widest =
+            y.ticks(5.0).iter().map(|&tick| canvas.text_width(&y.format_tick(tick), 0.8125, false)).fold(0.0, f64::max);
+        let (left, right) = (widest + 1.0 * rem, canvas.width - margin_rem * rem);
+        let (top, bottom) = (1.9 * rem, canvas.height - 3.1 * rem);
+        Axes { x: x.with_pixel_range(left, right), y: y.with_pixel_range(bottom, top) }
     }
 
-    pub fn draw(&self, sheet: &Sheet, x_name: &str, y_name: &str) {
-        let rem = sheet.rem;
+    pub fn draw(&self, canvas: &PlotCanvas, x_label: &str, y_label: &str) {
+        let rem = canvas.rem;
         let (left, right, bottom, top) = (self.x.from, self.x.to, self.y.from, self.y.to);
         for tick in self.y.ticks(((bottom - top) / (3.0 * rem)).clamp(2.0, 8.0)) {
-            let y = self.y.place(tick);
-            sheet.line(&[(left, y), (right, y)], Ink::Hair, 1.0, SOLID);
-            sheet.words(&self.y.text(tick), (left - 0.5 * rem, y), 0.8125, false, Ink::Soft, 1.0);
+            let y = self.y.to_px(tick);
+            canvas.line(&[(left, y), (right, y)], PlotColor::Grid, 1.0, SOLID);
+            canvas.text(&self.y.format_tick(tick), (left - 0.5 * rem, y), 0.8125, false, PlotColor::Soft, 1.0);
         }
-        let mut used = f64::NEG_INFINITY;
+        let mut next_free_x = f64::NEG_INFINITY;
         for tick in self.x.ticks(((right - left) / (4.6 * rem)).clamp(2.0, 10.0)) {
-            let x = self.x.place(tick);
-            sheet.line(&[(x, top), (x, bottom)], Ink::Hair, 1.0, SOLID);
-            let text = self.x.text(tick);
-            let half = sheet.width_of(&text, 0.8125, false) / 2.0;
-            if x - half > used && x + half < sheet.width {
-                sheet.words(&text, (x, bottom + 0.9 * rem), 0.8125, false, Ink::Soft, 0.5);
-                used = x + half + 0.6 * rem;
+            let x = self.x.to_px(tick);
+            canvas.line(&[(x, top), (x, bottom)], PlotColor::Grid, 1.0, SOLID);
+            let text = self.x.format_tick(tick);
+            let half_width = canvas.text_width(&text, 0.8125, false) / 2.0;
+            if x - half_width > next_free_x && x + half_width < canvas.width {
+                canvas.text(&text, (x, bottom + 0.9 * rem), 0.8125, false, PlotColor::Soft, 0.5);
+                next_free_x = x + half_width + 0.6 * rem;
             }
         }
-        sheet.line(&[(left, bottom), (right, bottom)], Ink::Faint, 1.0, SOLID);
-        sheet.words(x_name, ((left + right) / 2.0, bottom + 2.3 * rem), 0.8125, false, Ink::Soft, 0.5);
-        sheet.words(y_name, (0.25 * rem, 0.7 * rem), 0.8125, false, Ink::Soft, 0.0);
+        canvas.line(&[(left, bottom), (right, bottom)], PlotColor::Faint, 1.0, SOLID);
+        canvas.text(x_label, ((left + right) / 2.0, bottom + 2.3 * rem), 0.8125, false, PlotColor::Soft, 0.5);
+        canvas.text(y_label, (0.25 * rem, 0.7 * rem), 0.8125, false, PlotColor::Soft, 0.0);
     }
 
-    pub fn at(&self, x: f64, y: f64) -> (f64, f64) {
-        (self.x.place(x), self.y.place(y))
+    pub fn to_px(&self, x: f64, y: f64) -> (f64, f64) {
+        (self.x.to_px(x), self.y.to_px(y))
     }
 }

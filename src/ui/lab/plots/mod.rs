@@ -1,7 +1,6 @@
-//! The plots, drawn with plotters on a canvas: crisp on any pixel density, coloured from the tokens, labelled directly.
+//! Draws the lab's plots on a canvas with plotters, at the device's pixel density and in the theme's colors.
 //!
-//! [`sheet`] is the paper and its pens, [`scale`] the axes, [`labels`] finds room for words; each of the others draws one
-//! kind of plot and answers where what can be clicked on.
+//! Each plot type has a `draw` function that returns the plot's clickable hotspots.
 
 pub mod axes;
 pub mod curve;
@@ -11,16 +10,16 @@ pub mod share;
 pub mod sheet;
 pub mod trade_off;
 
-/// Something on a plot that stands for a run.
+/// A clickable point on a plot that represents a trial.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Spot {
-    /// In pixels of the page, from the canvas' corner.
+pub struct Hotspot {
+    /// CSS pixels from the top left corner of the canvas.
     pub x: f64,
     pub y: f64,
     pub case: usize,
-    /// Index of the metric, and the reading.
+    /// The metric's index. Together with `case` and `value`, it identifies the trial.
     pub metric: usize,
-    pub reading: u64,
-    /// What it says.
-    pub words: String,
+    pub value: u64,
+    /// The text shown on hover.
+    pub description: String,
 }

@@ -1,14 +1,13 @@
-//! From readings to places on an axis.
+//! Linear and logarithmic scales that map values to pixels and choose ticks.
 
 use crate::sim::time::{MILLISECOND, SECOND};
 
-/// What the numbers on an axis are.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Numbers {
+pub enum AxisUnit {
     /// Microseconds.
     Time,
     /// Parts per million.
-    Share,
+    Proportion,
     Count,
 }
 
@@ -17,50 +16,56 @@ pub struct Scale {
     pub low: f64,
     pub high: f64,
     pub is_log: bool,
-    pub numbers: Numbers,
-    /// Pixels at the low and at the high end.
+    pub unit: AxisUnit,
+    /// The pixel position of `low`. `to` is the position of `high`.
     pub from: f64,
     pub to: f64,
 }
 
 impl Scale {
-    /// A scale that holds these values, its ends on round numbers.
-    /// A plain one begins at zero, unless all values are far from it.
-    pub fn over(values: impl Iterator<Item = f64>, is_log: bool, numbers: Numbers) -> Scale {
-        Scale::from_zero(values, is_log, numbers, 0.45)
+    /// Creates a scale that covers `values` and ends on round numbers. A linear scale starts at zero unless all values
+    /// are far from it.
+    pub fn fit(values: impl Iterator<Item = f64>, is_log: bool, unit: AxisUnit) -> Scale {
+        Scale::with_zero_threshold(values, is_log, unit, 0.45)
     }
 
-    /// The same, but as close around the values as round numbers allow.
-    pub fn around(values: impl Iterator<Item = f64>, is_log: bool, numbers: Numbers) -> Scale {
-        Scale::from_zero(values, is_log, numbers, 0.02)
+    /// Creates a scale that fits `values` as tightly as round numbers allow.
+    pub fn fit_tight(values: impl Iterator<Item = f64>, is_log: bool, unit: AxisUnit) -> Scale {
+        Scale::with_zero_threshold(values, is_log, unit, 0.02)
     }
 
-    /// Begins at zero if the lowest value is less than this part of the highest.
-    fn from_zero(values: impl Iterator<Item = f64>, is_log: bool, numbers: Numbers, part: f64) -> Scale {
+    /// Creates a scale. A linear one starts at zero if the ratio of the lowest to the highest value is below
+    /// `zero_threshold`.
+    fn with_zero_threshold(
+        values: impl Iterator<Item = f64>,
+        is_log: bool,
+        unit: AxisUnit,
+        zero_threshold: f64,
+    ) -> Scale {
         let (mut low, mut high) = (f64::INFINITY, f64::NEG_INFINITY);
         for value in values.filter(|value| value.is_finite() && (!is_log || *value > 0.0)) {
             low = low.min(value);
             high = high.max(value);
         }
         if low > high {
-            // Nothing has been found yet: an axis as it may well become.
-            (low, high) = match (is_log, numbers) {
+            // There are no results yet, so use a typical range.
+            (low, high) = match (is_log, unit) {
                 (true, _) => (1.0, 10.0),
-                (false, Numbers::Time) => (0.0, SECOND as f64),
-                (false, Numbers::Share) => (0.0, 1_000_000.0),
-                (false, Numbers::Count) => (0.0, 10.0),
+                (false, AxisUnit::Time) => (0.0, SECOND as f64),
+                (false, AxisUnit::Proportion) => (0.0, 1_000_000.0),
+                (false, AxisUnit::Count) => (0.0, 10.0),
             };
         }
-        let mut scale = Scale { low, high, is_log, numbers, from: 0.0, to: 1.0 };
+        let mut scale = Scale { low, high, is_log, unit, from: 0.0, to: 1.0 };
         if is_log {
-            let edge =
+            let multiples =
                 if high / low < 30.0 { &[1.0, 1.5, 2.0, 3.0, 5.0, 7.0, 10.0][..] } else { &[1.0, 2.0, 3.0, 5.0, 10.0] };
             scale.low =
-                edge.iter().rev().map(|step| step * decade(low)).find(|&step| step <= low * 1.0001).unwrap_or(low);
+                multiples.iter().rev().map(|step| step * decade(low)).find(|&step| step <= low * 1.0001).unwrap_or(low);
             scale.high =
-                edge.iter().map(|step| step * decade(high)).find(|&step| step >= high * 0.9999).unwrap_or(high);
+                multiples.iter().map(|step| step * decade(high)).find(|&step| step >= high * 0.9999).unwrap_or(high);
         } else {
-            if low < part * high {
+            if low < zero_threshold * high {
                 scale.low = 0.0;
             }
             let step = scale.step(6.0);
@@ -73,26 +78,26 @@ impl Scale {
         scale
     }
 
-    pub fn between(mut self, from: f64, to: f64) -> Scale {
+    pub fn with_pixel_range(mut self, from: f64, to: f64) -> Scale {
         (self.from, self.to) = (from, to);
         self
     }
 
-    pub fn place(&self, value: f64) -> f64 {
-        let part = if self.is_log {
+    pub fn to_px(&self, value: f64) -> f64 {
+        let fraction = if self.is_log {
             (value.max(self.low * 1e-3) / self.low).ln() / (self.high / self.low).ln()
         } else {
             (value - self.low) / (self.high - self.low)
         };
-        self.from + part * (self.to - self.from)
+        self.from + fraction * (self.to - self.from)
     }
 
-    /// Where lines are drawn, for an axis with room for about so many.
-    pub fn ticks(&self, room: f64) -> Vec<f64> {
+    /// Returns roughly `target_count` tick values.
+    pub fn ticks(&self, target_count: f64) -> Vec<f64> {
         let mut ticks = Vec::new();
         if self.is_log {
             let decades = (self.high / self.low).log10();
-            let per_decade = room / decades.max(0.1);
+            let per_decade = target_count / decades.max(0.1);
             let steps: &[f64] = match per_decade {
                 many if many >= 6.0 => &[1.0, 1.5, 2.0, 3.0, 5.0, 7.0],
                 some if some >= 2.6 => &[1.0, 2.0, 5.0],
@@ -105,7 +110,7 @@ impl Scale {
                 base *= 10.0;
             }
         } else {
-            let step = self.step(room);
+            let step = self.step(target_count);
             let mut tick = (self.low / step).ceil() * step;
             while tick <= self.high + step * 1e-6 {
                 ticks.push(tick);
@@ -116,44 +121,45 @@ impl Scale {
         ticks
     }
 
-    /// A round step, of which about `room` fit.
-    fn step(&self, room: f64) -> f64 {
-        let wanted = ((self.high - self.low) / room.max(1.0)).max(1e-9);
-        let unit = decade(wanted);
-        let step = [1.0, 2.0, 2.5, 5.0, 10.0].iter().map(|step| step * unit).find(|&step| step >= wanted * 0.999);
-        let step = step.unwrap_or(unit * 10.0);
-        // Counts have no halves.
-        if self.numbers == Numbers::Count && step < 1.0 { 1.0 } else { step }
+    /// Returns a round step size that gives roughly `target_count` ticks.
+    fn step(&self, target_count: f64) -> f64 {
+        let raw_step = ((self.high - self.low) / target_count.max(1.0)).max(1e-9);
+        let magnitude = decade(raw_step);
+        let step =
+            [1.0, 2.0, 2.5, 5.0, 10.0].iter().map(|step| step * magnitude).find(|&step| step >= raw_step * 0.999);
+        let step = step.unwrap_or(magnitude * 10.0);
+        // Counts are whole numbers.
+        if self.unit == AxisUnit::Count && step < 1.0 { 1.0 } else { step }
     }
 
-    pub fn text(&self, value: f64) -> String {
-        match self.numbers {
-            Numbers::Time => time(value),
-            Numbers::Share => t!("number-percent", number = short(value / 10_000.0)),
-            Numbers::Count => short(value),
+    pub fn format_tick(&self, value: f64) -> String {
+        match self.unit {
+            AxisUnit::Time => format_time(value),
+            AxisUnit::Proportion => t!("number-percent", number = format_decimal(value / 10_000.0)),
+            AxisUnit::Count => format_decimal(value),
         }
     }
 }
 
-/// The power of ten at or below a value.
+/// The largest power of ten that doesn't exceed `value`.
 fn decade(value: f64) -> f64 {
     10_f64.powf((value * 1.000_000_1).log10().floor())
 }
 
-fn time(micros: f64) -> String {
+fn format_time(micros: f64) -> String {
     if micros >= SECOND as f64 * 0.999_9 {
-        format!("{} s", short(micros / SECOND as f64))
+        format!("{} s", format_decimal(micros / SECOND as f64))
     } else {
-        format!("{} ms", short(micros / MILLISECOND as f64))
+        format!("{} ms", format_decimal(micros / MILLISECOND as f64))
     }
 }
 
-/// Up to two places after the point, and no zeros at the end.
-fn short(value: f64) -> String {
+/// Formats a number with up to two decimal places and no trailing zeros.
+fn format_decimal(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
     let (whole, rest) = (hundredths / 100, hundredths.abs() % 100);
     match rest {
-        0 => crate::words::numbers::grouped(whole.unsigned_abs()),
+        0 => crate::words::numbers::format_number(whole.unsigned_abs()),
         rest if rest % 10 == 0 => format!("{whole}{}{}", t!("number-decimal-point"), rest / 10),
         rest => format!("{whole}{}{rest:02}", t!("number-decimal-point")),
     }

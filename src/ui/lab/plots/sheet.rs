@@ -1,5 +1,4 @@
-//! The paper of a plot and its pens. Everything outside is measured in pixels of the page; plotters draws in pixels of
-//! the device and knows nothing of the difference.
+//! Drawing primitives for plots. Callers use CSS pixels, which are converted to device pixels for plotters.
 
 use crate::ui::letters::root_font_size;
 use leptos::prelude::{document, window};
@@ -12,125 +11,127 @@ use plotters_canvas::CanvasBackend;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// The colours of a plot, by their part.
+/// The color roles of a plot, in the order of `PlotCanvas::colors`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ink {
-    Full,
+pub enum PlotColor {
+    Strong,
     Soft,
     Faint,
-    Hair,
-    Paper,
-    /// Yours: the one saturated colour.
-    Wax,
+    Grid,
+    Background,
+    /// The only saturated color, used for the highlighted series.
+    Accent,
 }
 
-/// How a line is broken, in pixels: drawn, left out. Zeros are an unbroken line.
+/// A dash length and a gap length, in pixels. Zeros mean a solid line.
 pub type Dash = (f64, f64);
 pub const SOLID: Dash = (0.0, 0.0);
-/// For one series after the other, so that they can be told apart without colour.
+/// Dash patterns that distinguish series without relying on color.
 pub const DASHES: [Dash; 5] = [SOLID, (7.0, 4.0), (2.0, 3.0), (12.0, 4.0), (4.0, 8.0)];
 
-pub struct Sheet {
+pub struct PlotCanvas {
     area: DrawingArea<CanvasBackend, Shift>,
     pub width: f64,
     pub height: f64,
-    /// Pixels of a rem: the size of letters goes by it.
+    /// The root font size in pixels, which scales all text.
     pub rem: f64,
-    ratio: f64,
-    colours: [RGBColor; 6],
+    pixel_ratio: f64,
+    colors: [RGBColor; 6],
 }
 
-impl Sheet {
-    /// Sizes the canvas to its place on the page and clears it. `None` while it has no place.
-    pub fn on(canvas: &HtmlCanvasElement) -> Option<Sheet> {
+impl PlotCanvas {
+    /// Resizes the canvas to its layout size and clears it. Returns `None` if it is hidden or too small.
+    pub fn new(canvas: &HtmlCanvasElement) -> Option<PlotCanvas> {
         let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
         if width < 60.0 || height < 60.0 {
             return None;
         }
-        let ratio = window().device_pixel_ratio().clamp(1.0, 4.0);
-        let wanted = ((width * ratio).round() as u32, (height * ratio).round() as u32);
-        if (canvas.width(), canvas.height()) != wanted {
-            canvas.set_width(wanted.0);
-            canvas.set_height(wanted.1);
+        let pixel_ratio = window().device_pixel_ratio().clamp(1.0, 4.0);
+        let device_size = ((width * pixel_ratio).round() as u32, (height * pixel_ratio).round() as u32);
+        if (canvas.width(), canvas.height()) != device_size {
+            canvas.set_width(device_size.0);
+            canvas.set_height(device_size.1);
         }
         let root = document().document_element()?;
         let style = window().get_computed_style(&root).ok()??;
-        let token = |name: &str| colour(&style.get_property_value(name).unwrap_or_default());
+        let css_color = |name: &str| parse_hex_color(&style.get_property_value(name).unwrap_or_default());
         let rem = root_font_size();
-        let colours = ["--ink", "--ink-2", "--ink-3", "--line", "--sheet", "--reign-1"].map(token);
+        let colors = ["--ink", "--ink-2", "--ink-3", "--line", "--sheet", "--reign-1"].map(css_color);
         let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
         context.set_line_join("round");
         let area = CanvasBackend::with_canvas_object(canvas.clone())?.into_drawing_area();
-        let sheet = Sheet { area, width, height, rem, ratio, colours };
-        sheet.fill((0.0, 0.0), (width, height), Ink::Paper);
-        Some(sheet)
+        let plot = PlotCanvas { area, width, height, rem, pixel_ratio, colors };
+        plot.fill((0.0, 0.0), (width, height), PlotColor::Background);
+        Some(plot)
     }
 
-    pub fn line(&self, points: &[(f64, f64)], ink: Ink, width: f64, dash: Dash) {
-        let path: Vec<(i32, i32)> = points.iter().map(|&point| self.device(point)).collect();
-        let style = self.style(ink, width);
+    pub fn line(&self, points: &[(f64, f64)], color: PlotColor, width: f64, dash: Dash) {
+        let path: Vec<(i32, i32)> = points.iter().map(|&point| self.to_device(point)).collect();
+        let style = self.style(color, width);
         if dash == SOLID {
             let _ = self.area.draw(&PathElement::new(path, style));
         } else {
-            let [drawn, left] = [dash.0, dash.1].map(|part| (part * self.ratio).round() as i32);
-            let _ = self.area.draw(&DashedPathElement::new(path, drawn, left, style));
+            let [dash_len, gap_len] = [dash.0, dash.1].map(|length| (length * self.pixel_ratio).round() as i32);
+            let _ = self.area.draw(&DashedPathElement::new(path, dash_len, gap_len, style));
         }
     }
 
-    pub fn dot(&self, at: (f64, f64), radius: f64, ink: Ink, is_full: bool) {
-        let size = (radius * self.ratio).round() as i32;
+    pub fn dot(&self, at: (f64, f64), radius: f64, color: PlotColor, is_filled: bool) {
+        let size = (radius * self.pixel_ratio).round() as i32;
         let _ = self.area.draw(&Circle::new(
-            self.device(at),
+            self.to_device(at),
             size,
-            self.colour(if is_full { ink } else { Ink::Paper }).filled(),
+            self.rgb(if is_filled { color } else { PlotColor::Background }).filled(),
         ));
-        if !is_full {
-            let _ = self.area.draw(&Circle::new(self.device(at), size, self.style(ink, 1.5)));
+        if !is_filled {
+            let _ = self.area.draw(&Circle::new(self.to_device(at), size, self.style(color, 1.5)));
         }
     }
 
-    pub fn fill(&self, from: (f64, f64), to: (f64, f64), ink: Ink) {
-        let _ = self.area.draw(&Rectangle::new([self.device(from), self.device(to)], self.colour(ink).filled()));
+    pub fn fill(&self, from: (f64, f64), to: (f64, f64), color: PlotColor) {
+        let _ = self.area.draw(&Rectangle::new([self.to_device(from), self.to_device(to)], self.rgb(color).filled()));
     }
 
-    /// `size` in rem. `across` is 0 for words that begin at the point, 0.5 for centred ones, 1 for those that end there.
-    pub fn words(&self, words: &str, at: (f64, f64), size: f64, bold: bool, ink: Ink, across: f64) {
-        let h_pos = if across < 0.25 {
+    /// Draws text with `size` in rem. `align` is 0 for left, 0.5 for center and 1 for right.
+    pub fn text(&self, text: &str, at: (f64, f64), size: f64, bold: bool, color: PlotColor, align: f64) {
+        let h_pos = if align < 0.25 {
             HPos::Left
-        } else if across > 0.75 {
+        } else if align > 0.75 {
             HPos::Right
         } else {
             HPos::Center
         };
-        let font = ("\"Atkinson Hyperlegible Next\", system-ui, sans-serif", size * self.rem * self.ratio).into_font();
+        let font =
+            ("\"Atkinson Hyperlegible Next\", system-ui, sans-serif", size * self.rem * self.pixel_ratio).into_font();
         let font = font.style(if bold { FontStyle::Bold } else { FontStyle::Normal }).transform(FontTransform::None);
-        let colour = self.colour(ink);
-        let style = TextStyle::from(font).color(&colour).pos(Pos::new(h_pos, VPos::Center));
-        let _ = self.area.draw_text(words, &style, self.device(at));
+        let rgb = self.rgb(color);
+        let style = TextStyle::from(font).color(&rgb).pos(Pos::new(h_pos, VPos::Center));
+        let _ = self.area.draw_text(text, &style, self.to_device(at));
     }
 
-    /// About how wide words are. Measuring exactly would cost a layout of the page for every label.
-    pub fn width_of(&self, words: &str, size: f64, bold: bool) -> f64 {
-        let per_letter = if bold { 0.54 } else { 0.5 };
-        words.chars().count() as f64 * per_letter * size * self.rem
+    /// Estimates the width of `text`. Measuring it would cost a page layout for every label.
+    pub fn text_width(&self, text: &str, size: f64, bold: bool) -> f64 {
+        let char_width = if bold { 0.54 } else { 0.5 };
+        text.chars().count() as f64 * char_width * size * self.rem
     }
 
-    fn device(&self, (x, y): (f64, f64)) -> (i32, i32) {
-        ((x * self.ratio).round() as i32, (y * self.ratio).round() as i32)
+    fn to_device(&self, (x, y): (f64, f64)) -> (i32, i32) {
+        ((x * self.pixel_ratio).round() as i32, (y * self.pixel_ratio).round() as i32)
     }
 
-    fn colour(&self, ink: Ink) -> RGBColor {
-        self.colours[ink as usize]
+    fn rgb(&self, color: PlotColor) -> RGBColor {
+        self.colors[color as usize]
     }
 
-    fn style(&self, ink: Ink, width: f64) -> ShapeStyle {
-        self.colour(ink).stroke_width((width * self.ratio).round().max(1.0) as u32)
+    fn style(&self, color: PlotColor, width: f64) -> ShapeStyle {
+        self.rgb(color).stroke_width((width * self.pixel_ratio).round().max(1.0) as u32)
     }
 }
 
-/// A colour of the tokens, such as `#4036A3`.
-fn colour(text: &str) -> RGBColor {
+/// Parses a hex color, such as `#4036A3`.
+fn parse_hex_color(text: &str) -> RGBColor {
     let digits = text.trim().trim_start_matches('#');
-    let part = |from: usize| digits.get(from..from + 2).and_then(|pair| u8::from_str_radix(pair, 16).ok()).unwrap_or(0);
-    RGBColor(part(0), part(2), part(4))
+    let channel =
+        |from: usize| digits.get(from..from + 2).and_then(|pair| u8::from_str_radix(pair, 16).ok()).unwrap_or(0);
+    RGBColor(channel(0), channel(2), channel(4))
 }

@@ -1,90 +1,115 @@
-//! Two metrics against each other: one dot per point, joined in their order, the knee marked.
+//! Plots failover time against false elections, with one dot per parameter value and a mark at the knee.
 
-use super::Spot;
-use super::axes::Frame;
-use super::labels::Labels;
-use super::scale::{Numbers, Scale};
-use super::sheet::{Ink, SOLID, Sheet};
+use super::Hotspot;
+use super::axes::Axes;
+use super::labels::LabelPlacer;
+use super::scale::{AxisUnit, Scale};
+use super::sheet::{PlotCanvas, PlotColor, SOLID};
 use crate::lab::experiment::Experiment;
 use crate::lab::statistics::{knee, quantile};
-use crate::lab::summary::{Summary, sorted};
+use crate::lab::summary::{Summary, sorted_values};
 use crate::sim::time::{HOUR, SECOND};
-use crate::ui::lab::found::Found;
-use crate::ui::lab::loaded::Loaded;
-use crate::words::messages::lab::reading;
+use crate::ui::lab::found::CaseResults;
+use crate::ui::lab::loaded::LoadedExperiment;
+use crate::words::messages::lab::format_metric;
 use crate::words::messages::lab_page as say;
 
-/// One dot.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Balance {
+pub struct TradeOffPoint {
     pub case: usize,
     pub name: String,
     /// Median of the first metric in the first series, in microseconds.
-    pub recovery: u64,
-    /// The second metric in the second series, per hour.
-    pub alarms: f64,
+    pub failover: u64,
+    /// Mean of the second metric in the second series, per hour.
+    pub false_elections: f64,
 }
 
-/// Where each point stands, and which one is the knee.
-pub fn balances(experiment: &Experiment, found: &[Found]) -> (Vec<Balance>, Option<usize>) {
-    let balance = |point: usize| {
-        let (recovers, quiet) = (experiment.case_at(0, point)?, experiment.case_at(1, point)?);
-        let recovery = quantile(&sorted(found.get(recovers)?.readings(0)), 500)?;
+/// Returns the plot's points and the index of the knee, if there is one.
+pub fn compute_points(experiment: &Experiment, results: &[CaseResults]) -> (Vec<TradeOffPoint>, Option<usize>) {
+    let point_at = |point: usize| {
+        let (failover_case, quiet_case) = (experiment.case_at(0, point)?, experiment.case_at(1, point)?);
+        let failover = quantile(&sorted_values(results.get(failover_case)?.values(0)), 500)?;
         let metric = *experiment.metrics.get(1)?;
-        let alarms = Summary::of(metric, found.get(quiet)?.readings(1)).mean?;
-        let watched = experiment.cases[quiet].plan.limit.max(1);
-        let per_hour = alarms as f64 / 1_000.0 * HOUR as f64 / watched as f64;
-        Some(Balance { case: recovers, name: experiment.points[point].name.clone(), recovery, alarms: per_hour })
+        let false_elections = Summary::new(metric, results.get(quiet_case)?.values(1)).mean?;
+        let duration = experiment.cases[quiet_case].plan.limit.max(1);
+        let per_hour = false_elections as f64 / 1_000.0 * HOUR as f64 / duration as f64;
+        Some(TradeOffPoint {
+            case: failover_case,
+            name: experiment.points[point].name.clone(),
+            failover,
+            false_elections: per_hour,
+        })
     };
-    let all: Vec<Balance> = (0..experiment.points.len()).filter_map(balance).collect();
-    // In powers of ten, as drawn; without alarms there is no such power.
-    let some = all.iter().filter(|balance| balance.alarms > 0.0);
-    let curve: Vec<(f64, f64)> = some.map(|balance| (balance.recovery as f64, balance.alarms.ln())).collect();
-    let bend = knee(&curve);
-    (all, bend)
+    let points: Vec<TradeOffPoint> = (0..experiment.points.len()).filter_map(point_at).collect();
+    // Find the knee on a log scale, as drawn. Points with no false elections have no logarithm.
+    let nonzero = points.iter().filter(|point| point.false_elections > 0.0);
+    let curve: Vec<(f64, f64)> = nonzero.map(|point| (point.failover as f64, point.false_elections.ln())).collect();
+    let knee_index = knee(&curve);
+    (points, knee_index)
 }
 
-pub fn paint(sheet: &Sheet, loaded: &Loaded, found: &[Found]) -> Vec<Spot> {
+pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResults]) -> Vec<Hotspot> {
     let experiment = &loaded.experiment;
-    let show = &experiment.show;
-    let (all, bend) = balances(experiment, found);
-    // Before the first run the axes say at least what they will be counted in.
-    let ghosts: &[f64] = if all.is_empty() { &[1.0, 100.0] } else { &[] };
-    let far = if all.is_empty() { SECOND as f64 } else { 0.0 };
-    let x = Scale::over(all.iter().map(|balance| balance.recovery as f64).chain([0.0, far]), false, Numbers::Time);
-    let least = all.iter().map(|balance| balance.alarms).filter(|&alarms| alarms > 0.0).fold(f64::INFINITY, f64::min);
-    let nothing = all.iter().any(|balance| balance.alarms == 0.0);
-    let floor = if nothing && least.is_finite() { least / 3.0 } else { least };
-    let y = Scale::over(
-        all.iter().map(|balance| balance.alarms).chain([floor]).chain(ghosts.iter().copied()),
-        show.log_y,
-        Numbers::Count,
+    let display = &experiment.display;
+    let (points, knee_index) = compute_points(experiment, results);
+    // Until there are results, placeholder values give the axes sensible ticks.
+    let placeholder_ys: &[f64] = if points.is_empty() { &[1.0, 100.0] } else { &[] };
+    let placeholder_x = if points.is_empty() { SECOND as f64 } else { 0.0 };
+    let x =
+        Scale::fit(points.iter().map(|point| point.failover as f64).chain([0.0, placeholder_x]), false, AxisUnit::Time);
+    let min = points
+        .iter()
+        .map(|point| point.false_elections)
+        .filter(|&false_elections| false_elections > 0.0)
+        .fold(f64::INFINITY, f64::min);
+    let has_zero = points.iter().any(|point| point.false_elections == 0.0);
+    let floor = if has_zero && min.is_finite() { min / 3.0 } else { min };
+    let y = Scale::fit(
+        points.iter().map(|point| point.false_elections).chain([floor]).chain(placeholder_ys.iter().copied()),
+        display.log_y,
+        AxisUnit::Count,
     );
-    let frame = Frame::on(sheet, x, y, 3.0);
-    frame.draw(sheet, &show.x_name, &show.y_name);
-    let at = |balance: &Balance| frame.at(balance.recovery as f64, balance.alarms.max(floor));
-    let path: Vec<(f64, f64)> = all.iter().map(at).collect();
+    let axes = Axes::new(canvas, x, y, 3.0);
+    axes.draw(canvas, &display.x_label, &display.y_label);
+    let to_px = |point: &TradeOffPoint| axes.to_px(point.failover as f64, point.false_elections.max(floor));
+    let path: Vec<(f64, f64)> = points.iter().map(to_px).collect();
     if path.len() > 1 {
-        sheet.line(&path, Ink::Soft, 2.0, SOLID);
+        canvas.line(&path, PlotColor::Soft, 2.0, SOLID);
     }
-    let mut labels = Labels::within(frame.x.from, frame.y.to - 8.0, sheet.width, frame.y.from);
+    let mut labels = LabelPlacer::new(axes.x.from, axes.y.to - 8.0, canvas.width, axes.y.from);
     labels.avoid(&path);
-    let mut spots = Vec::new();
-    for (index, balance) in all.iter().enumerate() {
-        let (x, y) = at(balance);
-        let is_ours = balance.name == show.ours;
-        let is_knee = bend == Some(index);
+    let mut hotspots = Vec::new();
+    for (index, point) in points.iter().enumerate() {
+        let (x, y) = to_px(point);
+        let is_highlighted = point.name == display.highlighted;
+        let is_knee = knee_index == Some(index);
         if is_knee {
-            sheet.dot((x, y), 10.0, Ink::Full, false);
+            canvas.dot((x, y), 10.0, PlotColor::Strong, false);
         }
-        sheet.dot((x, y), if is_ours { 7.0 } else { 5.0 }, if is_ours { Ink::Wax } else { Ink::Soft }, is_ours);
-        let name = if balance.alarms == 0.0 { t!("lab-plot-none", name = balance.name) } else { balance.name.clone() };
-        let mut words = vec![name.as_str()];
-        words.extend(is_knee.then_some(t!("lab-plot-knee")));
-        labels.place(sheet, &words, &[(x, y)], if is_ours { Ink::Wax } else { Ink::Soft }, is_ours || is_knee);
+        canvas.dot(
+            (x, y),
+            if is_highlighted { 7.0 } else { 5.0 },
+            if is_highlighted { PlotColor::Accent } else { PlotColor::Soft },
+            is_highlighted,
+        );
+        let name =
+            if point.false_elections == 0.0 { t!("lab-plot-none", name = point.name) } else { point.name.clone() };
+        let mut rows = vec![name.as_str()];
+        rows.extend(is_knee.then_some(t!("lab-plot-knee")));
+        labels.place(
+            canvas,
+            &rows,
+            &[(x, y)],
+            if is_highlighted { PlotColor::Accent } else { PlotColor::Soft },
+            is_highlighted || is_knee,
+        );
         let metric = experiment.metrics[0];
-        let words = say::balance(&balance.name, &reading(metric, balance.recovery), balance.alarms.round() as u64);
-        spots.push(Spot { x, y, case: balance.case, metric: 0, reading: balance.recovery, words });
+        let description = say::trade_off_label(
+            &point.name,
+            &format_metric(metric, point.failover),
+            point.false_elections.round() as u64,
+        );
+        hotspots.push(Hotspot { x, y, case: point.case, metric: 0, value: point.failover, description });
     }
-    spots
+    hotspots
 }

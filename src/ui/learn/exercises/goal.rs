@@ -1,25 +1,26 @@
-//! The goal of an exercise and how far it is reached, judged while the run is played.
+//! Evaluates an exercise's goal during playback and shows it as a checklist.
 
 use crate::share::exercise::Exercise;
-use crate::share::exercise::condition::Condition;
-use crate::share::exercise::judge::{Judge, State};
+use crate::share::exercise::condition::Criterion;
+use crate::share::exercise::judge::{ClauseState, GoalEvaluator};
 use crate::share::exercise::progress::Progress;
 use crate::ui::session::Session;
-use crate::words::messages::exercises::sentence;
+use crate::words::messages::exercises::to_sentence;
 use leptos::prelude::*;
 
-/// How far the run on the stage solves the exercise.
-pub fn follow(session: Session, exercise: StoredValue<Exercise>) -> RwSignal<Progress> {
+/// Returns a signal that tracks the current run's progress toward the exercise's goal.
+pub fn track_progress(session: Session, exercise: StoredValue<Exercise>) -> RwSignal<Progress> {
     let progress = RwSignal::new(Progress::default());
-    let judge = StoredValue::new_local(None::<Judge>);
+    let evaluator = StoredValue::new_local(None::<GoalEvaluator>);
     Effect::new(move |_| {
-        session.pulse.track();
-        session.run.track();
-        let (run, newest) = (session.recording(), session.newest.get_untracked());
-        let next = exercise.with_value(|exercise| judge.try_update_value(|judge| exercise.follow(judge, run, newest)));
-        if let Some(next) = next.filter(|next| progress.with_untracked(|now| now != next)) {
-            if next.solved && !progress.with_untracked(|now| now.solved) {
-                session.announcer.say(t!("exercise-solved"));
+        session.panel_tick.track();
+        session.generation.track();
+        let (run, furthest) = (session.recording(), session.latest_time.get_untracked());
+        let next = exercise
+            .with_value(|exercise| evaluator.try_update_value(|evaluator| exercise.progress(evaluator, run, furthest)));
+        if let Some(next) = next.filter(|next| progress.with_untracked(|current| current != next)) {
+            if next.solved && !progress.with_untracked(|current| current.solved) {
+                session.announcer.announce(t!("exercise-solved"));
             }
             progress.set(next);
         }
@@ -29,21 +30,27 @@ pub fn follow(session: Session, exercise: StoredValue<Exercise>) -> RwSignal<Pro
 
 #[component]
 pub fn GoalList(exercise: StoredValue<Exercise>, progress: RwSignal<Progress>) -> impl IntoView {
-    let parts: Vec<String> =
-        exercise.with_value(|exercise| exercise.goal.0.iter().map(|any| sentence(&Condition::said_any(any))).collect());
-    let part = move |(index, text): (usize, String)| {
-        let state = move || progress.with(|progress| progress.states.get(index).copied().unwrap_or(State::Open));
-        let (name, mark) = (move || said(state()).0, move || said(state()).1);
-        view! { <li data-state=move || format!("{:?}", state())><span class="goal-mark" aria-hidden="true">{mark}</span><span>{text}</span><small>{name}</small></li> }
+    let clauses: Vec<String> = exercise.with_value(|exercise| {
+        exercise
+            .goal
+            .0
+            .iter()
+            .map(|alternatives| to_sentence(&Criterion::describe_alternatives(alternatives)))
+            .collect()
+    });
+    let render_clause = move |(index, text): (usize, String)| {
+        let state = move || progress.with(|progress| progress.states.get(index).copied().unwrap_or(ClauseState::Open));
+        let (label, mark) = (move || label_and_mark(state()).0, move || label_and_mark(state()).1);
+        view! { <li data-state=move || format!("{:?}", state())><span class="goal-mark" aria-hidden="true">{mark}</span><span>{text}</span><small>{label}</small></li> }
     };
-    view! { <ul class="goal">{parts.into_iter().enumerate().map(part).collect_view()}</ul> }
+    view! { <ul class="goal">{clauses.into_iter().enumerate().map(render_clause).collect_view()}</ul> }
 }
 
-fn said(state: State) -> (&'static str, &'static str) {
+fn label_and_mark(state: ClauseState) -> (&'static str, &'static str) {
     match state {
-        State::Missed => (t!("exercise-status-missed"), "\u{2717}"),
-        State::Open => (t!("exercise-status-open"), ""),
-        State::Holds => (t!("exercise-status-holds"), "\u{2026}"),
-        State::Reached => (t!("exercise-status-met"), "\u{2713}"),
+        ClauseState::Missed => (t!("exercise-status-missed"), "\u{2717}"),
+        ClauseState::Open => (t!("exercise-status-open"), ""),
+        ClauseState::Holds => (t!("exercise-status-holds"), "\u{2026}"),
+        ClauseState::Reached => (t!("exercise-status-met"), "\u{2713}"),
     }
 }

@@ -1,9 +1,9 @@
-//! All exercises, in three grades, and the way to make one.
+//! The list of built-in exercises by difficulty, and the form that starts a custom one.
 
-use crate::lessons::exercises::{Card, read_index};
+use crate::lessons::exercises::{ExerciseSummary, parse_index};
 use crate::share::exercise::answer;
-use crate::share::link::Link;
-use crate::ui::learn::fetching::{fetch, rules, shown};
+use crate::share::link::ShareLink;
+use crate::ui::learn::fetching::{fetch, load_full_engine, render_loaded};
 use crate::ui::learn::trainer::keeping;
 use crate::words::lookup::Words;
 use crate::words::messages::class as say;
@@ -11,25 +11,25 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 #[component]
-pub fn Exercises() -> impl IntoView {
-    let cards = fetch("exercises/index.json".into(), read_index);
-    shown(cards, |cards| {
-        let memory = keeping::read();
-        let card = |card: &Card| {
-            let family = Words::of(&card.family).family_name(&card.family);
-            let is_solved = memory.get(&format!("exercise/{}", card.id)).is_some_and(|entry| entry.right > 0);
+pub fn ExerciseListPage() -> impl IntoView {
+    let cards = fetch("exercises/index.json".into(), parse_index);
+    render_loaded(cards, |cards| {
+        let progress = keeping::load();
+        let card = |card: &ExerciseSummary| {
+            let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
+            let is_solved = progress.get(&format!("exercise/{}", card.id)).is_some_and(|entry| entry.correct > 0);
             view! {
                 <li><a class="way-in" href=format!("#/learn/exercises/{}", card.id)>
                     <b>{card.title.clone()}</b>
                     <span>{card.about.clone()}</span>
-                    <small>{family}{is_solved.then_some(t!("exercise-solved-badge"))}</small>
+                    <small>{algorithm}{is_solved.then_some(t!("exercise-solved-badge"))}</small>
                 </a></li>
             }
         };
-        let grade = |(index, name): (usize, &&'static str)| {
-            let own = cards.iter().filter(|card| card.level == index as u64 + 1);
+        let render_level = |(index, name): (usize, &&'static str)| {
+            let at_level = cards.iter().filter(|card| card.level == index as u64 + 1);
             view! {
-                <section class="lesson-column"><h2>{*name}</h2><ul class="exercise-cards">{own.map(card).collect_view()}</ul></section>
+                <section class="lesson-column"><h2>{*name}</h2><ul class="exercise-cards">{at_level.map(card).collect_view()}</ul></section>
             }
         };
         view! {
@@ -37,41 +37,41 @@ pub fn Exercises() -> impl IntoView {
                 <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
                 <h1>{t!("exercise-list-title")}</h1>
                 <p class="lead">{t!("exercise-list-intro")}</p>
-                <div class="lesson-columns">{say::grades().iter().enumerate().map(grade).collect_view()}</div>
+                <div class="lesson-columns">{say::difficulty_levels().iter().enumerate().map(render_level).collect_view()}</div>
                 <h2>{t!("exercise-create-heading")}</h2>
                 <p>{t!("exercise-create-how")}</p>
-                <FromLink/>
+                <CreateFromLinkForm/>
             </div>
         }
         .into_any()
     })
 }
 
-/// Takes the link to a run, however it arrives.
+/// Accepts a link to a run, in any supported form, and opens the exercise editor for it.
 #[component]
-fn FromLink() -> impl IntoView {
-    let problem = RwSignal::new(String::new());
+fn CreateFromLinkForm() -> impl IntoView {
+    let error = RwSignal::new(String::new());
     let text = RwSignal::new(String::new());
-    let go = move |event: web_sys::SubmitEvent| {
+    let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
         let text = text.get_untracked();
         spawn_local(async move {
-            match rules().await.and_then(|()| answer::read(&text)) {
+            match load_full_engine().await.and_then(|()| answer::parse_submission(&text)) {
                 Ok(run) => {
-                    let payload = Link::of_recording(run, 0).write();
+                    let payload = ShareLink::from_recording(run, 0).encode();
                     let _ = window().location().set_hash(&format!("/learn/exercises/new?s={payload}"));
                 }
-                Err(why) => drop(problem.try_set(why)),
+                Err(reason) => drop(error.try_set(reason)),
             }
         });
     };
     view! {
-        <form class="from-link" on:submit=go>
+        <form class="from-link" on:submit=on_submit>
             <label class="field"><span class="field-name">{t!("exercise-create-link")}</span>
                 <input type="text" class="pick" autocomplete="off" spellcheck="false" on:input=move |event| text.set(event_target_value(&event))/>
             </label>
             <button class="btn primary" type="submit" data-act="Make">{t!("exercise-create")}</button>
-            <p role="alert">{problem}</p>
+            <p role="alert">{error}</p>
         </form>
     }
 }

@@ -1,57 +1,60 @@
-//! Makes an exercise from a run: a teacher does what solves it, and chooses what is to be reached.
+//! The exercise editor. A teacher starts from a run that solves the exercise and selects the goals.
 
-use super::page::hand_over;
+use super::page::start_free_play;
 use crate::playback::recording::Recording;
 use crate::share::exercise::Exercise;
-use crate::share::exercise::answer::read;
-use crate::share::exercise::condition::{Condition, Goal};
-use crate::ui::files::saving::hand_over as save;
-use crate::ui::learn::fetching::{read_here, shown};
+use crate::share::exercise::answer::parse_submission;
+use crate::share::exercise::condition::{Criterion, Goal};
+use crate::ui::files::saving::save_file as save;
+use crate::ui::learn::fetching::{load_local, render_loaded};
 use crate::ui::learn::guide::Guide;
-use crate::ui::share::pieces::{Copied, base};
+use crate::ui::share::pieces::{CopyField, app_base_url};
 use crate::words::messages::class as say;
-use crate::words::messages::exercises::sentence;
+use crate::words::messages::exercises::to_sentence;
 use leptos::prelude::*;
 
 #[component]
-pub fn NewExercise(run: String, guide: Guide) -> impl IntoView {
-    shown(read_here(move || read(&run)), move |run| view! { <Form run guide/> }.into_any())
+pub fn NewExercisePage(run: String, guide: Guide) -> impl IntoView {
+    render_loaded(load_local(move || parse_submission(&run)), move |run| {
+        view! { <ExerciseEditor run guide/> }.into_any()
+    })
 }
 
 #[component]
-fn Form(run: Recording, guide: Guide) -> impl IntoView {
+fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
     let session = guide.session;
-    let made = Exercise::of_run(&run);
-    let goals = made.goals_to_choose();
+    let draft = Exercise::from_run(&run);
+    let goals = draft.suggested_goals();
     let has_goals = !goals.is_empty();
-    let chosen = RwSignal::new(goals.first().copied().into_iter().collect::<Vec<&'static str>>());
-    let title = RwSignal::new(made.title.clone());
-    let about = RwSignal::new(String::new());
-    let made = StoredValue::new(made);
-    Effect::new(move |_| hand_over(guide, run.clone(), made.with_value(|made| made.until)));
+    let selected = RwSignal::new(goals.first().copied().into_iter().collect::<Vec<&'static str>>());
+    let title = RwSignal::new(draft.title.clone());
+    let description = RwSignal::new(String::new());
+    let draft = StoredValue::new(draft);
+    Effect::new(move |_| start_free_play(guide, run.clone(), draft.with_value(|draft| draft.until)));
     let exercise = move || {
-        let mut exercise = chosen.with(|chosen| made.with_value(|made| made.clone().with_goals(chosen)));
-        (exercise.title, exercise.about) = (title.get(), about.get());
+        let mut exercise = selected.with(|selected| draft.with_value(|draft| draft.clone().with_goals(selected)));
+        (exercise.title, exercise.about) = (title.get(), description.get());
         exercise
     };
     let goal = move |goal: &'static str| {
-        let said = Goal::read(goal)
+        let said = Goal::parse(goal)
             .unwrap_or_default()
             .iter()
-            .map(|any| sentence(&Condition::said_any(any)))
+            .map(|alternatives| to_sentence(&Criterion::describe_alternatives(alternatives)))
             .collect::<String>();
-        let turn = move |_| {
-            chosen.update(|chosen| match chosen.iter().position(|known| *known == goal) {
-                Some(index) => drop(chosen.remove(index)),
-                None => chosen.push(goal),
+        let toggle = move |_| {
+            selected.update(|selected| match selected.iter().position(|other| *other == goal) {
+                Some(index) => drop(selected.remove(index)),
+                None => selected.push(goal),
             });
         };
-        let is_chosen = move || chosen.with(|chosen| chosen.contains(&goal));
-        view! { <li><label class="point"><input type="checkbox" prop:checked=is_chosen on:change=turn/><span>{said}</span></label></li> }
+        let is_selected = move || selected.with(|selected| selected.contains(&goal));
+        view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{said}</span></label></li> }
     };
-    let link = Signal::derive(move || format!("{}#/learn/exercises/own?e={}", base(), exercise().sealed()));
-    let keep = move |_| save(session, say::FILE_NAME, &exercise().document(), "application/json");
-    let ready = move || chosen.with(|chosen| !chosen.is_empty());
+    let link =
+        Signal::derive(move || format!("{}#/learn/exercises/own?e={}", app_base_url(), exercise().to_url_payload()));
+    let on_export = move |_| save(session, say::FILE_NAME, &exercise().to_json(), "application/json");
+    let has_selection = move || selected.with(|selected| !selected.is_empty());
     view! {
         <article class="learn-column exercise">
             <p class="crumb"><a href="#/learn/exercises">{t!("exercise-all")}</a></p>
@@ -62,16 +65,16 @@ fn Form(run: Recording, guide: Guide) -> impl IntoView {
                     <input class="pick" type="text" maxlength="80" prop:value=title on:input=move |event| title.set(event_target_value(&event))/>
                 </label>
                 <label class="field"><span class="field-name">{t!("exercise-new-instructions")}</span>
-                    <textarea rows="3" maxlength="600" prop:value=about on:input=move |event| about.set(event_target_value(&event))></textarea>
+                    <textarea rows="3" maxlength="600" prop:value=description on:input=move |event| description.set(event_target_value(&event))></textarea>
                 </label>
                 <h2>{t!("exercise-new-goals")}</h2>
                 <ul class="points">{goals.into_iter().map(goal).collect_view()}</ul>
-                <div class:away=move || !ready()>
+                <div class:away=move || !has_selection()>
                     <h2>{t!("exercise-share")}</h2>
-                    <Copied text=link name=t!("exercise-share-link")/>
+                    <CopyField text=link label=t!("exercise-share-link")/>
                     <h2>{t!("exercise-grade")}</h2>
                     <p>{t!("exercise-grade-how")}</p>
-                    <p class="go"><button class="btn" data-act="Save" on:click=keep>{t!("exercise-export")}</button></p>
+                    <p class="go"><button class="btn" data-act="Save" on:click=on_export>{t!("exercise-export")}</button></p>
                 </div>
             </div>
         </article>

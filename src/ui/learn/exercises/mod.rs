@@ -1,5 +1,4 @@
-//! Exercises on the page: [`list`] has those that come with it, [`page`] opens one beside the stage, [`goal`] shows how far it is
-//! solved, and [`making`] makes one from any run.
+//! Pages for browsing, solving and creating exercises.
 
 pub mod goal;
 pub mod list;

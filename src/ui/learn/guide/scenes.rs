@@ -1,28 +1,36 @@
-//! Scenes are led through like the steps of a walk, but each is opened anew, with a run of its own.
+//! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
-use super::{Guide, Mode};
+use super::{Guide, GuideMode};
 use crate::lessons::walk::Stop;
 use crate::share::scenes::{Scene, Scenes};
-use crate::words::messages::misfits::cannot_open;
+use crate::words::messages::misfits::describe_scenario_error;
 use leptos::prelude::*;
 
 impl Guide {
-    /// Begins at a scene counted from 0.
+    /// Starts presenting `scenes` at the zero-based `step`.
     ///
     /// # Errors
-    /// There is none, or its run cannot be opened.
-    pub fn begin_scenes(&self, scenes: Scenes, step: usize) -> Result<(), String> {
-        let stop = |scene: &Scene| {
+    /// Returns a message if there are no scenes or the scene's run can't be opened.
+    pub fn start_scenes(&self, scenes: Scenes, step: usize) -> Result<(), String> {
+        let to_stop = |scene: &Scene| {
             let (title, caption) = scene.heading();
             let moment = scene.link.moment;
             let (title, caption) = (title.to_owned(), caption.to_owned());
-            Stop { at: moment.at, events: 0, done: moment.done, caption, title, places: Vec::new(), wrong: Vec::new() }
+            Stop {
+                at: moment.at,
+                events: 0,
+                done: moment.steps,
+                caption,
+                title,
+                highlighted: Vec::new(),
+                errors: Vec::new(),
+            }
         };
-        let stops: Vec<Stop> = scenes.scenes.iter().map(stop).collect();
+        let stops: Vec<Stop> = scenes.scenes.iter().map(to_stop).collect();
         let step = step.min(stops.len().saturating_sub(1));
         self.scenes.set_value(scenes.scenes);
         self.stops.set(stops);
-        self.back_to(step)
+        self.reopen_at(step)
     }
 
     pub fn has_scenes(&self) -> bool {
@@ -34,36 +42,36 @@ impl Guide {
     }
 
     pub(super) fn open_scene(&self, step: usize, scene: &Scene) -> Result<(), String> {
-        let remarks = self.session.open_link(&scene.link, None).map_err(|error| cannot_open(&error))?;
-        self.note_given();
-        self.target.set_value(None);
+        let warnings = self.session.open_link(&scene.link, None).map_err(|error| describe_scenario_error(&error))?;
+        self.record_action_count();
+        self.destination.set_value(None);
         self.revealed.set(false);
         self.step.set(step);
-        self.mode.set(if scene.is_free { Mode::Free } else { Mode::Held });
-        self.session.announcer.say(&format!("{} {}", scene.caption, scene.question));
-        if !remarks.is_empty() {
-            self.session.remark(remarks.join(" "));
+        self.mode.set(if scene.is_interactive { GuideMode::Free } else { GuideMode::Held });
+        self.session.announcer.announce(&format!("{} {}", scene.caption, scene.question));
+        if !warnings.is_empty() {
+            self.session.show_notice(warnings.join(" "));
         }
         Ok(())
     }
 
-    pub(super) fn note_given(&self) {
-        self.given.set_value(self.session.acts());
+    pub(super) fn record_action_count(&self) {
+        self.initial_action_count.set_value(self.session.action_count());
     }
 
-    /// Whether anybody has acted since the run was put on the stage.
-    pub(super) fn is_touched(&self) -> bool {
-        self.session.acts() != self.given.get_value()
+    /// Whether the user has added or undone actions since the run was opened.
+    pub(super) fn is_modified(&self) -> bool {
+        self.session.action_count() != self.initial_action_count.get_value()
     }
 
-    /// Whether the words of a scene whose controls are free still fit its run.
-    pub fn still_says(&self) -> bool {
-        self.session.undoable.track();
-        self.scene(self.step.get()).is_some_and(|scene| scene.is_free) && !self.is_touched()
+    /// Whether the current scene is unlocked and its run is unmodified, so that its caption still applies.
+    pub fn is_caption_current(&self) -> bool {
+        self.session.undoable_action.track();
+        self.scene(self.step.get()).is_some_and(|scene| scene.is_interactive) && !self.is_modified()
     }
 
-    /// Whether the run stands at a step: in a scene whose controls are free it may move, and the step is the same.
-    pub fn stands(&self) -> bool {
-        self.mode.get() == Mode::Held || self.has_scenes()
+    /// Whether the guide is at a step. A scene counts even while its run is playing.
+    pub fn is_at_step(&self) -> bool {
+        self.mode.get() == GuideMode::Held || self.has_scenes()
     }
 }

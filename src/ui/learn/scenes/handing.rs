@@ -1,30 +1,29 @@
-//! Scenes given away: as a link, as a file, as one page that needs no network.
+//! Shares scenes as a link, a file or a standalone offline page.
 
-use super::desk::List;
-use crate::share::scenes::{LONGEST_LINK, Scenes};
-use crate::ui::files::saving::hand_over;
+use super::desk::SceneList;
+use crate::share::scenes::{MAX_URL_BYTES, Scenes};
+use crate::ui::files::saving::save_file;
 use crate::ui::session::Session;
-use crate::ui::share::offline::Offline;
-use crate::ui::share::pieces::{Copied, base};
+use crate::ui::share::offline::OfflineExport;
+use crate::ui::share::pieces::{CopyField, app_base_url};
 use crate::words::messages::scenes as say;
 use leptos::prelude::*;
 
 #[component]
-pub fn HandOut(list: List, session: Session) -> impl IntoView {
-    let address = Memo::new(move |_| list.scenes.with(|scenes| scenes.address(&base())));
-    let link = Signal::derive(move || address.get().unwrap_or_default());
-    let too_long =
-        move || address.with(|address| address.as_ref().err().map(|&length| say::too_long(length, LONGEST_LINK)));
-    let save = move |_| {
-        let document = list.scenes.with_untracked(Scenes::document);
-        hand_over(session, say::FILE_NAME, &document, "application/json");
+pub fn ExportSection(list: SceneList, session: Session) -> impl IntoView {
+    let url = Memo::new(move |_| list.scenes.with(|scenes| scenes.to_url(&app_base_url())));
+    let link = Signal::derive(move || url.get().unwrap_or_default());
+    let too_long = move || url.with(|url| url.as_ref().err().map(|&length| say::link_too_long(length, MAX_URL_BYTES)));
+    let on_export = move |_| {
+        let text = list.scenes.with_untracked(Scenes::to_json);
+        save_file(session, say::FILE_NAME, &text, "application/json");
     };
-    let fragment = Signal::derive(move || list.scenes.with(Scenes::fragment));
+    let fragment = Signal::derive(move || list.scenes.with(Scenes::to_fragment));
     view! {
         <h2>{t!("scenes-share")}</h2>
-        <div class:away=move || address.with(Result::is_err)><Copied text=link name=t!("scenes-share-link")/></div>
+        <div class:away=move || url.with(Result::is_err)><CopyField text=link label=t!("scenes-share-link")/></div>
         <p role="status">{too_long}</p>
-        <p class="go"><button class="btn" data-act="Save" on:click=save>{t!("scenes-export")}</button></p>
-        <Offline fragment hint=t!("scenes-offline-hint")/>
+        <p class="go"><button class="btn" data-act="Save" on:click=on_export>{t!("scenes-export")}</button></p>
+        <OfflineExport fragment hint=t!("scenes-offline-hint")/>
     }
 }

@@ -1,40 +1,40 @@
-//! The scenes of this device: a document in this browser's own storage, and nowhere else.
+//! Stores the user's scenes in local storage. They never leave the browser.
 
-use crate::share::scenes::{MOST, Scene, Scenes, with_one_more};
+use crate::share::scenes::{MAX_SCENES, Scene, Scenes, append_scene};
 use crate::ui::preferences;
 use crate::ui::session::Session;
 use leptos::prelude::*;
 
-pub const KEY: &str = "conclave.scenes";
+pub const STORAGE_KEY: &str = "conclave.scenes";
 
-pub fn stored() -> Option<String> {
-    preferences::read(KEY)
+pub fn load() -> Option<String> {
+    preferences::read_setting(STORAGE_KEY)
 }
 
-/// False if the browser does not keep it.
-pub fn write(document: &str) -> bool {
-    preferences::write(KEY, document);
-    stored().as_deref() == Some(document)
+/// Saves the serialized scenes. Returns false if the browser didn't store them.
+pub fn save(text: &str) -> bool {
+    preferences::write_setting(STORAGE_KEY, text);
+    load().as_deref() == Some(text)
 }
 
-pub fn erase() {
+pub fn clear() {
     if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.remove_item(KEY);
+        let _ = storage.remove_item(STORAGE_KEY);
     }
 }
 
-/// Adds the moment on the stage, which stands still from now on, with what the page says of it.
-pub fn add(session: Session) {
+/// Pauses the run and appends the current moment as a scene, with the headline as its caption.
+pub fn add_current_moment(session: Session) {
     session.pause();
-    let said = session.headline.with_untracked(|said| format!("{}\n{}", said.title, said.why));
-    let scene = Scene::new(session.link(), said);
-    let next = match stored() {
-        None => Some((Scenes { title: String::new(), scenes: vec![scene] }.document(), 1)),
-        Some(document) => with_one_more(&document, &scene),
+    let caption = session.headline.with_untracked(|caption| format!("{}\n{}", caption.title, caption.details));
+    let scene = Scene::new(session.link(), caption);
+    let updated = match load() {
+        None => Some((Scenes { title: String::new(), scenes: vec![scene] }.to_json(), 1)),
+        Some(text) => append_scene(&text, &scene),
     };
-    session.remark(match next {
-        Some((_, count)) if count > MOST => t!("scenes-limit-reached").into(),
-        Some((document, count)) if write(&document) => t!("scenes-added", count),
+    session.show_notice(match updated {
+        Some((_, count)) if count > MAX_SCENES => t!("scenes-limit-reached").into(),
+        Some((text, count)) if save(&text) => t!("scenes-added", count),
         Some(_) => t!("scenes-storage-unavailable").into(),
         None => t!("scenes-storage-unreadable").into(),
     });

@@ -1,6 +1,5 @@
-//! Scenes on the page: [`keeping`] has those of this device, [`desk`] changes them row by row ([`row`]) with a picture of each
-//! ([`pictures`]), [`adding`] takes what is brought, [`handing`] gives them away, [`showing`] presents them, and [`paper`] prints
-//! them. [`page`] fetches all of this when it is first wanted.
+//! Pages for editing, presenting, printing and sharing scenes (saved moments of a run, each with a caption). The pages
+//! are in a lazily loaded chunk.
 
 pub mod adding;
 pub mod desk;

@@ -1,26 +1,26 @@
-//! The pages of scenes: one part of the program.
+//! Entry point of the lazily loaded chunk that holds the scene pages.
 
-use super::desk::Desk;
-use super::paper::Handout;
-use super::showing::Showing;
-use crate::share::address::Place;
+use super::desk::SceneEditorPage;
+use super::paper::HandoutPage;
+use super::showing::PresentationPage;
+use crate::share::address::LearnPage;
 use crate::ui::learn::guide::Guide;
-use crate::ui::learn::route::Route;
-use crate::ui::parts::{later, part};
+use crate::ui::learn::route::LearnRoute;
+use crate::ui::parts::{lazy, part};
 use crate::ui::piece::{Piece, held};
 use leptos::prelude::*;
 
 part! { scenes:
-    fn whole(guide: Guide, route: RwSignal<Route>, place: Place) -> Piece {
-        held(match place {
-            Place::Scenes(given) => view! { <Showing given guide route/> }.into_any(),
-            Place::Handout(given) => view! { <Handout given/> }.into_any(),
-            _ => view! { <Desk guide/> }.into_any(),
+    fn render_page(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> Piece {
+        held(match page {
+            LearnPage::Scenes(payload) => view! { <PresentationPage payload guide route/> }.into_any(),
+            LearnPage::Handout(payload) => view! { <HandoutPage payload/> }.into_any(),
+            _ => view! { <SceneEditorPage guide/> }.into_any(),
         })
     }
 }
 
-pub fn later_scenes(guide: Guide, route: RwSignal<Route>, place: Place) -> AnyView {
-    let make = move |_| -> crate::ui::parts::Made { Box::pin(whole(guide, route, place.clone())) };
-    later(guide.session, Box::new(|| true), Box::new(|| ()), Box::new(make)).view()
+pub fn lazy_scenes_page(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> AnyView {
+    let load = move |_| -> crate::ui::parts::ElementFuture { Box::pin(render_page(guide, route, page.clone())) };
+    lazy(guide.session, Box::new(|| true), Box::new(|| ()), Box::new(load)).view()
 }

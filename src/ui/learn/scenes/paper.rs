@@ -1,29 +1,29 @@
-//! Scenes as a handout: a picture, what is said, what is asked, and room to write.
+//! A printable handout with each scene's image, caption and question, and space for an answer.
 
-use super::pictures::Pictures;
-use super::showing::read;
+use super::pictures::ScenePreviews;
+use super::showing::load_scenes;
 use crate::share::scenes::{Scene, Scenes};
 use crate::share::theme::Theme;
-use crate::ui::learn::fetching::{read_here, shown};
+use crate::ui::learn::fetching::{load_local, render_loaded};
 use crate::ui::learn::teach::print;
 use leptos::prelude::*;
 
 #[component]
-pub fn Handout(given: Option<String>) -> impl IntoView {
-    shown(read_here(move || read(given)), |scenes| view! { <Sheets scenes/> }.into_any())
+pub fn HandoutPage(payload: Option<String>) -> impl IntoView {
+    render_loaded(load_local(move || load_scenes(payload)), |scenes| view! { <HandoutView scenes/> }.into_any())
 }
 
 #[component]
-fn Sheets(scenes: Scenes) -> impl IntoView {
-    let pictures = Pictures::new(Theme::Light);
-    let sheet = move |scene: Scene| {
+fn HandoutView(scenes: Scenes) -> impl IntoView {
+    let previews = ScenePreviews::new(Theme::Light);
+    let render_scene = move |scene: Scene| {
         let (heading, text) = scene.heading();
         let (heading, text) = (heading.to_owned(), text.to_owned());
         view! {
             <li>
                 <p><b>{heading}</b></p>
                 <p class="scene-text">{text}</p>
-                {pictures.of(&scene)}
+                {previews.render(&scene)}
                 <p><b>{scene.question.clone()}</b></p>
                 <div class="lines"></div>
             </li>
@@ -34,7 +34,7 @@ fn Sheets(scenes: Scenes) -> impl IntoView {
             <p class="crumb no-print"><a href="#/learn/scenes">{t!("scenes-title")}</a>" "<button class="linkish" data-act="Print" on:click=|_| print()>{t!("learn-print")}</button></p>
             <h1>{if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title }}</h1>
             <p class="name-line">{t!("worksheet-name-and-date")}</p>
-            <ol class="states tasks">{scenes.scenes.into_iter().map(sheet).collect_view()}</ol>
+            <ol class="states tasks">{scenes.scenes.into_iter().map(render_scene).collect_view()}</ol>
         </article>
     }
 }

@@ -1,63 +1,63 @@
-//! Pictures of scenes, made one after the other while the page can be used, and kept as long as it is open.
+//! Renders scene previews one at a time so that the page stays responsive, and caches them while it is open.
 
-use crate::share::scenes::{Scene, Sheet};
+use crate::share::scenes::{HandoutImage, Scene};
 use crate::share::theme::Theme;
-use crate::ui::share::page_sheets::PageSheets;
-use crate::ui::share::pieces::data_address;
+use crate::ui::share::page_sheets::AppStyles;
+use crate::ui::share::pieces::svg_data_url;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 #[derive(Clone, Copy)]
-pub struct Pictures {
-    sheets: RwSignal<Option<PageSheets>>,
-    /// By the runs they show.
-    made: StoredValue<BTreeMap<String, Result<Sheet, String>>>,
-    look: Theme,
+pub struct ScenePreviews {
+    stylesheets: RwSignal<Option<AppStyles>>,
+    /// Rendered previews, keyed by the scene's link.
+    cache: StoredValue<BTreeMap<String, Result<HandoutImage, String>>>,
+    theme: Theme,
 }
 
-impl Pictures {
-    pub fn new(look: Theme) -> Pictures {
-        let sheets = RwSignal::new(None);
+impl ScenePreviews {
+    pub fn new(theme: Theme) -> ScenePreviews {
+        let stylesheets = RwSignal::new(None);
         spawn_local(async move {
-            let read = PageSheets::read().await;
-            let _ = sheets.try_set(Some(read));
+            let loaded = AppStyles::load().await;
+            let _ = stylesheets.try_set(Some(loaded));
         });
-        Pictures { sheets, made: StoredValue::new(BTreeMap::new()), look }
+        ScenePreviews { stylesheets, cache: StoredValue::new(BTreeMap::new()), theme }
     }
 
-    /// The picture of a scene, once it is made; its place is kept until then.
-    pub fn of(self, scene: &Scene) -> AnyView {
-        let key = scene.link.write();
+    /// Returns a scene's preview, which is an empty placeholder until the image has been rendered.
+    pub fn render(self, scene: &Scene) -> AnyView {
+        let key = scene.link.encode();
         let scene = StoredValue::new(scene.clone());
-        let picture = RwSignal::new(self.made.with_value(|made| made.get(&key).cloned()));
+        let preview = RwSignal::new(self.cache.with_value(|cache| cache.get(&key).cloned()));
         Effect::new(move |_| {
-            if self.sheets.with(Option::is_none) || picture.with_untracked(Option::is_some) {
+            if self.stylesheets.with(Option::is_none) || preview.with_untracked(Option::is_some) {
                 return;
             }
             let key = key.clone();
-            let make = move || {
-                let known = self.made.try_with_value(|made| made.get(&key).cloned()).flatten();
-                let drawn = known.or_else(|| {
-                    self.sheets.try_with_untracked(|sheets| {
-                        let sheets = sheets.as_ref()?.sheets();
-                        scene.try_with_value(|scene| scene.on_paper(sheets, self.look))
+            let draw = move || {
+                let cached = self.cache.try_with_value(|cache| cache.get(&key).cloned()).flatten();
+                let result = cached.or_else(|| {
+                    self.stylesheets.try_with_untracked(|stylesheets| {
+                        let stylesheets = stylesheets.as_ref()?.sheets();
+                        scene.try_with_value(|scene| scene.render_handout(stylesheets, self.theme))
                     })?
                 });
-                if let Some(drawn) = drawn {
-                    self.made.try_update_value(|made| made.insert(key, drawn.clone()));
-                    let _ = picture.try_set(Some(drawn));
+                if let Some(result) = result {
+                    self.cache.try_update_value(|cache| cache.insert(key, result.clone()));
+                    let _ = preview.try_set(Some(result));
                 }
             };
-            // The browser draws the page in between.
-            set_timeout(make, Duration::ZERO);
+            // Yield so that the browser can paint between previews.
+            set_timeout(draw, Duration::ZERO);
         });
-        let shown = move || match picture.get() {
+        let content = move || match preview.get() {
             None => ().into_any(),
-            Some(Ok(sheet)) => view! { <img src=data_address(&sheet.picture) alt=sheet.told/> }.into_any(),
-            Some(Err(why)) => view! { <p role="alert">{why}</p> }.into_any(),
+            Some(Ok(image)) => view! { <img src=svg_data_url(&image.picture) alt=image.alt_text/> }.into_any(),
+            Some(Err(reason)) => view! { <p role="alert">{reason}</p> }.into_any(),
         };
-        view! { <div class="scene-picture">{shown}</div> }.into_any()
+        view! { <div class="scene-picture">{content}</div> }.into_any()
     }
 }

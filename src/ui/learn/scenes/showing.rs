@@ -1,79 +1,85 @@
-//! Scenes on the stage, one after the other.
+//! Presents scenes one at a time in the simulation pane.
 
 use super::keeping;
-use crate::share::address::Place;
-use crate::share::document::read_scenes;
+use crate::share::address::LearnPage;
+use crate::share::document::parse_scenes;
 use crate::share::scenes::Scenes;
-use crate::share::scenes::brought::unsealed;
-use crate::ui::learn::fetching::{read_here, shown};
+use crate::share::scenes::brought::parse_url_payload;
+use crate::ui::learn::fetching::{load_local, render_loaded};
 use crate::ui::learn::guide::Guide;
-use crate::ui::learn::lesson::follow;
-use crate::ui::learn::route::Route;
-use crate::ui::learn::stage_pane::TakeButton;
-use crate::ui::learn::walker::{Dots, Pager, StepText};
+use crate::ui::learn::lesson::sync_step_with_url;
+use crate::ui::learn::route::LearnRoute;
+use crate::ui::learn::stage_pane::FreePlayButton;
+use crate::ui::learn::walker::{Pager, StepDots, StepText};
 use leptos::prelude::*;
 
 #[component]
-pub fn Showing(given: Option<String>, guide: Guide, route: RwSignal<Route>) -> impl IntoView {
-    let own = Place::Scenes(given.clone());
-    let is_given = given.is_some();
-    shown(read_here(move || read(given)), move |scenes| {
-        view! { <Opened scenes is_given guide route own=own.clone()/> }.into_any()
+pub fn PresentationPage(payload: Option<String>, guide: Guide, route: RwSignal<LearnRoute>) -> impl IntoView {
+    let page = LearnPage::Scenes(payload.clone());
+    let is_shared = payload.is_some();
+    render_loaded(load_local(move || load_scenes(payload)), move |scenes| {
+        view! { <PresentationView scenes is_shared guide route page=page.clone()/> }.into_any()
     })
 }
 
-/// Those that an address holds, else those of this device.
-pub fn read(given: Option<String>) -> Result<Scenes, String> {
-    let scenes = match (given, keeping::stored()) {
-        (Some(sealed), _) => unsealed(&sealed)?,
-        (None, Some(document)) => read_scenes(&document).map_err(|problems| problems[0].to_string())?,
+/// Loads the scenes from a URL payload, or from local storage if there is none. An empty list is an error.
+pub fn load_scenes(payload: Option<String>) -> Result<Scenes, String> {
+    let scenes = match (payload, keeping::load()) {
+        (Some(encoded), _) => parse_url_payload(&encoded)?,
+        (None, Some(text)) => parse_scenes(&text).map_err(|errors| errors[0].to_string())?,
         (None, None) => Scenes::default(),
     };
     if scenes.scenes.is_empty() { Err(t!("scenes-empty").into()) } else { Ok(scenes) }
 }
 
 #[component]
-fn Opened(scenes: Scenes, is_given: bool, guide: Guide, route: RwSignal<Route>, own: Place) -> impl IntoView {
+fn PresentationView(
+    scenes: Scenes,
+    is_shared: bool,
+    guide: Guide,
+    route: RwSignal<LearnRoute>,
+    page: LearnPage,
+) -> impl IntoView {
     let locked = route.with_untracked(|route| route.view.locked);
     let title = if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title.clone() };
-    guide.lesson.set(title.clone());
-    let wanted = route.with_untracked(|route| route.step - 1);
-    let kept = scenes.clone();
-    let problem = guide.begin_scenes(scenes, wanted).err();
-    follow(guide, route, own);
+    guide.title.set(title.clone());
+    let start_step = route.with_untracked(|route| route.step - 1);
+    let shared = scenes.clone();
+    let error = guide.start_scenes(scenes, start_step).err();
+    sync_step_with_url(guide, route, page);
     let question = move || {
         guide.stops.track();
         guide.scene(guide.step.get()).map(|scene| scene.question).unwrap_or_default()
     };
-    // Behind those that are here already.
-    let keep = move |_| {
-        let mut all = read(None).unwrap_or_default();
+    // Append the shared scenes to the user's own.
+    let on_save = move |_| {
+        let mut all = load_scenes(None).unwrap_or_default();
         if all.title.is_empty() {
-            all.title.clone_from(&kept.title);
+            all.title.clone_from(&shared.title);
         }
-        all.scenes.extend(kept.scenes.clone());
-        if keeping::write(&all.document()) {
+        all.scenes.extend(shared.scenes.clone());
+        if keeping::save(&all.to_json()) {
             let _ = window().location().set_hash("/learn/scenes");
         } else {
-            guide.session.remark(t!("scenes-storage-unavailable").into());
+            guide.session.show_notice(t!("scenes-storage-unavailable").into());
         }
     };
-    let leave = match is_given {
+    let exit_button = match is_shared {
         true => {
-            view! { <button class="btn quiet" data-act="Keep" on:click=keep>{t!("scenes-keep")}</button> }.into_any()
+            view! { <button class="btn quiet" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any()
         }
         false => view! { <a class="btn quiet" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
     };
     view! {
         <article class="lesson">
             <div class="sr"><h1>{title}</h1><StepText guide/></div>
-            {problem.map(|problem| view! { <p role="alert">{t!("learn-lesson-failed")}{problem}"."</p> })}
+            {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
             <p class="scene-question">{question}</p>
         </article>
         <Pager guide>
-            <Dots guide/>
-            {leave}
-            <TakeButton guide locked/>
+            <StepDots guide/>
+            {exit_button}
+            <FreePlayButton guide locked/>
         </Pager>
     }
 }

@@ -1,46 +1,46 @@
-//! What is remembered lies in this browser's own storage, and nowhere else.
+//! Stores trainer progress in local storage. It never leaves the browser.
 
-use crate::lessons::memory::Memory;
+use crate::lessons::memory::TrainerProgress;
 use leptos::prelude::*;
 
-const KEY: &str = "conclave.trainer";
+const STORAGE_KEY: &str = "conclave.trainer";
 
-/// In seconds since 1970.
-pub fn now() -> u64 {
+/// Seconds since the Unix epoch.
+pub fn now_s() -> u64 {
     let now = js_sys::Date::now() / 1_000.0;
     if now.is_finite() && now > 0.0 { now as u64 } else { 0 }
 }
 
-fn storage() -> Option<web_sys::Storage> {
+fn local_storage() -> Option<web_sys::Storage> {
     window().local_storage().ok().flatten()
 }
 
-/// Storage may be forbidden, or hold something else: then nothing is known.
-pub fn read() -> Memory {
-    let stored = storage().and_then(|storage| storage.get_item(KEY).ok().flatten());
-    stored.and_then(|text| Memory::read(&text).ok()).unwrap_or_default()
+/// Loads the saved progress, which is empty if storage is blocked or its content is invalid.
+pub fn load() -> TrainerProgress {
+    let stored = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten());
+    stored.and_then(|text| TrainerProgress::parse(&text).ok()).unwrap_or_default()
 }
 
-pub fn write(memory: &Memory) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(KEY, &memory.write());
+pub fn save(progress: &TrainerProgress) {
+    if let Some(storage) = local_storage() {
+        let _ = storage.set_item(STORAGE_KEY, &progress.to_json());
     }
 }
 
-pub fn erase() {
-    if let Some(storage) = storage() {
-        let _ = storage.remove_item(KEY);
+pub fn clear() {
+    if let Some(storage) = local_storage() {
+        let _ = storage.remove_item(STORAGE_KEY);
     }
 }
 
-pub fn note_read(id: &str) {
-    let mut memory = read();
-    memory.note_read(id, now());
-    write(&memory);
+pub fn record_read(id: &str) {
+    let mut progress = load();
+    progress.record_read(id, now_s());
+    save(&progress);
 }
 
-pub fn note_answer(id: &str, is_right: bool) {
-    let mut memory = read();
-    memory.note_answer(id, is_right, now());
-    write(&memory);
+pub fn record_answer(id: &str, is_correct: bool) {
+    let mut progress = load();
+    progress.record_answer(id, is_correct, now_s());
+    save(&progress);
 }

@@ -1,49 +1,49 @@
-//! What the interviewer listened for and did not hear, with a run for each.
+//! The rubric checklist of a mock interview, and the summary of missed points.
 
 use super::keeping;
 use leptos::prelude::*;
 
-/// Points to tick. Those that are not are kept in `missed`, with the card that goes deeper.
+/// A checklist of rubric points. Unchecked points are kept in `missed`, each with the ID of its interview card.
 #[component]
-pub fn Points(points: Vec<String>, see: String, missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
-    // As long as nothing is ticked, all are missing.
-    missed.update(|missed| missed.extend(points.iter().map(|point| (point.clone(), see.clone()))));
-    let one = move |point: String| {
-        let (name, see) = (point.clone(), see.clone());
-        let tick = move |event| {
-            let is_heard = event_target_checked(&event);
+pub fn RubricChecklist(points: Vec<String>, card_id: String, missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
+    // Every point counts as missed until it is checked.
+    missed.update(|missed| missed.extend(points.iter().map(|point| (point.clone(), card_id.clone()))));
+    let render_point = move |point: String| {
+        let (name, card_id) = (point.clone(), card_id.clone());
+        let on_toggle = move |event| {
+            let is_checked = event_target_checked(&event);
             missed.update(|missed| {
-                missed.retain(|(known, _)| *known != name);
-                if !is_heard {
-                    missed.push((name.clone(), see.clone()));
+                missed.retain(|(other, _)| *other != name);
+                if !is_checked {
+                    missed.push((name.clone(), card_id.clone()));
                 }
             });
         };
-        view! { <li><label class="point"><input type="checkbox" on:change=tick/><span>{point}</span></label></li> }
+        view! { <li><label class="point"><input type="checkbox" on:change=on_toggle/><span>{point}</span></label></li> }
     };
-    view! { <ul class="points">{points.into_iter().map(one).collect_view()}</ul> }
+    view! { <ul class="points">{points.into_iter().map(render_point).collect_view()}</ul> }
 }
 
 #[component]
-pub fn Missed(missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
-    let one = |(point, see): (String, String)| {
-        let run = (!see.is_empty())
-            .then(|| view! { " "<a href=format!("#/learn/interview/{see}?ask=0")>{t!("trainer-watch")}</a> });
-        view! { <li>{point}{run}</li> }
+pub fn MissedPoints(missed: RwSignal<Vec<(String, String)>>) -> impl IntoView {
+    let render_point = |(point, card_id): (String, String)| {
+        let run_link = (!card_id.is_empty())
+            .then(|| view! { " "<a href=format!("#/learn/interview/{card_id}?ask=0")>{t!("trainer-watch")}</a> });
+        view! { <li>{point}{run_link}</li> }
     };
     move || {
         let missed = missed.get();
         if missed.is_empty() {
             return view! { <p>{t!("trainer-missed-nothing")}</p> }.into_any();
         }
-        view! { <h2>{t!("trainer-missed-points")}</h2><ul class="bullets missed">{missed.into_iter().map(one).collect_view()}</ul> }.into_any()
+        view! { <h2>{t!("trainer-missed-points")}</h2><ul class="bullets missed">{missed.into_iter().map(render_point).collect_view()}</ul> }.into_any()
     }
 }
 
-/// The cards behind what was missed come back; the others were answered.
-pub fn remember(missed: &[(String, String)], cards: &[String]) {
-    for card in cards {
-        let is_right = !missed.iter().any(|(_, see)| see == card);
-        keeping::note_answer(&format!("interview/{card}"), is_right);
+/// Records each card as answered correctly, unless one of its points was missed.
+pub fn record_results(missed: &[(String, String)], card_ids: &[String]) {
+    for card in card_ids {
+        let is_correct = !missed.iter().any(|(_, card_id)| card_id == card);
+        keeping::record_answer(&format!("interview/{card}"), is_correct);
     }
 }

@@ -1,5 +1,5 @@
-//! The trainer: [`keeping`] remembers on this device what was read, answered and missed, [`desk`] shows it, [`verdict`] asks
-//! whether an answer was good, and [`missed`] collects what a mock interview showed to be missing.
+//! The spaced repetition trainer. It records what the user has read and answered, and brings missed questions back for
+//! review.
 
 pub mod desk;
 pub mod keeping;

@@ -1,30 +1,30 @@
-//! After a spoken answer nobody but the speaker knows how good it was.
+//! Lets users rate their own spoken answer to an interview question.
 
 use super::keeping;
 use leptos::prelude::*;
 
 #[component]
-pub fn Verdict(
-    /// Under which it is remembered.
+pub fn SelfRating(
+    /// Key for the trainer's progress record.
     id: String,
 ) -> impl IntoView {
-    let given = RwSignal::new(None::<bool>);
+    let rating = RwSignal::new(None::<bool>);
     let id = StoredValue::new(id);
-    let give = move |is_right: bool| {
-        given.set(Some(is_right));
-        id.with_value(|id| keeping::note_answer(id, is_right));
+    let rate = move |is_correct: bool| {
+        rating.set(Some(is_correct));
+        id.with_value(|id| keeping::record_answer(id, is_correct));
     };
-    let said = move || {
-        given.get().map(|is_right| if is_right { t!("trainer-saved-correct") } else { t!("trainer-saved-missed") })
+    let status = move || {
+        rating.get().map(|is_correct| if is_correct { t!("trainer-saved-correct") } else { t!("trainer-saved-missed") })
     };
     view! {
         <div class="verdict" role="group" aria-label=t!("trainer-rate")>
-            <div class="go" class:away=move || given.get().is_some()>
+            <div class="go" class:away=move || rating.get().is_some()>
                 <b>{t!("trainer-rate")}</b>
-                <button class="btn" data-act="Had" on:click=move |_| give(true)>{t!("trainer-rate-correct")}</button>
-                <button class="btn" data-act="Missed" on:click=move |_| give(false)>{t!("trainer-rate-missed")}</button>
+                <button class="btn" data-act="Had" on:click=move |_| rate(true)>{t!("trainer-rate-correct")}</button>
+                <button class="btn" data-act="Missed" on:click=move |_| rate(false)>{t!("trainer-rate-missed")}</button>
             </div>
-            <p role="status">{said}</p>
+            <p role="status">{status}</p>
         </div>
     }
 }
