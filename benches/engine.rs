@@ -3,11 +3,11 @@
 //! machine cannot fail it.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 use std::hint::black_box;
 use std::sync::LazyLock;
 use std::time::Instant;
@@ -42,7 +42,7 @@ fn new_world(history: bool, invariants: bool) -> World<Raft> {
     config.network.latency = (10 * MILLISECOND, 20 * MILLISECOND);
     let mut world = World::new(config);
     if history {
-        world.enable_history(conclave::sim::history::DEFAULT_CAPACITY);
+        world.enable_history(conclave_engine::sim::history::DEFAULT_CAPACITY);
     }
     world.set_invariant_checks(invariants);
     world

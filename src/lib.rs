@@ -8,35 +8,13 @@
 #![doc = include_str!("../examples/split_vote.rs")]
 //! ```
 //!
-//! All other public items are internal to the app and may change in any release. CONTRIBUTING.md describes the code layout.
-
-// First, so that the `t!` macro is in scope in every other module.
-#[doc(hidden)]
-#[macro_use]
-pub mod words;
+//! The `conclave-*` crates in this workspace are internal and may change in any release. `docs/architecture.md` describes them.
 
 mod run;
+#[cfg(feature = "ui")]
+mod ui;
 
 pub use run::{Error, Run};
-
+#[cfg(feature = "ui")]
 #[doc(hidden)]
-pub mod lab;
-#[doc(hidden)]
-pub mod lessons;
-#[cfg(feature = "logs")]
-#[doc(hidden)]
-pub mod logs;
-#[doc(hidden)]
-pub mod picture;
-#[doc(hidden)]
-pub mod playback;
-#[doc(hidden)]
-pub mod protocols;
-#[doc(hidden)]
-pub mod scenarios;
-#[doc(hidden)]
-pub mod share;
-#[doc(hidden)]
-pub mod sim;
-#[doc(hidden)]
-pub mod ui;
+pub use ui::app::start;

@@ -1,13 +1,5 @@
-//! Mounts the browser app.
-
-use conclave::ui::app::app;
-use leptos::prelude::*;
+//! The entry point of the web app.
 
 fn main() {
-    // Lab workers load this same module only to call its functions, and have no DOM to mount into.
-    if !conclave::ui::lab::entry::is_main_thread() {
-        return;
-    }
-    conclave::ui::rescue::install_panic_hook();
-    mount_to_body(|| app().view());
+    conclave::start();
 }

@@ -1,16 +1,16 @@
 //! The public API for running scenarios from Rust.
 
-use crate::playback::player::Moment;
-use crate::playback::recording::Recording;
-use crate::share::export::frame::ExportContext;
-use crate::share::export::sheet::BUNDLED_STYLESHEETS;
-use crate::share::export::snapshot::export_snapshot;
-use crate::share::json::line::to_json_line;
-use crate::share::retelling::{export_json_lines, replay_to};
-use crate::share::source::RunSource;
-use crate::share::summary::RunSummary;
-use crate::share::theme::Theme;
-use crate::sim::time::{END_OF_TIME, Micros};
+use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::time::{END_OF_TIME, Micros};
+use conclave_formats::report::event_log::{export_json_lines, replay_to};
+use conclave_formats::report::run_summary::RunSummary;
+use conclave_formats::run_source::RunSource;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_render::export::snapshot::export_snapshot;
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::export::svg_document::ExportContext;
+use conclave_render::theme::Theme;
 use std::fmt;
 use std::time::Duration;
 
@@ -72,7 +72,8 @@ impl Run {
 
     /// The final state of the cluster as a self-contained SVG image.
     pub fn picture(&self) -> String {
-        let simulation = replay_to(&self.recording, self.until, crate::sim::history::DEFAULT_CAPACITY).expect(CHECKED);
+        let simulation =
+            replay_to(&self.recording, self.until, conclave_engine::sim::history::DEFAULT_CAPACITY).expect(CHECKED);
         let origin = ExportContext::new(&self.recording, &self.url, BUNDLED_STYLESHEETS, Theme::Auto);
         export_snapshot(simulation.as_ref(), &origin)
     }

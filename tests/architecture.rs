@@ -1,7 +1,7 @@
 //! Enforces the dependency rules and source conventions by scanning every source file.
 #![allow(clippy::disallowed_methods, reason = "reads the source files")]
 
-use conclave::scenarios::algorithm::Algorithm;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fs;
 use std::path::{Path, PathBuf};
 

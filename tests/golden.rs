@@ -18,7 +18,7 @@ mod written;
 #[path = "golden/zookeeper.rs"]
 mod zookeeper;
 
-use conclave::sim::rng::Pcg;
+use conclave_engine::sim::rng::Pcg;
 
 #[test]
 fn rng_output_is_the_same_on_every_platform() {

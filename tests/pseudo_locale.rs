@@ -2,41 +2,42 @@
 //! plain ASCII did not come from a catalog. This is its own test binary because catalogs are global.
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and content files")]
 
-use conclave::lessons::{interview, lesson, practice, walk::Walkthrough, wild};
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::config::settings::disabled_rule_ids;
+use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_formats::document::parse_scenario;
+use conclave_learn::lesson::walkthrough::Walkthrough;
+use conclave_learn::prediction::practice;
+use conclave_learn::{interview, lesson, real_systems};
 #[cfg(feature = "logs")]
-use conclave::logs::{
-    reading::{LogFile, parse_logs},
-    reigns::find_tenures,
-    story::build_report,
-};
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::parse_scenario;
-use conclave::share::export::animated::export_animation;
-use conclave::share::export::frame::ExportContext;
-use conclave::share::export::lanes::export_spacetime;
-use conclave::share::export::mermaid::export_mermaid;
-use conclave::share::export::sequence::export_sequence;
-use conclave::share::export::sheet::Stylesheets;
-use conclave::share::export::snapshot::export_snapshot;
-use conclave::share::export::span::TimeSpan;
-use conclave::share::export::transcript::export_transcript;
-use conclave::share::theme::Theme;
-use conclave::sim::fault::Fault;
-use conclave::sim::settings::disabled_rule_ids;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::Job;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::catalog;
-use conclave::words::event_line::describe_event;
-use conclave::words::headline::headline;
-use conclave::words::inspect_line;
-use conclave::words::lookup::Words;
-use conclave::words::stories::localized_scenario;
-use conclave::words::why::{Question, explain, node_questions, run_question};
+use conclave_logs::analyze::tenures::find_tenures;
+#[cfg(feature = "logs")]
+use conclave_logs::pipeline::{LogFile, parse_logs};
+#[cfg(feature = "logs")]
+use conclave_logs::report::text::build_report;
+use conclave_render::export::animation::export_animation;
+use conclave_render::export::mermaid::export_mermaid;
+use conclave_render::export::sequence::export_sequence;
+use conclave_render::export::snapshot::export_snapshot;
+use conclave_render::export::spacetime_diagram::export_spacetime;
+use conclave_render::export::span::TimeSpan;
+use conclave_render::export::stylesheet::Stylesheets;
+use conclave_render::export::svg_document::ExportContext;
+use conclave_render::export::transcript::export_transcript;
+use conclave_render::theme::Theme;
+use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_text::event_text::describe_event;
+use conclave_text::headline::headline;
+use conclave_text::lookup::Words;
+use conclave_text::why::{Question, explain, node_questions, run_question};
+use conclave_text::{catalog, inspector};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -162,10 +163,10 @@ fn scan_state(detector: &mut Detector, context: &str, words: &Words, sim: &dyn S
         let inspection = sim.inspect(process);
         for row in &inspection.rows {
             detector.scan(&format!("{context}, row {}", row.id), &words.name("row", row.id));
-            detector.scan(&format!("{context}, row {}", row.id), &inspect_line::format_value(words, &row.value));
+            detector.scan(&format!("{context}, row {}", row.id), &inspector::format_value(words, &row.value));
         }
         if let Some(quorum) = &inspection.quorum {
-            detector.scan(context, &inspect_line::format_tally(words, quorum));
+            detector.scan(context, &inspector::format_tally(words, quorum));
         }
     }
 }
@@ -323,9 +324,9 @@ fn values_filled_into_lessons_come_from_catalogs() {
         let all = teacher.goals.iter().chain(&teacher.mistakes).chain(&teacher.omissions).chain(answers);
         all.chain([&card.title, &card.about, &teacher.free_play]).for_each(|text| detector.scan(&card.id, text));
     }
-    for card in wild::parse_index(&accented_content("assets/wild/index.en.json")).expect("a list") {
-        let system =
-            wild::parse_system(&accented_content(&format!("assets/wild/{}.en.json", card.id))).expect("a system");
+    for card in real_systems::parse_index(&accented_content("assets/wild/index.en.json")).expect("a list") {
+        let system = real_systems::parse_system(&accented_content(&format!("assets/wild/{}.en.json", card.id)))
+            .expect("a system");
         system
             .case_studies
             .iter()

@@ -1,9 +1,10 @@
 //! `conclave-cli check`: validates files and reports each problem with its location.
 
-use crate::printing::print_stderr;
-use crate::reading::{ReadError, format_problem, format_warning, read_text, report_errors};
-use conclave::share::document::{DocumentError, validate as check_document};
-use conclave::share::source::RunSource;
+use crate::input::{ReadError, format_problem, format_warning, read_text, report_errors};
+use crate::output::print_stderr;
+use conclave_formats::document::DocumentError;
+use conclave_formats::run_source::RunSource;
+use conclave_learn::validate::validate as check_document;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

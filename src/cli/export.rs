@@ -1,22 +1,22 @@
 //! `conclave-cli export`: exports a run in formats that need no JavaScript.
 
-use crate::printing::{print_stderr, print_text};
-use crate::reading::{EXIT_BAD_INPUT, report_errors};
+use crate::input::{EXIT_BAD_INPUT, report_errors};
+use crate::output::{print_stderr, print_text};
 use crate::source::load_source;
-use conclave::share::document::parse_duration;
-use conclave::share::export::animated::export_animation;
-use conclave::share::export::format::ImageSize;
-use conclave::share::export::frame::ExportContext;
-use conclave::share::export::lanes::export_spacetime;
-use conclave::share::export::mermaid::export_mermaid;
-use conclave::share::export::sequence::export_sequence;
-use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
-use conclave::share::export::snapshot::export_snapshot;
-use conclave::share::export::span::TimeSpan;
-use conclave::share::export::transcript::export_transcript;
-use conclave::share::source::RunSource;
-use conclave::share::theme::Theme;
-use conclave::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::document::parse_duration;
+use conclave_formats::run_source::RunSource;
+use conclave_render::export::animation::export_animation;
+use conclave_render::export::image_size::ImageSize;
+use conclave_render::export::mermaid::export_mermaid;
+use conclave_render::export::sequence::export_sequence;
+use conclave_render::export::snapshot::export_snapshot;
+use conclave_render::export::spacetime_diagram::export_spacetime;
+use conclave_render::export::span::TimeSpan;
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::export::svg_document::ExportContext;
+use conclave_render::export::transcript::export_transcript;
+use conclave_render::theme::Theme;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

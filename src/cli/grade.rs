@@ -1,13 +1,13 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
-use crate::answers::{Submission, parse_submissions};
-use crate::printing::{exit_code, print_stderr, print_text};
-use crate::reading::{read_bytes, read_text, report_errors};
-use conclave::playback::recording::Recording;
-use conclave::share::document::parse_exercise;
-use conclave::share::exercise::{Exercise, answer};
-use conclave::t;
-use conclave::words::messages::exercises as say;
+use crate::input::{read_bytes, read_text, report_errors};
+use crate::output::{exit_code, print_stderr, print_text};
+use crate::submissions::{Submission, parse_submissions};
+use conclave_engine::playback::recording::Recording;
+use conclave_learn::exercise::parse::parse_exercise;
+use conclave_learn::exercise::{Exercise, submission};
+use conclave_text::messages::exercise_goals;
+use conclave_text::t;
 use std::io;
 use std::process::ExitCode;
 
@@ -51,13 +51,13 @@ fn grade_to_csv(exercise: &Exercise, submissions: &[Submission]) -> io::Result<V
     out.write_record(["name", "solved", "faults", "problem", "same_as"])?;
     let mut seen: Vec<(Recording, String)> = Vec::new();
     for (row, Submission { name, link }) in submissions.iter().enumerate() {
-        let (faults, problem, same_as) = match answer::parse_submission(link) {
+        let (faults, problem, same_as) = match submission::parse_submission(link) {
             Ok(run) => {
                 let result = exercise.grade(&run);
                 let run = without_titles(run);
                 let same_as = seen.iter().find(|(other, _)| *other == run).map(|(_, name)| name.clone());
                 if same_as.is_none() {
-                    let label = if name.is_empty() { say::row_label(row + 1) } else { name.clone() };
+                    let label = if name.is_empty() { exercise_goals::row_label(row + 1) } else { name.clone() };
                     seen.push((run, label));
                 }
                 (result.faults.to_string(), result.failure, same_as.unwrap_or_default())

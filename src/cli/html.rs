@@ -1,11 +1,12 @@
 //! `conclave-cli html`: prints HTML that embeds a scenario, with an image and text as a fallback for readers without
 //! JavaScript.
 
-use crate::printing::{print_stderr, print_text};
-use crate::reading::{ReadError, format_problem, format_warning, read_text, report_errors};
-use conclave::share::document::{DocumentError, validate_scenario};
-use conclave::share::snippets::element_with_fallback;
-use conclave::share::source::RunSource;
+use crate::input::{ReadError, format_problem, format_warning, read_text, report_errors};
+use crate::output::{print_stderr, print_text};
+use conclave_formats::document::DocumentError;
+use conclave_formats::document::warnings::validate_scenario;
+use conclave_formats::embed_snippets::element_with_fallback;
+use conclave_formats::run_source::RunSource;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

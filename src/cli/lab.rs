@@ -1,17 +1,18 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
-use crate::printing::exit_code;
-use crate::reading::{read_text, read_utf8 as read_file, report_errors};
-use conclave::lab::batch::run_seeds;
-use conclave::lab::experiment::Experiment;
-use conclave::lab::samples::Samples;
-use conclave::lab::trial::TrialRunner;
-use conclave::share::document::{DocumentError, parse_experiment};
-use conclave::share::json::line::to_json_line;
-use conclave::share::lab_rows::{csv_header, parse_csv, write_csv_rows};
-use conclave::share::lab_summary::LabSummaryLine;
+use crate::input::{read_text, read_utf8 as read_file, report_errors};
+use crate::output::exit_code;
+use conclave_engine::lab::batch::run_seeds;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::samples::Samples;
+use conclave_engine::lab::trial::TrialRunner;
+use conclave_formats::document::{DocumentError, parse_experiment};
+use conclave_formats::report::lab_csv::{csv_header, parse_csv, write_csv_rows};
+use conclave_formats::report::lab_json::LabSummaryLine;
+use conclave_formats::syntax::json_compact::to_json_line;
 use rayon::prelude::*;
-use std::io::{self, BufWriter, Write};
+use std::io;
+use std::io::{BufWriter, Write};
 use std::process::ExitCode;
 
 /// Number of seeds per unit of parallel work.
@@ -22,7 +23,7 @@ pub struct LabArgs {
     /// An experiment file (JSON or YAML). Use - for standard input.
     file: String,
     /// Number of seeds to run, overriding the value in the file.
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=conclave::lab::experiment::MAX_TRIALS))]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=conclave_engine::lab::experiment::MAX_TRIALS))]
     trials: Option<u64>,
     /// Inclusive range of seeds to run, such as 1..1000. Use it to split an experiment across machines.
     #[arg(long, value_parser = parse_seeds, conflicts_with = "trials")]
@@ -40,7 +41,7 @@ fn parse_seeds(text: &str) -> Result<(u64, u64), String> {
     let bounds = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
     let bounds = bounds.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
     match bounds {
-        Some((first, last)) if first <= last && last - first < conclave::lab::experiment::MAX_TRIALS => {
+        Some((first, last)) if first <= last && last - first < conclave_engine::lab::experiment::MAX_TRIALS => {
             Ok((first, last))
         }
         _ => Err("expected a range of whole numbers from low to high, such as 1..1000".into()),

@@ -1,7 +1,7 @@
 //! `conclave-cli link`: prints a URL that opens a scenario in the web app.
 
-use crate::printing::print_text;
-use crate::reading::report_errors;
+use crate::input::report_errors;
+use crate::output::print_text;
 use crate::source::load_source;
 use std::process::ExitCode;
 

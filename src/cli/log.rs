@@ -1,22 +1,23 @@
 //! `conclave-cli log`: analyzes a real cluster's logs and reports each leader change and its cause.
 
-use crate::printing::exit_code;
-use crate::reading::{read_bytes, report_errors};
-use conclave::logs::observed::ObservedRun;
-use conclave::logs::observed::promises::ObservedInvariant;
-use conclave::logs::observed::run::render_trace_with;
-use conclave::logs::reading::{LogError, LogFile, parse_logs};
-use conclave::logs::record::ClusterLog;
-use conclave::logs::reigns::{Tenure, find_tenures};
-use conclave::logs::story::{Report, build_report};
-use conclave::logs::summary::LogSummary;
-use conclave::logs::trace::trace_lines;
-use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
-use conclave::share::json::line::to_json_line;
-use conclave::share::theme::Theme;
-use conclave::t;
-use conclave::words::messages::logs as say;
-use std::io::{self, BufWriter, Write};
+use crate::input::{read_bytes, report_errors};
+use crate::output::exit_code;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_logs::analyze::cluster_log::ClusterLog;
+use conclave_logs::analyze::tenures::{Tenure, find_tenures};
+use conclave_logs::pipeline::{LogError, LogFile, parse_logs};
+use conclave_logs::replay::ObservedRun;
+use conclave_logs::replay::invariants::ObservedInvariant;
+use conclave_logs::replay::observed_run::render_trace_with;
+use conclave_logs::report::summary::LogSummary;
+use conclave_logs::report::text::{Report, build_report};
+use conclave_logs::report::trace::trace_lines;
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::theme::Theme;
+use conclave_text::messages::log_report;
+use conclave_text::t;
+use std::io;
+use std::io::{BufWriter, Write};
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -58,8 +59,8 @@ pub fn log(args: &LogArgs) -> ExitCode {
     let record = match parse_logs(&files, now.unwrap_or(0)) {
         Ok(record) => record,
         Err(LogError::UnknownFormat) => return report_errors(&[t!("logs-error-unrecognized")]),
-        Err(LogError::NoTimestamps(system)) => return report_errors(&[say::no_timestamps(system)]),
-        Err(LogError::NoLeadership(system)) => return report_errors(&[say::no_leadership(system)]),
+        Err(LogError::NoTimestamps(system)) => return report_errors(&[log_report::no_timestamps(system)]),
+        Err(LogError::NoLeadership(system)) => return report_errors(&[log_report::no_leadership(system)]),
     };
     exit_code(print_analysis(&record, args))
 }

@@ -1,11 +1,11 @@
 //! `conclave-cli mdbook`: turns the scenarios in a book's chapters into simulations. mdBook sends the whole book as
 //! JSON and reads the result back.
 
-use crate::fences::find_code_blocks;
+use crate::code_fences::find_code_blocks;
 use crate::html::embed_html;
-use crate::printing::{print_stderr, print_text};
-use crate::reading::{EXIT_BAD_INPUT, format_problem};
-use conclave::share::document::DocumentError;
+use crate::input::{EXIT_BAD_INPUT, format_problem};
+use crate::output::{print_stderr, print_text};
+use conclave_formats::document::DocumentError;
 use serde_json::Value;
 use std::io;
 use std::process::ExitCode;

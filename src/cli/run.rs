@@ -1,24 +1,25 @@
 //! `conclave-cli run`: runs a scenario and prints its events and summary.
 
-use crate::printing::{exit_code, print_stderr};
-use crate::reading::report_errors;
+use crate::input::report_errors;
+use crate::output::{exit_code, print_stderr};
 use crate::source::load_source;
-use conclave::playback::player::Moment;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::scenario::ScenarioError;
-use conclave::scenarios::script::Trigger;
-use conclave::share::document::{duration_to_string, format_scenario_json, parse_duration};
-use conclave::share::event_lines::{DisabledRulesLine, EventLine};
-use conclave::share::json::line::append_json_line;
-use conclave::share::retelling::{replay_events, replay_to};
-use conclave::share::shiviz::ShivizWriter;
-use conclave::share::source::RunSource;
-use conclave::share::summary::RunSummary;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::Micros;
-use conclave::t;
+use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_engine::scenarios::script::Trigger;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::{duration_to_string, format_scenario_json, parse_duration};
+use conclave_formats::report::event_lines::{DisabledRulesLine, EventLine};
+use conclave_formats::report::event_log::{replay_events, replay_to};
+use conclave_formats::report::run_summary::RunSummary;
+use conclave_formats::report::shiviz::ShivizWriter;
+use conclave_formats::run_source::RunSource;
+use conclave_formats::syntax::json_compact::append_json_line;
+use conclave_text::t;
 use serde::Serialize;
-use std::io::{self, BufWriter, Write};
+use std::io;
+use std::io::{BufWriter, Write};
 use std::process::ExitCode;
 use std::time::Instant;
 
@@ -66,7 +67,7 @@ pub fn run(args: &RunArgs) -> ExitCode {
                 warn_if_replay_differs(&source, index, &recording, simulation.as_deref(), args);
             }
             Ok(Err(error)) => {
-                return report_errors(&[conclave::words::messages::misfits::describe_scenario_error(&error)]);
+                return report_errors(&[conclave_text::messages::validation_errors::describe_scenario_error(&error)]);
             }
             Err(error) => return exit_code(Err(error)),
         }

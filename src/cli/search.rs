@@ -1,24 +1,24 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
-use crate::printing::{print_stderr, print_text};
-use crate::reading::{read_text, report_errors};
+use crate::input::{read_text, report_errors};
+use crate::output::{print_stderr, print_text};
 use crate::source::{load_source, load_source_and_faults};
-use conclave::lab::search::goal::Goal;
-use conclave::lab::search::odds::{Likelihood, estimate_likelihoods, turning_point};
-use conclave::lab::search::round::{MAX_RUN_TIME, Search};
-use conclave::lab::search::shorten::time_to_goal;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::goals::{parse_search_goal, why_unreachable};
-use conclave::share::document::without::{find_rule_mask, unknown_rule_message};
-use conclave::share::document::{format_scenario_json, parse_duration};
-use conclave::share::found::CounterexampleReport;
-use conclave::sim::time::Micros;
-use conclave::t;
-use conclave::words::lookup::Words;
-use conclave::words::messages::misfits::describe_scenario_error;
-use conclave::words::messages::search as say;
-use conclave::words::numbers::format_instant;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::search::explore::{MAX_RUN_TIME, Search};
+use conclave_engine::search::goal::Goal;
+use conclave_engine::search::minimize::time_to_goal;
+use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods, turning_point};
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::scenario::disabled_rules::{find_rule_mask, unknown_rule_message};
+use conclave_formats::document::search_goal::{parse_search_goal, why_unreachable};
+use conclave_formats::document::{format_scenario_json, parse_duration};
+use conclave_formats::report::counterexample::CounterexampleReport;
+use conclave_text::formatting::format_instant;
+use conclave_text::lookup::Words;
+use conclave_text::messages::search;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
 use rayon::prelude::*;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -92,7 +92,7 @@ pub fn search(args: &SearchArgs) -> ExitCode {
         return match shortest_of_files(&args.found, &scenario, args.wanted.goal) {
             Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.wanted),
             Ok(None) => {
-                print_stderr(say::no_search_succeeded(args.found.len()));
+                print_stderr(search::no_search_succeeded(args.found.len()));
                 ExitCode::from(EXIT_NOT_FOUND)
             }
             Err(problems) => report_errors(&problems),
@@ -109,13 +109,13 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     let (round, found) = match search_in_parallel(&search, args.budget, &elapsed) {
         Ok(found) => found,
         Err(rounds) => {
-            print_stderr(say::cli_not_found(rounds, elapsed()));
+            print_stderr(search::cli_not_found(rounds, elapsed()));
             return ExitCode::from(EXIT_NOT_FOUND);
         }
     };
     let entries = found.script.len() - base_entries;
     let (minimized, at) = search.minimize(found);
-    print_stderr(say::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
+    print_stderr(search::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
     print_counterexample(minimized, at, &args.wanted)
 }
 
@@ -153,7 +153,7 @@ fn search_in_parallel(
         }
         next += cores;
         if elapsed() > next_report {
-            print_stderr(say::cli_progress(next, elapsed()));
+            print_stderr(search::cli_progress(next, elapsed()));
             next_report = elapsed() + PROGRESS_INTERVAL;
         }
     }
@@ -185,7 +185,7 @@ fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Op
         return Err(problems);
     }
     if !candidates.is_empty() {
-        print_stderr(say::shortest_of_searches(candidates.len(), files.len()));
+        print_stderr(search::shortest_of_searches(candidates.len(), files.len()));
     }
     Ok(candidates.into_iter().min_by_key(|(found, at)| (found.script.len(), *at)))
 }
@@ -194,11 +194,11 @@ fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Op
 fn print_steps(found: &CounterexampleReport, odds: &[Likelihood]) {
     let omitted = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
     if omitted > 0 {
-        print_stderr(say::lines_omitted(omitted));
+        print_stderr(search::lines_omitted(omitted));
     }
     found.steps[omitted..]
         .iter()
         .for_each(|line| print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text)));
     print_stderr(format_args!("{}. {}", found.outcome.title, found.outcome.details));
-    print_stderr(say::avoidable_until(turning_point(odds)));
+    print_stderr(search::avoidable_until(turning_point(odds)));
 }

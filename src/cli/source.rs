@@ -1,8 +1,8 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
-use crate::reading::read_text;
-use conclave::share::document::goals::parse_search_faults;
-use conclave::share::source::RunSource;
+use crate::input::read_text;
+use conclave_formats::document::search_goal::parse_search_faults;
+use conclave_formats::run_source::RunSource;
 use std::path::Path;
 
 /// # Errors

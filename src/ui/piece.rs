@@ -6,7 +6,7 @@
 //!
 //! What keeps a piece up to date, and what listens to it, ends with the owner under which it was made.
 
-mod held;
+pub mod held;
 
 pub use held::held;
 

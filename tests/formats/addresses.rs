@@ -1,20 +1,20 @@
 //! URL parsing, as shared by the web app, embeds and the CLI, including URLs that were mangled in transit.
 
-use conclave::playback::arrival::SeekTarget;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::scenarios::pair::FAULT_SCHEDULES;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::address::{
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::comparison::FAULT_SCHEDULES;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::fencing::store::{FencingMode, Job};
+use conclave_engine::sim::time::SECOND;
+use conclave_formats::link::{LinkError, ShareLink};
+use conclave_formats::setup::Setup;
+use conclave_formats::url::parser::Url;
+use conclave_formats::url::{
     AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, TrialId, ViewOptions,
 };
-use conclave::share::link::{LinkError, ShareLink};
-use conclave::share::setup::Setup;
-use conclave::share::theme::Theme;
-use conclave::share::url::Url;
-use conclave::sim::store::{FencingMode, Job};
-use conclave::sim::time::SECOND;
+use conclave_render::theme::Theme;
 use proptest::prelude::*;
 
 fn parse_setup(text: &str) -> Setup {
@@ -131,8 +131,10 @@ fn shared_runs_open_on_a_page_that_supports_them() {
     let [raft, zab] = [Algorithm::by_id("raft"), Algorithm::by_id("zab")]
         .map(|algorithm| Scenario::default_view(algorithm.expect("a known algorithm")));
     let link = ShareLink::from_recording(Recording::new(raft.clone()), SECOND);
-    let pair =
-        ShareLink { shared: conclave::share::link::SharedRun::Pair(Box::new([raft, zab]), Vec::new()), ..link.clone() };
+    let pair = ShareLink {
+        shared: conclave_formats::link::SharedRun::Pair(Box::new([raft, zab]), Vec::new()),
+        ..link.clone()
+    };
     let (link, pair) = (link.encode(), pair.encode());
     assert!(matches!(AppRoute::parse(&format!("#s={pair}")).page, Page::Compare(_, Some(_))));
     assert_eq!(AppRoute::parse(&format!("#/compare/raft+zab/none?s={link}")).errors, [RouteError::NotAPair]);

@@ -1,8 +1,9 @@
 //! Handwritten and pasted scenario files either parse like the canonical form, or get an error that suggests a fix.
 
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::document::{parse_experiment, parse_scenario, validate};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::document::{parse_experiment, parse_scenario};
+use conclave_learn::validate::validate;
 
 const CANONICAL: &str = r#"{ "algorithm": "raft", "nodes": 3, "title": "A split",
   "settings": { "preset": "etcd", "pre_vote": false }, "store": { "fencing": "off" }, "initial": { "2": { "term": 4 } },

@@ -1,15 +1,15 @@
 //! Output and error handling of the `run`, `check` and `link` subcommands, and helpers for invoking the CLI.
 #![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::parse_scenario;
-use conclave::share::link::ShareLink;
-use conclave::share::retelling::{export_json_lines, export_shiviz};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_formats::document::parse_scenario;
+use conclave_formats::link::ShareLink;
+use conclave_formats::report::event_log::{export_json_lines, export_shiviz};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 

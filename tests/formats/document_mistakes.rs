@@ -1,6 +1,6 @@
 //! Errors in scenario files give the path, the line and a suggested fix.
 
-use conclave::share::document::parse_scenario;
+use conclave_formats::document::parse_scenario;
 
 fn error_messages(text: &str) -> Vec<String> {
     parse_scenario(text).expect_err(text).iter().map(ToString::to_string).collect()

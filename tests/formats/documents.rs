@@ -1,23 +1,23 @@
 //! Scenario files: every field is parsed, serialization round-trips, and the format reference is complete.
 
-use conclave::playback::director::Scheduler;
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::playback::runner;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::scenarios::cue::Condition;
-use conclave::scenarios::script::Trigger;
-use conclave::share::document::{format_scenario_json, parse_scenario};
-use conclave::sim::acts::ACTIONS;
-use conclave::sim::disk::DiskConfig;
-use conclave::sim::fault::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::request::ShortText;
-use conclave::sim::settings::Value;
-use conclave::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
-use conclave::words::lookup::Words;
-use conclave::words::stories::localized_scenario;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::script::Trigger;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
+use conclave_engine::sim::faults::slow_disk::DiskConfig;
+use conclave_engine::sim::faults::{Fault, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use conclave_formats::document::{format_scenario_json, parse_scenario};
+use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_text::lookup::Words;
 use proptest::prelude::*;
 
 const FORMAT_REFERENCE: &str = include_str!("../../docs/documents.md");
@@ -47,7 +47,7 @@ fn parse_action(text: &str) -> Fault {
 
 fn digest(recording: &Recording, until: Micros) -> u64 {
     let mut simulation = recording.scenario.open_with_history(1 << 20).unwrap();
-    runner::run(simulation.as_mut(), &mut Scheduler::new(recording), &recording.actions, until, |_| true);
+    headless::run(simulation.as_mut(), &mut Scheduler::new(recording), &recording.actions, until, |_| true);
     simulation.history().digest()
 }
 
@@ -199,7 +199,7 @@ fn every_action_parses_and_round_trips() {
     ] {
         assert_eq!(parse_action(text), fault, "{text}");
         let mut recording = parse("{\"algorithm\": \"raft\"}");
-        recording.scenario.script = vec![conclave::scenarios::script::Entry::at(SECOND, fault)];
+        recording.scenario.script = vec![conclave_engine::scenarios::script::Entry::at(SECOND, fault)];
         assert_eq!(parse(&format_scenario_json(&recording)), recording, "{}", format_scenario_json(&recording));
     }
 }
@@ -289,7 +289,7 @@ fn every_algorithm_runs_from_a_scenario_file() {
         let recording = parse(&text);
         assert_eq!(parse(&format_scenario_json(&recording)), recording);
         let mut simulation = recording.scenario.open_with_history(1 << 20).unwrap();
-        runner::run(simulation.as_mut(), &mut Scheduler::new(&recording), &[], 60 * SECOND, |_| true);
+        headless::run(simulation.as_mut(), &mut Scheduler::new(&recording), &[], 60 * SECOND, |_| true);
         assert!(!simulation.kernel().metrics.tenures.is_empty(), "{algorithm:?} elected no leader");
         assert_eq!(simulation.history().digest(), digest(&recording, 60 * SECOND));
     }
@@ -342,7 +342,7 @@ fn format_reference_lists_every_inspector_row() {
         let mut world = recording.scenario.open().expect("a valid scenario");
         let mut scheduler = Scheduler::new(&recording);
         for until in [5, 100, 250, 1_500, 2_500, 9_000] {
-            runner::run(world.as_mut(), &mut scheduler, &[], ms(until), |_| true);
+            headless::run(world.as_mut(), &mut scheduler, &[], ms(until), |_| true);
             let topology = world.kernel().topology;
             for process in topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)) {
                 for row in world.inspect(process).rows {

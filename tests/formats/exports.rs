@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
 use crate::golden::assert_golden;
-use conclave::scenarios::catalogue::BuiltinScenario;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
 use std::fs;
 use std::process::{Command, Output};
 

@@ -1,14 +1,15 @@
 //! The `grade` subcommand: reading tables of names and links in many formats, and explaining failed answers.
 #![allow(clippy::disallowed_methods, reason = "runs the CLI on files")]
 
-use super::cli::cli;
-use conclave::playback::recording::{Recording, UserAction};
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::{format_scenario_json, parse_exercise, parse_scenario};
-use conclave::share::exercise::Exercise;
-use conclave::share::link::ShareLink;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::time::SECOND;
+use crate::cli::cli;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::SECOND;
+use conclave_formats::document::{format_scenario_json, parse_scenario};
+use conclave_formats::link::ShareLink;
+use conclave_learn::exercise::Exercise;
+use conclave_learn::exercise::parse::parse_exercise;
 use std::fs;
 
 const EXERCISE_FILE: &str = "assets/exercises/two-leaders.en.json";

@@ -1,9 +1,9 @@
 //! Detecting and correcting clock skew, clock jumps and time zone differences between logs.
 
 use crate::logs::{Logs, leaders, load_fixture, parse_logs};
-use conclave::logs::record::ClusterLog;
-use conclave::logs::reigns::find_tenures;
-use conclave::logs::story::build_report;
+use conclave_logs::analyze::cluster_log::ClusterLog;
+use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::report::text::build_report;
 
 fn report_text(record: &ClusterLog) -> String {
     build_report(record, &find_tenures(record)).lines.concat()

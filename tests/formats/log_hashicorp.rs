@@ -1,8 +1,8 @@
 //! Parsing the logs of Consul, Nomad and Vault, which embed hashicorp/raft.
 
 use crate::logs::{leaders, parse_logs, summarize_leaders};
-use conclave::logs::reigns::find_tenures;
-use conclave::logs::story::build_report;
+use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::report::text::build_report;
 
 #[test]
 fn consul_nomad_and_vault_logs_are_parsed() {

@@ -1,9 +1,9 @@
 //! Log lines that are specific to one system, one of its versions, or a product built on it.
 
 use crate::logs::{leaders, load_fixture, parse_logs, summarize_leaders};
-use conclave::logs::outages::find_outages;
-use conclave::logs::reigns::find_tenures;
-use conclave::logs::story::build_report;
+use conclave_logs::analyze::outages::find_outages;
+use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::report::text::build_report;
 
 #[test]
 fn classic_etcd_format_is_parsed() {

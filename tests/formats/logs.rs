@@ -1,14 +1,14 @@
 //! Analysis of log excerpts recorded from real clusters, and helpers for the other log tests.
 #![allow(clippy::disallowed_methods, reason = "reads the log excerpts")]
 
-use conclave::logs::observed::ObservedRun;
-use conclave::logs::observed::run::render_trace;
-use conclave::logs::reading::{LogError, LogFile};
-use conclave::logs::record::ClusterLog;
-use conclave::logs::reigns::{Tenure, find_tenures, leaderless_time};
-use conclave::logs::story::build_report;
-use conclave::logs::trace::trace_lines;
-use conclave::share::json::line::to_json_line;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_logs::analyze::cluster_log::ClusterLog;
+use conclave_logs::analyze::tenures::{Tenure, find_tenures, leaderless_time};
+use conclave_logs::pipeline::{LogError, LogFile};
+use conclave_logs::replay::ObservedRun;
+use conclave_logs::replay::observed_run::render_trace;
+use conclave_logs::report::text::build_report;
+use conclave_logs::report::trace::trace_lines;
 use std::fs;
 
 /// December 25, 2026, as Unix time.
@@ -164,7 +164,7 @@ pub fn load_fixture(directory: &str) -> Logs {
 
 pub fn parse_files(files: &[(&str, &[u8])]) -> Result<ClusterLog, LogError> {
     let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
-    conclave::logs::reading::parse_logs(&files, NOW_US)
+    conclave_logs::pipeline::parse_logs(&files, NOW_US)
 }
 
 pub fn parse_logs(logs: &Logs) -> ClusterLog {

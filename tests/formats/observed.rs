@@ -1,23 +1,23 @@
 //! Runs reconstructed from recorded logs: headlines, rendering, explanations and replay in the simulator.
 
 use crate::logs::{load_fixture, parse_logs};
-use conclave::logs::observed::account::ObservedStatus;
-use conclave::logs::observed::band::TimeRange;
-use conclave::logs::observed::run::render_trace;
-use conclave::logs::observed::what_if::{LeaderlessStats, WhatIf};
-use conclave::logs::observed::{Liveness, ObservedRun};
-use conclave::playback::recording::Recording;
-use conclave::share::address::{AppRoute, Page};
-use conclave::share::document::parse_experiment;
-use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
-use conclave::share::spacetime::picture::{Paint, Shape};
-use conclave::share::theme::Theme;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::ui::embed::news::EventTracker;
-use conclave::ui::embed::protocol::Event;
-use conclave::words::why::Question;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_formats::document::parse_experiment;
+use conclave_formats::embed::event_tracker::EventTracker;
+use conclave_formats::embed::protocol::Event;
+use conclave_formats::url::{AppRoute, Page};
+use conclave_logs::replay::embed_status::ObservedStatus;
+use conclave_logs::replay::observed_run::render_trace;
+use conclave_logs::replay::timeline::TimeRange;
+use conclave_logs::replay::what_if::{LeaderlessStats, WhatIf};
+use conclave_logs::replay::{Liveness, ObservedRun};
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::theme::Theme;
+use conclave_render::timeline::display_list::{Paint, Shape};
+use conclave_text::why::Question;
 use std::cmp::Ordering;
 
 pub fn load_observed(directory: &str) -> ObservedRun {
@@ -115,14 +115,14 @@ fn simulator_continues_with_the_same_leader_and_term() {
         let mut actions = interventions.iter().peekable();
         while let Some(action) = actions.next_if(|action| action.at <= moment) {
             sim.run_until(action.at);
-            sim.inject(conclave::sim::fault::Initiator::User, &action.fault);
+            sim.inject(conclave_engine::sim::faults::Initiator::User, &action.fault);
         }
         sim.run_until(moment);
         let leader = sim.kernel().resolve(Target::Leader);
         let first_election = run
             .events
             .iter()
-            .find(|event| matches!(event.kind, conclave::logs::observed::ObservedKind::BecameLeader { .. }));
+            .find(|event| matches!(event.kind, conclave_logs::replay::ObservedKind::BecameLeader { .. }));
         let expected = ProcessId::Node(first_election.expect("a leader").node as u8 + 1);
         let actual_term =
             sim.kernel().role_states[sim.kernel().topology.slot(expected)].term.map(|actual_term| actual_term.number);
@@ -219,7 +219,7 @@ fn explanations_go_back_as_far_as_the_logs_allow() {
 
 #[test]
 fn causal_chain_leads_back_to_the_lost_leader() {
-    use conclave::logs::observed::ObservedKind;
+    use conclave_logs::replay::ObservedKind;
     for (directory, expected) in [
         (
             "redis-cluster",

@@ -1,20 +1,21 @@
 //! Scene lists for teaching: parsing, round trips, import and link size.
 #![allow(clippy::disallowed_methods, reason = "reads a file and runs the CLI")]
 
-use super::cli::cli;
-use conclave::playback::arrival::SeekTarget;
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::address::{AppRoute, LearnPage, Page};
-use conclave::share::document::{parse_scenario, parse_scenes};
-use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
-use conclave::share::link::ShareLink;
-use conclave::share::scenes::{MAX_SCENES, MAX_URL_BYTES, Scene, Scenes, append_scene, brought};
-use conclave::share::theme::Theme;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::time::{MILLISECOND, SECOND};
+use crate::cli::cli;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_formats::document::parse_scenario;
+use conclave_formats::link::ShareLink;
+use conclave_formats::url::{AppRoute, LearnPage, Page};
+use conclave_learn::scenes::parse::parse_scenes;
+use conclave_learn::scenes::{MAX_SCENES, MAX_URL_BYTES, Scene, Scenes, append_scene, import};
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::theme::Theme;
 
 /// A scene at 2 s in a run whose leader was isolated at 1.5 s.
 fn scene(algorithm: &str, caption: &str) -> Scene {
@@ -41,7 +42,7 @@ fn error_text(text: &str) -> String {
 fn scene_list_round_trips_through_files_and_links() {
     let lesson = lesson();
     assert_eq!(parse_scenes(&lesson.to_json()), Ok(lesson.clone()));
-    assert_eq!(brought::parse_url_payload(&lesson.to_url_payload()), Ok(lesson.clone()));
+    assert_eq!(import::parse_url_payload(&lesson.to_url_payload()), Ok(lesson.clone()));
     assert_eq!(parse_scenes(&Scenes::default().to_json()), Ok(Scenes::default()));
 }
 
@@ -117,21 +118,21 @@ fn link_holds_twelve_scenes_and_oversized_lists_are_rejected() {
     let Page::Learn { page: LearnPage::Scenes(Some(payload)), step: 1 } = AppRoute::parse(&url).page else {
         panic!("{url}")
     };
-    assert_eq!(brought::parse_url_payload(&payload), Ok(with_count(12)));
+    assert_eq!(import::parse_url_payload(&payload), Ok(with_count(12)));
     assert!(with_count(MAX_SCENES).to_url("").expect_err("too long for a link") > MAX_URL_BYTES);
     assert_eq!(
-        brought::parse_url_payload(&with_count(MAX_SCENES).to_url_payload()),
+        import::parse_url_payload(&with_count(MAX_SCENES).to_url_payload()),
         Ok(with_count(MAX_SCENES)),
         "the encoding has no such limit"
     );
-    assert!(brought::parse_url_payload(&payload[..payload.len() - 9]).is_err());
+    assert!(import::parse_url_payload(&payload[..payload.len() - 9]).is_err());
 }
 
 #[test]
 fn import_accepts_scene_lists_links_and_scenarios() {
     let lesson = lesson();
     let run = lesson.scenes[0].link.encode();
-    let count = |text: &str| brought::import_scenes(text).map(|scenes| scenes.scenes.len());
+    let count = |text: &str| import::import_scenes(text).map(|scenes| scenes.scenes.len());
     for (text, scenes) in [
         (lesson.to_json(), 2),
         (format!("> {}", lesson.to_json().trim_end().replace('\n', "\n> ")), 2),

@@ -2,10 +2,10 @@
 #![allow(clippy::disallowed_methods, reason = "reads the rule reference")]
 
 use crate::golden::assert_golden;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::document::{aliases, written_value};
-use conclave::share::json::line::to_json_line;
-use conclave::words::lookup::Words;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::document::{aliases, written_value};
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_text::lookup::Words;
 
 const INTRO: &str = "# Settings
 

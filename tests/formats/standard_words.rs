@@ -1,9 +1,8 @@
 //! Input accepts the standard term wherever a format's original name is unusual, and both mean the same.
 
 use crate::cli::{cli, stdout_lines};
-use conclave::share::document::{
-    DocumentError, format_scenario_json, parse_exercise, parse_experiment, parse_scenario,
-};
+use conclave_formats::document::{DocumentError, format_scenario_json, parse_experiment, parse_scenario};
+use conclave_learn::exercise::parse::parse_exercise;
 
 /// Expands every `<standard|original>` in a template, and returns the standard and the original text.
 fn spellings(template: &str) -> [String; 2] {

@@ -3,15 +3,15 @@
 use crate::logs::parse_logs;
 use crate::observed::load_observed;
 use conclave::Run;
-use conclave::logs::observed::run::render_trace;
-use conclave::logs::observed::{Liveness, ObservedRun};
-use conclave::logs::reading::{self, LogFile};
-use conclave::words::why::Question;
+use conclave_logs::pipeline::{self, LogFile};
+use conclave_logs::replay::observed_run::render_trace;
+use conclave_logs::replay::{Liveness, ObservedRun};
+use conclave_text::why::Question;
 use std::time::Duration;
 
 fn parse_trace(lines: &[&str]) -> ObservedRun {
     let text = lines.join("\n");
-    let record = reading::parse_logs(&[LogFile { name: "trace.jsonl", bytes: text.as_bytes() }], 0).expect("a trace");
+    let record = pipeline::parse_logs(&[LogFile { name: "trace.jsonl", bytes: text.as_bytes() }], 0).expect("a trace");
     ObservedRun::parse(&render_trace(&record)).expect("a run")
 }
 

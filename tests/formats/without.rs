@@ -1,19 +1,19 @@
 //! Disabled rules are preserved in scenario files and links, and labeled in every kind of output.
 
-use conclave::playback::player::{Moment, Player};
-use conclave::playback::recording::Recording;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::document::{format_scenario_json, parse_scenario};
-use conclave::share::export::frame::ExportContext;
-use conclave::share::export::sheet::BUNDLED_STYLESHEETS;
-use conclave::share::json::line::to_json_line;
-use conclave::share::link::ShareLink;
-use conclave::share::retelling::{export_json_lines, export_shiviz, replay_to};
-use conclave::share::summary::RunSummary;
-use conclave::share::theme::Theme;
-use conclave::sim::fault::{Fault, SettingScope};
-use conclave::sim::settings::{DISABLED_RULES_KEY, Value};
-use conclave::sim::time::SECOND;
+use conclave_engine::playback::player::{Moment, Player};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Value};
+use conclave_engine::sim::faults::{Fault, SettingScope};
+use conclave_engine::sim::time::SECOND;
+use conclave_formats::document::{format_scenario_json, parse_scenario};
+use conclave_formats::link::ShareLink;
+use conclave_formats::report::event_log::{export_json_lines, export_shiviz, replay_to};
+use conclave_formats::report::run_summary::RunSummary;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::export::svg_document::ExportContext;
+use conclave_render::theme::Theme;
 
 const END: Moment = Moment { at: SECOND, steps: u64::MAX };
 

@@ -2,17 +2,17 @@
 
 use crate::files::assert_golden;
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::appointed::{self, KafkaSettings};
-use conclave::protocols::bully::{Bully, BullySettings};
-use conclave::protocols::lease::{self, LeaseSettings};
-use conclave::protocols::paxos::{Mode, Paxos, PaxosSettings};
-use conclave::sim::event::EventKind;
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::HOUR;
-use conclave::words::event_line::describe_event;
-use conclave::words::lookup::Words;
+use conclave_engine::protocols::bully::{Bully, BullySettings};
+use conclave_engine::protocols::kafka::{self, KafkaSettings};
+use conclave_engine::protocols::lease::{self, LeaseSettings};
+use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::HOUR;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
 
 /// Describes every event except heartbeats, followed by its reason or rule.
 fn format_trace<P: Protocol>(protocol: &str, cluster: &TestCluster<P>) -> String {
@@ -113,7 +113,7 @@ fn lease_expires_and_is_acquired() {
 
 #[test]
 fn kafka_leader_is_replaced_and_truncates_its_log() {
-    let mut cluster: TestCluster<appointed::Process> = TestCluster::new(3, KafkaSettings::quick());
+    let mut cluster: TestCluster<kafka::Process> = TestCluster::new(3, KafkaSettings::quick());
     cluster.wait_for_leader();
     cluster.request(n(1), "a").run_for(ms(500)).isolate(n(1)).request(n(1), "alone");
     cluster.step_until("N2 becomes leader", |cluster| cluster.leaders().contains(&n(2)));

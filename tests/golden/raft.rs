@@ -1,15 +1,15 @@
 //! The Raft runs behind the golden histories. Their seeds, faults and durations must never change.
 
-use super::written::format_history;
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::node_set::NodeSet;
-use conclave::sim::place::ProcessId;
-use conclave::sim::request::ShortText;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::{World, WorldConfig};
+use crate::written::format_history;
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 fn n(number: u8) -> Target {
     Target::Process(ProcessId::Node(number))

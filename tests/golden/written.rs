@@ -1,11 +1,11 @@
 //! Formats a history as text, one event per line. Events within a step are indented below the event that started it.
 
-use conclave::sim::event::{Event, EventKind, LossReason, MessageRef};
-use conclave::sim::fault::{Fault, Initiator};
-use conclave::sim::message::{ABSENT, MessageKind};
-use conclave::sim::request::{Response, ShortText};
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::Micros;
+use conclave_engine::sim::event::{Event, EventKind, LossReason, MessageRef};
+use conclave_engine::sim::faults::{Fault, Initiator};
+use conclave_engine::sim::network::message::{ABSENT, MessageKind};
+use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
 use std::fmt::Write;
 
 pub fn format_history(world: &dyn Simulation) -> String {

@@ -1,15 +1,15 @@
 //! The Zab and ZooKeeper recipe runs behind the golden histories. They must never change.
 
-use super::written::format_history;
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::request::ShortText;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::{World, WorldConfig};
+use crate::written::format_history;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::world::{World, WorldConfig};
 
 fn n(number: u8) -> Target {
     Target::Process(ProcessId::Node(number))

@@ -1,16 +1,16 @@
 //! Injects seeded random faults and client requests into a world.
 #![allow(dead_code)]
 
-use conclave::sim::fault::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::request::ShortText;
-use conclave::sim::rng::Pcg;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 /// The kinds of fault that `Chaos` may inject.
 #[derive(Clone, Copy)]

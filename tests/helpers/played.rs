@@ -1,13 +1,13 @@
 //! Plays a scenario file and queries the JSON summary that `conclave-cli run` would print.
 #![allow(dead_code, reason = "not every test uses every helper")]
 
-use conclave::playback::director::Scheduler;
-use conclave::playback::runner;
-use conclave::share::document::parse_scenario;
-use conclave::share::json::line::to_json_line;
-use conclave::share::json::reader::{self, Json, Value};
-use conclave::share::summary;
-use conclave::sim::time::{MILLISECOND, Micros};
+use conclave_engine::playback::headless;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::document::parse_scenario;
+use conclave_formats::report::run_summary;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::parser::{self, Json, Value};
 
 /// The JSON summary of a run.
 pub struct SummaryJson(Json);
@@ -16,9 +16,9 @@ pub fn play(document: &str, until_ms: Micros) -> SummaryJson {
     let recording = parse_scenario(document).unwrap_or_else(|problems| panic!("{document}\n{problems:?}"));
     let mut world = recording.scenario.open().expect("valid scenario");
     let until = until_ms * MILLISECOND;
-    runner::run(world.as_mut(), &mut Scheduler::new(&recording), &recording.actions, until, |_| true);
-    let summary = summary::RunSummary::new(world.as_ref(), recording.scenario.algorithm, Some(0));
-    SummaryJson(reader::parse(&to_json_line(&summary)).expect("the summary is JSON"))
+    headless::run(world.as_mut(), &mut Scheduler::new(&recording), &recording.actions, until, |_| true);
+    let summary = run_summary::RunSummary::new(world.as_ref(), recording.scenario.algorithm, Some(0));
+    SummaryJson(parser::parse(&to_json_line(&summary)).expect("the summary is JSON"))
 }
 
 impl SummaryJson {

@@ -3,10 +3,10 @@
 #![allow(dead_code)]
 
 use crate::story::{TestCluster, n};
-use conclave::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::time::{HOUR, MILLISECOND};
+use conclave_engine::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::time::{HOUR, MILLISECOND};
 
 pub type ManualRaft = TestCluster<Raft>;
 

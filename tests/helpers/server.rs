@@ -2,14 +2,14 @@
 //! `delay_writes` is called.
 #![allow(dead_code)]
 
-use conclave::protocols::raft::{
+use conclave_engine::protocols::raft::{
     AppendEntries, AppendEntriesReply, Command, Disk, Entry, Log, Message, Raft, Record, RequestVote, Settings, Timer,
 };
-use conclave::sim::effects::{Effect, Effects};
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
-use conclave::sim::request::{AdminCommand, Request, RequestId, Response};
-use conclave::sim::rng::Pcg;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::effects::{Effect, Effects};
+use conclave_engine::sim::protocol::{Disk as _, Protocol, Timer as _, WriteId};
+use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
+use conclave_engine::sim::rng::Pcg;
 use std::collections::VecDeque;
 
 pub fn n(number: u8) -> ProcessId {

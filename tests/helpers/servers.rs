@@ -2,12 +2,12 @@
 #![allow(dead_code)]
 
 use crate::story::{TestCluster, n};
-use conclave::protocols::zab::disk::Disk;
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::datum::DataValue;
-use conclave::sim::place::Topology;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::zab::disk::Disk;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::world::WorldConfig;
 
 pub type ZabEnsemble = TestCluster<Zab>;
 

@@ -2,18 +2,18 @@
 //! invariants are checked after every event.
 #![allow(dead_code)]
 
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::reign::{Role, RoleState};
-use conclave::sim::request::ShortText;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 /// How long `step_until` waits, in simulated time, before it fails the test.
 pub const MAX_WAIT: Micros = 600 * SECOND;
@@ -237,6 +237,6 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     pub fn change_setting(&mut self, key: u8, value: Value) -> &mut Self {
-        self.inject(Fault::ChangeSetting(conclave::sim::fault::SettingScope::Protocol, key, value))
+        self.inject(Fault::ChangeSetting(conclave_engine::sim::faults::SettingScope::Protocol, key, value))
     }
 }

@@ -2,20 +2,20 @@
 //! leader, and higher terms win. It is not a real election algorithm and can violate its own invariant.
 #![allow(dead_code)]
 
-use conclave::scenarios::algorithm::{Algorithm, Registration};
-use conclave::sim::datum::DataValue;
-use conclave::sim::effects::Effects;
-use conclave::sim::inspection::{DisplayValue, Inspection};
-use conclave::sim::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
-use conclave::sim::misfit::ValidationError;
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::property::{Invariant, InvariantChecker, Verdicts, WorldView};
-use conclave::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
-use conclave::sim::reign::{Role, RoleState, Term};
-use conclave::sim::request::{AdminCommand, Request, RequestId, Response};
-use conclave::sim::rule::{Reason, Rule};
-use conclave::sim::settings::{Field, FieldKind, Settings, Value};
-use conclave::sim::time::{HOUR, MILLISECOND, Micros};
+use conclave_engine::scenarios::algorithm_registry::{Algorithm, Registration};
+use conclave_engine::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
+use conclave_engine::sim::config::validation_error::ValidationError;
+use conclave_engine::sim::effects::Effects;
+use conclave_engine::sim::inspection::{DisplayValue, Inspection};
+use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
+use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
+use conclave_engine::sim::rule::{Reason, Rule};
+use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros};
 
 pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
 

@@ -1,12 +1,12 @@
 //! Seeking to a `SeekTarget` gives the same state as playing up to it, and stops if the target is too far away.
 
-use conclave::playback::arrival::SeekTarget;
-use conclave::playback::player::{Moment, Player};
-use conclave::playback::recording::{Recording, UserAction};
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::time::{END_OF_TIME, MILLISECOND, SECOND};
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::{Moment, Player};
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{END_OF_TIME, MILLISECOND, SECOND};
 
 fn recording() -> Recording {
     let mut recording = Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap()));

@@ -1,17 +1,17 @@
 //! Helpers that set up runs and check explanations.
 
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::EventId;
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::history::DEFAULT_CAPACITY;
-use conclave::sim::place::ProcessId;
-use conclave::sim::rule::Rule;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::lookup::Words;
-use conclave::words::why::{Explanation, Question, explain};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_text::lookup::Words;
+use conclave_text::why::{Explanation, Question, explain};
 
 pub fn open_sim(protocol: &str, configure: impl FnOnce(&mut Scenario)) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id(protocol).expect("known algorithm");

@@ -1,7 +1,7 @@
 //! The Fluent catalogs agree with the code and with each other: no missing or unused ids, and no mismatched arguments.
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and source files")]
 
-use conclave::words::catalog::{NAMES, variables};
+use conclave_text::catalog::{NAMES, variables};
 use fluent_syntax::ast::Entry;
 use proc_macro2::{TokenStream, TokenTree};
 use std::collections::{BTreeMap, BTreeSet};

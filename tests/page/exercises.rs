@@ -1,14 +1,15 @@
 //! Every exercise is solved at par by its reference solution, and none is solved by doing nothing.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads asset files and prints results")]
 
-use conclave::lessons::exercises::{ExerciseSummary, parse_index};
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::document::{parse_exercise, parse_scenario};
-use conclave::share::exercise::Exercise;
-use conclave::share::exercise::judge::ClauseState;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::settings::Value;
-use conclave::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_formats::document::parse_scenario;
+use conclave_learn::exercise::Exercise;
+use conclave_learn::exercise::evaluator::ClauseState;
+use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
+use conclave_learn::exercise::parse::parse_exercise;
 use std::fs;
 
 fn load_index() -> Vec<ExerciseSummary> {

@@ -1,19 +1,23 @@
 //! Every id that a protocol emits has catalog text, so users never see a raw id.
 #![allow(clippy::disallowed_methods, reason = "reads source files")]
 
-use conclave::picture::phrases::{node_subtitle, stage_message};
-use conclave::picture::scene::Scene;
-use conclave::protocols::{appointed, bully::Bully, lease, paxos::Paxos, ring::Ring, zab::Zab, zookeeper};
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::fault::Target;
-use conclave::sim::message::Message;
-use conclave::sim::property::InvariantChecker;
-use conclave::sim::protocol::{Protocol, Timer};
-use conclave::sim::settings::{FieldKind, Settings};
-use conclave::sim::time::SECOND;
-use conclave::words::headline::headline;
-use conclave::words::lookup::Words;
+use conclave_engine::protocols::bully::Bully;
+use conclave_engine::protocols::paxos::Paxos;
+use conclave_engine::protocols::ring::Ring;
+use conclave_engine::protocols::zab::Zab;
+use conclave_engine::protocols::{kafka, lease, zookeeper};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::invariants::InvariantChecker;
+use conclave_engine::sim::config::settings::{FieldKind, Settings};
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::network::message::Message;
+use conclave_engine::sim::protocol::{Protocol, Timer};
+use conclave_engine::sim::time::SECOND;
+use conclave_render::stage::labels::{node_subtitle, stage_message};
+use conclave_render::stage::scene::Scene;
+use conclave_text::headline::headline;
+use conclave_text::lookup::Words;
 use std::fs;
 
 /// The string literals that directly follow `marker` in a protocol's source files.
@@ -121,8 +125,8 @@ fn lease_has_text_for_every_id() {
 
 #[test]
 fn kafka_has_text_for_every_id() {
-    assert_has_text::<appointed::Process>("appointed", COMMON_MARKERS);
-    assert_has_text::<appointed::Process>("appointed", &[("line", "page.line = Some((\""), ("title", "title: \"")]);
+    assert_has_text::<kafka::Process>("appointed", COMMON_MARKERS);
+    assert_has_text::<kafka::Process>("appointed", &[("line", "page.line = Some((\""), ("title", "title: \"")]);
 }
 
 #[test]
@@ -154,7 +158,7 @@ fn synchronous_protocols_have_text_for_every_broken_assumption() {
 
 #[test]
 fn every_rule_has_text() {
-    use conclave::sim::rule::Rule;
+    use conclave_engine::sim::rule::Rule;
     for (protocol, prefix, last) in [
         ("bully", 'B', 9),
         ("paxos", 'P', 17),

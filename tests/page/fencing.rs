@@ -1,23 +1,23 @@
 //! Each built-in fencing scenario shows the damage that its title describes, and correct fencing prevents that damage.
 
-use conclave::playback::director::Scheduler;
-use conclave::playback::recording::Recording;
-use conclave::playback::runner;
-use conclave::scenarios::catalogue::{BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS};
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::event_lines::EventLine;
-use conclave::share::json::line::to_json_line;
-use conclave::sim::event::Event;
-use conclave::sim::measures::Tenure;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::reign::FencingToken;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{FencingMode, LedgerEntry, WriteOutcome, WriteStats};
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::words::compare::ComparisonStats;
-use conclave::words::event_line::describe_event;
-use conclave::words::lookup::Words;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::builtin::{BuiltinScenario, ELECTION_SCENARIOS, FENCING_SCENARIOS};
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Tenure;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::FencingToken;
+use conclave_engine::sim::event::Event;
+use conclave_engine::sim::fencing::store::{FencingMode, LedgerEntry, WriteOutcome, WriteStats};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_formats::report::event_lines::EventLine;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_text::comparison::ComparisonStats;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
 
 const RUN_TIME: Micros = 25 * SECOND;
 
@@ -28,7 +28,7 @@ fn builtin_scenario(id: &str) -> Scenario {
 fn play(scenario: &Scenario) -> Box<dyn Simulation> {
     let mut sim = scenario.open_with_history(1 << 20).unwrap();
     let mut scheduler = Scheduler::new(&Recording::new(scenario.clone()));
-    runner::run(sim.as_mut(), &mut scheduler, &[], RUN_TIME, |_| true);
+    headless::run(sim.as_mut(), &mut scheduler, &[], RUN_TIME, |_| true);
     sim
 }
 

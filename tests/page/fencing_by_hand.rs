@@ -1,17 +1,17 @@
 //! A user who follows the suggested actions sees a stale leader damage the store, then sees fencing reject its writes.
 //! This holds for every protocol, workload and initial fault.
 
-use conclave::lessons::trial::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::setup::{CLUSTER_SIZES, Setup};
-use conclave::sim::fault::{Fault, ResumeOrder, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::store::{FencingMode, Job, WriteStats};
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::words::lookup::Words;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteStats};
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_formats::setup::{CLUSTER_SIZES, Setup};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store, suggest_for_store, suggest_next};
+use conclave_text::lookup::Words;
 
 /// How often the web app polls for the next suggestion.
 const POLL_INTERVAL: Micros = 30 * MILLISECOND;

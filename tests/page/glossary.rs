@@ -1,8 +1,8 @@
 //! The glossary catalog is complete, and docs/glossary.md is generated from it.
 
 use crate::golden::assert_golden;
-use conclave::words::catalog;
-use conclave::words::glossary::Glossary;
+use conclave_text::catalog;
+use conclave_text::glossary::Glossary;
 use std::collections::BTreeSet;
 
 const INTRODUCTION: &str = "\

@@ -1,7 +1,7 @@
 //! Every incident refers to a playable run and to settings that its system has.
 #![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
-use conclave::lessons::incidents::{parse_incident_source, parse_incidents};
+use conclave_learn::incidents::{parse_incident_source, parse_incidents};
 use std::fs;
 
 fn read_asset(path: &str) -> String {

@@ -5,7 +5,7 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave::lessons::interview::{InterviewCard, InterviewIndex, parse_card, parse_index};
+use conclave_learn::interview::{InterviewCard, InterviewIndex, parse_card, parse_index};
 use std::fs;
 
 const DIR: &str = "assets/interview";

@@ -1,17 +1,16 @@
 //! Lab experiments are reproducible, and the built-in ones reproduce published results.
 #![allow(clippy::disallowed_methods, reason = "reads the built-in experiment files")]
 
-use conclave::lab::batch::{Batch, run_case};
-use conclave::lab::experiment::Experiment;
-use conclave::lab::formula;
-use conclave::lab::metric::Metric;
-use conclave::lab::samples::Samples;
-use conclave::lab::show::ReferencePoints;
-use conclave::lab::statistics;
-use conclave::lab::summary::{Summary, sorted_values};
-use conclave::share::document::parse_experiment;
-use conclave::share::lab_rows::{csv_header, parse_csv, write_csv_rows};
-use conclave::sim::time::SECOND;
+use conclave_engine::lab::batch::{Batch, run_case};
+use conclave_engine::lab::display_config::ReferencePoints;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::metric::Metric;
+use conclave_engine::lab::samples::Samples;
+use conclave_engine::lab::summary::{Summary, sorted_values};
+use conclave_engine::lab::{formulas, statistics};
+use conclave_engine::sim::time::SECOND;
+use conclave_formats::document::parse_experiment;
+use conclave_formats::report::lab_csv::{csv_header, parse_csv, write_csv_rows};
 
 fn load_experiment(name: &str) -> Experiment {
     let text = std::fs::read_to_string(format!("assets/lab/{name}.json")).expect("a built-in experiment");
@@ -193,7 +192,7 @@ fn split_vote_rate_matches_the_formula() {
     for (name, nodes, up) in [("5 servers, 4 up", 5, 4), ("5 servers, 3 up", 5, 3), ("9 servers, 6 up", 9, 6)] {
         for latency in [5, 10, 20] {
             let stats = summarize(&experiment, &format!("{name}, {latency}%"), Metric::SplitVote, 2_000);
-            let expected = formula::split_vote_ppm(nodes, up, latency * 10_000);
+            let expected = formulas::split_vote_ppm(nodes, up, latency * 10_000);
             let (low, high) = stats.proportion_interval.expect("a share");
             assert!(
                 (low.saturating_sub(10_000)..=high + 10_000).contains(&expected),
@@ -231,7 +230,7 @@ fn mean_election_time_matches_the_formula() {
         "script": [ { "at": ["0ms", "500ms"], "crash": 5 } ] }, "metrics": ["new_leader"] }"#;
     let actual =
         mean_ms(&summarize(&parse_experiment(text).expect("valid experiment"), "", Metric::NewLeader, 4_000)) / 1_000.0;
-    let split = formula::split_vote_ppm(5, 4, 50_000) as f64 / 1e6;
+    let split = formulas::split_vote_ppm(5, 4, 50_000) as f64 / 1e6;
     let expected = (1.0 + 1.0 / 5.0 + 0.05) / (1.0 - split) + 0.05 - 0.25;
     assert!((actual / expected - 1.0).abs() < 0.02, "{actual:.4} s, formula {expected:.4} s");
 }
@@ -251,7 +250,7 @@ fn message_counts_match_the_formulas() {
         assert_count("ZooKeeper recipe, herd effect", 2 * (nodes - 1));
         let simultaneous = count("Zab, simultaneous start", nodes);
         let (min, max) = (simultaneous.min.expect("some"), simultaneous.max.expect("some"));
-        let bound = |name| formula::message_count(name, nodes).expect("known formula");
+        let bound = |name| formulas::message_count(name, nodes).expect("known formula");
         assert!(min >= bound("notifications_least") && max <= bound("notifications_most"), "{nodes}: {min} to {max}");
         // The election is uncontested, and the crashed node does not reply.
         assert_eq!(count("Raft", nodes).median(), Some(2 * (nodes - 1) - 1));

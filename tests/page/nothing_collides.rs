@@ -4,24 +4,24 @@
 #![allow(clippy::disallowed_methods, reason = "reads the RUNS environment variable")]
 
 use crate::run::{ScenarioRun, ms};
-use conclave::picture::courses::MessageSprite;
-use conclave::picture::facts::PartitionModel;
-use conclave::picture::geometry::{Point, Rect};
-use conclave::picture::layout::{Layout, NodeSpot, StageConfig};
-use conclave::picture::motion::{VisibleMessage, collect_visible_messages};
-use conclave::picture::partition::layout_partition;
-use conclave::picture::placing::recovery_button_rect;
-use conclave::picture::portrait::render_node_body;
-use conclave::picture::scene::Scene;
-use conclave::picture::seats::{Obstacles, place_tallies, tally_rects};
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::setup::Setup;
-use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
-use conclave::sim::message::MessageKind;
-use conclave::sim::place::ProcessId;
-use conclave::sim::store::Job;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::network::message::MessageKind;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_formats::setup::Setup;
+use conclave_render::stage::geometry::{Point, Rect};
+use conclave_render::stage::layout::{Layout, NodeSpot, StageConfig};
+use conclave_render::stage::message_sprite::MessageSprite;
+use conclave_render::stage::model::PartitionModel;
+use conclave_render::stage::motion::{VisibleMessage, collect_visible_messages};
+use conclave_render::stage::node_body::render_node_body;
+use conclave_render::stage::partition_line::layout_partition;
+use conclave_render::stage::placement::recovery_button_rect;
+use conclave_render::stage::scene::Scene;
+use conclave_render::stage::tally_view::{Obstacles, place_tallies, tally_rects};
 
 /// Stage sizes in the Play view, from a phone to a large display, in sixteenths of a rem.
 const STAGE_SIZES: [(f64, f64); 15] = [

@@ -1,19 +1,19 @@
 //! The stage and the headline never contradict each other, whichever faults occur.
 
-use conclave::picture::facts::NodeModel;
-use conclave::picture::scene::Scene;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::setup::Setup;
-use conclave::sim::fault::{Fault, Initiator, ResumeOrder, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{FencingMode, Job};
-use conclave::sim::time::MILLISECOND;
-use conclave::words::headline::{Severity, headline};
-use conclave::words::lookup::Words;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, Initiator, ResumeOrder, Target};
+use conclave_engine::sim::fencing::store::{FencingMode, Job};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_formats::setup::Setup;
+use conclave_render::stage::model::NodeModel;
+use conclave_render::stage::scene::Scene;
+use conclave_text::headline::{Severity, headline};
+use conclave_text::lookup::Words;
 
 /// Picks a fault that a user might inject, based on the random number `bits`.
 fn random_fault(sim: &dyn Simulation, bits: u64) -> Fault {

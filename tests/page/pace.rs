@@ -1,12 +1,12 @@
 //! A visible change follows each fault within a few seconds of wall time, at the default speed or by fast-forwarding.
 
-use conclave::playback::news::{FastForward, NORMAL_SPEED_HOLD};
-use conclave::playback::player::Player;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::share::setup::{SPEEDS, Setup};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::reign::Role;
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::playback::fast_forward::{FastForward, NORMAL_SPEED_HOLD};
+use conclave_engine::playback::player::Player;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_formats::setup::{SPEEDS, Setup};
 
 /// Duration of one animation frame.
 const FRAME: Micros = 16 * MILLISECOND;

@@ -1,28 +1,28 @@
 //! The player produces the same run from a recording, regardless of step sizes, seeking and undo.
 
 use crate::toy::toy;
-use conclave::playback::arrival::SeekTarget;
-use conclave::playback::director::Scheduler;
-use conclave::playback::milestones::MilestoneKind;
-use conclave::playback::player::Player;
-use conclave::playback::recording::{Recording, UserAction};
-use conclave::playback::runner;
-use conclave::playback::walk::MilestoneFilter;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::scenarios::cue::Condition;
-use conclave::scenarios::scenario::Scenario;
-use conclave::scenarios::script::{Entry, Trigger};
-use conclave::sim::event::{Event, EventKind};
-use conclave::sim::fault::{Fault, ResumeOrder, Target};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::{InvariantStatus, Verdict};
-use conclave::sim::request::{ELECTION_ONLY_REASONS, Response, ShortText};
-use conclave::sim::rule::Reason;
-use conclave::sim::settings::Value;
-use conclave::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
-use conclave::words::lookup::Words;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::milestone_navigation::MilestoneFilter;
+use conclave_engine::playback::milestones::MilestoneKind;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::{Event, EventKind};
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::request::{ELECTION_ONLY_REASONS, Response, ShortText};
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_text::lookup::Words;
 use proptest::prelude::*;
 
 fn ms(milliseconds: u64) -> Micros {
@@ -383,11 +383,11 @@ fn headless_run_matches_the_player() {
     let player = play_to(&recording, ms(4_000));
     let mut headless = recording.scenario.open_with_history(1 << 20).unwrap();
     let mut scheduler = Scheduler::new(&recording);
-    runner::run(headless.as_mut(), &mut scheduler, &recording.actions, ms(4_000), |_| true);
+    headless::run(headless.as_mut(), &mut scheduler, &recording.actions, ms(4_000), |_| true);
     assert_eq!(headless.history().digest(), player.sim().history().digest());
     let mut fast = recording.scenario.open_with_history(1 << 20).unwrap();
     let mut scheduler = Scheduler::new(&recording);
-    runner::run_fast(fast.as_mut(), &mut scheduler, &recording.actions, ms(4_000));
+    headless::run_fast(fast.as_mut(), &mut scheduler, &recording.actions, ms(4_000));
     assert_eq!(fast.history().digest(), player.sim().history().digest());
 }
 

@@ -1,14 +1,14 @@
 //! Practice mode generates valid questions for every protocol and difficulty, and the predicted answer matches the run.
 #![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
-use conclave::lessons::foresee::{self, KINDS, Moment};
-use conclave::lessons::practice::{Situation, generate, parse_situations};
-use conclave::playback::arrival::SeekTarget;
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_learn::prediction::practice::{Situation, generate, parse_situations};
+use conclave_learn::prediction::{self, KINDS, Moment};
 
 fn load_situations() -> Vec<Situation> {
     parse_situations(&std::fs::read_to_string("assets/lessons/practice.en.json").expect("the file"))
@@ -69,7 +69,7 @@ fn predicted_winner_matches_the_played_run() {
             continue;
         }
         let mut player = Player::new(generated.recording.clone()).expect("valid scenario");
-        let exact = conclave::playback::player::Moment { at: generated.moment.at, steps: generated.done };
+        let exact = conclave_engine::playback::player::Moment { at: generated.moment.at, steps: generated.done };
         assert!(player.seek_bounded(SeekTarget::Moment(exact)));
         assert_eq!(player.sim().event_count(), generated.moment.events);
         let before = player.sim().kernel().metrics.tenures.len();
@@ -87,7 +87,7 @@ fn inapplicable_question_returns_a_one_line_error() {
     let recording = Recording::new(Scenario::new(Algorithm::by_id("raft").expect("raft")));
     let moment = Moment { at: 10 * MILLISECOND, events: 0 };
     for kind in ["votes", "next", "store", "write", "what is this"] {
-        let error = foresee::build_question(&recording, moment, kind).expect_err(kind);
+        let error = prediction::build_question(&recording, moment, kind).expect_err(kind);
         assert!(error.len() > 10 && !error.contains('\n'), "{error}");
     }
 }

@@ -5,16 +5,15 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave::lessons::foresee::{self, Moment, Question};
-use conclave::lessons::interview::{self, parse_card};
-use conclave::lessons::lesson::{parse_index, parse_lesson};
-use conclave::lessons::practice::{generate_unseen, parse_situations, regenerate};
-use conclave::playback::director::Scheduler;
-use conclave::playback::player;
-use conclave::playback::recording::Recording;
-use conclave::playback::runner;
-use conclave::words::headline::headline;
-use conclave::words::lookup::Words;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::playback::{headless, player};
+use conclave_learn::interview::{self, parse_card};
+use conclave_learn::lesson::{parse_index, parse_lesson};
+use conclave_learn::prediction::practice::{generate_unseen, parse_situations, regenerate};
+use conclave_learn::prediction::{self, Moment, Question};
+use conclave_text::headline::headline;
+use conclave_text::lookup::Words;
 use std::fs;
 
 /// A question and all the text that is shown before it is answered.
@@ -30,9 +29,9 @@ struct PosedQuestion {
 /// The headline title at the given moment. The explanation below it is hidden while a question is open.
 fn headline_at(recording: &Recording, at: u64, done: u64) -> String {
     let mut sim =
-        recording.scenario.open_with_history(conclave::sim::history::DEFAULT_CAPACITY).expect("valid scenario");
+        recording.scenario.open_with_history(conclave_engine::sim::history::DEFAULT_CAPACITY).expect("valid scenario");
     let mut scheduler = Scheduler::new(recording);
-    runner::run_to(sim.as_mut(), &mut scheduler, &recording.actions, player::Moment { at, steps: done }, |_| true);
+    headless::run_to(sim.as_mut(), &mut scheduler, &recording.actions, player::Moment { at, steps: done }, |_| true);
     headline(&Words::for_algorithm(recording.scenario.algorithm.id()), sim.as_ref()).title
 }
 
@@ -52,7 +51,7 @@ fn lesson_questions() -> Vec<PosedQuestion> {
                 recording: walkthrough.recording.clone(),
                 moment,
                 visible_text: vec![stop.title.clone(), stop.caption.clone()],
-                question: foresee::build_question(&walkthrough.recording, moment, kind).expect("a question"),
+                question: prediction::build_question(&walkthrough.recording, moment, kind).expect("a question"),
             });
         }
     }
@@ -93,7 +92,7 @@ fn correct_choice(question: &Question) -> &str {
 /// Counts how many of 12 rollouts, each reseeded at the moment of the question, give the same answer.
 fn matching_rollouts(posed: &PosedQuestion) -> u64 {
     let same = (0..12).filter(|offset| {
-        let other = foresee::build_question_reseeded(&posed.recording, posed.moment, &posed.kind, 1_000 + offset);
+        let other = prediction::build_question_reseeded(&posed.recording, posed.moment, &posed.kind, 1_000 + offset);
         other.is_ok_and(|other| correct_choice(&other) == correct_choice(&posed.question))
     });
     same.count() as u64
@@ -148,9 +147,9 @@ fn visible_text_does_not_reveal_answers() {
 #[test]
 fn unpredictable_and_spoiled_questions_are_detected() {
     let text = r#"{ "algorithm": "raft", "nodes": 5, "settings": { "election_timeout": ["150ms", "165ms"] } }"#;
-    let recording = conclave::share::document::parse_scenario(text).expect("a run");
+    let recording = conclave_formats::document::parse_scenario(text).expect("a run");
     let moment = Moment { at: 100_000, events: 0 };
-    let question = foresee::build_question(&recording, moment, "winner").expect("a question");
+    let question = prediction::build_question(&recording, moment, "winner").expect("a question");
     let mut posed = PosedQuestion {
         name: String::new(),
         kind: "winner".into(),
@@ -208,7 +207,10 @@ fn interview_prompts_do_not_contain_their_answers() {
         let prompt_words = content_words(&prompt);
         for point in points {
             let point_words = content_words(
-                &conclave::lessons::links::split_links(&point).into_iter().map(|(words, _)| words).collect::<String>(),
+                &conclave_learn::text_links::split_links(&point)
+                    .into_iter()
+                    .map(|(words, _)| words)
+                    .collect::<String>(),
             );
             let shared = point_words.iter().filter(|word| prompt_words.contains(word)).count();
             if point_words.len() > 2 && 3 * shared >= 2 * point_words.len() {

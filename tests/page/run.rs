@@ -1,20 +1,20 @@
 //! Plays a scenario and exposes its state for assertions.
 
-use conclave::playback::director::Scheduler;
-use conclave::playback::recording::Recording;
-use conclave::playback::runner;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::EventKind;
-use conclave::sim::inspection::DisplayValue;
-use conclave::sim::measures::Tenure;
-use conclave::sim::members::Members;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros};
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Tenure;
+use conclave_engine::sim::cluster::membership::Members;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
 
 pub fn ms(milliseconds: u64) -> Micros {
     milliseconds * MILLISECOND
@@ -41,14 +41,14 @@ impl ScenarioRun {
     }
 
     pub fn run_until(&mut self, at: Micros) -> &mut ScenarioRun {
-        runner::run(self.sim.as_mut(), &mut self.scheduler, &[], at, |_| true);
+        headless::run(self.sim.as_mut(), &mut self.scheduler, &[], at, |_| true);
         self
     }
 
     /// Runs to `until` and returns whether `condition` held at any step.
     pub fn ever_holds(&mut self, until: Micros, condition: impl Fn(&dyn Simulation) -> bool) -> bool {
         let mut seen = false;
-        runner::run(self.sim.as_mut(), &mut self.scheduler, &[], until, |sim| {
+        headless::run(self.sim.as_mut(), &mut self.scheduler, &[], until, |sim| {
             seen |= condition(sim);
             true
         });

@@ -1,23 +1,23 @@
 //! Each built-in scenario shows what its title describes.
 
 use crate::run::{ScenarioRun, ms, n, with_setting};
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::catalogue::{BuiltinScenario, FENCING_SCENARIOS};
-use conclave::scenarios::cue::Condition;
-use conclave::scenarios::pair::{FAULT_SCHEDULES, NO_FAULTS, comparison_scenario};
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::linearizability::check_linearizability;
-use conclave::sim::measures::Tenure;
-use conclave::sim::property::Verdict;
-use conclave::sim::request::Response;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::FencingMode;
-use conclave::sim::time::SECOND;
-use conclave::words::stories::localized_scenario;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::{BuiltinScenario, FENCING_SCENARIOS};
+use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, NO_FAULTS, comparison_scenario};
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Tenure;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::fencing::store::FencingMode;
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::SECOND;
+use conclave_text::builtin_scenarios::localized_scenario;
 
 #[test]
 fn comparison_faults_hit_a_leader_and_cause_failover_in_every_protocol() {
@@ -181,7 +181,7 @@ fn minority_write_is_truncated_and_majority_write_survives() {
     assert_eq!(run.leaders().len(), 1);
     assert!(run.note_count("truncated") >= 1);
     assert_eq!(run.log_terms(n(1)), run.log_terms(n(3)));
-    let is_write_ack = |event: &conclave::sim::event::Event| {
+    let is_write_ack = |event: &conclave_engine::sim::event::Event| {
         matches!(event.kind, EventKind::ClientResponse { response: Response::Written { .. }, .. })
     };
     assert_eq!(run.sim.history().events().filter(|&event| is_write_ack(event)).count(), 1);
@@ -192,7 +192,7 @@ fn candidate_with_a_stale_log_loses_the_election() {
     let mut run = ScenarioRun::builtin("raft-log-check");
     run.run_until(3 * SECOND);
     let candidate = run.sim.history().events().find(
-        |event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == conclave::sim::reign::Role::Candidate),
+        |event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == conclave_engine::sim::cluster::term_and_role::Role::Candidate),
     );
     assert_eq!(candidate.map(|event| event.process), Some(n(5)));
     let winner = run.tenures()[0].process;

@@ -2,17 +2,17 @@
 
 use crate::run::{ScenarioRun, ms, n, raft_scenario, with_setting};
 use crate::toy::toy;
-use conclave::playback::runner;
-use conclave::scenarios::cue::Condition;
-use conclave::scenarios::scenario::{InitialState, Scenario};
-use conclave::scenarios::script::{Entry, Trigger};
-use conclave::sim::datum::DataValue;
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, Initiator, LinkConfig, ResumeOrder, Target};
-use conclave::sim::inspection::DisplayValue;
-use conclave::sim::reign::RoleState;
-use conclave::sim::settings::Value;
-use conclave::sim::time::SECOND;
+use conclave_engine::playback::headless;
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::scenario::{InitialState, Scenario};
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::sim::cluster::term_and_role::RoleState;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, ResumeOrder, Target};
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::time::SECOND;
 
 #[test]
 fn absolute_relative_and_random_triggers_fire_at_the_right_times() {
@@ -82,7 +82,7 @@ fn two_leaders_and_quiet_conditions_trigger_entries() {
     ];
     let mut run = ScenarioRun::new(&scenario);
     let (mut before, mut changed_at, mut quiet_since) = (Vec::new(), 0, None);
-    runner::run(run.sim.as_mut(), &mut run.scheduler, &[], 10 * SECOND, |sim| {
+    headless::run(run.sim.as_mut(), &mut run.scheduler, &[], 10 * SECOND, |sim| {
         let kernel = sim.kernel();
         if kernel.history.actions.len() == 3 {
             quiet_since.get_or_insert(changed_at);
@@ -174,7 +174,7 @@ fn nodes_start_in_the_configured_state() {
     );
     assert_eq!(run.sim.setting(n(1), 0), Value::Range(ms(900), ms(900)));
     assert_eq!(run.sim.setting(n(2), 0), Value::Range(ms(150), ms(300)));
-    assert_eq!(run.sim.kernel().statuses[1], conclave::sim::measures::Status::Down);
+    assert_eq!(run.sim.kernel().statuses[1], conclave_engine::sim::checks::leadership_metrics::Status::Down);
     assert_eq!(run.sim.kernel().network.link(n(3), n(4)).overrides.latency, Some((ms(99), ms(99))));
 }
 

@@ -1,11 +1,11 @@
 //! A healthy cluster produces only routine events, which the condensed event log hides.
 
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::history::DEFAULT_CAPACITY;
-use conclave::sim::time::SECOND;
-use conclave::words::event_line::describe_event;
-use conclave::words::lookup::Words;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::time::SECOND;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
 
 #[test]
 fn healthy_cluster_produces_only_routine_events() {

@@ -1,13 +1,13 @@
 //! Claims about real systems and papers in interview cards, lessons, the cheat sheet and the lab link to their sources.
 #![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
-use conclave::lessons::incidents::parse_incidents;
-use conclave::lessons::interview::{parse_card, parse_index, parse_trade_offs};
-use conclave::lessons::lesson::{self, parse_lesson};
-use conclave::lessons::links::{link_citations, split_links};
-use conclave::lessons::wild::{self, parse_system};
-use conclave::share::document::parse_experiment;
-use conclave::words::messages::lab::CITATION_URLS;
+use conclave_formats::document::parse_experiment;
+use conclave_learn::incidents::parse_incidents;
+use conclave_learn::interview::{parse_card, parse_index, parse_trade_offs};
+use conclave_learn::lesson::{self, parse_lesson};
+use conclave_learn::real_systems::{self, parse_system};
+use conclave_learn::text_links::{link_citations, split_links};
+use conclave_text::messages::lab_metrics::CITATION_URLS;
 use std::fs;
 
 /// A statement that names one of these algorithms also needs a source.
@@ -125,7 +125,7 @@ fn source_entries() -> Vec<NamedText> {
         let lesson = parse_lesson(&read_asset(&format!("lessons/{}", card.id))).expect("a lesson");
         split_list(&card.id, lesson.teacher.sources)
     });
-    let systems = wild::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
+    let systems = real_systems::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
     let systems = systems.flat_map(|card| {
         let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
         named_texts(&card.id, system.sources)
@@ -135,7 +135,7 @@ fn source_entries() -> Vec<NamedText> {
 
 /// The texts on each real system's page, all of which count as claims.
 fn system_claims() -> Vec<NamedText> {
-    let cards = wild::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
+    let cards = real_systems::parse_index(&read_asset("wild/index")).expect("the index").into_iter();
     let texts = cards.flat_map(|card| {
         let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
         let defaults = system.defaults.into_iter().map(|default| format!("{} {}", default.name, default.note));
@@ -167,7 +167,7 @@ fn other_texts() -> Vec<NamedText> {
             notes.goals.into_iter().chain(notes.mistakes).chain(notes.omissions).chain(answers),
         ));
     }
-    for card in wild::parse_index(&read_asset("wild/index")).expect("the index") {
+    for card in real_systems::parse_index(&read_asset("wild/index")).expect("the index") {
         let system = parse_system(&read_asset(&format!("wild/{}", card.id))).expect("a system");
         texts.extend(named_texts(&card.id, system.simplifications));
     }

@@ -1,27 +1,27 @@
 //! The timeline index stays consistent with the run under seeking and undo, and the timeline draws correctly from it.
 
-use conclave::playback::milestones::MilestoneKind;
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::playback::spacetime::TimelineIndex;
-use conclave::playback::spacetime::lanes::LaneState;
-use conclave::playback::spacetime::messages::DeliveryState;
-use conclave::playback::walk::MilestoneFilter;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::share::spacetime::draw::{TimelineScene, draw_timeline};
-use conclave::share::spacetime::frame::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use conclave::share::spacetime::hit::hit_test;
-use conclave::share::spacetime::picture::{Color, DisplayList, Paint, Shape};
-use conclave::share::spacetime::usual::AutoZoom;
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::settings::Value;
-use conclave::sim::store::Job;
-use conclave::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
-use conclave::words::lookup::Words;
+use conclave_engine::playback::milestone_navigation::MilestoneFilter;
+use conclave_engine::playback::milestones::MilestoneKind;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::timeline::TimelineIndex;
+use conclave_engine::playback::timeline::lanes::LaneState;
+use conclave_engine::playback::timeline::messages::DeliveryState;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_render::timeline::auto_zoom::AutoZoom;
+use conclave_render::timeline::display_list::{Color, DisplayList, Paint, Shape};
+use conclave_render::timeline::draw::{TimelineScene, draw_timeline};
+use conclave_render::timeline::hit_test::hit_test;
+use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use conclave_text::lookup::Words;
 
 fn new_scenario(protocol: &str, nodes: u8) -> Scenario {
     let algorithm = Algorithm::by_id(protocol).expect("known algorithm");
@@ -151,7 +151,7 @@ fn index_records_delayed_duplicated_and_lost_messages() {
         .kernel()
         .flights
         .iter()
-        .all(|flight| flight.state != conclave::sim::flights::FlightState::InFlight)
+        .all(|flight| flight.state != conclave_engine::sim::network::in_flight::FlightState::InFlight)
     {
         player.step();
     }
@@ -437,7 +437,7 @@ fn auto_zoom_keeps_messages_legible_without_elections() {
         assert!(length > MIN_WINDOW as f64 && length < 20.0 * SECOND as f64, "{nodes} nodes: {length}");
         let layout = new_layout(&player, player.now() - (0.8 * length) as Micros, length as Micros);
         assert!(
-            conclave::share::spacetime::arrows::shows_arrows(&new_scene(&player, &words, &layout)),
+            conclave_render::timeline::messages::shows_arrows(&new_scene(&player, &words, &layout)),
             "{nodes} nodes"
         );
     }

@@ -2,14 +2,14 @@
 #![allow(clippy::disallowed_methods, reason = "reads asset files")]
 
 use crate::golden::assert_golden;
-use conclave::lab::batch::run_case;
-use conclave::lab::experiment::Experiment;
-use conclave::lab::metric::Metric;
-use conclave::lab::summary::Summary;
-use conclave::lessons::interview::{Measurement, TradeOffRow, parse_trade_offs};
-use conclave::share::document::parse_experiment;
-use conclave::share::json::line::to_json_line;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::lab::batch::run_case;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::metric::Metric;
+use conclave_engine::lab::summary::Summary;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_formats::document::parse_experiment;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_learn::interview::{Measurement, TradeOffRow, parse_trade_offs};
 
 const FILE: &str = "assets/interview/trade-off.en.json";
 

@@ -5,13 +5,13 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave::lessons::foresee;
-use conclave::lessons::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
-use conclave::lessons::still::Thumbnail;
-use conclave::lessons::walk::{Stop, When};
-use conclave::playback::director::Scheduler;
-use conclave::playback::player::Moment;
-use conclave::playback::runner;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_learn::lesson::thumbnail::Thumbnail;
+use conclave_learn::lesson::walkthrough::{Stop, When};
+use conclave_learn::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use conclave_learn::prediction;
 use std::fs;
 
 const DIR: &str = "assets/lessons";
@@ -158,8 +158,8 @@ fn every_lesson_question_can_be_generated() {
     for (summary, lesson) in load_lessons() {
         for (index, (stop, step)) in play(&summary, &lesson).iter().zip(&lesson.walkthrough.steps).enumerate() {
             let Some(kind) = &step.question_kind else { continue };
-            let moment = foresee::Moment { at: stop.at, events: stop.events };
-            let question = foresee::build_question(&lesson.walkthrough.recording, moment, kind)
+            let moment = prediction::Moment { at: stop.at, events: stop.events };
+            let question = prediction::build_question(&lesson.walkthrough.recording, moment, kind)
                 .unwrap_or_else(|message| panic!("{} step {}: {message}", summary.id, index + 1));
             if std::env::var("SHOW").is_ok() {
                 println!("{} {}: {question:#?}", summary.id, index + 1);
@@ -184,8 +184,8 @@ fn winning_vote_counts_are_one_choice_that_cites_the_majority_rule() {
     let text = fs::read_to_string(format!("{DIR}/logs-disagree.en.json")).expect("the lesson");
     let walkthrough = parse_lesson(&text).expect("a lesson").walkthrough;
     let stop = &walkthrough.resolve_stops().expect("playable walkthrough")[1];
-    let moment = foresee::Moment { at: stop.at, events: stop.events };
-    let question = foresee::build_question(&walkthrough.recording, moment, "votes").expect("a question");
+    let moment = prediction::Moment { at: stop.at, events: stop.events };
+    let question = prediction::build_question(&walkthrough.recording, moment, "votes").expect("a question");
     let names: Vec<&str> = question.choices.iter().map(|choice| choice.label.as_str()).collect();
     assert_eq!((names.as_slice(), question.correct), (["1", "2", "3", "4 or more"].as_slice(), 3));
     assert!(question.rule.is_some_and(|rule| rule.text.contains("receives votes from a majority")));
@@ -215,7 +215,7 @@ fn thumbnails_match_the_runs() {
         let mut sim = recording.scenario.open_with_history(0).expect("valid scenario");
         let mut scheduler = Scheduler::new(recording);
         let moment = Moment { at: stop.at, steps: stop.done };
-        runner::run_to(sim.as_mut(), &mut scheduler, &recording.actions, moment, |_| true);
+        headless::run_to(sim.as_mut(), &mut scheduler, &recording.actions, moment, |_| true);
         let thumbnail = Thumbnail::from_sim(sim.as_ref());
         if thumbnail != summary.thumbnail {
             problems.push(format!("{}: \"{thumbnail}\"", summary.id));

@@ -3,24 +3,24 @@
 use crate::asking::{
     ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
 };
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::scenarios::algorithm::Algorithm;
-use conclave::scenarios::scenario::Scenario;
-use conclave::sim::event::{Event, EventId, EventKind};
-use conclave::sim::fault::{Fault, MessageSelector, SettingScope, Target};
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::request::{Response as Reply, ShortText};
-use conclave::sim::rule::Rule;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::Job;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::event_line::describe_event;
-use conclave::words::lookup::Words;
-use conclave::words::why::{Question, node_questions, run_question};
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::request::{Response as Reply, ShortText};
+use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
+use conclave_text::why::{Question, node_questions, run_question};
 
 #[test]
 fn election_is_traced_to_the_leader_crash() {
@@ -338,7 +338,7 @@ fn lagging_node_is_explained_as_ineligible() {
     }
     let until = sim.now() + 90 * SECOND;
     sim.run_until(until);
-    assert_eq!(self::leader(sim.as_ref()), None);
+    assert_eq!(crate::asking::leader(sim.as_ref()), None);
     for question in [Question::NotLeader(lagging), Question::NoLeader] {
         let explanation = full_text(&ask(sim.as_ref(), "lease", question));
         assert!(explanation.contains("Its data lags too far behind"), "{explanation}");

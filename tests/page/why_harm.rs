@@ -3,19 +3,19 @@
 use crate::asking::{
     ask, cites, full_text, inject, leader, links_to, open_sim, raft_sim, set_flag, step_until, wait_for_leader,
 };
-use conclave::playback::player::Player;
-use conclave::playback::recording::Recording;
-use conclave::sim::event::{Event, EventKind};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::leader_work::is_store_rejection;
-use conclave::sim::place::ProcessId;
-use conclave::sim::request::{Response as Reply, ShortText};
-use conclave::sim::rule::Rule;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{FencingMode, Job};
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::words::why::{Question, run_question};
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::{Event, EventKind};
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::fencing::leader_writes::is_store_rejection;
+use conclave_engine::sim::fencing::store::{FencingMode, Job};
+use conclave_engine::sim::request::{Response as Reply, ShortText};
+use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_text::why::{Question, run_question};
 
 /// Cuts the leader off from the other nodes, but not from the store, and runs until `condition` holds.
 fn run_with_stale_leader(
@@ -93,10 +93,9 @@ fn suspended_invariant_is_explained() {
     for index in 0..sim.invariants().len() {
         ask(sim.as_ref(), "bully", Question::Invariant(index));
     }
-    let suspended = sim
-        .invariants()
-        .iter()
-        .position(|status| matches!(status.verdict, conclave::sim::property::Verdict::Suspended { .. }));
+    let suspended = sim.invariants().iter().position(|status| {
+        matches!(status.verdict, conclave_engine::sim::checks::invariants::Verdict::Suspended { .. })
+    });
     let explanation = ask(sim.as_ref(), "bully", Question::Invariant(suspended.expect("a suspended invariant")));
     assert!(full_text(&explanation).contains("This property isn't currently guaranteed: "));
 }
@@ -143,8 +142,9 @@ fn headline_question_explains_a_stale_read_or_lost_write() {
         ("raft-slow-lease", 5, "returned x=1 at 1,718 ms, but the write of x=2"),
         ("raft-members-lost", 12, "The write \"goes on\" is lost."),
     ] {
-        let scenario =
-            conclave::scenarios::catalogue::BuiltinScenario::by_id(id).expect("known built-in scenario").scenario();
+        let scenario = conclave_engine::scenarios::builtin::BuiltinScenario::by_id(id)
+            .expect("known built-in scenario")
+            .scenario();
         let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
         player.advance(seconds * SECOND);
         let explanation = ask(player.sim(), "raft", Question::Headline);

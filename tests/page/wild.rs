@@ -5,7 +5,7 @@
     reason = "reads asset files and prints details when SHOW is set"
 )]
 
-use conclave::lessons::wild::{RealSystem, SystemSummary, parse_index, parse_system};
+use conclave_learn::real_systems::{RealSystem, SystemSummary, parse_index, parse_system};
 use std::fs;
 
 const DIR: &str = "assets/wild";

@@ -2,14 +2,14 @@
 
 use crate::chaos::{AllowedFaults, Chaos};
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::appointed::{KafkaSettings, Process};
-use conclave::sim::event::EventKind;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::request::Response;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::kafka::{KafkaSettings, Process};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::world::WorldConfig;
 
 type Brokers = TestCluster<Process>;
 

@@ -2,18 +2,18 @@
 
 use crate::chaos::{AllowedFaults, Chaos};
 use crate::played::{SummaryJson, play};
-use conclave::protocols::paxos::{Paxos, PaxosSettings};
-use conclave::protocols::raft::{self, Raft};
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::node_set::NodeSet;
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::rng::Pcg;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
+use conclave_engine::protocols::raft::{self, Raft};
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::world::WorldConfig;
 
 /// Runs five nodes, three of them initial voters. Once there is a leader, applies one action every two seconds.
 fn run_actions(algorithm: &str, actions: &[&str]) -> SummaryJson {

@@ -2,22 +2,22 @@
 //! a token lower than an earlier one, and no leader may overwrite another's work.
 
 use crate::chaos::{AllowedFaults, Chaos};
-use conclave::protocols::appointed::{self, KafkaSettings};
-use conclave::protocols::bully::{Bully, BullySettings};
-use conclave::protocols::lease::{self, LeaseSettings};
-use conclave::protocols::paxos::{Paxos, PaxosSettings};
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::protocols::zookeeper::{self, RecipeSettings};
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::protocol::Protocol;
-use conclave::sim::reign::FencingToken;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{FencingMode, Job, StoreConfig, WriteOutcome};
-use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::bully::{Bully, BullySettings};
+use conclave_engine::protocols::kafka::{self, KafkaSettings};
+use conclave_engine::protocols::lease::{self, LeaseSettings};
+use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::protocols::zookeeper::{self, RecipeSettings};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::FencingToken;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::fencing::store::{FencingMode, Job, StoreConfig, WriteOutcome};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::world::WorldConfig;
 use std::collections::BTreeMap;
 
 const EVENTS: u64 = 1_000_000;
@@ -132,5 +132,5 @@ fn lease_with_sequencer() {
 
 #[test]
 fn kafka() {
-    check_fencing::<appointed::Process>(KafkaSettings::quick(), Job::Partition, false, 4, 400 * MILLISECOND);
+    check_fencing::<kafka::Process>(KafkaSettings::quick(), Job::Partition, false, 4, 400 * MILLISECOND);
 }

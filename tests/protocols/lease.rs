@@ -2,13 +2,13 @@
 
 use crate::chaos::{AllowedFaults, Chaos};
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::lease::{LeaseSettings, Process};
-use conclave::sim::fault::{Fault, LinkConfig, ResumeOrder, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::lease::{LeaseSettings, Process};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, LinkConfig, ResumeOrder, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::world::WorldConfig;
 
 type Candidates = TestCluster<Process>;
 

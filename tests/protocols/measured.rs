@@ -6,14 +6,14 @@
 #![allow(clippy::print_stdout, reason = "the test exists to print the table")]
 
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{self, Raft};
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::ResumeOrder;
-use conclave::sim::place::ProcessId;
-use conclave::sim::rng::Pcg;
-use conclave::sim::time::Micros;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::raft::{self, Raft};
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::world::WorldConfig;
 
 const TRIALS: u64 = 200;
 
@@ -32,7 +32,7 @@ fn print_row(label: &str, measured: (u64, u64), durations: Vec<Micros>) -> (u64,
     (median, p90)
 }
 
-fn configure_test_machine<P: conclave::sim::protocol::Protocol>(config: &mut WorldConfig<P>, seed: u64) {
+fn configure_test_machine<P: conclave_engine::sim::protocol::Protocol>(config: &mut WorldConfig<P>, seed: u64) {
     config.seed = seed;
     config.network.latency = (ms(2), ms(12));
 }

@@ -2,13 +2,13 @@
 //! the tests that cover them.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::fault::ResumeOrder;
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::rng::Pcg;
-use conclave::sim::time::Micros;
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::time::Micros;
 
 type Servers = TestCluster<Raft>;
 

@@ -2,14 +2,14 @@
 
 use crate::chaos::{AllowedFaults, Chaos};
 use crate::played::{SummaryJson, play};
-use conclave::protocols::raft::{Raft, ReadMode, Settings};
-use conclave::sim::clients::RequestOutcome;
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::linearizability::check_linearizability;
-use conclave::sim::place::ProcessId;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::raft::{Raft, ReadMode, Settings};
+use conclave_engine::sim::checks::client_history::RequestOutcome;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::world::WorldConfig;
 
 /// Isolates leader N1, whose clock drifts by `rate`, writes `x=2` at the new leader N2, then reads from both.
 fn run_stale_leader(reads: &str, rate: &str, read_at: &str) -> SummaryJson {
@@ -121,10 +121,12 @@ fn stale_zookeeper_read_is_reported() {
 
 #[test]
 fn lab_counts_stale_reads_and_search_finds_one() {
-    use conclave::lab::metric::Metric;
-    use conclave::lab::search::{goal::Goal, round::Search};
-    use conclave::lab::trial::TrialRunner;
-    use conclave::share::document::{goals::parse_search_goal, parse_experiment, parse_scenario};
+    use conclave_engine::lab::metric::Metric;
+    use conclave_engine::lab::trial::TrialRunner;
+    use conclave_engine::search::explore::Search;
+    use conclave_engine::search::goal::Goal;
+    use conclave_formats::document::search_goal::parse_search_goal;
+    use conclave_formats::document::{parse_experiment, parse_scenario};
     let experiment = parse_experiment(
         r#"{ "base": { "algorithm": "raft", "nodes": 3, "script": [ { "at": "1s", "request": "a" }, { "at": "2s", "isolate": "follower" },
         { "at": "3s", "request": "b" }, { "at": "4s", "read": "x", "of": 1 }, { "at": "4s", "read": "x", "of": 2 }, { "at": "4s", "read": "x", "of": 3 } ] },

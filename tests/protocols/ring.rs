@@ -1,14 +1,14 @@
 //! Ring election: message complexity, skipping crashed nodes and behavior under faults.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::ring::{Direction, Ring, RingSettings, State};
-use conclave::scenarios::catalogue::BuiltinScenario as Written;
-use conclave::sim::fault::ResumeOrder;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::rng::Pcg;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{HOUR, SECOND};
+use conclave_engine::protocols::ring::{Direction, Ring, RingSettings, State};
+use conclave_engine::scenarios::builtin::BuiltinScenario as Written;
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{HOUR, SECOND};
 
 /// Settings whose leader timeout never expires, so the test decides which node starts an election.
 fn manual_settings() -> RingSettings {
@@ -171,8 +171,8 @@ fn ring_converges_after_any_faults() {
         }
         cluster.heal();
         for node in 1..=5 {
-            cluster.inject(conclave::sim::fault::Fault::Resume(
-                conclave::sim::fault::Target::Process(n(node)),
+            cluster.inject(conclave_engine::sim::faults::Fault::Resume(
+                conclave_engine::sim::faults::Target::Process(n(node)),
                 ResumeOrder::Random,
             ));
             cluster.restart(n(node));
@@ -187,13 +187,15 @@ fn ring_converges_after_any_faults() {
 
 #[test]
 fn builtin_scenarios_match_their_descriptions() {
-    use conclave::playback::{director::Scheduler, recording::Recording, runner};
+    use conclave_engine::playback::headless;
+    use conclave_engine::playback::recording::Recording;
+    use conclave_engine::playback::scheduler::Scheduler;
     let run_builtin = |id: &str, until| {
         let scenario = Written::by_id(id).expect("a built-in scenario").scenario();
         let mut sim = scenario.open_with_history(1 << 16).expect("a valid scenario");
         let mut scheduler = Scheduler::new(&Recording::new(scenario));
         let mut max_leaders = 0;
-        runner::run(sim.as_mut(), &mut scheduler, &[], until, |sim| {
+        headless::run(sim.as_mut(), &mut scheduler, &[], until, |sim| {
             let roles = sim.kernel().role_states.iter().filter(|role_state| role_state.label_id == "leader");
             max_leaders = max_leaders.max(roles.count());
             true

@@ -1,6 +1,6 @@
 //! Connections deliver messages in order, and peers are notified when a connection resets.
 
-use super::*;
+use crate::*;
 
 fn connected_world(nodes: u8, configure: impl FnOnce(&mut WorldConfig<Toy>)) -> World<Toy> {
     idle_world(nodes, |config| {

@@ -1,6 +1,6 @@
 //! Crashes, slow disks, process pauses and clock drift.
 
-use super::*;
+use crate::*;
 
 #[test]
 fn message_is_held_until_its_disk_write_completes() {

@@ -9,22 +9,22 @@ mod toy;
 mod wires;
 
 use crate::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
-use conclave::sim::disk::DiskConfig;
-use conclave::sim::event::{Event, EventKind, LossReason, MessageRef};
-use conclave::sim::fault::{
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::{Event, EventKind, LossReason, MessageRef};
+use conclave_engine::sim::faults::slow_disk::DiskConfig;
+use conclave_engine::sim::faults::{
     Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target,
 };
-use conclave::sim::flights::FlightState;
-use conclave::sim::measures::Status;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::protocol::LinkChange;
-use conclave::sim::reign::Role;
-use conclave::sim::rule::Reason;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::protocol::LinkChange;
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 use proptest::prelude::*;
 
 fn ms(milliseconds: u64) -> Micros {

@@ -1,6 +1,6 @@
 //! The event history, determinism, and settings that change during a run.
 
-use super::*;
+use crate::*;
 
 #[test]
 fn setting_changes_apply_immediately_and_invalid_values_are_rejected() {
@@ -54,7 +54,7 @@ fn every_sent_message_is_delivered_lost_or_in_flight() {
     for second in 1..=30 {
         world.run_until(second * SECOND);
         for kind in 0..2 {
-            let is_in_flight = |flight: &&conclave::sim::flights::Flight| {
+            let is_in_flight = |flight: &&conclave_engine::sim::network::in_flight::Flight| {
                 let is_free = matches!(flight.state, FlightState::Free | FlightState::Lost(_));
                 !is_free && flight.message.kind == kind
             };

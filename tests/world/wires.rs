@@ -1,6 +1,6 @@
 //! Latency, loss, duplication, partitions and faults on individual messages.
 
-use super::*;
+use crate::*;
 
 #[test]
 fn equal_latency_bounds_give_a_fixed_latency() {

@@ -1,7 +1,7 @@
 //! Components of the Compare page, which plays two runs side by side on a shared clock.
 
-pub mod acts;
-pub mod bookmark;
-pub mod lane;
-pub mod measured;
-pub mod pair;
+pub mod actions;
+pub mod results_table;
+pub mod session_pair;
+pub mod side_view;
+pub mod url_sync;

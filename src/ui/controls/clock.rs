@@ -1,11 +1,12 @@
 //! Displays the simulated time. Clicking it opens an input for seeking to a specific time.
 
-use crate::sim::time::MILLISECOND;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::widgets::button::button;
-use crate::words::numbers::format_instant;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_text::formatting::format_instant;
+use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};

@@ -1,11 +1,12 @@
 //! The page header: logo, navigation and menu buttons.
 
 use super::nav::page_nav;
+use crate::ui::app::overlays::Overlays;
 use crate::ui::fact::Fact;
-use crate::ui::overlays::Overlays;
 use crate::ui::piece::{Piece, html};
 use crate::ui::widgets::button::{button, icon_button};
 use crate::ui::widgets::icon::{Glyph, icon, logo};
+use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 

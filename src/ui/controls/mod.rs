@@ -1,14 +1,14 @@
 //! The controls around the stage: header, menus, cluster settings and playback.
 
+pub mod advanced_settings;
 pub mod clock;
-pub mod haste;
+pub mod fast_forward;
 pub mod header;
-pub mod keys;
+pub mod header_menus;
+pub mod milestone_filter;
 pub mod nav;
-pub mod page_menus;
-pub mod rules;
-pub mod setup_bar;
+pub mod playback;
 pub mod setup_dialog;
-pub mod timing_rule;
-pub mod transport;
-pub mod walk_menu;
+pub mod setup_panel;
+pub mod shortcuts_dialog;
+pub mod timing_check;

@@ -1,8 +1,9 @@
 //! The navigation links in every page's header.
 
-use crate::share::address::PageKind;
 use crate::ui::piece::{Piece, html};
-use crate::ui::router;
+use crate::ui::routing::router;
+use conclave_formats::url::PageKind;
+use conclave_text::t;
 
 /// The ID, label and URL of each top-level page.
 fn links() -> [(PageKind, &'static str, &'static str); 4] {

@@ -1,17 +1,18 @@
 //! The setup dialog for narrow screens. It also holds the menu items that do not fit in the header.
 
 use super::nav::page_nav;
-use super::setup_bar::{algorithm_picker, node_count_select, scenario_select, seed_controls, timing_select};
-use super::transport::speed_select;
-use crate::share::setup::Setup;
+use super::playback::speed_select;
+use super::setup_panel::{algorithm_picker, node_count_select, scenario_select, seed_controls, timing_select};
+use crate::ui::app::overlays::Overlays;
 use crate::ui::fact::Fact;
-use crate::ui::languages;
-use crate::ui::learn::scenes::keeping;
-use crate::ui::overlays::Overlays;
-use crate::ui::search::doors::{RulesDialogState, SearchDialogState};
+use crate::ui::learn::scenes::storage;
+use crate::ui::loading::languages;
+use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
-use crate::ui::store::work::WorkloadSelect;
+use crate::ui::store::workload_picker::WorkloadSelect;
 use crate::ui::widgets::dialog::Dialog;
+use conclave_formats::setup::Setup;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -25,7 +26,7 @@ pub fn SetupDialog(session: Session) -> impl IntoView {
     };
     let add_scene = move |_| {
         overlays.setup.set(false);
-        keeping::add_current_moment(session);
+        storage::add_current_moment(session);
     };
     view! {
         <Dialog open=overlays.setup title=t!("menu-settings") class="narrow">

@@ -1,14 +1,14 @@
 //! Fault injection UI: the toolbars, menus and dialogs for acting on nodes, links and messages.
 
-pub mod act_bar;
-pub mod acts;
-pub mod hand;
-pub mod links;
-pub mod lists;
-mod members;
-pub mod mending;
-pub mod menu;
-pub mod messages;
-pub mod network;
-pub mod partition;
-pub mod trial;
+pub mod action_bar;
+pub mod context_menu;
+pub mod link_actions;
+pub mod membership;
+pub mod message_actions;
+pub mod network_dialog;
+pub mod network_toolbar;
+pub mod node_actions;
+pub mod node_toolbar;
+pub mod partition_dialog;
+pub mod recovery_buttons;
+pub mod suggestion;

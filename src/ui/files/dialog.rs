@@ -1,15 +1,16 @@
 //! The import and export dialog.
 
-use super::reading::{ImportSource, import};
-use super::runs::RunList;
-use super::saving::{HistoryFormat, export_history, export_run};
-use super::text;
-use crate::share::link::LONG_LINK_CHARS;
-use crate::ui::navigation::Alerts;
-use crate::ui::overlays::Overlays;
+use super::editor;
+use super::export::{HistoryFormat, export_history, export_run};
+use super::import::{ImportSource, import};
+use super::run_list::RunList;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::words::messages::files as say;
+use conclave_formats::link::LONG_LINK_CHARS;
+use conclave_text::messages::import_export;
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
@@ -45,7 +46,7 @@ fn FilesDialogBody(session: Session) -> impl IntoView {
         // Open a file that failed to import, so that the user can fix it.
         let import_failed = alerts.file_dialog.with_untracked(|lines| !lines.is_empty());
         overlays.files.set(false);
-        if import_failed { text::show_failed_import(overlays) } else { text::show(overlays, None) }
+        if import_failed { editor::show_failed_import(overlays) } else { editor::show(overlays, None) }
     };
     alerts.file_dialog.set(Vec::new());
     let error_text = move || alerts.file_dialog.with(|lines| lines.join("\n"));
@@ -59,7 +60,7 @@ fn FilesDialogBody(session: Session) -> impl IntoView {
                 <button class="btn" data-act="AsText" on:click=open_editor>{t!("menu-edit-as-text")}</button>
             </div>
             <p class="hint">{t!("files-hint")}</p>
-            <p class="hint">{say::link_length(session.link().encode().len(), LONG_LINK_CHARS)}</p>
+            <p class="hint">{import_export::link_length(session.link().encode().len(), LONG_LINK_CHARS)}</p>
             <p class="file-wrong" role="alert">{error_text}</p>
         </section>
         <section>

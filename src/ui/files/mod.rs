@@ -1,17 +1,17 @@
 //! Importing and exporting runs, editing them as text, and switching between the session's runs.
 
-pub mod complaints;
+pub mod alert_bar;
+pub mod code_area;
 pub mod dialog;
-pub mod dropping;
-pub mod logs;
-pub mod reading;
-pub mod runs;
-pub mod saving;
-mod sheet;
-pub mod text;
-mod turns;
+pub mod drag_and_drop;
+pub mod editor;
+pub mod editor_undo;
+pub mod export;
+pub mod import;
+pub mod log_detection;
+pub mod run_list;
 
-pub use complaints::alert_bar;
+pub use alert_bar::alert_bar;
 pub use dialog::FilesDialog;
-pub use dropping::drop_overlay;
-pub use text::EditorDialog;
+pub use drag_and_drop::drop_overlay;
+pub use editor::EditorDialog;

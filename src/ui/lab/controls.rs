@@ -1,12 +1,13 @@
 //! The Lab sidebar: experiment picker, settings, trial count and progress.
 
-use super::bench::LabState;
-use super::knob_field::SettingField;
-use super::own_form::CustomExperimentForm;
-use super::work::{Phase, Progress};
-use crate::share::address::{CUSTOM_EXPERIMENT_ID, MAX_WEB_TRIALS};
+use super::custom_form::CustomExperimentForm;
+use super::job_scheduler::{Phase, Progress};
+use super::setting_field::SettingField;
+use super::state::LabState;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::words::messages::lab_page as say;
+use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, MAX_WEB_TRIALS};
+use conclave_text::messages::lab_page;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -40,9 +41,10 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
         });
     };
     let initial_id = lab.route.with_untracked(|route| route.experiment.clone());
-    let is_known = say::experiment_groups().iter().any(|(_, entries)| entries.iter().any(|(id, _)| *id == initial_id));
+    let is_known =
+        lab_page::experiment_groups().iter().any(|(_, entries)| entries.iter().any(|(id, _)| *id == initial_id));
     let is_selected = move |id: &'static str| lab.route.with(|route| route.experiment == id);
-    let render_group = move |(heading, entries): &say::ExperimentGroup| {
+    let render_group = move |(heading, entries): &lab_page::ExperimentGroup| {
         let render_option = move |&(id, name): &(&'static str, &'static str)| {
             view! { <option value=id selected=move || is_selected(id)>{name}</option> }
         };
@@ -55,7 +57,7 @@ fn ExperimentPicker(lab: LabState) -> impl IntoView {
                 // If the URL names an unknown experiment, select a placeholder so that picking any real one fires a
                 // change event.
                 {(!is_known).then(|| view! { <option value="" selected disabled>{t!("lab-picker-placeholder")}</option> })}
-                {say::experiment_groups().iter().map(render_group).collect_view()}
+                {lab_page::experiment_groups().iter().map(render_group).collect_view()}
             </select>
         </label>
     }
@@ -110,7 +112,7 @@ fn RunButton(lab: LabState) -> impl IntoView {
         (true, _) => t!("lab-stop").to_owned(),
         (_, 0) if lab.errors.with(Vec::is_empty) => t!("lab-loading").to_owned(),
         (_, 0) => t!("lab-nothing-to-run").to_owned(),
-        (_, cases) => say::start_label(cases, lab.trials.get()),
+        (_, cases) => lab_page::start_label(cases, lab.trials.get()),
     };
     let on_click = move |_| if running() { lab.stop() } else { lab.run() };
     view! {
@@ -141,17 +143,17 @@ fn ProgressBar(lab: LabState) -> impl IntoView {
 /// Formats progress, such as "12,000 of 60,000, about 3 s left".
 fn format_progress(progress: &Progress) -> String {
     let Progress { phase, done, total, remaining_ms, elapsed_ms } = *progress;
-    let count_text = say::progress_count(done, total);
+    let count_text = lab_page::progress_count(done, total);
     match phase {
         Phase::Idle => t!("lab-progress-idle").into(),
         Phase::Running => match remaining_ms {
             Some(remaining_ms) if remaining_ms >= 950.0 => {
-                say::seconds_left(&count_text, (remaining_ms / 1_000.0).round() as u64)
+                lab_page::seconds_left(&count_text, (remaining_ms / 1_000.0).round() as u64)
             }
             Some(_) => t!("lab-progress-nearly-done", progress = count_text),
             None => count_text,
         },
         Phase::Stopped => t!("lab-progress-stopped", progress = count_text),
-        Phase::Done => say::completion_summary(done, elapsed_ms.round() as u64),
+        Phase::Done => lab_page::completion_summary(done, elapsed_ms.round() as u64),
     }
 }

@@ -2,23 +2,23 @@
 //!
 //! The URL holds the experiment, its changed settings and the seeds, so a link reproduces the results exactly.
 
-pub mod bench;
+pub mod case_results;
 pub mod controls;
-pub mod crew;
-pub mod entry;
-pub mod found;
-mod kept;
-pub mod knob_field;
-pub mod knobs;
-pub mod library;
-pub mod loaded;
-pub mod measured;
-pub mod open_run;
-pub mod own_form;
-pub mod picture;
+pub mod custom_form;
+pub mod export;
+pub mod fetch;
+pub mod job_scheduler;
+pub mod loader;
+pub mod measurements;
+pub mod open_trial;
+pub mod plot_view;
 pub mod plots;
+pub mod result_cache;
 pub mod results;
-pub mod save;
-pub mod slide;
+pub mod setting_field;
+pub mod setting_values;
+pub mod slider_value;
+pub mod state;
 pub mod table;
-pub mod work;
+pub mod worker;
+pub mod worker_pool;

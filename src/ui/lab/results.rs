@@ -1,21 +1,22 @@
 //! The Lab's main pane: the experiment's title, plot or table, findings and caveats.
 
-use super::bench::LabState;
-use super::loaded::LoadedExperiment;
-use super::picture::PlotView;
-use super::save;
+use super::export;
+use super::job_scheduler::Phase;
+use super::loader::LoadedExperiment;
+use super::plot_view::PlotView;
+use super::state::LabState;
 use super::table::ResultsTable;
-use super::work::Phase;
-use crate::lab::experiment::Experiment;
-use crate::lab::show::{Plot, ReferencePoints};
-use crate::lab::statistics;
-use crate::lab::summary::{Summary, sorted_values};
-use crate::lessons::links::link_citations;
-use crate::ui::learn::linked::render_segments;
-use crate::words::act_line::rule_effects;
-use crate::words::lookup::Words;
-use crate::words::messages::lab::{CITATION_URLS, distance_sentence, empty_plot_hint, summary_sentence};
-use crate::words::messages::lab_page as say;
+use crate::ui::learn::linked_text::render_segments;
+use conclave_engine::lab::display_config::{Plot, ReferencePoints};
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::statistics;
+use conclave_engine::lab::summary::{Summary, sorted_values};
+use conclave_learn::text_links::link_citations;
+use conclave_text::action_text::rule_effects;
+use conclave_text::lookup::Words;
+use conclave_text::messages::lab_metrics::{CITATION_URLS, distance_sentence, empty_plot_hint, summary_sentence};
+use conclave_text::messages::lab_page;
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 use std::rc::Rc;
@@ -42,7 +43,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     };
     let copied = RwSignal::new(String::new());
     let on_copy = move |_| {
-        copied.set(save::copy_link(lab));
+        copied.set(export::copy_link(lab));
         set_timeout(move || drop(copied.try_set(String::new())), std::time::Duration::from_secs(2));
     };
     // A legend for plots that are too narrow to label their lines directly.
@@ -58,7 +59,7 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
     };
     let on_export_png = move |_| {
         if let Some(canvas) = canvas.get_untracked() {
-            save::download_png(lab, &canvas);
+            export::download_png(lab, &canvas);
         }
     };
     let copy_label = move || if copied.with(String::is_empty) { t!("lab-copy-link").to_owned() } else { copied.get() };
@@ -79,9 +80,9 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
                         {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
                     </button>
                     <span class="grow"></span>
-                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { save::download_csv(lab) }>{t!("lab-export-csv")}</button>
+                    <button class="btn" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
                     <button class="btn" data-act="SavePicture" class:hidden=shows_table on:click=on_export_png>{t!("lab-export-png")}</button>
-                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| save::download_experiment(lab)>{t!("lab-export-experiment")}</button>
+                    <button class="btn" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
                     <button class="btn" data-act="CopyLab" on:click=on_copy><span aria-live="polite">{copy_label}</span></button>
                 </div>
             </section>
@@ -171,7 +172,7 @@ fn describe_disabled_rules(experiment: &Experiment) -> Vec<String> {
     let all_same = groups.len() == 1;
     groups.retain(|(effects, _)| !effects.is_empty());
     let describe = |(effects, names): (Vec<String>, Vec<String>)| {
-        say::disabled_rules(if all_same { &[] } else { &names }, &effects)
+        lab_page::disabled_rules(if all_same { &[] } else { &names }, &effects)
     };
     groups.into_iter().map(describe).collect()
 }

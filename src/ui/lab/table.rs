@@ -1,18 +1,18 @@
 //! Shows an experiment's results as a table. Each number links to a trial that produced it.
 
-use super::bench::LabState;
-use super::found::CaseResults;
-use super::loaded::LoadedExperiment;
+use super::case_results::CaseResults;
+use super::loader::LoadedExperiment;
 use super::plots::trade_off;
-use crate::lab::formula;
-use crate::lab::metric::{Metric, Unit};
-use crate::lab::show::{Plot, Reference, ReferencePoints};
-use crate::lab::statistics;
-use crate::lab::summary::{Summary, sorted_values};
-use crate::share::address::TrialId;
-use crate::words::messages::lab::{format_mean, format_metric, format_share, metric_hint, metric_name};
-use crate::words::messages::lab_page as say;
-use crate::words::numbers::{format_duration, format_number};
+use super::state::LabState;
+use conclave_engine::lab::display_config::{Plot, Reference, ReferencePoints};
+use conclave_engine::lab::metric::{Metric, Unit};
+use conclave_engine::lab::summary::{Summary, sorted_values};
+use conclave_engine::lab::{formulas, statistics};
+use conclave_formats::url::TrialId;
+use conclave_text::formatting::{format_duration, format_number};
+use conclave_text::messages::lab_metrics::{format_mean, format_metric, format_share, metric_hint, metric_name};
+use conclave_text::messages::lab_page;
+use conclave_text::t;
 use leptos::prelude::*;
 
 struct Cell {
@@ -59,7 +59,7 @@ pub fn ResultsTable(lab: LabState) -> impl IntoView {
         let cell = move |cell: Cell| {
             let content = match cell.trial {
                 Some(trial) => {
-                    let title = say::open_run(trial.seed);
+                    let title = lab_page::open_run(trial.seed);
                     view! { <a href=lab.trial_url(trial) title=title>{cell.text}</a> }.into_any()
                 }
                 None => cell.text.into_any(),
@@ -191,7 +191,8 @@ fn push_distribution_cells(
     cells
         .push(summary.mean.filter(|_| none_censored).map_or_else(Cell::empty, |m| Cell::plain(format_mean(metric, m))));
     if metric.can_be_censored() {
-        let mut cell = Cell::linked(results, case, 0, crate::lab::metric::CENSORED, format_number(summary.censored));
+        let mut cell =
+            Cell::linked(results, case, 0, conclave_engine::lab::metric::CENSORED, format_number(summary.censored));
         cell.is_alert = summary.censored > 0;
         cells.push(cell);
     }
@@ -207,7 +208,7 @@ fn summary_cell(results: &CaseResults, case: usize, index: usize, metric: Metric
     }
     if let (Metric::LostWrites | Metric::StaleReads, Some(min), Some(max)) = (metric, summary.min, summary.max) {
         // A median would hide occasional data loss, so show the range and link to the worst trial.
-        let text = if min == max { format_number(max) } else { say::range_label(min, max) };
+        let text = if min == max { format_number(max) } else { lab_page::range_label(min, max) };
         return Cell { is_alert: max > 0, ..Cell::linked(results, case, index, max, text) };
     }
     match summary.median() {
@@ -247,10 +248,10 @@ fn reference_text(loaded: &LoadedExperiment, case: usize, metric: Metric) -> Str
         ReferencePoints::Formula(id) if id == "split" => {
             let down = config.scenario.initial.iter().filter(|initial| initial.down).count() as u64;
             let nodes = u64::from(config.scenario.nodes);
-            format_share(formula::split_vote_ppm(nodes, nodes - down, x.unwrap_or(0)))
+            format_share(formulas::split_vote_ppm(nodes, nodes - down, x.unwrap_or(0)))
         }
         ReferencePoints::Formula(id) => x
-            .and_then(|x| formula::message_count(id, x))
+            .and_then(|x| formulas::message_count(id, x))
             .map_or_else(|| "–".into(), |count| format_metric(metric, count)),
     }
 }

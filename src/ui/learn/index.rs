@@ -1,12 +1,13 @@
 //! The Learn index page: all lessons, and links to the other sections.
 
-use super::fetching::{fetch, render_loaded};
-use super::incident::IncidentList;
-use super::still::LessonThumbnail;
-use crate::lessons::lesson::{LessonSummary, parse_index};
-use crate::ui::languages;
-use crate::words::lookup::Words;
-use crate::words::messages::learn as say;
+use super::content_loader::{fetch, render_loaded};
+use super::incidents::IncidentList;
+use super::thumbnail::LessonThumbnail;
+use crate::ui::loading::languages;
+use conclave_learn::lesson::{LessonSummary, parse_index};
+use conclave_text::lookup::Words;
+use conclave_text::messages::learn;
+use conclave_text::t;
 use leptos::prelude::*;
 
 fn columns() -> [(&'static str, &'static str); 3] {
@@ -72,7 +73,7 @@ fn LessonCard(card: LessonSummary, all: Vec<LessonSummary>) -> impl IntoView {
         .filter_map(|id| all.iter().find(|card| card.id == *id))
         .map(|card| card.title.clone())
         .collect();
-    let prerequisites = (!prerequisites.is_empty()).then(|| say::prerequisites(&prerequisites));
+    let prerequisites = (!prerequisites.is_empty()).then(|| learn::prerequisites(&prerequisites));
     let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
     view! {
         <a class="lesson-card" href=format!("#/learn/{}/1", card.id)>

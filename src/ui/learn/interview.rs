@@ -1,13 +1,14 @@
 //! Interview prep: a question, two minutes to think, then a model answer next to a run that demonstrates it.
 
-use super::fetching::{fetch, render_loaded};
+use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
-use super::linked::render_linked;
-use super::mock::Countdown;
-use super::trainer::verdict::SelfRating;
-use super::walker::{Pager, StepCount, StepPanel};
-use crate::lessons::interview::{InterviewCard, parse_card, parse_index};
-use crate::ui::address;
+use super::linked_text::render_linked;
+use super::mock_interview::Countdown;
+use super::step_navigation::{Pager, StepCount, StepPanel};
+use super::trainer::self_rating::SelfRating;
+use crate::ui::routing::browser_url;
+use conclave_learn::interview::{InterviewCard, parse_card, parse_index};
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
@@ -57,7 +58,7 @@ enum Phase {
 #[component]
 fn InterviewCardView(id: String, question: InterviewCard, guide: Guide) -> impl IntoView {
     // A link straight to the run (`ask=0`) skips the question and the countdown.
-    let skip_question = address::current_route().view.skip_questions;
+    let skip_question = browser_url::current_route().view.skip_questions;
     let phase = RwSignal::new(if skip_question { Phase::Reveal } else { Phase::Question });
     let error = guide.start(question.walkthrough.clone(), 0).err();
     let on: NodeRef<html::Button> = NodeRef::new();

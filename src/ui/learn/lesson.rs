@@ -1,14 +1,15 @@
 //! The lesson page: the current step's text and question, and the navigation bar.
 
-use super::fetching::{LoadState, fetch, render_loaded};
+use super::content_loader::{LoadState, fetch, render_loaded};
 use super::guide::{Guide, GuideMode};
-use super::linked::render_linked;
+use super::linked_text::render_linked;
 use super::route::{self, LearnRoute};
 use super::stage_pane::FreePlayButton;
-use super::walker::{Pager, StepDots, StepQuestion, StepText};
-use crate::lessons::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
-use crate::share::address::LearnPage;
-use crate::ui::preferences::prefers_reduced_motion;
+use super::step_navigation::{Pager, StepDots, StepQuestion, StepText};
+use crate::ui::app::preferences::prefers_reduced_motion;
+use conclave_formats::url::LearnPage;
+use conclave_learn::lesson::{Lesson, LessonSummary, parse_index, parse_lesson};
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]

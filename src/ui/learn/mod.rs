@@ -2,28 +2,28 @@
 //!
 //! All of its pages share one simulation pane, which a `Guide` drives through walkthroughs.
 
+pub mod cheat_sheet;
+pub mod content_loader;
 pub mod exercises;
-pub mod fetching;
 pub mod guide;
-pub mod incident;
+pub mod header;
+pub mod incidents;
 pub mod index;
 pub mod interview;
-pub mod keys;
 pub mod lesson;
-pub mod linked;
-pub mod mock;
+pub mod linked_text;
+pub mod mock_interview;
 pub mod practice;
-pub mod predict;
+pub mod prediction;
+pub mod real_systems;
 pub mod route;
 pub mod scenes;
-pub mod sheet;
+pub mod shortcuts;
 pub mod stage_pane;
-pub mod step_words;
-pub mod still;
-pub mod tab_name;
-pub mod teach;
-pub mod top;
+pub mod step_caption;
+pub mod step_navigation;
+pub mod tab_title;
+pub mod teacher_notes;
+pub mod thumbnail;
 pub mod trainer;
-pub mod walker;
-pub mod wild;
 pub mod worksheet;

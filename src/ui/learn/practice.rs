@@ -1,14 +1,17 @@
 //! The practice page: generated prediction questions, filtered by algorithm and difficulty. The score is stored
 //! locally.
 
-use super::fetching::{fetch_with_full_engine, render_loaded};
+use super::content_loader::{fetch_with_full_engine, render_loaded};
 use super::guide::Guide;
-use super::predict::Prediction;
-use super::trainer::keeping;
-use crate::lessons::practice::{PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate};
-use crate::playback::arrival::SeekTarget;
-use crate::playback::player::Moment;
-use crate::words::lookup::Words;
+use super::prediction::Prediction;
+use super::trainer::storage;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::Moment;
+use conclave_learn::prediction::practice::{
+    PracticeQuestion, Situation, generate_unseen, parse_situations, regenerate,
+};
+use conclave_text::lookup::Words;
+use conclave_text::t;
 use leptos::prelude::*;
 
 /// Local storage key for the score, stored as correct/total (`3/5`).
@@ -63,7 +66,7 @@ fn PracticeView(situations: Vec<Situation>, guide: Guide) -> impl IntoView {
         });
         save_score(score.get_untracked());
         if let Ok(question) = current.get_untracked() {
-            keeping::record_answer(&format!("practice/{}", question.id), is_correct);
+            storage::record_answer(&format!("practice/{}", question.id), is_correct);
         }
     });
     let render_question = move || match current.get() {
@@ -121,8 +124,8 @@ fn pick_question(
     seed: u64,
     recent: &[String],
 ) -> Result<PracticeQuestion, String> {
-    let progress = keeping::load();
-    let due = progress.due("practice/", keeping::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
+    let progress = storage::load();
+    let due = progress.due("practice/", storage::now_s()).into_iter().filter_map(|id| id.strip_prefix("practice/"));
     let due = due.filter(|id| !recent.iter().any(|other| other == id)).find(|id| {
         situations
             .iter()

@@ -1,7 +1,7 @@
 //! Keeps the current Learn page and step in sync with the URL.
 
-use crate::share::address::{AppRoute, LearnPage, Page, PageKind, ViewOptions};
-use crate::ui::{address, router};
+use crate::ui::routing::{browser_url, router};
+use conclave_formats::url::{AppRoute, LearnPage, Page, PageKind, ViewOptions};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
@@ -47,8 +47,8 @@ fn reset_scroll_and_focus() {
 }
 
 fn current_route() -> LearnRoute {
-    let AppRoute { page, view, .. } = address::current_route();
-    address::mark_active();
+    let AppRoute { page, view, .. } = browser_url::current_route();
+    browser_url::mark_active();
     match page {
         Page::Learn { page: learn_page, step } => LearnRoute { page: learn_page, step, view },
         _ => LearnRoute { page: LearnPage::Index, step: 1, view },
@@ -62,5 +62,5 @@ pub fn push_step(route: RwSignal<LearnRoute>, step: usize) {
     }
     route.update(|route| route.step = step);
     let LearnRoute { page, step, view } = route.get_untracked();
-    address::push(&AppRoute { view, ..AppRoute::new(Page::Learn { page, step }) }.to_string());
+    browser_url::push(&AppRoute { view, ..AppRoute::new(Page::Learn { page, step }) }.to_string());
 }

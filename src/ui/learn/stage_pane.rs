@@ -1,21 +1,22 @@
 //! The simulation pane that all Learn pages share: headline, stage, timeline and playback controls.
 
 use super::guide::{Guide, GuideMode};
-use super::step_words::step_caption;
-use crate::picture::layout::MARGINS_BREAKPOINT_PX;
-use crate::ui::controls::haste::fast_forward;
-use crate::ui::controls::setup_bar::advanced_settings_button;
-use crate::ui::controls::transport::playback_controls;
-use crate::ui::faults::act_bar::action_bar;
-use crate::ui::glossary::glossary_tooltips;
-use crate::ui::pages::dialogs::{lazy_dialogs, lazy_node_views};
-use crate::ui::pages::stage_mount::{StageMode, mount_stage};
-use crate::ui::panels::notice::toast;
+use super::step_caption::step_caption;
+use crate::ui::app::glossary_tooltips::glossary_tooltips;
+use crate::ui::controls::fast_forward::fast_forward;
+use crate::ui::controls::playback::playback_controls;
+use crate::ui::controls::setup_panel::advanced_settings_button;
+use crate::ui::faults::action_bar::action_bar;
+use crate::ui::pages::lazy_dialogs::{lazy_dialogs, lazy_node_views};
+use crate::ui::pages::mount_stage::{StageMode, mount_stage};
+use crate::ui::panels::toast::toast;
 use crate::ui::piece::Piece;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{lane_count, scrubber, timeline};
-use crate::words::headline::Severity;
+use conclave_render::stage::layout::MARGINS_BREAKPOINT_PX;
+use conclave_text::headline::Severity;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]

@@ -1,9 +1,10 @@
 //! A printable worksheet with a lesson's questions, and an optional answer key on a separate page.
 
-use super::fetching::{fetch, render_loaded};
-use super::teach::print;
-use crate::lessons::foresee::{self, Moment};
-use crate::lessons::lesson::{Lesson, parse_lesson};
+use super::content_loader::{fetch, render_loaded};
+use super::teacher_notes::print;
+use conclave_learn::lesson::{Lesson, parse_lesson};
+use conclave_learn::prediction::{self, Moment};
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -26,7 +27,7 @@ fn collect_tasks(lesson: &Lesson) -> Vec<Task> {
     let predictions = lesson.walkthrough.steps.iter().zip(&stops).filter_map(|(step, stop)| {
         let moment = Moment { at: stop.at, events: stop.events };
         let question =
-            foresee::build_question(&lesson.walkthrough.recording, moment, step.question_kind.as_ref()?).ok()?;
+            prediction::build_question(&lesson.walkthrough.recording, moment, step.question_kind.as_ref()?).ok()?;
         let correct = question.choices.get(question.correct)?;
         Some(Task {
             intro: stop.caption.clone(),

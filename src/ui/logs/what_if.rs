@@ -1,12 +1,13 @@
 //! What-if analysis: simulates the incident's faults 1,000 times per variant and compares the results with the logs.
 
-use super::desk::Incident;
-use crate::logs::observed::what_if::{LeaderlessStats, RUNS, WhatIf, WhatIfRunner};
-use crate::logs::times::format_duration;
-use crate::scenarios::algorithm::Algorithm;
-use crate::sim::time::Micros;
-use crate::ui::clock::wall_clock_ms;
-use crate::ui::parts;
+use super::state::Incident;
+use crate::ui::app::frame_clock::wall_clock_ms;
+use crate::ui::loading::lazy_chunks;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::time::Micros;
+use conclave_logs::replay::what_if::{LeaderlessStats, RUNS, WhatIf, WhatIfRunner};
+use conclave_logs::report::time_format::format_duration;
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::sync::Arc;
@@ -25,7 +26,7 @@ pub fn WhatIfPanel(incident: Arc<Incident>, algorithm: Algorithm) -> impl IntoVi
     let is_done = RwSignal::new(false);
     let shared = Arc::clone(&incident);
     spawn_local(async move {
-        if parts::family(algorithm).await.is_ok() {
+        if lazy_chunks::family(algorithm).await.is_ok() {
             let _ = variants.try_set(shared.run.what_if_options());
             let _ = leaderless.try_set(shared.run.observed_leaderless());
         }

@@ -1,26 +1,28 @@
 //! The Compare page: two clusters that share a clock and the same faults, with metrics for each.
 
-use super::dialogs::lazy_menu_and_shortcuts;
-use crate::scenarios::pair::{FAULT_SCHEDULES, FaultSchedule};
-use crate::share::address::Comparison;
-use crate::ui::closer::Panel;
-use crate::ui::compare::acts::CompareActionBar;
-use crate::ui::compare::bookmark;
-use crate::ui::compare::lane::SideView;
-use crate::ui::compare::measured::ResultsTable;
-use crate::ui::compare::pair::{CompareRequest, SessionPair};
-use crate::ui::controls::haste::fast_forward;
+use super::lazy_dialogs::lazy_menu_and_shortcuts;
+use crate::ui::app::open_panels::Panel;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::compare::actions::CompareActionBar;
+use crate::ui::compare::results_table::ResultsTable;
+use crate::ui::compare::session_pair::{CompareRequest, SessionPair};
+use crate::ui::compare::side_view::SideView;
+use crate::ui::compare::url_sync;
+use crate::ui::controls::fast_forward::fast_forward;
 use crate::ui::controls::header::header;
-use crate::ui::controls::transport::playback_controls;
+use crate::ui::controls::playback::playback_controls;
 use crate::ui::files::{alert_bar, drop_overlay};
-use crate::ui::navigation::Alerts;
-use crate::ui::overlays::Overlays;
-use crate::ui::panels::notice::toast;
-use crate::ui::parts::{lazy, part, with_style};
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{lazy, with_style};
+use crate::ui::panels::toast::toast;
 use crate::ui::piece::{Piece, held};
+use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use crate::ui::timeline::scrubber;
-use crate::words::messages::comparing as say;
+use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, FaultSchedule};
+use conclave_formats::url::Comparison;
+use conclave_text::messages::compare_page;
+use conclave_text::t;
 use leptos::prelude::*;
 
 part! { compare: fn load_page(session: Session, request: CompareRequest) -> Piece { held(view! { <ComparePage session request/> }.into_any()) } }
@@ -40,8 +42,8 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     document().set_title(&t!("learn-tab-title", heading = t!("compare-title")));
     let (pair, warnings) = SessionPair::new(session, request);
     Alerts::from_context().page.update(|lines| lines.extend(warnings));
-    bookmark::sync_url(pair);
-    bookmark::copy_url_on_share(Overlays::from_context().share, pair);
+    url_sync::sync_url(pair);
+    url_sync::copy_url_on_share(Overlays::from_context().share, pair);
     let on_plan_change = move |event| {
         if let Some(plan) = FaultSchedule::by_id(&event_target_value(&event)) {
             pair.restart(Comparison { schedule: Some(plan), ..pair.comparison.get_untracked() });
@@ -52,7 +54,8 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         let is_custom = pair.comparison.with(|comparison| comparison.schedule.is_none());
         is_custom.then(|| view! { <option value="">{t!("compare-scenario-from-link")}</option> })
     };
-    let option = |plan: &FaultSchedule| view! { <option value=plan.id>{say::scenario_label(plan.id)}</option> };
+    let option =
+        |plan: &FaultSchedule| view! { <option value=plan.id>{compare_page::scenario_label(plan.id)}</option> };
     let panels = Overlays::from_context().panels;
     let scrubber_row = move |side: usize| {
         let name = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };

@@ -1,26 +1,28 @@
 //! The Embed page: the stage in an iframe on another site. It never takes focus and never scrolls.
 
-use super::dialogs::lazy_context_menu;
-use super::stage_mount::{StageMode, mount_stage};
-use crate::share::address::{Controls, ViewOptions, short_url};
-use crate::ui::bookmark;
+use super::lazy_dialogs::lazy_context_menu;
+use super::mount_stage::{StageMode, mount_stage};
+use crate::ui::app::preferences::Preferences;
+use crate::ui::autosave;
 use crate::ui::controls::clock::clock;
-use crate::ui::controls::haste::fast_forward;
-use crate::ui::controls::transport::play_button;
-use crate::ui::embed::pieces::{self, FullScreenButton, RecentEvents};
-use crate::ui::embed::post;
-use crate::ui::embed::try_this::suggestion_button;
-use crate::ui::navigation::Alerts;
+use crate::ui::controls::fast_forward::fast_forward;
+use crate::ui::controls::playback::play_button;
+use crate::ui::embed::controls::{self, FullScreenButton, RecentEvents};
+use crate::ui::embed::post_message;
+use crate::ui::embed::suggestion_button::suggestion_button;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{lazy, with_style};
 use crate::ui::panels::headline::headline_container;
-use crate::ui::panels::notice::toast;
-use crate::ui::parts::{lazy, part, with_style};
+use crate::ui::panels::toast::toast;
 use crate::ui::piece::{Piece, held, html, keep};
-use crate::ui::preferences::Preferences;
+use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{lane_count, scrubber, timeline};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::words::headline::Severity;
+use conclave_formats::url::{Controls, ViewOptions, short_url};
+use conclave_text::headline::Severity;
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use web_sys::MouseEvent;
@@ -32,7 +34,7 @@ part! { embed: fn load_page(session: Session, view: ViewOptions) -> Piece { held
 
 part! { keeping:
     /// The URL fragment that opens the run in the full app at its current position.
-    fn current_fragment(session: Session) -> String { bookmark::url_fragment(session) }
+    fn current_fragment(session: Session) -> String { autosave::url_fragment(session) }
 }
 
 part! { diagram:
@@ -79,10 +81,10 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
         caption.clone().unwrap_or(default_title) + &session.disabled_rules_suffix()
     });
     Effect::new(move |_| document().set_title(&title.get()));
-    pieces::enforce_stop_time(session, &view);
-    pieces::pass_wheel_to_host();
-    pieces::enable_shortcuts_on_click(preferences);
-    post::connect(session, preferences, view.controls, title);
+    controls::enforce_stop_time(session, &view);
+    controls::pass_wheel_to_host();
+    controls::enable_shortcuts_on_click(preferences);
+    post_message::connect(session, preferences, view.controls, title);
 
     let setup_url = move || session.setup.with(short_url);
     // Open the full app at the embed's current position.
@@ -96,7 +98,7 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
     };
     let has_warning = move || session.headline.with(|headline| headline.severity > Severity::Normal);
     let signals = StageSignals::new();
-    let size = pieces::frame_size();
+    let size = controls::frame_size();
     let show_legend = [view.shows("key", false), view.shows("key", true)];
     let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
     let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));

@@ -1,26 +1,28 @@
 //! The Lab page, which runs experiments with thousands of trials. This is the entry point to `ui::lab`.
 
-use crate::share::address::{LabRoute, Page, TrialId};
-use crate::ui::address;
-use crate::ui::anew::reload_if_online;
+use crate::ui::app::preferences::Preferences;
 use crate::ui::controls::header::brand;
 use crate::ui::controls::nav::page_nav;
-use crate::ui::lab::bench::LabState;
 use crate::ui::lab::controls::LabControls;
-use crate::ui::lab::open_run;
+use crate::ui::lab::open_trial;
 use crate::ui::lab::results::ResultsPane;
-use crate::ui::parts::{load_all_protocols, part};
+use crate::ui::lab::state::LabState;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::load_all_protocols;
 use crate::ui::piece::{Piece, held};
-use crate::ui::preferences::Preferences;
+use crate::ui::routing::browser_url;
+use crate::ui::routing::reload::reload_if_online;
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_formats::url::{LabRoute, Page, TrialId};
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
 
 part! { lab: pub fn load_page() -> Piece { held(view! { <LabPage/> }.into_any()) } }
 part! { lab:
-    fn load_trial(session: Session, lab: LabRoute, trial: TrialId) -> () { open_run::open_trial(session, lab, trial); }
+    fn load_trial(session: Session, lab: LabRoute, trial: TrialId) -> () { open_trial::open_trial(session, lab, trial); }
 }
 
 /// Opens a lab trial on the Play page.
@@ -28,7 +30,7 @@ pub fn open_trial(session: Session, lab: LabRoute, trial: TrialId) {
     spawn_local(async move {
         // The experiment may use any protocol.
         if load_all_protocols().await.is_err() || load_trial(session, lab, trial).await.is_err() {
-            address::mark_active();
+            browser_url::mark_active();
             session.show_notice(t!("notice-load-failed").into());
         }
     });
@@ -36,8 +38,8 @@ pub fn open_trial(session: Session, lab: LabRoute, trial: TrialId) {
 
 #[component]
 fn LabPage() -> impl IntoView {
-    let route = address::current_route();
-    address::mark_active();
+    let route = browser_url::current_route();
+    browser_url::mark_active();
     let Page::Lab(lab) = route.page else { return ().into_any() };
     provide_context(Preferences::load(route.view.theme, false, false));
     load_style_sheet();

@@ -1,40 +1,39 @@
 //! The Learn page: interactive lessons, interview questions and real-world systems, all sharing one stage.
 
-use crate::scenarios::algorithm::Algorithm;
-use crate::share::address::LearnPage;
-use crate::share::setup::Setup;
-use crate::ui::frame;
-use crate::ui::keyboard;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::app::preferences::Preferences;
+use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
+use crate::ui::learn::cheat_sheet::CheatSheetPage;
+use crate::ui::learn::exercises::editor::NewExercisePage;
 use crate::ui::learn::exercises::list::ExerciseListPage;
-use crate::ui::learn::exercises::making::NewExercisePage;
 use crate::ui::learn::exercises::page::{ExercisePage, SharedExercisePage};
 use crate::ui::learn::guide::{Guide, GuideMode};
-use crate::ui::learn::incident::IncidentPage;
+use crate::ui::learn::header::{self, LearnHeader};
+use crate::ui::learn::incidents::IncidentPage;
 use crate::ui::learn::index::IndexPage;
 use crate::ui::learn::interview::{InterviewCardPage, InterviewIndexPage};
-use crate::ui::learn::keys;
 use crate::ui::learn::lesson::LessonPage;
-use crate::ui::learn::mock::MockInterviewPage;
+use crate::ui::learn::mock_interview::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
+use crate::ui::learn::real_systems::{SystemListPage, SystemPage};
 use crate::ui::learn::route::{self, LearnRoute};
 use crate::ui::learn::scenes::page::lazy_scenes_page;
-use crate::ui::learn::sheet::CheatSheetPage;
+use crate::ui::learn::shortcuts;
 use crate::ui::learn::stage_pane::StagePane;
-use crate::ui::learn::tab_name::update_tab_title;
-use crate::ui::learn::teach::TeacherNotesPage;
-use crate::ui::learn::top::{self, LearnHeader};
-use crate::ui::learn::trainer::desk::TrainerPage;
-use crate::ui::learn::trainer::keeping;
-use crate::ui::learn::wild::{SystemListPage, SystemPage};
+use crate::ui::learn::tab_title::update_tab_title;
+use crate::ui::learn::teacher_notes::TeacherNotesPage;
+use crate::ui::learn::trainer::page::TrainerPage;
+use crate::ui::learn::trainer::storage;
 use crate::ui::learn::worksheet::WorksheetPage;
-use crate::ui::navigation::Alerts;
-use crate::ui::overlays::Overlays;
+use crate::ui::loading::chunk_macro::part;
 use crate::ui::panels::announcer::live_regions;
-use crate::ui::parts::part;
 use crate::ui::piece::{Piece, held};
-use crate::ui::preferences::Preferences;
-use crate::ui::rescue;
+use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::setup::Setup;
+use conclave_formats::url::LearnPage;
+use conclave_text::t;
 use leptos::prelude::*;
 
 part! { learn: pub fn load_page() -> Piece { held(view! { <LearnApp/> }.into_any()) } }
@@ -47,7 +46,7 @@ fn LearnApp() -> impl IntoView {
     let route = route::watch();
     let options =
         route.with_untracked(|route: &LearnRoute| (route.view.theme, route.view.presentation, route.view.locked));
-    let setup = Setup { scenario: crate::scenarios::scenario::Scenario::new(algorithm), builtin: None };
+    let setup = Setup { scenario: conclave_engine::scenarios::scenario::Scenario::new(algorithm), builtin: None };
     // Start paused at time zero, so that nothing is announced. Each lesson loads its own run.
     let session = Session::new(setup, true);
     session.playing.set(false);
@@ -57,12 +56,12 @@ fn LearnApp() -> impl IntoView {
     provide_context(overlays);
     provide_context(Alerts::new());
     provide_context(preferences);
-    keys::listen(guide, route);
-    keyboard::listen(session, overlays, preferences, options.2);
-    rescue::track_run(session);
-    top::sync_full_screen(session, preferences);
+    shortcuts::listen(guide, route);
+    keyboard_shortcuts::listen(session, overlays, preferences, options.2);
+    crash_screen::track_run(session);
+    header::sync_full_screen(session, preferences);
     // Watch the whole page rather than the stage, because a lesson waits on the run even when the stage is out of view.
-    frame::start(session, "learn");
+    frame_loop::start(session, "learn");
     let location = Memo::new(move |_| route.with(|route| route.page.clone()));
     // Stop playback on pages that have no stage.
     Effect::new(move |_| {
@@ -78,7 +77,7 @@ fn LearnApp() -> impl IntoView {
     // Remember on this device which lessons were read.
     Effect::new(move |_| {
         if let LearnPage::Lesson(id) = location.get() {
-            keeping::record_read(&format!("lesson/{id}"));
+            storage::record_read(&format!("lesson/{id}"));
         }
     });
     let page = move || match location.get() {

@@ -1,20 +1,21 @@
 //! The Logs page, which reconstructs an incident from a real cluster's logs.
 
-use crate::ui::address;
+use crate::ui::app::preferences::Preferences;
 use crate::ui::controls::header::brand;
 use crate::ui::controls::nav::page_nav;
-use crate::ui::logs::asking::{ParseProgress, StartScreen};
-use crate::ui::logs::band::LeadershipTimeline;
-use crate::ui::logs::bringing::listen_for_drop_and_paste;
-use crate::ui::logs::desk::{LoadState, LogViewer};
-use crate::ui::logs::framed;
-use crate::ui::logs::lists::Sidebar;
-use crate::ui::logs::sight::IncidentStage;
-use crate::ui::logs::time::PlaybackControls;
-use crate::ui::parts::part;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::logs::embed;
+use crate::ui::logs::import::listen_for_drop_and_paste;
+use crate::ui::logs::playback::PlaybackControls;
+use crate::ui::logs::sidebar::Sidebar;
+use crate::ui::logs::stage::IncidentStage;
+use crate::ui::logs::start_screen::{ParseProgress, StartScreen};
+use crate::ui::logs::state::{LoadState, LogViewer};
+use crate::ui::logs::timeline::LeadershipTimeline;
 use crate::ui::piece::{Piece, held, html};
-use crate::ui::preferences::Preferences;
+use crate::ui::routing::browser_url;
 use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 use std::sync::Arc;
@@ -34,15 +35,15 @@ pub fn lazy_logs_page() -> Piece {
 
 #[component]
 fn LogsPage() -> impl IntoView {
-    let preferences = Preferences::load(address::current_route().view.theme, false, false);
+    let preferences = Preferences::load(browser_url::current_route().view.theme, false, false);
     provide_context(preferences);
     load_style_sheet();
     document().set_title(t!("logs-page-title"));
-    let is_embedded = framed::is_embedded();
+    let is_embedded = embed::is_embedded();
     let viewer = LogViewer::new(is_embedded);
     let is_dragging = RwSignal::new(false);
     match is_embedded {
-        true => framed::connect(viewer, preferences),
+        true => embed::connect(viewer, preferences),
         false => listen_for_drop_and_paste(viewer, is_dragging),
     }
     let theme_label = move || t!("learn-theme", name = preferences.theme.get().name());

@@ -1,10 +1,10 @@
 //! The top-level pages, and the dialogs and stage setup that they share.
 
 pub mod compare;
-pub mod dialogs;
 pub mod embed;
 pub mod lab;
+pub mod lazy_dialogs;
 pub mod learn;
 pub mod logs;
+pub mod mount_stage;
 pub mod play;
-pub mod stage_mount;

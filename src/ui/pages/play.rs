@@ -2,36 +2,35 @@
 //!
 //! The stage renders first. The surrounding controls load in the background and replace their placeholders.
 
-use super::dialogs::{lazy_counterexample, lazy_dialogs, lazy_explanation, lazy_node_views, lazy_subtitle};
-use super::stage_mount::{StageMode, mount_stage};
-use crate::ui::address;
-use crate::ui::bookmark;
-use crate::ui::closer::Panel;
-use crate::ui::controls::haste::fast_forward;
+use super::lazy_dialogs::{lazy_counterexample, lazy_dialogs, lazy_explanation, lazy_node_views, lazy_subtitle};
+use super::mount_stage::{StageMode, mount_stage};
+use crate::ui::app::glossary_tooltips::glossary_tooltips;
+use crate::ui::app::open_panels::Panel;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::app::preferences::Preferences;
+use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
+use crate::ui::autosave::{self, early_actions};
+use crate::ui::controls::fast_forward::fast_forward;
 use crate::ui::controls::header::header;
-use crate::ui::controls::setup_bar::setup_summary;
-use crate::ui::controls::transport::playback_controls;
+use crate::ui::controls::playback::playback_controls;
+use crate::ui::controls::setup_panel::setup_summary;
 use crate::ui::fact::Fact;
-use crate::ui::faults::network::network_toolbar;
+use crate::ui::faults::network_toolbar::network_toolbar;
 use crate::ui::files::{alert_bar, drop_overlay};
-use crate::ui::first_acts;
-use crate::ui::frame;
-use crate::ui::glossary::glossary_tooltips;
-use crate::ui::keyboard;
-use crate::ui::navigation::{self, Alerts};
-use crate::ui::overlays::Overlays;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{ElementFuture, lazy, load_style};
 use crate::ui::panels::announcer::live_regions;
 use crate::ui::panels::headline::session_headline;
-use crate::ui::panels::notice::toast;
-use crate::ui::panels::rail::lazy_sidebar;
-use crate::ui::parts::{ElementFuture, lazy, load_style, part};
+use crate::ui::panels::sidebar::lazy_sidebar;
+use crate::ui::panels::toast::toast;
 use crate::ui::piece::{Piece, html};
-use crate::ui::preferences::Preferences;
-use crate::ui::rescue;
+use crate::ui::routing::browser_url;
+use crate::ui::routing::navigation::{self, Alerts};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::timeline::{lane_count, scrubber, timeline};
-use crate::words::headline::Severity;
+use conclave_text::headline::Severity;
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 use wasm_bindgen::prelude::*;
@@ -106,7 +105,7 @@ pub fn play_page(session: Session, options: PlayOptions) -> Vec<Piece> {
             Err(_) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
-    frame::start(session, "stage");
+    frame_loop::start(session, "stage");
     [alert_slot, page, dialogs].into_iter().chain(live_regions(session.announcer)).collect()
 }
 
@@ -114,10 +113,10 @@ part! { keeping:
     /// Starts autosave. The returned element is empty.
     fn start_autosave(session: Session, is_default_route: bool) -> Piece {
         if is_default_route {
-            first_acts::restore(session);
-            bookmark::start_on_interaction(session);
+            early_actions::restore(session);
+            autosave::start_on_interaction(session);
         } else {
-            bookmark::start(session);
+            autosave::start(session);
         }
         html("div", "held")
     }
@@ -127,17 +126,17 @@ part! { controls:
     /// Builds the controls around the stage, in the order of their placeholders.
     fn load_controls(session: Session, signals: StageSignals, options: PlayOptions) -> [Piece; 10] {
         let overlays = Overlays::from_context();
-        keyboard::listen(session, overlays, options.preferences, options.locked);
-        rescue::track_run(session);
+        keyboard_shortcuts::listen(session, overlays, options.preferences, options.locked);
+        crash_screen::track_run(session);
         navigation::listen(session, options.alerts, true);
-        if options.is_default_route && !address::is_default_route() {
+        if options.is_default_route && !browser_url::is_default_route() {
             // The URL changed while this chunk was loading.
             let _ = window().location().reload();
         }
-        bookmark::set_appearance_query(options.appearance_query);
+        autosave::set_appearance_query(options.appearance_query);
         // The untouched default run needs no autosave, so load it at the first sign of interaction.
         let is_default_route = options.is_default_route;
-        let needs_autosave = Fact::new(!is_default_route || first_acts::save_on_unload(session));
+        let needs_autosave = Fact::new(!is_default_route || early_actions::save_on_unload(session));
         let on_interaction = Closure::<dyn FnMut()>::new(move || needs_autosave.renew(true));
         for event in ["pointerover", "keydown", "click"] {
             let _ = window().add_event_listener_with_callback(event, on_interaction.as_ref().unchecked_ref());

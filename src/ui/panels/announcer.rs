@@ -1,10 +1,11 @@
 //! Screen reader announcements through ARIA live regions. Updates are queued, and alerts interrupt.
 
-use crate::playback::milestones::{Milestone, MilestoneKind};
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html, keep};
-use crate::words::lookup::Words;
-use crate::words::spoken::{merge_announcements, to_speech};
+use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
+use conclave_text::lookup::Words;
+use conclave_text::screen_reader::{merge_announcements, to_speech};
+use conclave_text::t;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 

@@ -2,14 +2,15 @@
 //! logs.
 
 use super::hint::lazy_hint;
-use super::why::why_headline_button;
+use super::why_buttons::why_headline_button;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::stage::layout::Layout;
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, icon};
-use crate::words::headline::{Headline, Severity};
+use conclave_render::stage::layout::Layout;
+use conclave_text::headline::{Headline, Severity};
+use conclave_text::t;
 
 /// The headline's container, placed on the stage if it fits and above the stage otherwise.
 pub fn headline_container(layout: Fact<Layout>) -> Piece {

@@ -1,13 +1,16 @@
 //! A dismissible hint below the headline that suggests what to try next.
 
 use crate::ui::fact::Fact;
-use crate::ui::faults::trial::{Suggestion, next_suggestion, store_hint};
-use crate::ui::parts::{ElementFuture, lazy, part};
+use crate::ui::faults::suggestion::{next_suggestion, store_hint};
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use crate::ui::widgets::button::link_button;
-use crate::words::headline::{Headline, Severity};
+use conclave_learn::suggestion::Suggestion;
+use conclave_text::headline::{Headline, Severity};
+use conclave_text::t;
 
 /// Area needed for the title, two lines of explanation and the hint, in square layout units.
 const MIN_HEADLINE_AREA: f64 = 27_000.0;

@@ -1,18 +1,18 @@
 //! The text panels around the stage, such as the headline, inspector, event log and safety properties.
 
-pub mod annals;
 pub mod announcer;
-pub mod events;
+pub mod event_log;
+pub mod event_source;
 pub mod headline;
 pub mod hint;
-pub mod log;
-pub mod logs;
-pub mod notice;
-pub mod presenting;
-pub mod promises;
-pub mod rail;
-pub mod selected;
-pub mod simulated;
-pub mod table;
-pub mod why;
-pub mod why_chain;
+pub mod inspector;
+pub mod node_table;
+pub mod presentation_mode;
+pub mod recent_events;
+pub mod replicated_logs;
+pub mod safety_properties;
+pub mod sidebar;
+pub mod simulated_run;
+pub mod toast;
+pub mod why_buttons;
+pub mod why_panel;

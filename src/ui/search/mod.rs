@@ -2,10 +2,10 @@
 //!
 //! The search runs in web workers. Everything except `dialog_state` is loaded on demand.
 
-pub mod chase;
-pub mod doors;
-pub mod entry;
-pub mod form;
-pub mod rules;
-pub mod tale;
-pub mod telling;
+pub mod counterexample_panel;
+pub mod dialog_state;
+pub mod rules_dialog;
+pub mod saved_result;
+pub mod search_dialog;
+pub mod state;
+pub mod worker;

@@ -1,14 +1,15 @@
 //! The Share dialog, with tabs for a link, an embed and an image.
 
+use super::base_url::{BaseUrl, BaseUrlField};
 use super::embed_tab::EmbedTab;
+use super::image_tab::ImageTab;
 use super::link_tab::LinkTab;
-use super::picture_tab::ImageTab;
-use super::published::{BaseUrl, BaseUrlField};
-use crate::ui::overlays::Overlays;
+use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::roving::move_roving_focus;
-use crate::words::messages::sharing as say;
+use crate::ui::widgets::roving_focus::move_roving_focus;
+use conclave_text::messages::share_dialog;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -23,7 +24,7 @@ pub fn ShareDialog(session: Session) -> impl IntoView {
         }
     });
     let tabs = move || {
-        say::tabs().into_iter().enumerate().map(move |(index, name)| {
+        share_dialog::tabs().into_iter().enumerate().map(move |(index, name)| {
             let is_selected = move || tab.get() == index;
             view! {
                 <button role="tab" aria-selected=move || is_selected().to_string() tabindex=move || if is_selected() { "0" } else { "-1" } data-tab=name on:click=move |_| tab.set(index)>

@@ -1,14 +1,15 @@
 //! The Embed tab: options, a live preview and the snippet to paste.
 
-use super::pieces::{CopyField, app_base_url, default_embed};
-use super::published::BaseUrl;
-use super::size::{EmbedSize, SizeFields};
-use super::start::{EventField, StartMode, StartPosition};
-use crate::share::parameters;
-use crate::share::snippets::{EmbedConfig, SnippetFormat};
+use super::base_url::BaseUrl;
+use super::common::{CopyField, app_base_url, default_embed};
+use super::embed_size::{EmbedSize, SizeFields};
+use super::start_position::{EventField, StartMode, StartPosition};
 use crate::ui::piece::html;
 use crate::ui::session::Session;
-use crate::words::messages::sharing as say;
+use conclave_formats::embed_snippets::{EmbedConfig, SnippetFormat};
+use conclave_formats::url::playback_parameters;
+use conclave_text::messages::share_dialog;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -19,7 +20,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let size = EmbedSize::new();
     let stop = RwSignal::new(String::new());
     let caption = RwSignal::new(String::new());
-    let stop_time = move || stop.with(|typed| parameters::parse_time(typed.trim()));
+    let stop_time = move || stop.with(|typed| playback_parameters::parse_time(typed.trim()));
     let is_stop_invalid = move || stop_time().is_none() && stop.with(|typed| !typed.trim().is_empty());
     let controls = RwSignal::new(String::from("full"));
     let theme = RwSignal::new(String::from("auto"));
@@ -39,7 +40,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         };
         let end = stop_time();
         add_option("caption", caption.get().trim().chars().take(120).collect(), "");
-        add_option("stop", end.map(parameters::format_url_time).unwrap_or_default(), "");
+        add_option("stop", end.map(playback_parameters::format_url_time).unwrap_or_default(), "");
         add_option("loop", if end.is_some() && looping.get() { "1".into() } else { String::new() }, "");
         add_option("controls", controls.get(), "full");
         add_option("theme", theme.get(), "auto");
@@ -70,7 +71,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
             <label class="check"><input type="checkbox" data-act=test_id prop:checked=value on:change=move |event| value.set(event_target_checked(&event))/>{name}</label>
         }
     };
-    let format_buttons = SnippetFormat::ALL.into_iter().zip(say::embed_formats()).map(|(option, name)| {
+    let format_buttons = SnippetFormat::ALL.into_iter().zip(share_dialog::embed_formats()).map(|(option, name)| {
         let is_selected = move || format.get() == option;
         view! {
             <button class="chip-button" data-form=option.id() aria-pressed=move || is_selected().to_string() on:click=move |_| format.set(option)>{name}</button>
@@ -124,7 +125,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
             {checkbox(t!("share-show-status"), "ShowSay", show_headline)}
         </div>
         <div class="chip-row" role="group" aria-label=t!("share-format")>{format_buttons.collect_view()}</div>
-        <CopyField text=snippet label=say::tabs()[1] rows=5/>
+        <CopyField text=snippet label=share_dialog::tabs()[1] rows=5/>
         <p class="hint">{move || if format.get() == SnippetFormat::Markdown { t!("share-markdown-hint") } else { "" }}</p>
         <h3>{t!("share-preview")}</h3>
         {preview.view()}

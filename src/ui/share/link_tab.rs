@@ -1,12 +1,13 @@
 //! The Link tab, which shares the run as a URL or as a single offline file.
 
-use super::offline::OfflineExport;
-use super::pieces::{CopyField, run_query};
-use super::published::BaseUrl;
-use super::start::{EventField, StartMode, StartPosition};
-use crate::share::link::LONG_LINK_CHARS;
+use super::base_url::BaseUrl;
+use super::common::{CopyField, run_query};
+use super::offline_export::OfflineExport;
+use super::start_position::{EventField, StartMode, StartPosition};
 use crate::ui::session::Session;
-use crate::words::messages::sharing as say;
+use conclave_formats::link::LONG_LINK_CHARS;
+use conclave_text::messages::share_dialog;
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -34,8 +35,8 @@ pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
             {radio(t!("share-start-event"), StartMode::Event)}
             <EventField start/>
         </fieldset>
-        <CopyField text=url label=say::tabs()[0]/>
-        <p class="hint" data-what="length">{move || say::link_length_label(url.with(String::len))}</p>
+        <CopyField text=url label=share_dialog::tabs()[0]/>
+        <p class="hint" data-what="length">{move || share_dialog::link_length_label(url.with(String::len))}</p>
         <p class="hint">{move || url.with(|url| if url.len() > LONG_LINK_CHARS { t!("share-link-too-long") } else { "" })}</p>
         <p class="hint"><a href=exercise_url>{t!("exercise-create-from-run")}</a></p>
         <OfflineExport fragment hint=t!("share-offline-hint")/>

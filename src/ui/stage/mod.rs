@@ -4,42 +4,19 @@
 //! parent element must give `.stage` a width and a height. One layout unit is 1/16 rem. Styles are in
 //! `style/stage.css`.
 
-pub use crate::picture::{
-    beside, countries, courses, defs, facts, geometry, glyphs, layout, legend, links, motion, partition, phrases,
-    portrait, queue, scene, seats, tally, uses, votes,
-};
+pub mod frame_painter;
+pub mod legend_panel;
+pub mod node_control;
+pub mod partition_drag;
+pub mod partition_overlay;
+pub mod pointer_input;
+pub mod positioning;
+pub mod service_layer;
+pub mod signals;
+pub mod svg_motion;
+pub mod tally_layers;
+pub mod view;
 
-#[cfg(feature = "ui")]
-mod counted;
-#[cfg(feature = "ui")]
-mod divide;
-#[cfg(feature = "ui")]
-mod flying;
-#[cfg(feature = "ui")]
-mod hands;
-#[cfg(feature = "ui")]
-mod key;
-#[cfg(feature = "ui")]
-mod node;
-#[cfg(feature = "ui")]
-mod painter;
-#[cfg(feature = "ui")]
-mod parted;
-#[cfg(feature = "ui")]
-mod room;
-#[cfg(feature = "ui")]
-mod service;
-#[cfg(feature = "ui")]
-mod signals;
-#[cfg(feature = "ui")]
-#[allow(clippy::module_inception)]
-mod stage;
-
-#[cfg(feature = "ui")]
-pub use hands::StageContext;
-#[cfg(feature = "ui")]
-pub use room::{position_at, position_style};
-#[cfg(feature = "ui")]
+pub use pointer_input::StageContext;
+pub use positioning::{position_at, position_style};
 pub use signals::StageSignals;
-#[cfg(feature = "ui")]
-pub use stage::stage;

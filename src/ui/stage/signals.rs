@@ -1,20 +1,20 @@
 //! Bridges the simulation and the stage: copies simulation state into signals, notifying only on change.
 
-use super::facts::{LinkModel, NodeModel, PartitionModel};
-use super::geometry::{Point, Rect, fmt_num};
-use super::layout::{Layout, StageConfig};
-use super::motion;
-use super::painter::FramePainter;
-use super::scene::{all_processes, link_models, node_model, partition_model};
-use super::uses::StageFeatures;
-use crate::sim::flights::FlightState;
-use crate::sim::inspection::{Inspection, TimerProgress};
-use crate::sim::measures::Status;
-use crate::sim::message::Shape;
-use crate::sim::simulation::Simulation;
-use crate::sim::time::Micros;
-use crate::sim::touched::Changes;
+use super::frame_painter::FramePainter;
 use crate::ui::fact::Fact;
+use conclave_engine::sim::changes::Changes;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::inspection::{Inspection, TimerProgress};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_render::stage::features::StageFeatures;
+use conclave_render::stage::geometry::{Point, Rect, fmt_num};
+use conclave_render::stage::layout::{Layout, StageConfig};
+use conclave_render::stage::model::{LinkModel, NodeModel, PartitionModel};
+use conclave_render::stage::motion;
+use conclave_render::stage::scene::{all_processes, link_models, node_model, partition_model};
 use leptos::prelude::*;
 use std::ops::Deref;
 

@@ -1,23 +1,26 @@
 //! The ledger: each write with its fencing token, whether the store accepted it, and any corruption.
 
-use super::facts::LedgerModel;
-use super::guide::register_store_hints;
-use super::verbs::{FencingReplay, set_issues_tokens, toggle_fencing};
-use crate::picture::work::{WorkStatus, job_icon, render_work_item};
-use crate::sim::place::ProcessId;
-use crate::sim::reign::FencingToken;
-use crate::sim::store::{FencingMode, Job, LedgerEntry};
-use crate::ui::faults::trial::{Suggestion, next_suggestion};
-use crate::ui::parts::{ElementFuture, lazy, part};
+use super::fencing::{FencingReplay, set_issues_tokens, toggle_fencing};
+use super::hints::register_store_hints;
+use super::ledger_model::LedgerModel;
+use crate::ui::faults::suggestion::next_suggestion;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
 use crate::ui::piece::{Piece, held};
 use crate::ui::session::Session;
-use crate::ui::stage::geometry::{Point, Rect};
-use crate::ui::stage::glyphs::{render_seal, seal_overflow_text};
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::words::ledger::{self, WriteStatus};
-use crate::words::messages::store as say;
-use crate::words::numbers::format_number;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::FencingToken;
+use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry};
+use conclave_learn::suggestion::Suggestion;
+use conclave_render::stage::geometry::{Point, Rect};
+use conclave_render::stage::glyphs::{render_seal, seal_overflow_text};
+use conclave_render::stage::work_icons::{WorkStatus, job_icon, render_work_item};
+use conclave_text::formatting::format_number;
+use conclave_text::messages::{self, store_panel};
+use conclave_text::store_writes::{self, WriteStatus};
+use conclave_text::t;
 use leptos::prelude::*;
 
 /// The session's ledger model, updated at the panel refresh rate. `None` while the run has no workload.
@@ -99,22 +102,22 @@ pub fn Ledger(
             aria-label=name
         >
             <header class="ledger-head">
-                <h2>{text(|model| ledger::panel_title(model.workload).into())}</h2>
+                <h2>{text(|model| messages::store_writes::panel_title(model.workload).into())}</h2>
                 <FencingSwitch session model locked/>
             </header>
             {move || is_notable().then(|| view! { <p class="ledger-guard">{text(|model| model.fencing_summary.into())}</p> })}
             <IssueTokensSwitch session model locked/>
             <p class="ledger-high">
                 <svg class="ledger-sign" viewBox="0 0 20 20" aria-hidden="true" inner_html=text(|model| job_icon(model.workload).into())></svg>
-                <span>{move || highest_token.get().map_or_else(|| t!("store-no-token").into(), ledger::highest_token_label)}</span>
+                <span>{move || highest_token.get().map_or_else(|| t!("store-no-token").into(), messages::store_writes::highest_token_label)}</span>
                 {move || seal_overflow_text(highest_token.get()).map(|number| view! { <b>{number}</b> })}
                 {move || highest_token.get().map(|token| view! { <TokenBadge token=Some(token) size=20.0/> })}
             </p>
-            {move || is_empty().then(|| view! { <p class="ledger-empty">{text(|model| ledger::workload_description(model.workload).into())}{t!("store-no-writes")}</p> })}
+            {move || is_empty().then(|| view! { <p class="ledger-empty">{text(|model| messages::store_writes::workload_description(model.workload).into())}{t!("store-no-writes")}</p> })}
             <ol class="ledger-rows" tabindex="0" aria-label=t!("store-writes-label")>{rows}</ol>
             {move || model.with(|model| {
                 let model = model.as_ref()?;
-                let description = ledger::describe_corruption(model.workload, model.last_corruption.as_ref()?)?;
+                let description = messages::store_writes::describe_corruption(model.workload, model.last_corruption.as_ref()?)?;
                 Some(view! { <p class="ledger-damage"><Icon glyph=Glyph::Alarm/><span>{description}</span></p> })
             })}
             <footer class="ledger-foot">
@@ -149,10 +152,10 @@ pub fn ReplayButton(session: Session, replay: Memo<Option<FencingReplay>>) -> im
 /// Formats the ledger's footer: accepted and rejected writes, corruption, and the longest stale leader.
 fn format_summary(model: &LedgerModel) -> String {
     let stats = &model.stats;
-    let corruption_text = ledger::summarize_corruption(model.workload, stats);
+    let corruption_text = messages::store_writes::summarize_corruption(model.workload, stats);
     let corruption = if corruption_text.is_empty() { t!("store-no-corruption").into() } else { corruption_text };
     let stale_leader = model.stale_leader.map_or_else(String::new, |(process, duration)| {
-        format!(" {}", ledger::stale_leader_duration(process, duration))
+        format!(" {}", messages::store_writes::stale_leader_duration(process, duration))
     });
     t!(
         "store-summary",
@@ -219,27 +222,27 @@ fn LedgerRow(
     redone_by: Option<ProcessId>,
 ) -> impl IntoView {
     let write_status = WriteStatus::from_row(&row);
-    let verdict = match (ledger::describe_outcome(&row), redone_by) {
+    let verdict = match (messages::store_writes::describe_outcome(&row), redone_by) {
         (verdict, None) if status == WorkStatus::Abandoned && verdict.is_empty() => t!("ledger-unfinished").into(),
         (verdict, None) => verdict,
-        (verdict, Some(other)) if verdict.is_empty() => ledger::overwritten_note(workload, other),
-        (verdict, Some(other)) => format!("{verdict}; {}", ledger::overwritten_note(workload, other)),
+        (verdict, Some(other)) if verdict.is_empty() => messages::store_writes::overwritten_note(workload, other),
+        (verdict, Some(other)) => format!("{verdict}; {}", messages::store_writes::overwritten_note(workload, other)),
     };
     let work_label = (status != WorkStatus::Skipped)
-        .then(|| format!("{} ", format_number(ledger::display_number(workload, row.number))));
+        .then(|| format!("{} ", format_number(store_writes::display_number(workload, row.number))));
     let icon = match write_status {
         WriteStatus::Rejected => Glyph::Close,
         WriteStatus::Stale | WriteStatus::Conflict => Glyph::Alarm,
         _ => Glyph::Check,
     };
-    let token = row.token.map_or_else(|| t!("store-spoken-no-token").into(), say::spoken_token);
+    let token = row.token.map_or_else(|| t!("store-spoken-no-token").into(), store_panel::spoken_token);
     let undone = if workload == Job::Database && redone_by.is_some() { " undone" } else { "" };
     view! {
         <li class=format!("ledger-row {}{undone}", write_status.id())>
             <button title=t!("store-jump-to-write") on:click=move |_| session.go_to_event(row.event)>
                 <svg class="ledger-work" viewBox="-16 -11 32 22" aria-hidden="true" inner_html=render_work_item(workload, &row, status)></svg>
                 <TokenBadge token=row.token size=9.5/>
-                <span class="ledger-what"><span class="sr">{work_label}</span><b>{row.writer.to_string()}</b>" "{ledger::describe_write(workload, &row)}{seal_overflow_text(row.token).map(|number| view! { <small>{number}</small> })}</span>
+                <span class="ledger-what"><span class="sr">{work_label}</span><b>{row.writer.to_string()}</b>" "{messages::store_writes::describe_write(workload, &row)}{seal_overflow_text(row.token).map(|number| view! { <small>{number}</small> })}</span>
                 <Icon glyph=icon/>
                 <span class="sr">{token}{verdict.is_empty().then_some(t!("store-spoken-accepted"))}</span>
                 {(!verdict.is_empty()).then(|| view! { <span class="ledger-verdict">{verdict}</span> })}

@@ -1,8 +1,8 @@
 //! UI for the external store that leaders write to: the ledger of writes, the workload picker and the fencing controls.
 
-pub mod facts;
-pub mod guide;
+pub mod fencing;
+pub mod hints;
 pub mod ledger;
-pub mod strip;
-pub mod verbs;
-pub mod work;
+pub mod ledger_model;
+pub mod ledger_strip;
+pub mod workload_picker;

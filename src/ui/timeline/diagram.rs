@@ -1,21 +1,22 @@
 //! The timeline component: a canvas that acts as a seek slider, and a slim scrubber for narrow screens and small
 //! embeds.
 
-use super::brush::{Palette, drawing_surface, paint};
-use super::clients::lazy_client_lane;
-use super::view::{ActivePointer, PaintKey, Press, Viewport};
-use crate::share::setup::Setup;
-use crate::share::spacetime::draw::draw_timeline;
-use crate::share::spacetime::hit::{Hit, describe_hit, hit_test};
-use crate::sim::store::Job;
-use crate::sim::time::{MILLISECOND, Micros};
-use crate::ui::clock::wall_clock_ms;
+use super::canvas::{Palette, drawing_surface, paint};
+use super::client_lane::lazy_client_lane;
+use super::viewport::{ActivePointer, PaintKey, Press, Viewport};
+use crate::ui::app::frame_clock::wall_clock_ms;
+use crate::ui::app::preferences::Preferences;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html, keep};
-use crate::ui::preferences::Preferences;
-use crate::ui::selection::Selection;
 use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
 use crate::ui::widgets::button::button;
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::setup::Setup;
+use conclave_render::timeline::draw::draw_timeline;
+use conclave_render::timeline::hit_test::{Hit, describe_hit, hit_test};
+use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

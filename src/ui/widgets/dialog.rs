@@ -2,6 +2,7 @@
 
 use super::icon::{Glyph, Icon};
 use crate::ui::fact::Fact;
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 

@@ -1,6 +1,7 @@
 //! Enters and exits full screen, and notifies the user if the browser refuses.
 
 use crate::ui::session::Session;
+use conclave_text::t;
 use js_sys::Promise;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

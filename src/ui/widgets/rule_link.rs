@@ -1,7 +1,8 @@
 //! A citation that links to a protocol rule in the rule book.
 
 use crate::ui::piece::{Piece, html};
-use crate::words::rule_text::RuleText;
+use conclave_text::rule_text::RuleText;
+use conclave_text::t;
 
 /// A link such as `Raft paper 5.2 · rule R-5`. Opens in a new tab, so that the run is preserved.
 pub fn rule_link(rule: impl Fn() -> Option<RuleText> + Copy + 'static) -> Piece {

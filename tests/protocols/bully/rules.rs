@@ -1,16 +1,16 @@
 //! Each Bully rule (docs/protocols/bully.md), plus applicable cases from other projects' test suites.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::bully::{Acceptance, Attempt, Bully, BullyMessage, BullySettings, State};
-use conclave::sim::effects::{Effect, Effects};
-use conclave::sim::fault::ResumeOrder;
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::protocol::{Protocol, WriteId};
-use conclave::sim::reign::Role;
-use conclave::sim::request::Response;
-use conclave::sim::rng::Pcg;
-use conclave::sim::settings::Settings;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::bully::{Acceptance, Attempt, Bully, BullyMessage, BullySettings, State};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::effects::{Effect, Effects};
+use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::protocol::{Protocol, WriteId};
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
 
 fn five_nodes() -> TestCluster<Bully> {
     TestCluster::new(5, BullySettings::default())
@@ -74,7 +74,7 @@ fn b4_election_message_from_higher_node_is_ignored() {
     let mut node = StandaloneNode::boot(2, 5, BullySettings::default());
     let effects = node.receive(4, BullyMessage::Election { attempt: attempt(1, 1) });
     assert!(sent_messages(&effects).is_empty());
-    assert!(effects.contains(&Effect::Ignore(conclave::sim::rule::Reason("asked_by_a_higher_node"))));
+    assert!(effects.contains(&Effect::Ignore(conclave_engine::sim::rule::Reason("asked_by_a_higher_node"))));
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn bully_has_no_log_or_fencing_token() {
     assert_eq!(cluster.role_state(n(5)).term, None);
     cluster.request(n(5), "v");
     let refused = |kind: &_| {
-        use conclave::sim::event::EventKind;
+        use conclave_engine::sim::event::EventKind;
         matches!(kind, EventKind::ClientResponse { response: Response::Rejected(reason), .. } if reason.0 == "keeps_no_log")
     };
     assert!(cluster.world.history().events().any(|event| refused(&event.kind)));
@@ -234,7 +234,7 @@ fn timeout_change_applies_to_running_timer() {
     let mut cluster = five_nodes();
     cluster.run_for(ms(1_000));
     let field = BullySettings::FIELDS.iter().find(|field| field.id == "silence").expect("a setting");
-    cluster.change_setting(field.key, conclave::sim::settings::Value::Duration(ms(1_000)));
+    cluster.change_setting(field.key, conclave_engine::sim::config::settings::Value::Duration(ms(1_000)));
     cluster.crash(n(5)).run_for(ms(900));
     assert_eq!(cluster.process(n(1)).coordinator(), Some(n(5)), "the new timeout has not expired");
     cluster.run_for(ms(500));
@@ -253,7 +253,7 @@ fn paused_coordinator_causes_split_brain_until_nodes_reconnect() {
     assert_all_follow(&cluster, n(5), &[1, 2, 3, 4]);
 }
 
-type BullyEffects = Vec<Effect<BullyMessage, conclave::protocols::bully::BullyRecord>>;
+type BullyEffects = Vec<Effect<BullyMessage, conclave_engine::protocols::bully::BullyRecord>>;
 
 /// A single Bully process that tests drive directly, without a `World`.
 struct StandaloneNode {
@@ -299,7 +299,7 @@ fn attempt(incarnation: u32, number: u32) -> Attempt {
 }
 
 fn sent_messages(effects: &BullyEffects) -> Vec<(ProcessId, &'static str)> {
-    use conclave::sim::message::Message;
+    use conclave_engine::sim::network::message::Message;
     let as_send = |effect: &_| match effect {
         Effect::Send { to, message, .. } => {
             Some((*to, <BullyMessage as Message>::KINDS[usize::from(BullyMessage::kind(message))].id))

@@ -1,13 +1,13 @@
 //! Bully failure scenarios and message complexity.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::bully::{Bully, BullySettings, State};
-use conclave::sim::fault::ResumeOrder;
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::rng::Pcg;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{END_OF_TIME, HOUR};
+use conclave_engine::protocols::bully::{Bully, BullySettings, State};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::ResumeOrder;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{END_OF_TIME, HOUR};
 
 /// A converged cluster whose timeouts never expire, so the test decides which node detects a failure.
 fn manual_cluster(nodes: u8) -> TestCluster<Bully> {
@@ -197,7 +197,10 @@ fn a_million_events_with_all_faults_converge() {
             3 => cluster.isolate(a),
             4 => cluster.heal(),
             5 => cluster.time_out(a),
-            6 => cluster.inject(conclave::sim::fault::Fault::Drift(conclave::sim::fault::Target::Process(a), 100_000)),
+            6 => cluster.inject(conclave_engine::sim::faults::Fault::Drift(
+                conclave_engine::sim::faults::Target::Process(a),
+                100_000,
+            )),
             _ => cluster.restart(a),
         };
     }
@@ -209,8 +212,8 @@ fn a_million_events_with_all_faults_converge() {
 }
 
 fn clear_faults(cluster: &mut TestCluster<Bully>) {
-    use conclave::sim::fault::{Fault, SettingScope, Target};
-    use conclave::sim::settings::Value;
+    use conclave_engine::sim::config::settings::Value;
+    use conclave_engine::sim::faults::{Fault, SettingScope, Target};
     cluster.heal();
     for key in [1, 3, 4] {
         cluster.inject(Fault::ChangeSetting(SettingScope::Network, key, Value::Probability(0)));

@@ -1,8 +1,8 @@
 //! Black-box Paxos tests that run scenario files and check the `conclave-cli run` summary.
 
 use crate::played::{SummaryJson, play};
-use conclave::share::document::parse_scenario;
-use conclave::sim::time::Micros;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::parse_scenario;
 
 fn run_paxos(fields: &str, until_ms: Micros) -> SummaryJson {
     play(&format!("{{ \"algorithm\": \"paxos\", {fields} }}"), until_ms)

@@ -1,16 +1,16 @@
 //! Multi-Paxos with an elected leader: rules P-8 to P-14 and failure scenarios.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::paxos::{Acceptance, Ballot, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, ResumeOrder, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::reign::Role;
-use conclave::sim::request::{Response, ShortText};
-use conclave::sim::rule::Reason;
-use conclave::sim::settings::Settings;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::paxos::{Acceptance, Ballot, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::simulation::Simulation;
 
 fn five_nodes() -> TestCluster<Paxos> {
     TestCluster::new(5, PaxosSettings::default())
@@ -33,7 +33,7 @@ fn chosen_log(cluster: &TestCluster<Paxos>, node: ProcessId) -> Vec<String> {
 }
 
 fn responses(cluster: &TestCluster<Paxos>) -> Vec<Response> {
-    let as_response = |event: &conclave::sim::event::Event| match event.kind {
+    let as_response = |event: &conclave_engine::sim::event::Event| match event.kind {
         EventKind::ClientResponse { response, .. } => Some(response),
         _ => None,
     };
@@ -338,7 +338,7 @@ fn each_preset_elects_within_its_deadline() {
 
 #[test]
 fn switching_mode_mid_run_preserves_invariants() {
-    use conclave::sim::settings::Value as Setting;
+    use conclave_engine::sim::config::settings::Value as Setting;
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.request(leader, "v").run_for(ms(100));

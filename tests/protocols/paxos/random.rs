@@ -1,13 +1,13 @@
 //! Paxos under random faults, a million events per run.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::paxos::{Paxos, PaxosSettings};
-use conclave::sim::fault::{Fault, MessageSelector, ResumeOrder, Target};
-use conclave::sim::property::Verdict;
-use conclave::sim::request::ShortText;
-use conclave::sim::rng::Pcg;
-use conclave::sim::settings::Settings;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
 
 /// Runs a million events with client reads and writes and every fault that Paxos tolerates.
 fn run_random_faults(settings: PaxosSettings, seed: u64, disk_latency: (u64, u64)) -> TestCluster<Paxos> {

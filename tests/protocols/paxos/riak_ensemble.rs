@@ -1,8 +1,8 @@
 //! Checks that the riak_ensemble preset elects and deposes leaders as the real library does.
 
 use crate::story::{TestCluster, ms};
-use conclave::protocols::paxos::{Paxos, PaxosSettings};
-use conclave::sim::settings::Settings;
+use conclave_engine::protocols::paxos::{Paxos, PaxosSettings};
+use conclave_engine::sim::config::settings::Settings;
 
 fn riak_cluster() -> TestCluster<Paxos> {
     let mut cluster = TestCluster::new(3, PaxosSettings::PRESETS[2].1());

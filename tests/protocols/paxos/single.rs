@@ -1,16 +1,16 @@
 //! Single-decree Paxos: rules P-1 to P-7, failure scenarios and test cases from cocagne/paxos.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosSettings, Phase, Value};
-use conclave::sim::datum::DataValue;
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::protocol::Protocol;
-use conclave::sim::request::Response;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::Micros;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosSettings, Phase, Value};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_engine::sim::world::WorldConfig;
 
 fn single_decree() -> PaxosSettings {
     PaxosSettings { mode: Mode::SingleDecree, ..PaxosSettings::default() }
@@ -34,7 +34,7 @@ fn accepted(cluster: &TestCluster<Paxos>, node: u8) -> Option<(Ballot, String)> 
 }
 
 fn responses(cluster: &TestCluster<Paxos>) -> Vec<Response> {
-    let as_response = |event: &conclave::sim::event::Event| match event.kind {
+    let as_response = |event: &conclave_engine::sim::event::Event| match event.kind {
         EventKind::ClientResponse { response: answer, .. } => Some(answer),
         _ => None,
     };
@@ -185,10 +185,10 @@ fn p4_accept_below_promised_ballot_is_rejected() {
 #[test]
 fn p5_learner_counts_acceptances_per_ballot() {
     // cocagne/paxos, test_essential, third row: A says (1,A) bar, B says (5,A) foo, A says (5,A) foo.
-    use conclave::protocols::paxos::PaxosMessage;
-    use conclave::sim::effects::Effects;
-    use conclave::sim::request::ShortText;
-    use conclave::sim::rng::Pcg;
+    use conclave_engine::protocols::paxos::PaxosMessage;
+    use conclave_engine::sim::effects::Effects;
+    use conclave_engine::sim::request::ShortText;
+    use conclave_engine::sim::rng::Pcg;
     let value = |text: &str| Value::Write { request: 0, text: ShortText::new(text).expect("the text fits") };
     let rows: [&[(u8, u64, &str, bool)]; 3] = [
         &[(1, 1, "foo", false), (1, 1, "foo", false), (2, 1, "foo", true)],

@@ -3,10 +3,10 @@
 use crate::quiet::{RaftOps, manual_raft};
 use crate::server::{RaftHarness, append, append_ok, disk, heartbeat, n, pre_vote_request, vote_request};
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{Message, Raft, Role, Settings, Timer};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::settings::Value;
-use conclave::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::protocols::raft::{Message, Raft, Role, Settings, Timer};
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
 
 fn with_check_quorum() -> Settings {
     Settings { check_quorum: true, ..Settings::paper() }
@@ -189,8 +189,8 @@ fn etcd_preset_elects_within_a_few_seconds() {
 
 #[test]
 fn inspection_shows_followers_as_active_until_they_go_silent() {
-    use conclave::sim::inspection::VoterStatus;
-    use conclave::sim::simulation::Simulation;
+    use conclave_engine::sim::inspection::VoterStatus;
+    use conclave_engine::sim::simulation::Simulation;
     let mut cluster = TestCluster::<Raft>::new(3, Settings::paper());
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(300));

@@ -3,9 +3,9 @@
 use crate::quiet::{RaftOps, disk as log_of, manual_raft, manual_settings};
 use crate::server::{RaftHarness, append, disk, heartbeat, n, vote, vote_args, vote_request};
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{Message, Role, Settings, Timer};
-use conclave::sim::reign;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::protocols::raft::{Message, Role, Settings, Timer};
+use conclave_engine::sim::cluster::term_and_role;
+use conclave_engine::sim::time::MILLISECOND;
 
 fn new_server(nodes: u8) -> RaftHarness {
     RaftHarness::new(nodes, Settings::paper(), disk(0, None, &[]))
@@ -17,7 +17,7 @@ fn server_at_term_1(nodes: u8) -> RaftHarness {
 
 #[test]
 fn cluster_elects_leader_and_replaces_it_after_crash() {
-    let mut cluster = TestCluster::<conclave::protocols::raft::Raft>::new(5, Settings::paper());
+    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(5, Settings::paper());
     let old = cluster.wait_for_leader();
     assert!(cluster.now() < ms(1_000));
     cluster.run_for(ms(500));
@@ -82,7 +82,7 @@ fn follower_cannot_become_leader_nor_leader_candidate() {
     server.receive(2, vote(1, true)).receive(3, vote(1, true));
     assert!(!server.raft.is_leader());
     server.become_leader();
-    server.command(conclave::sim::request::AdminCommand::TimeoutNow);
+    server.command(conclave_engine::sim::request::AdminCommand::TimeoutNow);
     assert!(server.raft.is_leader());
 }
 
@@ -151,11 +151,11 @@ fn timeout_probability_grows_by_a_tenth_per_tick() {
 
 #[test]
 fn single_value_timeout_range_is_exact_and_invalid_ranges_are_rejected() {
-    use conclave::sim::settings::{Settings as _, Value};
+    use conclave_engine::sim::config::settings::{Settings as _, Value};
     let same = (150 * MILLISECOND, 150 * MILLISECOND);
     let mut server = RaftHarness::new(3, Settings { election_timeout: same, ..Settings::paper() }, disk(0, None, &[]));
     assert!((0..50).all(|_| server.time_out().election_timeout == 150 * MILLISECOND));
-    let field = conclave::sim::settings::field_by_id(Settings::FIELDS, "election_timeout").unwrap();
+    let field = conclave_engine::sim::config::settings::field_by_id(Settings::FIELDS, "election_timeout").unwrap();
     assert!(!field.kind.accepts(Value::Range(300 * MILLISECOND, 150 * MILLISECOND)));
     assert!(!field.kind.accepts(Value::Range(0, 150 * MILLISECOND)));
 }
@@ -358,7 +358,7 @@ fn split_vote_is_resolved_by_next_timeout() {
 
 #[test]
 fn even_partition_elects_no_leader() {
-    let mut cluster = TestCluster::<conclave::protocols::raft::Raft>::new(4, Settings::paper());
+    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(4, Settings::paper());
     cluster.partition(&[&[1, 2], &[3, 4]]);
     assert!(!cluster.holds_within(ms(20_000), |cluster| !cluster.leaders().is_empty()));
     cluster.heal();
@@ -405,9 +405,11 @@ fn uncontended_election_and_no_op_each_cost_two_messages_per_peer() {
 fn leader_has_token_only_after_committing_in_its_term() {
     let mut cluster = manual_raft(3, manual_settings(), &[]);
     cluster.drop_messages("append", None, None).campaign(1);
-    assert_eq!(cluster.role_state(n(1)).role, reign::Role::Leader);
+    assert_eq!(cluster.role_state(n(1)).role, term_and_role::Role::Leader);
     assert_eq!(cluster.role_state(n(1)).token, None);
     cluster.heal_and_deliver();
-    cluster.inject(conclave::sim::fault::Fault::Resign(conclave::sim::fault::Target::Process(n(1)))).campaign(1);
-    assert_eq!(cluster.role_state(n(1)).token, Some(reign::Term::new(2)));
+    cluster
+        .inject(conclave_engine::sim::faults::Fault::Resign(conclave_engine::sim::faults::Target::Process(n(1))))
+        .campaign(1);
+    assert_eq!(cluster.role_state(n(1)).token, Some(term_and_role::Term::new(2)));
 }

@@ -4,12 +4,12 @@
 use super::members::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE, isolate, run_raft};
 use crate::chaos::{AllowedFaults, Chaos};
 use crate::played::{SummaryJson, play};
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::clients::RequestOutcome;
-use conclave::sim::linearizability::check_linearizability;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::checks::client_history::RequestOutcome;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::world::WorldConfig;
 
 const FOLLOWER_READS: &str = r#""follower_reads": true"#;
 

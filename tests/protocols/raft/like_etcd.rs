@@ -4,12 +4,12 @@
 use crate::played::play;
 use crate::server::{RaftHarness, append, append_ok, disk, heartbeat, n, vote_request};
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{AppendEntriesReply, Message, Raft, Settings};
-use conclave::share::document::parse_scenario;
-use conclave::sim::fault::{Fault, SettingScope};
-use conclave::sim::request::{Request, ShortText};
-use conclave::sim::settings::Value;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::protocols::raft::{AppendEntriesReply, Message, Raft, Settings};
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, SettingScope};
+use conclave_engine::sim::request::{Request, ShortText};
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_formats::document::parse_scenario;
 
 fn plain_etcd() -> Settings {
     Settings { pre_vote: false, check_quorum: false, ..Settings::etcd() }
@@ -107,7 +107,7 @@ fn stale_rejection_does_not_resend_matched_entries() {
     assert_eq!(server.take_sent(), []);
     assert_eq!(server.raft.commit_index, 4);
     // A follower that also rejects a later round must have lost its disk.
-    server.fire_timer(conclave::protocols::raft::Timer::Heartbeat).take_sent();
+    server.fire_timer(conclave_engine::protocols::raft::Timer::Heartbeat).take_sent();
     server.receive(2, rejection(1));
     let (to, sent) = server.take_one_sent();
     assert!(to == n(2) && matches!(&sent, Message::AppendEntries(append) if append.prev_index == 1), "{sent:?}");
@@ -128,7 +128,7 @@ fn stall_leader_write(
     settings: Settings,
     seed: u64,
     latency_ms: u64,
-) -> (TestCluster<Raft>, conclave::sim::place::ProcessId) {
+) -> (TestCluster<Raft>, conclave_engine::sim::cluster::process_id::ProcessId) {
     let mut servers = TestCluster::<Raft>::with_config(3, settings, |config| config.seed = seed);
     let leader = servers.wait_for_leader();
     servers.run_for(ms(3_000));

@@ -4,7 +4,7 @@
 
 use super::members::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE, isolate, run_raft};
 use crate::played::play;
-use conclave::share::document::parse_scenario;
+use conclave_formats::document::parse_scenario;
 
 /// Returns one summary field for each of `nodes`.
 fn field_of(run: &crate::played::SummaryJson, nodes: &[u64], field: &str) -> Vec<String> {

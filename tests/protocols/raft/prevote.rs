@@ -3,9 +3,9 @@
 use crate::quiet::{RaftOps, disk as log_of, manual_raft, manual_settings};
 use crate::server::{RaftHarness, disk, heartbeat, n, pre_vote, pre_vote_request, vote_args};
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{Message, Raft, Role, Settings};
-use conclave::sim::inspection::DisplayValue;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::raft::{Message, Raft, Role, Settings};
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::simulation::Simulation;
 
 fn with_pre_vote() -> Settings {
     Settings { pre_vote: true, ..Settings::paper() }

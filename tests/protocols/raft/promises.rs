@@ -2,9 +2,9 @@
 
 use crate::quiet::{RaftOps, manual_raft, manual_settings};
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::property::Verdict;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::simulation::Simulation;
 
 #[test]
 fn wipe_voids_invariants_and_allows_a_violation() {

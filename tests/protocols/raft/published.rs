@@ -1,12 +1,12 @@
 //! Reproduces published Raft election statistics from many seeded runs.
 
-use conclave::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
-use conclave::sim::fault::{Fault, Initiator, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::rng::Pcg;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 fn n(number: u8) -> ProcessId {
     ProcessId::Node(number)

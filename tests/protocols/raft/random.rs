@@ -1,15 +1,15 @@
 //! Raft's invariants hold for up to a million events under every fault except disk loss.
 
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::fault::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::property::Verdict;
-use conclave::sim::request::ShortText;
-use conclave::sim::rng::Pcg;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, Initiator, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 const MS: Micros = MILLISECOND;
 

@@ -2,9 +2,9 @@
 
 use crate::quiet::{RaftOps, manual_raft, manual_settings};
 use crate::server::{RaftHarness, append_ok, disk, n, vote};
-use conclave::protocols::raft::{Message, Settings};
-use conclave::sim::request::{Request, Response, ShortText};
-use conclave::sim::rule::Reason;
+use conclave_engine::protocols::raft::{Message, Settings};
+use conclave_engine::sim::request::{Request, Response, ShortText};
+use conclave_engine::sim::rule::Reason;
 
 fn read_request() -> Request {
     Request::Read(ShortText::default())
@@ -28,7 +28,7 @@ fn latest_round(server: &mut RaftHarness) -> u64 {
 
 fn append_reply(term: u64, index: u64, round: u64) -> Message {
     let Message::AppendEntriesReply(reply) = append_ok(term, index) else { unreachable!() };
-    Message::AppendEntriesReply(conclave::protocols::raft::AppendEntriesReply { round, ..reply })
+    Message::AppendEntriesReply(conclave_engine::protocols::raft::AppendEntriesReply { round, ..reply })
 }
 
 #[test]
@@ -68,7 +68,10 @@ fn rejection_in_same_term_confirms_leadership() {
         let Message::AppendEntriesReply(reply) = append_reply(2, 0, round) else { unreachable!() };
         server.receive(
             voter,
-            Message::AppendEntriesReply(conclave::protocols::raft::AppendEntriesReply { success: false, ..reply }),
+            Message::AppendEntriesReply(conclave_engine::protocols::raft::AppendEntriesReply {
+                success: false,
+                ..reply
+            }),
         );
     }
     assert_eq!(server.responses.len(), 1);
@@ -105,8 +108,8 @@ fn stale_leader_cannot_serve_read() {
     cluster.partition(&[&[1, 2], &[3, 4, 5]]).campaign(3).write(3, "new");
     cluster.read(n(1)).deliver_all();
     let served_reads = |cluster: &crate::quiet::ManualRaft| {
-        use conclave::sim::event::EventKind;
-        use conclave::sim::simulation::Simulation;
+        use conclave_engine::sim::event::EventKind;
+        use conclave_engine::sim::simulation::Simulation;
         let is_read =
             |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Read { .. }, .. });
         cluster.world.history().events().filter(|event| is_read(&event.kind)).count()
@@ -120,12 +123,12 @@ fn stale_leader_cannot_serve_read() {
 #[test]
 fn next_heartbeat_retries_lost_round() {
     use crate::story::{TestCluster, ms};
-    let mut cluster = TestCluster::<conclave::protocols::raft::Raft>::new(3, Settings::paper());
+    let mut cluster = TestCluster::<conclave_engine::protocols::raft::Raft>::new(3, Settings::paper());
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(200)).isolate(leader).read(leader).run_for(ms(5)).heal();
     cluster.run_for(ms(200));
-    use conclave::sim::event::EventKind;
-    use conclave::sim::simulation::Simulation;
+    use conclave_engine::sim::event::EventKind;
+    use conclave_engine::sim::simulation::Simulation;
     let is_read = |kind: &EventKind| matches!(kind, EventKind::ClientResponse { response: Response::Read { .. }, .. });
     assert_eq!(cluster.world.history().events().filter(|event| is_read(&event.kind)).count(), 1);
     cluster.assert_no_violations();

@@ -3,11 +3,11 @@
 use crate::quiet::{RaftOps, disk as log_of, manual_raft, manual_settings};
 use crate::server::{RaftHarness, append, append_ok, disk, n, vote};
 use crate::story::{TestCluster, ms};
-use conclave::protocols::raft::{AppendEntriesReply, Command, Message, Raft, Role, Settings};
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, MessageSelector};
-use conclave::sim::request::{Request, Response, ShortText};
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::raft::{AppendEntriesReply, Command, Message, Raft, Role, Settings};
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, MessageSelector};
+use conclave_engine::sim::request::{Request, Response, ShortText};
+use conclave_engine::sim::simulation::Simulation;
 
 fn take_reply(server: &mut RaftHarness) -> AppendEntriesReply {
     match server.take_one_sent() {

@@ -1,11 +1,11 @@
 //! Reproduces published results on split votes and on the earliest of several timeouts (Raft thesis, section 9.3).
 
-use conclave::protocols::raft::{Raft, Settings};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave::sim::world::{World, WorldConfig};
+use conclave_engine::protocols::raft::{Raft, Settings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
 
 const RUNS: u64 = 10_000;
 

@@ -2,11 +2,11 @@
 
 use crate::quiet::{RaftOps, manual_raft, manual_settings};
 use crate::server::{RaftHarness, append_ok, disk, n, vote, vote_args};
-use conclave::protocols::raft::{Message, RequestVote, Role, Settings, Timer};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::reign::Term;
-use conclave::sim::request::AdminCommand;
-use conclave::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::protocols::raft::{Message, RequestVote, Role, Settings, Timer};
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::request::AdminCommand;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
 
 fn manual_check_quorum() -> Settings {
     let minutes = (60 * SECOND, 120 * SECOND);
@@ -55,7 +55,9 @@ fn transfer_is_aborted_after_timeout() {
     cluster.assert_no_violations();
 }
 
-fn transfer_target(raft: &conclave::protocols::raft::Raft) -> Option<conclave::sim::place::ProcessId> {
+fn transfer_target(
+    raft: &conclave_engine::protocols::raft::Raft,
+) -> Option<conclave_engine::sim::cluster::process_id::ProcessId> {
     match &raft.role {
         Role::Leader(leader) => leader.transfer_target,
         _ => None,
@@ -135,7 +137,7 @@ fn only_leader_transfers_and_only_to_voter() {
     follower.command(AdminCommand::Transfer(Some(n(2))));
     assert_eq!(follower.reasons.last(), Some(&"not_the_leader"));
     let mut leader = leader_of_3();
-    leader.command(AdminCommand::Transfer(Some(conclave::sim::place::ProcessId::Store)));
+    leader.command(AdminCommand::Transfer(Some(conclave_engine::sim::cluster::process_id::ProcessId::Store)));
     assert_eq!((leader.reasons.last(), transfer_target(&leader.raft)), (Some(&"not_a_voter"), None));
 }
 

@@ -2,7 +2,7 @@
 
 use crate::played::play;
 use crate::server::{RaftHarness, append, append_ok, disk, n, vote, vote_args, vote_request};
-use conclave::protocols::raft::{Message, RequestVote, Role, Settings};
+use conclave_engine::protocols::raft::{Message, RequestVote, Role, Settings};
 
 fn server_with(term: u64, voted: Option<u8>, terms: &[u64]) -> RaftHarness {
     RaftHarness::new(3, Settings::paper(), disk(term, voted, terms))

@@ -1,14 +1,14 @@
 //! Black-box election recipe tests ported from ZooKeeper, Curator and etcd.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::share::document::parse_scenario;
-use conclave::sim::event::{Event, EventKind};
-use conclave::sim::fault::{Fault, ResumeOrder, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::Micros;
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::{Event, EventKind};
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::parse_scenario;
 
 type Contenders = TestCluster<Process>;
 
@@ -184,15 +184,14 @@ fn run_stale_leader(fenced: bool) -> Box<dyn Simulation> {
     );
     let recording = parse_scenario(&json).unwrap_or_else(|errors| panic!("{errors:?}"));
     let mut world = recording.scenario.open_with_history(1 << 20).expect("a valid scenario");
-    let mut scheduler = conclave::playback::director::Scheduler::new(&recording);
-    conclave::playback::runner::run(world.as_mut(), &mut scheduler, &[], ms(12_500), |_| true);
+    let mut scheduler = conclave_engine::playback::scheduler::Scheduler::new(&recording);
+    conclave_engine::playback::headless::run(world.as_mut(), &mut scheduler, &[], ms(12_500), |_| true);
     let kernel = world.kernel();
-    let paused = kernel
-        .topology
-        .nodes()
-        .find(|&node| kernel.statuses[kernel.topology.slot(node)] == conclave::sim::measures::Status::Paused);
+    let paused = kernel.topology.nodes().find(|&node| {
+        kernel.statuses[kernel.topology.slot(node)] == conclave_engine::sim::checks::leadership_metrics::Status::Paused
+    });
     world.inject(
-        conclave::sim::fault::Initiator::Script,
+        conclave_engine::sim::faults::Initiator::Script,
         &Fault::Resume(Target::Process(paused.expect("a paused leader")), ResumeOrder::TimersFirst),
     );
     world.run_until(ms(16_000));
@@ -208,6 +207,6 @@ fn fencing_store_rejects_stale_leaders_write() {
 }
 
 fn fenced_kind() -> u8 {
-    use conclave::sim::leader_work::{FIRST_STORE_KIND, STORE_KINDS};
+    use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
     FIRST_STORE_KIND + STORE_KINDS.iter().position(|kind| kind.id == "store_fenced").expect("a kind") as u8
 }

@@ -1,10 +1,10 @@
 //! The recipe's invariants hold for a million random events with every fault that it tolerates.
 
 use crate::chaos::{AllowedFaults, Chaos};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{MILLISECOND, SECOND};
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::world::WorldConfig;
 
 fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {
     let mut config: WorldConfig<Process> = WorldConfig::new(nodes, seed, settings);

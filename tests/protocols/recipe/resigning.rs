@@ -1,10 +1,10 @@
 //! A contender that resigns permanently (K-7), in any state, never leads again and leaves no znode behind.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::simulation::Simulation;
 
 type Contenders = TestCluster<Process>;
 

@@ -1,11 +1,11 @@
 //! Failure scenarios for the ZooKeeper recipe: queue order, watches, expired sessions and lost replies.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{Fault, MessageSelector, ResumeOrder, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::simulation::Simulation;
 
 type Contenders = TestCluster<Process>;
 

@@ -1,7 +1,7 @@
 //! Leader succession in the recipe, as scenario files: session expiry, creation order and watch notifications.
 
 use crate::played::{SummaryJson, play};
-use conclave::sim::time::Micros;
+use conclave_engine::sim::time::Micros;
 
 fn run_recipe(fields: &str, until_ms: Micros) -> SummaryJson {
     play(&format!("{{ \"algorithm\": \"zookeeper\", {fields} }}"), until_ms)

@@ -1,7 +1,7 @@
 //! Black-box Zab tests that run scenario files and check the `conclave-cli run` summary.
 
 use crate::played::{SummaryJson, play};
-use conclave::sim::time::Micros;
+use conclave_engine::sim::time::Micros;
 
 /// Runs a Zab scenario with the given top-level `fields`. Settings use the names from ZooKeeper's configuration.
 fn run_zab(fields: &str, until_ms: Micros) -> SummaryJson {

@@ -1,17 +1,17 @@
 //! Fast Leader Election: which server wins, which servers follow and how many notifications it takes.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zab::disk::Disk;
-use conclave::protocols::zab::vote::State;
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::datum::DataValue;
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, LinkConfig, MessageSelector, Target};
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::protocol::Protocol;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::zab::disk::Disk;
+use conclave_engine::protocols::zab::vote::State;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, LinkConfig, MessageSelector, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::world::WorldConfig;
 
 type Servers = TestCluster<Zab>;
 

@@ -2,19 +2,19 @@
 
 use crate::servers::{ZabEnsemble, ensemble_with};
 use crate::story::{ms, n};
-use conclave::protocols::zab::ZabSettings;
-use conclave::protocols::zab::disk::Txn;
-use conclave::protocols::zab::synchronization::{SyncMode, choose_sync_mode};
-use conclave::protocols::zab::vote::State;
-use conclave::protocols::zab::zxid::Zxid;
-use conclave::sim::event::EventKind;
-use conclave::sim::fault::{Fault, ResumeOrder, SettingScope};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::request::Response;
-use conclave::sim::settings::Value;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::Micros;
+use conclave_engine::protocols::zab::ZabSettings;
+use conclave_engine::protocols::zab::disk::Txn;
+use conclave_engine::protocols::zab::synchronization::{SyncMode, choose_sync_mode};
+use conclave_engine::protocols::zab::vote::State;
+use conclave_engine::protocols::zab::zxid::Zxid;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, SettingScope};
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
 
 fn established(nodes: u8, settings: ZabSettings) -> (ZabEnsemble, ProcessId) {
     let mut servers = ZabEnsemble::new(nodes, settings);

@@ -1,9 +1,9 @@
 //! Published ZooKeeper results, and bounds that follow from Zab's rules. `zookeeper::scenarios` covers session bounds.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zab::vote::State;
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::time::Micros;
+use conclave_engine::protocols::zab::vote::State;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::time::Micros;
 
 type Servers = TestCluster<Zab>;
 

@@ -1,9 +1,9 @@
 //! Zab's invariants hold for a million random events with every fault that it tolerates.
 
 use crate::chaos::{AllowedFaults, Chaos};
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::time::MILLISECOND;
-use conclave::sim::world::WorldConfig;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_engine::sim::world::WorldConfig;
 
 fn run_random_faults(nodes: u8, seed: u64, settings: ZabSettings) {
     let mut config: WorldConfig<Zab> = WorldConfig::new(nodes, seed, settings);

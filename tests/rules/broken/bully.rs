@@ -1,11 +1,11 @@
 //! Disables each Bully rule in docs/protocols/bully.md to show why it is needed.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::bully::{Bully, BullySettings, State, Switch};
-use conclave::sim::fault::{Fault, LinkConfig, Target};
-use conclave::sim::property::Verdict;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::HOUR;
+use conclave_engine::protocols::bully::{Bully, BullySettings, State, Switch};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::faults::{Fault, LinkConfig, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::HOUR;
 
 /// Asserts that `run` succeeds with the rule and fails without it.
 fn assert_rule_needed(rule: Switch, settings: BullySettings, run: impl Fn(BullySettings) -> bool) {

@@ -1,13 +1,13 @@
 //! Fencing with a rule disabled. The faulty store modes that users can select are covered by the fencing scenario
 //! tests.
 
-use conclave::playback::director::Scheduler;
-use conclave::playback::recording::Recording;
-use conclave::playback::runner;
-use conclave::scenarios::catalogue::BuiltinScenario;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{FencingMode, WriteOutcome};
-use conclave::sim::time::SECOND;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::sim::fencing::store::{FencingMode, WriteOutcome};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::SECOND;
 
 /// A new leader raises the fence and reads, and then the old leader's delayed write arrives (F-4).
 fn race(fencing: FencingMode) -> Box<dyn Simulation> {
@@ -15,7 +15,7 @@ fn race(fencing: FencingMode) -> Box<dyn Simulation> {
     scenario.workload.raise_fence = true;
     scenario.store.fencing = fencing;
     let mut simulation = scenario.open_with_history(1 << 20).expect("a valid scenario");
-    runner::run(simulation.as_mut(), &mut Scheduler::new(&Recording::new(scenario)), &[], 25 * SECOND, |_| true);
+    headless::run(simulation.as_mut(), &mut Scheduler::new(&Recording::new(scenario)), &[], 25 * SECOND, |_| true);
     simulation
 }
 

@@ -1,14 +1,14 @@
 //! Disables each Paxos rule in docs/protocols/paxos.md to show why it is needed.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Switch, Value};
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::request::ShortText;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::time::{Micros, SECOND};
+use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Switch, Value};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{Micros, SECOND};
 
 type PaxosCluster = TestCluster<Paxos>;
 
@@ -246,8 +246,9 @@ fn lease_must_start_when_the_heartbeat_is_sent() {
         cluster.request(n(1), "v").run_for(ms(500));
         // Delay the last heartbeat replies by 700 ms, and block all later messages.
         cluster.step_until("both replies are in flight", |cluster| {
-            let is_reply = |flight: &&conclave::sim::flights::Flight| {
-                flight.message.kind == 6 && flight.state == conclave::sim::flights::FlightState::InFlight
+            let is_reply = |flight: &&conclave_engine::sim::network::in_flight::Flight| {
+                flight.message.kind == 6
+                    && flight.state == conclave_engine::sim::network::in_flight::FlightState::InFlight
             };
             cluster.world.kernel().flights.iter().filter(is_reply).count() == 2
         });

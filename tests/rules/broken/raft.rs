@@ -4,12 +4,12 @@
 use crate::quiet::{ManualRaft, RaftOps, disk, manual_raft, manual_settings};
 use crate::server::RaftHarness;
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::raft::{Disk, Raft, Settings, Switch, Switches};
-use conclave::sim::fault::{Fault, MessageSelector, SettingScope, Target};
-use conclave::sim::network::NetworkConfig;
-use conclave::sim::property::Verdict;
-use conclave::sim::settings::{Settings as _, Value};
-use conclave::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::protocols::raft::{Disk, Raft, Settings, Switch, Switches};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::config::settings::{Settings as _, Value};
+use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
+use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
 
 fn without(settings: Settings, rule: Switch) -> Settings {
     Settings { switches: Switches::of(&[rule]), ..settings }
@@ -57,7 +57,8 @@ fn voting_before_persisting_elects_two_leaders() {
 }
 
 fn set_disk_latency(c: &mut ManualRaft, latency: u64) {
-    let field = conclave::sim::settings::field_by_id(NetworkConfig::FIELDS, "disk").expect("disk latency is a setting");
+    let field = conclave_engine::sim::config::settings::field_by_id(NetworkConfig::FIELDS, "disk")
+        .expect("disk latency is a setting");
     c.inject(Fault::ChangeSetting(SettingScope::Network, field.key, Value::Range(latency, latency)));
 }
 
@@ -178,17 +179,18 @@ fn committing_unmatched_entries_violates_state_machine_safety() {
 
 /// Returns the invariants that these standalone servers violate.
 fn check_invariants(servers: &[&RaftHarness]) -> Vec<&'static str> {
-    use conclave::protocols::raft::Invariants;
-    use conclave::sim::place::Topology;
-    use conclave::sim::property::{InvariantChecker, Verdicts, WorldView};
+    use conclave_engine::protocols::raft::Invariants;
+    use conclave_engine::sim::checks::invariants::{InvariantChecker, Verdicts, WorldView};
+    use conclave_engine::sim::cluster::process_id::Topology;
     let processes: Vec<_> = servers.iter().map(|server| Some(server.raft.clone())).collect();
     // Give every server the newest leader's disk.
     let disks = vec![servers[servers.len() - 1].disk.clone(); servers.len()];
     let settings: Vec<_> = servers.iter().map(|server| server.settings.clone()).collect();
     let topology = Topology { nodes: servers.len() as u8, servers: 0 };
     let (mut checker, mut verdicts) = (Invariants::default(), Verdicts::new(Invariants::INVARIANTS, false));
-    let (network, pauses) = (NetworkConfig::default(), conclave::sim::pauses::PauseConfig::default());
-    let kernel = conclave::sim::kernel::Kernel::new(topology, network, pauses, 1, 8);
+    let (network, pauses) =
+        (NetworkConfig::default(), conclave_engine::sim::faults::random_pauses::PauseConfig::default());
+    let kernel = conclave_engine::sim::kernel::Kernel::new(topology, network, pauses, 1, 8);
     let view = WorldView {
         now: 0,
         topology,
@@ -201,8 +203,9 @@ fn check_invariants(servers: &[&RaftHarness]) -> Vec<&'static str> {
     for process in topology.nodes() {
         checker.check(&view, process, &mut verdicts);
     }
-    let is_violated =
-        |status: &&conclave::sim::property::InvariantStatus| matches!(status.verdict, Verdict::Violated(_));
+    let is_violated = |status: &&conclave_engine::sim::checks::invariants::InvariantStatus| {
+        matches!(status.verdict, Verdict::Violated(_))
+    };
     verdicts.statuses.iter().filter(is_violated).map(|status| status.invariant.id).collect()
 }
 

@@ -3,9 +3,9 @@
 use super::raft::assert_violates;
 use crate::quiet::{ManualRaft, RaftOps, manual_raft};
 use crate::story::n;
-use conclave::protocols::raft::{Settings, Switch};
-use conclave::sim::fault::{Fault, Target};
-use conclave::sim::members::MembershipChange;
+use conclave_engine::protocols::raft::{Settings, Switch};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::faults::{Fault, Target};
 
 /// A cluster whose first `members` nodes are voters, led by server 1.
 fn elected_cluster(nodes: u8, members: u8, settings: Settings) -> ManualRaft {

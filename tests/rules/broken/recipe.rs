@@ -1,13 +1,13 @@
 //! Disables each rule of the ZooKeeper recipe to show why it is needed.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::zookeeper::switches::{Switch, Switches};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::fault::{Fault, MessageSelector, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
-use conclave::sim::store::{Job, WriteOutcome};
+use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
+use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
+use conclave_engine::sim::simulation::Simulation;
 
 type Contenders = TestCluster<Process>;
 

@@ -1,8 +1,8 @@
 //! Disables each ring election rule in docs/protocols/ring.md to show why it is needed.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::ring::{Ring, RingSettings, Switch};
-use conclave::sim::time::{HOUR, SECOND};
+use conclave_engine::protocols::ring::{Ring, RingSettings, Switch};
+use conclave_engine::sim::time::{HOUR, SECOND};
 
 fn no_timeouts() -> RingSettings {
     RingSettings { leader_timeout: (HOUR, HOUR), ..RingSettings::default() }

@@ -1,10 +1,10 @@
 //! Disables each lease and Kafka rule to show why it is needed.
 
 use crate::story::{TestCluster, ms, n};
-use conclave::protocols::{appointed, lease};
-use conclave::sim::fault::{Fault, LinkConfig, Target};
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Protocol;
+use conclave_engine::protocols::{kafka, lease};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, LinkConfig, Target};
+use conclave_engine::sim::protocol::Protocol;
 
 /// Asserts that the schedule is safe with the rule, and returns the invariants violated without it.
 #[track_caller]
@@ -18,8 +18,8 @@ fn violations_without<P: Protocol, M: Copy>(
 
 type Candidates = TestCluster<lease::Process>;
 
-fn lease_without(rule: Option<lease::switches::Switch>) -> lease::LeaseSettings {
-    let rules = lease::switches::Switches::of(rule.as_slice());
+fn lease_without(rule: Option<lease::rule_switches::Switch>) -> lease::LeaseSettings {
+    let rules = lease::rule_switches::Switches::of(rule.as_slice());
     lease::LeaseSettings { switches: rules, jitter_percent: 0, ..lease::LeaseSettings::quick() }
 }
 
@@ -31,7 +31,9 @@ fn skipping_the_version_check_overlaps_leases() {
         candidates.run_for(ms(1_000));
         candidates
     };
-    assert!(violations_without(lease::switches::Switch::SkipVersionCheck, schedule).contains(&"leases_do_not_overlap"));
+    assert!(
+        violations_without(lease::rule_switches::Switch::SkipVersionCheck, schedule).contains(&"leases_do_not_overlap")
+    );
 }
 
 #[test]
@@ -41,7 +43,9 @@ fn taking_a_held_lease_overlaps_leases() {
         candidates.run_for(ms(5_000));
         candidates
     };
-    assert!(violations_without(lease::switches::Switch::StealHeldLease, schedule).contains(&"leases_do_not_overlap"));
+    assert!(
+        violations_without(lease::rule_switches::Switch::StealHeldLease, schedule).contains(&"leases_do_not_overlap")
+    );
 }
 
 #[test]
@@ -68,7 +72,7 @@ fn counting_the_deadline_from_the_response_overlaps_leases() {
         candidates.run_for(ms(7_000)).cut_one_way(holder, ProcessId::Server(1)).run_for(ms(12_000));
         candidates
     };
-    let rule = lease::switches::Switch::DeadlineFromResponse;
+    let rule = lease::rule_switches::Switch::DeadlineFromResponse;
     let violations = (1..=20).flat_map(|seed| violations_without(rule, |rule| schedule(rule, seed)));
     assert!(violations.into_iter().any(|invariant| invariant == "leases_do_not_overlap"));
 }
@@ -81,15 +85,17 @@ fn ignoring_the_renew_deadline_overlaps_leases() {
         candidates.run_for(ms(1_000)).isolate(holder).run_for(ms(8_000));
         candidates
     };
-    assert_eq!(violations_without(lease::switches::Switch::IgnoreRenewDeadline, schedule), ["leases_do_not_overlap"]);
+    assert_eq!(
+        violations_without(lease::rule_switches::Switch::IgnoreRenewDeadline, schedule),
+        ["leases_do_not_overlap"]
+    );
 }
 
-type Brokers = TestCluster<appointed::Process>;
+type Brokers = TestCluster<kafka::Process>;
 
-fn kafka_without(rule: Option<appointed::switches::Switch>) -> Brokers {
-    let rules = appointed::switches::Switches::of(rule.as_slice());
-    let mut brokers =
-        Brokers::new(3, appointed::KafkaSettings { switches: rules, ..appointed::KafkaSettings::quick() });
+fn kafka_without(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
+    let rules = kafka::rule_switches::Switches::of(rule.as_slice());
+    let mut brokers = Brokers::new(3, kafka::KafkaSettings { switches: rules, ..kafka::KafkaSettings::quick() });
     brokers.wait_for_leader();
     brokers.run_for(ms(1_000)).request(n(1), "a").run_for(ms(1_000));
     brokers
@@ -103,12 +109,12 @@ fn reusing_the_leader_epoch_gives_two_leaders_in_one_epoch() {
         brokers
     };
     assert!(
-        violations_without(appointed::switches::Switch::ReuseLeaderEpoch, schedule).contains(&"one_leader_per_epoch")
+        violations_without(kafka::rule_switches::Switch::ReuseLeaderEpoch, schedule).contains(&"one_leader_per_epoch")
     );
 }
 
 /// The isolated leader appends a record while the others move on without it. Then the network heals.
-fn isolate_and_heal(rule: Option<appointed::switches::Switch>) -> Brokers {
+fn isolate_and_heal(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
     let mut brokers = kafka_without(rule);
     brokers.isolate(n(1)).request(n(1), "b").run_for(ms(5_000));
     brokers.request(n(2), "c").run_for(ms(1_000)).heal().run_for(ms(3_000));
@@ -117,7 +123,7 @@ fn isolate_and_heal(rule: Option<appointed::switches::Switch>) -> Brokers {
 
 #[test]
 fn committing_without_the_isr_loses_records() {
-    let violations = violations_without(appointed::switches::Switch::CommitWithoutIsr, isolate_and_heal);
+    let violations = violations_without(kafka::rule_switches::Switch::CommitWithoutIsr, isolate_and_heal);
     assert_eq!(violations, ["nothing_committed_is_lost"]);
 }
 
@@ -136,7 +142,7 @@ fn skipping_follower_truncation_loses_records() {
         brokers
     };
     assert!(
-        violations_without(appointed::switches::Switch::SkipTruncation, schedule)
+        violations_without(kafka::rule_switches::Switch::SkipTruncation, schedule)
             .contains(&"nothing_committed_is_lost")
     );
 }
@@ -151,6 +157,6 @@ fn skipping_the_isr_check_loses_records() {
         brokers
     };
     assert!(
-        violations_without(appointed::switches::Switch::SkipIsrCheck, schedule).contains(&"nothing_committed_is_lost")
+        violations_without(kafka::rule_switches::Switch::SkipIsrCheck, schedule).contains(&"nothing_committed_is_lost")
     );
 }

@@ -2,14 +2,14 @@
 
 use crate::servers::{ZabEnsemble, ensemble_with};
 use crate::story::{ms, n};
-use conclave::protocols::zab::ZabSettings;
-use conclave::protocols::zab::switches::{Switch, Switches};
-use conclave::protocols::zab::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
-use conclave::protocols::zab::zxid::Zxid;
-use conclave::sim::event::EventKind;
-use conclave::sim::node_set::NodeSet;
-use conclave::sim::reign::Role;
-use conclave::sim::simulation::Simulation;
+use conclave_engine::protocols::zab::ZabSettings;
+use conclave_engine::protocols::zab::rule_switches::{Switch, Switches};
+use conclave_engine::protocols::zab::vote::{Ballot, Ballots, State, Vote, check_leader, quorum_agrees};
+use conclave_engine::protocols::zab::zxid::Zxid;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::simulation::Simulation;
 
 fn without(rules: &[Switch]) -> ZabSettings {
     ZabSettings { switches: Switches::of(rules), ..ZabSettings::zookeeper_fast() }

@@ -8,14 +8,14 @@
 //! may then jump forward so that sessions expire. Random values are used as IDs, so each node has its own stream.
 #![allow(dead_code)]
 
-use conclave::sim::effects::{Effect, EffectOf, Effects};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::node_set::NodeSet;
-use conclave::sim::place::{ProcessId, Topology};
-use conclave::sim::protocol::{Disk, LinkChange, Protocol, Timer, WriteId};
-use conclave::sim::request::Request;
-use conclave::sim::rng::Pcg;
-use conclave::sim::time::Micros;
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::effects::{Effect, EffectOf, Effects};
+use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, Timer, WriteId};
+use conclave_engine::sim::request::Request;
+use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::time::Micros;
 use stateright::{Checker, HasDiscoveries, Model, Property};
 use std::collections::VecDeque;
 use std::fmt::Debug;

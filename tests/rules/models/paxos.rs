@@ -1,10 +1,12 @@
 //! Bounded model checks of Paxos with 3 acceptors and 2 proposers.
 
 use super::exploration::{ClusterModel, ClusterState, History, explore};
-use conclave::protocols::paxos::{Ballot, Mode, Paxos, PaxosMessage, PaxosRecord, PaxosSettings, PaxosTimer, Value};
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Timer;
-use conclave::sim::request::{Request, ShortText};
+use conclave_engine::protocols::paxos::{
+    Ballot, Mode, Paxos, PaxosMessage, PaxosRecord, PaxosSettings, PaxosTimer, Value,
+};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::protocol::Timer;
+use conclave_engine::sim::request::{Request, ShortText};
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -101,7 +103,7 @@ fn two_proposers_agree_when_one_retries() {
 /// The model checker finds the violations that disabled rules cause.
 mod switches {
     use super::*;
-    use conclave::protocols::paxos::Switch;
+    use conclave_engine::protocols::paxos::Switch;
 
     fn assert_finds_violation(rule: Switch, crashes: u8, property: &'static str) {
         let bound = format!("Paxos without {rule:?}");

@@ -1,10 +1,10 @@
 //! Bounded model checks of Raft with 3 servers.
 
 use super::exploration::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave::protocols::raft::{Message, Raft, Settings, Timer};
-use conclave::sim::members::MembershipChange;
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::Timer as _;
+use conclave_engine::protocols::raft::{Message, Raft, Settings, Timer};
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::protocol::Timer as _;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ fn has_unique_keys<T: Ord>(pairs: &BTreeSet<(u64, T)>) -> bool {
 
 fn logs_match(state: &State) -> bool {
     let logs: Vec<_> = state.disks.iter().map(|disk| disk.log.entries()).collect();
-    let agree = |one: &[conclave::protocols::raft::Entry], other: &[conclave::protocols::raft::Entry]| {
+    let agree = |one: &[conclave_engine::protocols::raft::Entry], other: &[conclave_engine::protocols::raft::Entry]| {
         let last = (0..one.len().min(other.len())).rev().find(|&index| one[index].term == other[index].term);
         last.is_none_or(|last| one[..=last] == other[..=last])
     };
@@ -130,7 +130,7 @@ fn replacing_a_voter_is_safe_when_the_leader_crashes() {
 
 #[test]
 fn detects_a_server_that_forgets_its_vote() {
-    use conclave::protocols::raft::{Switch, Switches};
+    use conclave_engine::protocols::raft::{Switch, Switches};
     let settings = Settings { switches: Switches::of(&[Switch::ForgetVote]), ..Settings::default() };
     let checker = explore("Raft without its votes on disk", only_votes(elections(settings, [1, 1, 0], &[1, 2, 3])));
     assert!(checker.discovery("one leader per term").is_some());

@@ -3,14 +3,14 @@
 //! The three servers run the real code, but messages between them are instant, so clients see a single service.
 
 use super::exploration::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave::protocols::zookeeper::message::{Message, Reply};
-use conclave::protocols::zookeeper::timer::Timer;
-use conclave::protocols::zookeeper::tree::{DataTree, Znode};
-use conclave::protocols::zookeeper::{Process, RecipeSettings};
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::{Protocol, Timer as _};
-use conclave::sim::reign::Role;
-use conclave::sim::time::MILLISECOND;
+use conclave_engine::protocols::zookeeper::data_tree::{DataTree, Znode};
+use conclave_engine::protocols::zookeeper::message::{Message, Reply};
+use conclave_engine::protocols::zookeeper::timer::Timer;
+use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::protocol::{Protocol, Timer as _};
+use conclave_engine::sim::time::MILLISECOND;
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -164,7 +164,7 @@ fn queue_is_safe_with_one_crash() {
 /// The model checker finds the violations that disabled rules cause.
 mod switches {
     use super::*;
-    use conclave::protocols::zookeeper::switches::{Switch, Switches};
+    use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
 
     fn without(rule: Switch) -> RecipeSettings {
         RecipeSettings { switches: Switches::of(&[rule]), ..RecipeSettings::quick() }

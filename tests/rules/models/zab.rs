@@ -1,15 +1,15 @@
 //! Bounded model checks of Fast Leader Election and Zab with 3 servers.
 
 use super::exploration::{ClusterModel, ClusterState, History, NetworkMode, explore};
-use conclave::protocols::zab::disk::{Disk, Txn};
-use conclave::protocols::zab::message::Message;
-use conclave::protocols::zab::timer::Timer;
-use conclave::protocols::zab::vote::{Ballot, State};
-use conclave::protocols::zab::zxid::Zxid;
-use conclave::protocols::zab::{Zab, ZabSettings};
-use conclave::sim::place::ProcessId;
-use conclave::sim::protocol::{Protocol, Timer as _};
-use conclave::sim::reign::Role;
+use conclave_engine::protocols::zab::disk::{Disk, Txn};
+use conclave_engine::protocols::zab::message::Message;
+use conclave_engine::protocols::zab::timer::Timer;
+use conclave_engine::protocols::zab::vote::{Ballot, State};
+use conclave_engine::protocols::zab::zxid::Zxid;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::protocol::{Protocol, Timer as _};
 use stateright::{Checker, Property};
 use std::collections::BTreeSet;
 
@@ -181,7 +181,7 @@ fn one_leader_serves_per_epoch_with_a_crash() {
 /// The model checker finds the violations that disabled rules cause.
 mod switches {
     use super::*;
-    use conclave::protocols::zab::switches::{Switch, Switches};
+    use conclave_engine::protocols::zab::rule_switches::{Switch, Switches};
 
     fn without(rule: Switch) -> ZabSettings {
         ZabSettings { switches: Switches::of(&[rule]), ..ZabSettings::default() }

@@ -3,11 +3,11 @@
 //! Each plot type has a `draw` function that returns the plot's clickable hotspots.
 
 pub mod axes;
-pub mod curve;
-pub mod labels;
+pub mod canvas;
+pub mod cdf;
+pub mod label_placement;
+pub mod line_chart;
 pub mod scale;
-pub mod share;
-pub mod sheet;
 pub mod trade_off;
 
 /// A clickable point on a plot that represents a trial.

@@ -2,17 +2,18 @@
 
 use super::Hotspot;
 use super::axes::Axes;
-use super::labels::LabelPlacer;
+use super::canvas::{PlotCanvas, PlotColor, SOLID};
+use super::label_placement::LabelPlacer;
 use super::scale::{AxisUnit, Scale};
-use super::sheet::{PlotCanvas, PlotColor, SOLID};
-use crate::lab::experiment::Experiment;
-use crate::lab::statistics::{knee, quantile};
-use crate::lab::summary::{Summary, sorted_values};
-use crate::sim::time::{HOUR, SECOND};
-use crate::ui::lab::found::CaseResults;
-use crate::ui::lab::loaded::LoadedExperiment;
-use crate::words::messages::lab::format_metric;
-use crate::words::messages::lab_page as say;
+use crate::ui::lab::case_results::CaseResults;
+use crate::ui::lab::loader::LoadedExperiment;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::statistics::{knee, quantile};
+use conclave_engine::lab::summary::{Summary, sorted_values};
+use conclave_engine::sim::time::{HOUR, SECOND};
+use conclave_text::messages::lab_metrics::format_metric;
+use conclave_text::messages::lab_page;
+use conclave_text::t;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct TradeOffPoint {
@@ -104,7 +105,7 @@ pub fn draw(canvas: &PlotCanvas, loaded: &LoadedExperiment, results: &[CaseResul
             is_highlighted || is_knee,
         );
         let metric = experiment.metrics[0];
-        let description = say::trade_off_label(
+        let description = lab_page::trade_off_label(
             &point.name,
             &format_metric(metric, point.failover),
             point.false_elections.round() as u64,

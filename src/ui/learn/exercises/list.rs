@@ -1,12 +1,13 @@
 //! The list of built-in exercises by difficulty, and the form that starts a custom one.
 
-use crate::lessons::exercises::{ExerciseSummary, parse_index};
-use crate::share::exercise::answer;
-use crate::share::link::ShareLink;
-use crate::ui::learn::fetching::{fetch, load_full_engine, render_loaded};
-use crate::ui::learn::trainer::keeping;
-use crate::words::lookup::Words;
-use crate::words::messages::class as say;
+use crate::ui::learn::content_loader::{fetch, load_full_engine, render_loaded};
+use crate::ui::learn::trainer::storage;
+use conclave_formats::link::ShareLink;
+use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
+use conclave_learn::exercise::submission;
+use conclave_text::lookup::Words;
+use conclave_text::messages::exercise_page;
+use conclave_text::t;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -14,7 +15,7 @@ use leptos::task::spawn_local;
 pub fn ExerciseListPage() -> impl IntoView {
     let cards = fetch("exercises/index.json".into(), parse_index);
     render_loaded(cards, |cards| {
-        let progress = keeping::load();
+        let progress = storage::load();
         let card = |card: &ExerciseSummary| {
             let algorithm = Words::for_algorithm(&card.algorithm).algorithm_name(&card.algorithm);
             let is_solved = progress.get(&format!("exercise/{}", card.id)).is_some_and(|entry| entry.correct > 0);
@@ -37,7 +38,7 @@ pub fn ExerciseListPage() -> impl IntoView {
                 <p class="crumb"><a href="#/learn">{t!("learn-all-lessons")}</a></p>
                 <h1>{t!("exercise-list-title")}</h1>
                 <p class="lead">{t!("exercise-list-intro")}</p>
-                <div class="lesson-columns">{say::difficulty_levels().iter().enumerate().map(render_level).collect_view()}</div>
+                <div class="lesson-columns">{exercise_page::difficulty_levels().iter().enumerate().map(render_level).collect_view()}</div>
                 <h2>{t!("exercise-create-heading")}</h2>
                 <p>{t!("exercise-create-how")}</p>
                 <CreateFromLinkForm/>
@@ -56,7 +57,7 @@ fn CreateFromLinkForm() -> impl IntoView {
         event.prevent_default();
         let text = text.get_untracked();
         spawn_local(async move {
-            match load_full_engine().await.and_then(|()| answer::parse_submission(&text)) {
+            match load_full_engine().await.and_then(|()| submission::parse_submission(&text)) {
                 Ok(run) => {
                     let payload = ShareLink::from_recording(run, 0).encode();
                     let _ = window().location().set_hash(&format!("/learn/exercises/new?s={payload}"));

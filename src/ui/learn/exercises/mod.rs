@@ -1,6 +1,6 @@
 //! Pages for browsing, solving and creating exercises.
 
-pub mod goal;
+pub mod editor;
+pub mod goal_progress;
 pub mod list;
-pub mod making;
 pub mod page;

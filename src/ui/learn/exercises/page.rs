@@ -1,20 +1,21 @@
 //! The page for one exercise: task, goal checklist, allowed actions, hints and the answer link.
 
-use super::goal::{GoalList, track_progress};
-use crate::playback::arrival::SeekTarget;
-use crate::playback::recording::Recording;
-use crate::share::document::parse_exercise;
-use crate::share::exercise::Exercise;
-use crate::share::exercise::allowance::Allowance;
-use crate::share::exercise::progress::Progress;
-use crate::sim::time::{Micros, SECOND};
-use crate::ui::learn::fetching::{fetch, load_local, render_loaded};
+use super::goal_progress::{GoalList, track_progress};
+use crate::ui::app::preferences::prefers_reduced_motion;
+use crate::ui::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::learn::guide::{Guide, GuideMode};
-use crate::ui::learn::trainer::keeping;
-use crate::ui::preferences::prefers_reduced_motion;
-use crate::ui::share::pieces::{CopyButton, app_base_url};
-use crate::words::lookup::Words;
-use crate::words::messages::class as say;
+use crate::ui::learn::trainer::storage;
+use crate::ui::share::common::{CopyButton, app_base_url};
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_learn::exercise::Exercise;
+use conclave_learn::exercise::allowance::Allowance;
+use conclave_learn::exercise::parse::parse_exercise;
+use conclave_learn::exercise::progress::Progress;
+use conclave_text::lookup::Words;
+use conclave_text::messages::exercise_page;
+use conclave_text::t;
 use leptos::prelude::*;
 
 /// Approximate wall-clock time that an exercise takes to play to its end.
@@ -81,7 +82,7 @@ fn ExerciseView(
     let is_solved = Memo::new(move |_| progress.with(|progress| progress.solved && !progress.is_reference_solution));
     Effect::new(move |_| {
         if is_solved.get() && !id.is_empty() {
-            keeping::record_answer(&id, true);
+            storage::record_answer(&id, true);
         }
     });
     let show_solution = move |_| {
@@ -92,7 +93,7 @@ fn ExerciseView(
     let answer_url =
         Signal::derive(move || format!("{}#/play/{algorithm}?s={}", app_base_url(), session.link().encode()));
     let hint = |(index, hint): (usize, String)| view! { <details class="hint-box"><summary>{t!("learn-hint")}{index + 1}</summary><p>{hint}</p></details> };
-    let fault_count = move || progress.with(|progress| say::fault_count(progress.faults, par));
+    let fault_count = move || progress.with(|progress| exercise_page::fault_count(progress.faults, par));
     view! {
         <article class="learn-column exercise">
             <p class="crumb"><a href="#/learn/exercises">{t!("exercise-all")}</a></p>
@@ -120,8 +121,8 @@ fn render_feedback(progress: &Progress) -> AnyView {
     let message = match (progress.solved, progress.is_reference_solution) {
         (true, true) => t!("exercise-showing-solution").to_owned(),
         (true, false) => t!("exercise-solved").to_owned(),
-        _ if progress.states.iter().all(|&state| state >= crate::share::exercise::judge::ClauseState::Holds) => {
-            say::keep_running_until(progress.end)
+        _ if progress.states.iter().all(|&state| state >= conclave_learn::exercise::evaluator::ClauseState::Holds) => {
+            exercise_page::keep_running_until(progress.end)
         }
         _ => return ().into_any(),
     };
@@ -133,9 +134,11 @@ fn describe_allowed(exercise: &Exercise) -> String {
     let words = Words::for_algorithm(exercise.base.algorithm.id());
     let Some(allowances) = &exercise.allow else { return t!("exercise-allowed-all").into() };
     let describe = |Allowance { name, max }: &Allowance| {
-        let label = say::action_name(name)
-            .map_or_else(|| t!("exercise-action-setting", setting = say::setting_label(&words, name)), str::to_owned);
-        say::with_limit(&label, *max)
+        let label = exercise_page::action_name(name).map_or_else(
+            || t!("exercise-action-setting", setting = exercise_page::setting_label(&words, name)),
+            str::to_owned,
+        );
+        exercise_page::with_limit(&label, *max)
     };
-    say::allowed_actions(&allowances.iter().map(describe).collect::<Vec<_>>())
+    exercise_page::allowed_actions(&allowances.iter().map(describe).collect::<Vec<_>>())
 }

@@ -1,9 +1,9 @@
 //! Presents scenes as the steps of a walkthrough. Each scene opens its own run.
 
 use super::{Guide, GuideMode};
-use crate::lessons::walk::Stop;
-use crate::share::scenes::{Scene, Scenes};
-use crate::words::messages::misfits::describe_scenario_error;
+use conclave_learn::lesson::walkthrough::Stop;
+use conclave_learn::scenes::{Scene, Scenes};
+use conclave_text::messages::validation_errors::describe_scenario_error;
 use leptos::prelude::*;
 
 impl Guide {

@@ -1,12 +1,12 @@
 //! Pages for editing, presenting, printing and sharing scenes (saved moments of a run, each with a caption). The pages
 //! are in a lazily loaded chunk.
 
-pub mod adding;
-pub mod desk;
-pub mod handing;
-pub mod keeping;
+pub mod editor;
+pub mod editor_row;
+pub mod export;
+pub mod handout;
+pub mod import;
 pub mod page;
-pub mod paper;
-pub mod pictures;
-pub mod row;
-pub mod showing;
+pub mod presentation;
+pub mod previews;
+pub mod storage;

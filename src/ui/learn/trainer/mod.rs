@@ -1,7 +1,7 @@
 //! The spaced repetition trainer. It records what the user has read and answered, and brings missed questions back for
 //! review.
 
-pub mod desk;
-pub mod keeping;
-pub mod missed;
-pub mod verdict;
+pub mod page;
+pub mod rubric;
+pub mod self_rating;
+pub mod storage;

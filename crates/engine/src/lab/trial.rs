@@ -1,0 +1,250 @@
+//! Runs one case with one seed and measures every metric.
+
+use super::experiment::{Case, MeasureFrom, MeasureUntil, MeasurementPlan};
+use super::metric::{CENSORED, Metric, NOT_STARTED};
+use crate::playback::recording::Recording;
+use crate::playback::scheduler::{NextStep, Scheduler};
+use crate::scenarios::scenario::ScenarioError;
+use crate::sim::checks::client_history::WriteCounts;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::checks::linearizability::check_linearizability;
+use crate::sim::cluster::term_and_role::Role;
+use crate::sim::kernel::Kernel;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::{MINUTE, Micros};
+
+/// How long a trial waits for measurement to start.
+pub const MAX_WARMUP: Micros = 10 * MINUTE;
+
+/// The metrics of one trial. Times are relative to `started_at`, and `None` means that the time limit was reached
+/// first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct TrialResult {
+    pub started: bool,
+    /// Simulated time at which measurement started.
+    pub started_at: Micros,
+    pub detected: Option<Micros>,
+    pub new_leader: Option<Micros>,
+    pub quorum_follows: Option<Micros>,
+    pub first_write: Option<Micros>,
+    pub terms: u64,
+    pub messages: u64,
+    pub leaderless: Micros,
+    pub two_leaders: Micros,
+    pub leaders: u64,
+    pub accepted: u64,
+    pub rejected: u64,
+    pub corrupted: u64,
+    /// Client writes, counted by outcome.
+    pub requests: WriteCounts,
+    pub uncommitted: Micros,
+    pub stale_reads: u64,
+}
+
+impl TrialResult {
+    /// The value of `metric`, or `CENSORED` or `NOT_STARTED` if there is none.
+    pub fn value(&self, metric: Metric) -> u64 {
+        if !self.started {
+            return NOT_STARTED;
+        }
+        match metric {
+            Metric::Detected => self.detected.unwrap_or(CENSORED),
+            Metric::NewLeader => self.new_leader.unwrap_or(CENSORED),
+            Metric::QuorumFollows => self.quorum_follows.unwrap_or(CENSORED),
+            Metric::FirstWrite => self.first_write.unwrap_or(CENSORED),
+            Metric::Terms => self.terms,
+            Metric::SplitVote => u64::from(self.terms > 1),
+            Metric::Messages => self.messages,
+            Metric::Leaderless => self.leaderless,
+            Metric::TwoLeaders => self.two_leaders,
+            Metric::HadTwoLeaders => u64::from(self.two_leaders > 0),
+            Metric::Leaders => self.leaders,
+            Metric::AcceptedWrites => self.accepted,
+            Metric::RejectedWrites => self.rejected,
+            Metric::CorruptedWrites => self.corrupted,
+            Metric::Uncommitted => self.uncommitted,
+            Metric::AckedRequests => self.requests.written,
+            Metric::RejectedRequests => self.requests.rejected,
+            Metric::UnknownRequests => self.requests.unknown,
+            Metric::UnansweredRequests => self.requests.unanswered,
+            Metric::LostWrites => self.requests.lost,
+            Metric::StaleReads => self.stale_reads,
+        }
+    }
+}
+
+/// Runs the trials of one case, reusing a single simulation.
+pub struct TrialRunner {
+    simulation: Box<dyn Simulation>,
+    scheduler: Scheduler,
+    plan: MeasurementPlan,
+}
+
+/// A snapshot of the simulation's cumulative counters.
+#[derive(Clone, Copy, Default)]
+struct Counters {
+    at: Micros,
+    tenures: usize,
+    term: u64,
+    messages: u64,
+    leaderless: Micros,
+    two_leaders: Micros,
+    accepted: u64,
+    rejected: u64,
+    corrupted: u64,
+    requests: WriteCounts,
+    uncommitted: Micros,
+    stale_reads: usize,
+}
+
+impl TrialRunner {
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn new(case: &Case) -> Result<TrialRunner, ScenarioError> {
+        let mut simulation = case.scenario.open()?;
+        simulation.set_invariant_checks(false);
+        let scheduler = Scheduler::new(&Recording::new(case.scenario.clone()));
+        Ok(TrialRunner { simulation, scheduler, plan: case.plan })
+    }
+
+    pub fn run(&mut self, seed: u64) -> TrialResult {
+        let (sim, plan) = (self.simulation.as_mut(), self.plan);
+        sim.restart(seed);
+        self.scheduler.restart(seed);
+        let mut result = TrialResult::default();
+        let mut baseline = None;
+        let mut until = MAX_WARMUP;
+        if plan.since == MeasureFrom::Start {
+            // Count the messages sent during boot, but not the terms loaded from disk.
+            let initial = Counters { term: highest_term(sim.kernel()), ..Counters::default() };
+            until = plan.limit;
+            result.started = true;
+            result.record_roles(sim.kernel(), &initial);
+            baseline = Some(initial);
+        }
+        let mut is_over = false;
+        while let Some(next) = self.scheduler.peek(sim, &[]).filter(|&(at, _)| at <= until) {
+            let changes = self.scheduler.execute(sim, &[], next);
+            match (&baseline, next.1) {
+                (None, NextStep::Script(entry)) if plan.since == MeasureFrom::Entry(entry) => {
+                    let now = sim.now();
+                    let counters = Counters::capture(sim.kernel(), &plan);
+                    result.started = true;
+                    result.started_at = now;
+                    until = now.saturating_add(plan.limit);
+                    baseline = Some(counters);
+                }
+                (Some(baseline), _) => {
+                    if changes.role_states {
+                        result.record_roles(sim.kernel(), baseline);
+                    }
+                    if result.first_write.is_none() && sim.kernel().store.stats.accepted > baseline.accepted {
+                        result.record_write(sim.kernel(), baseline);
+                    }
+                    if !is_over && result.is_over(plan.until) {
+                        is_over = true;
+                        until = until.min(sim.now().saturating_add(plan.settle));
+                        if plan.settle == 0 {
+                            break;
+                        }
+                    }
+                }
+                (None, _) => {}
+            }
+        }
+        let Some(baseline) = baseline else { return result };
+        let end = if is_over && plan.settle == 0 { sim.now() } else { until };
+        sim.advance_to(end);
+        result.record_counts(sim.kernel(), &baseline, &plan);
+        result
+    }
+}
+
+impl TrialResult {
+    fn is_over(&self, until: MeasureUntil) -> bool {
+        match until {
+            MeasureUntil::Elected => self.new_leader.is_some(),
+            MeasureUntil::QuorumFollows => self.quorum_follows.is_some(),
+            MeasureUntil::Written => self.first_write.is_some(),
+            MeasureUntil::End => false,
+        }
+    }
+
+    fn record_roles(&mut self, kernel: &Kernel, baseline: &Counters) {
+        let elapsed = kernel.now - baseline.at;
+        let nodes = usize::from(kernel.topology.nodes);
+        if self.detected.is_none() {
+            let is_candidate =
+                |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Candidate;
+            if (0..nodes).any(is_candidate) || kernel.metrics.tenures.len() > baseline.tenures {
+                self.detected = Some(elapsed);
+            }
+        }
+        if self.new_leader.is_none() && kernel.metrics.tenures.len() > baseline.tenures {
+            self.new_leader = Some(elapsed);
+        }
+        let has_new_leader = kernel.metrics.tenures.len() > baseline.tenures;
+        if self.quorum_follows.is_none() && has_new_leader && kernel.metrics.has_quorum_leader() {
+            self.quorum_follows = Some(elapsed);
+        }
+    }
+
+    /// Records the first write that the store accepted from a leader elected after `baseline`, if any.
+    fn record_write(&mut self, kernel: &Kernel, baseline: &Counters) {
+        let is_new_leader =
+            |process| kernel.metrics.tenures.iter().skip(baseline.tenures).any(|tenure| tenure.process == process);
+        let recent_rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= baseline.at);
+        let is_accepted = |row: &&crate::sim::fencing::store::LedgerEntry| {
+            row.outcome != crate::sim::fencing::store::WriteOutcome::Rejected
+        };
+        let first = recent_rows.filter(is_accepted).filter(|row| is_new_leader(row.writer)).last();
+        self.first_write = first.map(|row| row.at - baseline.at);
+    }
+
+    fn record_counts(&mut self, kernel: &Kernel, baseline: &Counters, plan: &MeasurementPlan) {
+        let end = Counters::capture(kernel, plan);
+        self.terms = end.term.saturating_sub(baseline.term);
+        self.messages = end.messages - baseline.messages;
+        self.leaderless = end.leaderless - baseline.leaderless;
+        self.two_leaders = end.two_leaders - baseline.two_leaders;
+        self.leaders = (end.tenures - baseline.tenures) as u64;
+        self.accepted = end.accepted - baseline.accepted;
+        self.rejected = end.rejected - baseline.rejected;
+        self.corrupted = end.corrupted - baseline.corrupted;
+        self.requests = end.requests.since(baseline.requests);
+        self.uncommitted = end.uncommitted - baseline.uncommitted;
+        self.stale_reads = end.stale_reads.saturating_sub(baseline.stale_reads) as u64;
+    }
+}
+
+impl Counters {
+    fn capture(kernel: &Kernel, plan: &MeasurementPlan) -> Counters {
+        let protocol_kinds = kernel.counts_by_kind.len() - crate::sim::fencing::leader_writes::STORE_KINDS.len();
+        let is_counted = |&(kind, _): &(usize, _)| plan.kind_mask >> kind.min(63) & 1 == 1;
+        let damage = kernel.store.stats;
+        Counters {
+            at: kernel.now,
+            tenures: kernel.metrics.tenures.len(),
+            term: highest_term(kernel),
+            messages: kernel.counts_by_kind[..protocol_kinds]
+                .iter()
+                .enumerate()
+                .filter(is_counted)
+                .map(|(_, tally)| tally.sent)
+                .sum(),
+            leaderless: kernel.metrics.majority_leaderless,
+            two_leaders: kernel.metrics.multi_leader,
+            accepted: damage.accepted,
+            rejected: damage.rejected,
+            corrupted: damage.corrupted,
+            requests: kernel.clients.write_counts(),
+            uncommitted: kernel.clients.stall_time(kernel.now),
+            stale_reads: check_linearizability(&kernel.clients).stale_reads.len(),
+        }
+    }
+}
+
+fn highest_term(kernel: &Kernel) -> u64 {
+    let terms = kernel.role_states.iter().filter_map(|role_state| role_state.term);
+    terms.map(|term| term.number).max().unwrap_or(0)
+}

@@ -1,0 +1,67 @@
+//! Runs a recording without a `Player`, for the CLI, the lab and tests.
+
+use super::player::Moment;
+use super::recording::UserAction;
+use super::scheduler::Scheduler;
+use crate::sim::changes::Changes;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+/// Executes all steps due by `until` and advances the clock to it. Stops early if `should_continue` returns false after
+/// a step.
+pub fn run(
+    simulation: &mut dyn Simulation,
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
+    until: Micros,
+    should_continue: impl FnMut(&dyn Simulation) -> bool,
+) -> Changes {
+    run_to(simulation, scheduler, actions, Moment { at: until, steps: u64::MAX }, should_continue)
+}
+
+/// Like `run`, but stops at an exact moment.
+pub fn run_to(
+    simulation: &mut dyn Simulation,
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
+    until: Moment,
+    mut should_continue: impl FnMut(&dyn Simulation) -> bool,
+) -> Changes {
+    let mut changes = Changes::default();
+    loop {
+        let next = scheduler.peek(simulation, actions);
+        match next.filter(|&(at, _)| at <= until.at && scheduler.steps < until.steps) {
+            Some(next) => changes.merge(scheduler.execute(simulation, actions, next)),
+            None => {
+                // Do not advance the clock past a pending step.
+                let end = next.map_or(until.at, |(due, _)| due.min(until.at)).max(simulation.now());
+                simulation.advance_to(end);
+                return changes;
+            }
+        }
+        if !should_continue(simulation) {
+            return changes;
+        }
+    }
+}
+
+/// A faster `run` without a callback. It bypasses the scheduler between actions.
+pub fn run_fast(
+    simulation: &mut dyn Simulation,
+    scheduler: &mut Scheduler,
+    actions: &[UserAction],
+    until: Micros,
+) -> Changes {
+    let mut changes = Changes::default();
+    loop {
+        if let Some(horizon) = scheduler.free_run_until(actions, until).filter(|&horizon| horizon > simulation.now()) {
+            changes.merge(simulation.run_until(horizon));
+        }
+        match scheduler.peek(simulation, actions).filter(|&(at, _)| at <= until) {
+            Some(next) => changes.merge(scheduler.execute(simulation, actions, next)),
+            None => break,
+        }
+    }
+    simulation.advance_to(until);
+    changes
+}

@@ -1,0 +1,193 @@
+//! Index of the notable events in a run, such as elections, faults and violations.
+
+use super::timeline::find_flight;
+use crate::sim::checks::invariants::{Verdict, Violation};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::{Role, Term};
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::fencing::leader_writes::FIRST_STORE_KIND;
+use crate::sim::fencing::store::WriteOutcome;
+use crate::sim::network::message::Shape;
+use crate::sim::request::{ELECTION_ONLY_REASONS, Response};
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+/// Limit per list. The oldest milestones are evicted first.
+const MAX_MILESTONES: usize = 4_096;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MilestoneKind {
+    /// The first candidate of a term started an election.
+    Election,
+    /// A node became leader.
+    Leader,
+    /// A live leader stepped down.
+    SteppedDown,
+    /// A script or user action, with its index in the history.
+    Action(u32),
+    /// A process paused at random.
+    Pause,
+    /// A client request or a leader's write to the store was rejected.
+    Rejection,
+    /// The store accepted a stale write, or one that overwrote another leader's work.
+    Corruption,
+    /// An acknowledged write was lost.
+    WriteLost,
+    /// The invariant with this index was violated.
+    Violation(u8),
+    /// A node rejected a peer's request, such as RequestVote or Prepare.
+    VoteDenied,
+    /// The entry with this index was committed for the first time.
+    Commit(u64),
+}
+
+impl MilestoneKind {
+    /// Whether this kind is too frequent to mark on the timeline or to stop at by default.
+    pub fn is_minor(self) -> bool {
+        matches!(self, MilestoneKind::VoteDenied | MilestoneKind::Commit(_))
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Milestone {
+    pub at: Micros,
+    pub kind: MilestoneKind,
+    pub process: ProcessId,
+    pub term: Option<Term>,
+    /// The event that produced the milestone.
+    pub event: EventId,
+}
+
+#[derive(Default)]
+pub struct Milestones {
+    list: Vec<Milestone>,
+    minor: Vec<Milestone>,
+    /// The first event not yet indexed.
+    next_event: EventId,
+}
+
+impl Milestones {
+    pub fn list(&self) -> &[Milestone] {
+        &self.list
+    }
+
+    /// Denied votes and commits, which `list` omits.
+    pub fn minor(&self) -> &[Milestone] {
+        &self.minor
+    }
+
+    /// Indexes new events. Call this after every step.
+    pub fn update(&mut self, simulation: &dyn Simulation, invariants_changed: bool) {
+        let history = simulation.history();
+        while self.next_event < history.end() {
+            if let Some(event) = history.event(self.next_event)
+                && let Some(kind) = major_kind(event, simulation).or_else(|| self.minor_kind(event, simulation))
+            {
+                self.record(event, kind);
+            }
+            self.next_event += 1;
+        }
+        if invariants_changed {
+            self.record_violations(simulation);
+        }
+    }
+
+    /// Discards the milestones from `event` on.
+    pub fn truncate(&mut self, event: EventId) {
+        self.list.retain(|milestone| milestone.event < event);
+        self.minor.retain(|milestone| milestone.event < event);
+        self.next_event = self.next_event.min(event);
+    }
+
+    fn record(&mut self, event: &Event, kind: MilestoneKind) {
+        let term = match event.kind {
+            EventKind::RoleChanged(role_state) => role_state.term,
+            _ => None,
+        };
+        let is_election = |earlier: &&Milestone| earlier.kind == MilestoneKind::Election;
+        if kind == MilestoneKind::Election
+            && term.is_some()
+            && self.list.iter().rev().find(is_election).is_some_and(|earlier| earlier.term == term)
+        {
+            return;
+        }
+        self.push(Milestone { at: event.at, kind, process: event.process, term, event: event.id });
+    }
+
+    /// Classifies an event as a denied vote or a first commit.
+    fn minor_kind(&self, event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
+        match event.kind {
+            EventKind::Sent { message, .. } if message.from.is_node() && message.kind < FIRST_STORE_KIND => {
+                let flight = find_flight(simulation.kernel(), event.id)?;
+                (flight.shape == Shape::Reject).then_some(MilestoneKind::VoteDenied)
+            }
+            EventKind::Note(note) if matches!(note.id, "committed" | "chosen") => {
+                let number = note.numbers[0];
+                let highest = self.minor.iter().rev().find_map(|milestone| match milestone.kind {
+                    MilestoneKind::Commit(number) => Some(number),
+                    _ => None,
+                });
+                highest.is_none_or(|highest| number > highest).then_some(MilestoneKind::Commit(number))
+            }
+            _ => None,
+        }
+    }
+
+    fn record_violations(&mut self, simulation: &dyn Simulation) {
+        for (index, status) in simulation.invariants().iter().enumerate() {
+            let kind = MilestoneKind::Violation(index as u8);
+            // A violation does not count if the invariant's assumptions did not hold at the time.
+            if let Verdict::Violated(Violation { at, event, processes, .. }) = status.verdict
+                && !self.list.iter().any(|milestone| milestone.kind == kind && milestone.event == event)
+            {
+                let process = processes[0].unwrap_or(ProcessId::Store);
+                self.push(Milestone { at, kind, process, term: None, event });
+            }
+        }
+    }
+
+    fn push(&mut self, milestone: Milestone) {
+        let list = if milestone.kind.is_minor() { &mut self.minor } else { &mut self.list };
+        if list.len() >= MAX_MILESTONES {
+            list.drain(..MAX_MILESTONES / 8);
+        }
+        let previous = list.iter().rposition(|earlier| earlier.event <= milestone.event);
+        list.insert(previous.map_or(0, |index| index + 1), milestone);
+    }
+}
+
+fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKind> {
+    match event.kind {
+        EventKind::RoleChanged(role_state) => match role_state.role {
+            Role::Candidate => Some(MilestoneKind::Election),
+            Role::Leader => Some(MilestoneKind::Leader),
+            Role::Follower => {
+                let ended = simulation.kernel().metrics.tenure_ended_at(event.process, event.at);
+                ended.map(|_| MilestoneKind::SteppedDown)
+            }
+        },
+        EventKind::Action { index: action } => Some(MilestoneKind::Action(action)),
+        EventKind::Paused { random: true } => Some(MilestoneKind::Pause),
+        EventKind::ClientResponse { response: Response::Rejected(reason) | Response::Unknown(reason), .. }
+            if !ELECTION_ONLY_REASONS.contains(&reason) =>
+        {
+            Some(MilestoneKind::Rejection)
+        }
+        EventKind::WriteLost { .. } => Some(MilestoneKind::WriteLost),
+        EventKind::Delivered { message } if crate::sim::fencing::leader_writes::is_store_rejection(message.kind) => {
+            Some(MilestoneKind::Rejection)
+        }
+        EventKind::Delivered { .. } | EventKind::StoreApplied if caused_corruption(event, simulation) => {
+            Some(MilestoneKind::Corruption)
+        }
+        _ => None,
+    }
+}
+
+/// Whether the store's latest ledger row records corruption caused by `event`.
+fn caused_corruption(event: &Event, simulation: &dyn Simulation) -> bool {
+    let last = simulation.kernel().store.ledger.back();
+    last.is_some_and(|row| {
+        row.event == event.id && matches!(row.outcome, WriteOutcome::Stale | WriteOutcome::Overwrote)
+    })
+}

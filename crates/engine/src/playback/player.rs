@@ -1,0 +1,200 @@
+//! Interactive playback of a recording. The player owns the simulation, and the web app accesses it through the player.
+
+use super::branches::Branches;
+use super::checkpoints::{Checkpoint, Checkpoints};
+use super::milestones::{Milestone, Milestones};
+use super::recording::{Recording, UserAction};
+use super::replay_digests::{DigestSample, DigestTrail};
+use super::scheduler::Scheduler;
+use super::timeline::TimelineIndex;
+use crate::scenarios::scenario::ScenarioError;
+use crate::sim::changes::Changes;
+use crate::sim::event::EventId;
+use crate::sim::history::DEFAULT_CAPACITY;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::{END_OF_TIME, Micros};
+
+/// An exact position in a run: the time and the number of scheduler steps executed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct Moment {
+    pub at: Micros,
+    pub steps: u64,
+}
+
+pub struct Player {
+    pub(super) simulation: Box<dyn Simulation>,
+    pub(super) recording: Recording,
+    pub(super) scheduler: Scheduler,
+    pub(super) checkpoints: Checkpoints,
+    pub(super) milestones: Milestones,
+    pub(super) timeline: TimelineIndex,
+    /// Updates `timeline` after each step. `None` until the timeline is enabled.
+    timeline_updater: Option<fn(&mut TimelineIndex, &dyn Simulation)>,
+    pub(super) digest_trail: DigestTrail,
+    /// The furthest moment played on the active branch.
+    pub(super) furthest: Moment,
+    /// The moment before the last call to `step`, if nothing has run since. `step_back` returns to it.
+    pub(super) step_origin: Option<Moment>,
+    pub(super) redo_stack: Vec<UserAction>,
+    pub(super) branches: Branches,
+}
+
+impl Player {
+    /// Creates a player at the start of the recording.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn new(recording: Recording) -> Result<Player, ScenarioError> {
+        let mut player = Player::without_timeline(recording)?;
+        player.enable_timeline();
+        Ok(player)
+    }
+
+    /// Creates a player that does not index the timeline until `enable_timeline` is called.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn without_timeline(recording: Recording) -> Result<Player, ScenarioError> {
+        let mut simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+        let scheduler = Scheduler::new(&recording);
+        let checkpoints = Checkpoints::new(Checkpoint::capture(simulation.as_mut(), &scheduler));
+        let mut player = Player {
+            simulation,
+            recording,
+            scheduler,
+            checkpoints,
+            milestones: Milestones::default(),
+            timeline: TimelineIndex::default(),
+            timeline_updater: None,
+            digest_trail: DigestTrail::default(),
+            furthest: Moment::default(),
+            step_origin: None,
+            redo_stack: Vec::new(),
+            branches: Branches::default(),
+        };
+        player.milestones.update(player.simulation.as_ref(), true);
+        Ok(player)
+    }
+
+    pub fn sim(&self) -> &dyn Simulation {
+        self.simulation.as_ref()
+    }
+
+    pub fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
+    pub fn now(&self) -> Micros {
+        self.simulation.now()
+    }
+
+    /// The furthest time played on the active branch.
+    pub fn furthest_time(&self) -> Micros {
+        self.furthest.at
+    }
+
+    /// The furthest moment played on the active branch.
+    pub fn furthest_moment(&self) -> Moment {
+        self.furthest
+    }
+
+    /// Whether playback is at the furthest moment, so that the next step is not a replay.
+    pub fn is_live(&self) -> bool {
+        self.moment() >= self.furthest
+    }
+
+    /// Major milestones up to the furthest moment, in chronological order.
+    pub fn milestones(&self) -> &[Milestone] {
+        self.milestones.list()
+    }
+
+    /// Starts indexing the timeline. Replays the run so far, because the simulation does not retain delivered messages.
+    pub fn enable_timeline(&mut self) {
+        if self.timeline_updater.replace(TimelineIndex::update).is_some() {
+            return;
+        }
+        let (current, step_origin) = (self.moment(), self.step_origin);
+        if current.steps == 0 {
+            return self.timeline.update(self.simulation.as_ref());
+        }
+        self.restore_checkpoint(|_, steps| steps == 0);
+        self.timeline.update(self.simulation.as_ref());
+        self.play_to(current.at, |player| player.scheduler.steps == current.steps);
+        self.simulation.advance_to(current.at);
+        self.step_origin = step_origin;
+    }
+
+    /// Roles and messages up to the furthest moment.
+    pub fn timeline(&self) -> &TimelineIndex {
+        &self.timeline
+    }
+
+    /// Discards the milestones, digest samples and timeline data from `event` on.
+    pub(super) fn truncate_indexes(&mut self, event: EventId) {
+        self.milestones.truncate(event);
+        self.digest_trail.truncate(event);
+        self.timeline.truncate(event);
+    }
+
+    /// Samples of the history digest up to the furthest moment.
+    pub fn digest_trail(&self) -> &[DigestSample] {
+        self.digest_trail.samples()
+    }
+
+    pub fn checkpoint_count(&self) -> usize {
+        self.checkpoints.len()
+    }
+
+    /// Plays forward by `duration` of simulated time.
+    pub fn advance(&mut self, duration: Micros) -> Changes {
+        let until = self.now().saturating_add(duration).min(END_OF_TIME);
+        self.play_to(until, |_| false)
+    }
+
+    /// Executes the next event, script entry or recorded user action.
+    pub fn step(&mut self) -> Changes {
+        let origin = self.moment();
+        let changes = self.step_if_due(END_OF_TIME).unwrap_or_default();
+        self.step_origin = (self.scheduler.steps > origin.steps).then_some(origin);
+        changes
+    }
+
+    pub fn moment(&self) -> Moment {
+        Moment { at: self.now(), steps: self.scheduler.steps }
+    }
+
+    /// Plays to time `until`, or until `should_stop` returns true after a step.
+    pub(super) fn play_to(&mut self, until: Micros, should_stop: impl Fn(&Player) -> bool) -> Changes {
+        let mut changes = Changes::default();
+        while let Some(step_changes) = self.step_if_due(until) {
+            changes.merge(step_changes);
+            if should_stop(self) {
+                return changes;
+            }
+        }
+        self.simulation.advance_to(until);
+        self.furthest = self.furthest.max(self.moment());
+        changes
+    }
+
+    fn step_if_due(&mut self, until: Micros) -> Option<Changes> {
+        let actions = &self.recording.actions;
+        let next = self.scheduler.peek(self.simulation.as_ref(), actions).filter(|&(at, _)| at <= until)?;
+        let changes = self.scheduler.execute(self.simulation.as_mut(), actions, next);
+        self.after_step(&changes);
+        Some(changes)
+    }
+
+    pub(super) fn after_step(&mut self, changes: &Changes) {
+        self.milestones.update(self.simulation.as_ref(), changes.verdicts);
+        if let Some(update) = self.timeline_updater {
+            update(&mut self.timeline, self.simulation.as_ref());
+        }
+        self.digest_trail.update(self.simulation.as_ref());
+        if self.checkpoints.is_due(self.scheduler.steps) {
+            self.checkpoints.push(Checkpoint::capture(self.simulation.as_mut(), &self.scheduler));
+        }
+        self.step_origin = None;
+        self.furthest = self.furthest.max(self.moment());
+    }
+}

@@ -1,0 +1,92 @@
+//! A recording fully determines a run: it holds the scenario and the user's timestamped actions.
+
+use crate::scenarios::scenario::{Scenario, ScenarioError};
+use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value, disabled_rule_ids};
+use crate::sim::faults::{Fault, SettingScope};
+use crate::sim::time::Micros;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct UserAction {
+    pub at: Micros,
+    /// Number of steps already taken at time `at`. See `Kernel::steps_now`.
+    pub after_steps: u32,
+    pub fault: Fault,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Recording {
+    pub scenario: Scenario,
+    /// User actions in execution order.
+    pub actions: Vec<UserAction>,
+}
+
+impl Recording {
+    /// A recording without user actions.
+    pub fn new(scenario: Scenario) -> Recording {
+        Recording { scenario, actions: Vec::new() }
+    }
+
+    /// The scenario with the user's setting changes applied, and without its script, title and description.
+    pub fn tuned_scenario(&self) -> Scenario {
+        let mut scenario =
+            Scenario { title: String::new(), description: String::new(), script: Vec::new(), ..self.scenario.clone() };
+        for action in &self.actions {
+            match action.fault {
+                Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(mask)) => {
+                    scenario.set_disabled_rules(mask)
+                }
+                Fault::ChangeSetting(SettingScope::Protocol, key, value) => {
+                    scenario.settings.retain(|&(existing, _)| existing != key);
+                    scenario.settings.push((key, value));
+                }
+                Fault::ChangeSetting(SettingScope::Network, key, value) => scenario.network.set(key, value),
+                Fault::ChangeSetting(SettingScope::Pauses, key, value) => scenario.pauses.set(key, value),
+                Fault::ChangeSetting(SettingScope::Workload, key, value) => scenario.workload.set(key, value),
+                Fault::ChangeSetting(SettingScope::Store, key, value) => scenario.store.set(key, value),
+                _ => {}
+            }
+        }
+        scenario
+    }
+
+    /// Enables all rules for the whole run. Clears the title and description, which describe the original run.
+    #[must_use]
+    pub fn with_all_rules(mut self) -> Recording {
+        self.scenario.set_disabled_rules(0);
+        (self.scenario.title, self.scenario.description) = (String::new(), String::new());
+        self.actions.retain(|action| !matches!(action.fault, Fault::ChangeSetting(_, DISABLED_RULES_KEY, _)));
+        self
+    }
+
+    /// IDs of the rules that are disabled at any point in the run.
+    pub fn disabled_rules(&self) -> Vec<&'static str> {
+        disabled_rule_ids(self.scenario.algorithm.switches(), self.disabled_rule_mask()).collect()
+    }
+
+    /// Checks that the loaded protocol supports the recording.
+    ///
+    /// # Errors
+    /// Fails if the recording disables unknown rules, uses unsupported membership changes, or needs a chunk that is not
+    /// loaded.
+    pub fn validate(&self) -> Result<(), ScenarioError> {
+        let algorithm = self.scenario.algorithm;
+        if !algorithm.supports_membership_changes() && self.faults().any(Fault::changes_members) {
+            return Err(ScenarioError::new("script", "members_stay"));
+        }
+        algorithm.check_disabled_rules(self.disabled_rule_mask())
+    }
+
+    /// The faults in the script, followed by those of the user.
+    fn faults(&self) -> impl Iterator<Item = &Fault> {
+        let script = self.scenario.script.iter().map(|entry| &entry.action);
+        script.chain(self.actions.iter().map(|action| &action.fault))
+    }
+
+    fn disabled_rule_mask(&self) -> u64 {
+        let masks = self.faults().filter_map(|action| match *action {
+            Fault::ChangeSetting(_, DISABLED_RULES_KEY, Value::Count(mask)) => Some(mask),
+            _ => None,
+        });
+        masks.fold(self.scenario.disabled_rule_mask(), |combined, mask| combined | mask)
+    }
+}

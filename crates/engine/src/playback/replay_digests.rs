@@ -1,0 +1,87 @@
+//! Samples of the history digest along a run. A replay on another machine or engine revision uses them to detect
+//! whether and when it diverges.
+
+use super::bounded_seek::{is_overloaded, step_budget};
+use super::headless;
+use super::recording::Recording;
+use super::scheduler::Scheduler;
+use crate::sim::event::EventId;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::{END_OF_TIME, Micros};
+
+/// Stored in share links. Increment it whenever a fix changes how a recording plays. If a preset changes, keep the old
+/// value in `scenarios/legacy_presets.rs`.
+pub const ENGINE_REVISION: u32 = 10;
+
+/// Every other sample is dropped when this limit is reached.
+pub const MAX_SAMPLES: usize = 32;
+
+/// Number of events between samples at the start of a run.
+const INITIAL_INTERVAL: EventId = 16;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DigestSample {
+    /// Number of events that the digest covers.
+    pub events: EventId,
+    pub digest: u8,
+}
+
+#[derive(Clone, Debug)]
+pub struct DigestTrail {
+    samples: Vec<DigestSample>,
+    interval: EventId,
+}
+
+impl Default for DigestTrail {
+    fn default() -> DigestTrail {
+        DigestTrail { samples: Vec::new(), interval: INITIAL_INTERVAL }
+    }
+}
+
+impl DigestTrail {
+    /// The samples in chronological order.
+    pub fn samples(&self) -> &[DigestSample] {
+        &self.samples
+    }
+
+    /// Takes a sample if one is due. Call this after every step.
+    pub(super) fn update(&mut self, simulation: &dyn Simulation) {
+        let events = simulation.event_count();
+        if events < self.samples.last().map_or(0, |sample| sample.events) + self.interval {
+            return;
+        }
+        self.samples.push(DigestSample { events, digest: simulation.history().digest() as u8 });
+        if self.samples.len() == MAX_SAMPLES {
+            let mut index = 0;
+            self.samples.retain(|_| {
+                index += 1;
+                index % 2 == 0
+            });
+            self.interval *= 2;
+        }
+    }
+
+    /// Discards the samples that cover `event`.
+    pub(super) fn truncate(&mut self, event: EventId) {
+        self.samples.retain(|sample| sample.events <= event);
+    }
+}
+
+/// Replays `recording` and returns the time up to which it matches `samples`.
+pub fn matches_until(recording: &Recording, samples: &[DigestSample]) -> Micros {
+    let Ok(mut simulation) = recording.scenario.open_with_history(1) else { return 0 };
+    let mut scheduler = Scheduler::new(recording);
+    let max_steps = step_budget(recording);
+    let (mut samples, mut matched_until) = (samples.iter().peekable(), 0);
+    headless::run(simulation.as_mut(), &mut scheduler, &recording.actions, END_OF_TIME, |simulation| {
+        while let Some(sample) = samples.next_if(|sample| sample.events <= simulation.event_count()) {
+            if sample.events < simulation.event_count() || sample.digest != simulation.history().digest() as u8 {
+                return false;
+            }
+            matched_until = simulation.now();
+        }
+        let kernel = simulation.kernel();
+        samples.peek().is_some() && kernel.steps < max_steps && !is_overloaded(kernel)
+    });
+    matched_until
+}

@@ -1,0 +1,133 @@
+//! Seeks and rewinds by restoring a checkpoint and replaying from it.
+
+use super::checkpoints::{Checkpoint, Checkpoints};
+use super::player::Player;
+use super::scheduler::{NextStep, Scheduler};
+use crate::sim::changes::Changes;
+use crate::sim::event::EventId;
+use crate::sim::history::DEFAULT_CAPACITY;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::{END_OF_TIME, Micros};
+
+/// Number of past events that the log must hold after a rewind, if the run has that many.
+const MIN_LOG_EVENTS: EventId = 4_096;
+
+/// A forward seek restores a checkpoint instead of replaying if that skips more than this many events.
+const MIN_JUMP_EVENTS: EventId = 16 * MIN_LOG_EVENTS;
+
+impl Player {
+    /// Seeks to time `to`, after all steps due by then.
+    pub fn seek(&mut self, to: Micros) -> Changes {
+        let to = to.min(END_OF_TIME);
+        let checkpoint_events = self.checkpoints.latest_matching(0, |checkpoint| checkpoint.at() <= to).events();
+        if to < self.now() || checkpoint_events > self.simulation.event_count() + MIN_JUMP_EVENTS {
+            self.restore_matching(|checkpoint| checkpoint.now() <= to);
+        }
+        self.play_to(to, |_| false);
+        Changes::all()
+    }
+
+    /// Replays to the current moment with the protocol's current code, which a chunk may have replaced since the run
+    /// was opened.
+    pub fn reload_protocol(&mut self) {
+        let Ok(mut simulation) = self.recording.scenario.open_with_history(DEFAULT_CAPACITY) else { return };
+        let (current, step_origin) = (self.moment(), self.step_origin);
+        self.scheduler = Scheduler::new(&self.recording);
+        self.checkpoints = Checkpoints::new(Checkpoint::capture(simulation.as_mut(), &self.scheduler));
+        self.simulation = simulation;
+        if current.steps > 0 {
+            self.play_to(current.at, |player| player.scheduler.steps == current.steps);
+        }
+        self.simulation.advance_to(current.at);
+        self.step_origin = step_origin;
+    }
+
+    /// Restores the exact state before the last step.
+    pub fn step_back(&mut self) -> Changes {
+        let current = self.moment();
+        let step_origin = self.step_origin;
+        let last_step_at = self.simulation.kernel().last_step_at;
+        // If the clock has advanced since the last event, first go back to just after that event.
+        let steps = if current.at > last_step_at { current.steps } else { current.steps.saturating_sub(1) };
+        if current.at == 0 && current.steps == 0 {
+            return Changes::default();
+        }
+        self.seek_step(steps);
+        if let Some(origin) = step_origin.filter(|origin| origin.steps == steps) {
+            self.simulation.advance_to(origin.at);
+        }
+        Changes::all()
+    }
+
+    /// Seeks to the moment immediately after `event`.
+    pub fn seek_event(&mut self, event: EventId) -> Changes {
+        if self.simulation.event_count() > event {
+            self.restore_checkpoint(|checkpoint, _| checkpoint.event_count() <= event);
+        }
+        if self.simulation.event_count() <= event {
+            self.play_to(END_OF_TIME, |player| player.simulation.event_count() > event);
+        }
+        Changes::all()
+    }
+
+    /// Seeks to the moment at which exactly `steps` steps have been executed.
+    pub(super) fn seek_step(&mut self, steps: u64) {
+        self.restore_checkpoint(|_, checkpoint_steps| checkpoint_steps <= steps);
+        if self.scheduler.steps < steps {
+            self.play_to(END_OF_TIME, |player| player.scheduler.steps == steps);
+        }
+    }
+
+    /// Seeks to the position of a user action with this time and step count.
+    pub(super) fn seek_action_position(&mut self, at: Micros, after_steps: u32) {
+        if (self.now(), self.simulation.kernel().steps_this_instant) > (at, after_steps) {
+            self.restore_matching(|checkpoint| {
+                (checkpoint.now(), checkpoint.kernel().steps_this_instant) <= (at, after_steps)
+            });
+        }
+        loop {
+            let actions = &self.recording.actions;
+            let arrived = self.now() == at && self.simulation.kernel().steps_this_instant >= after_steps;
+            let next = self.scheduler.peek(self.simulation.as_ref(), actions);
+            match next.filter(|&(due, next)| due <= at && (!arrived || next == NextStep::User)) {
+                Some(_) => self.step_once(at),
+                None => break,
+            }
+        }
+        self.simulation.advance_to(at);
+    }
+
+    fn step_once(&mut self, until: Micros) {
+        self.play_to(until, |_| true);
+    }
+
+    fn restore_matching(&mut self, predicate: impl Fn(&dyn Simulation) -> bool) {
+        self.restore_checkpoint(|simulation, _| predicate(simulation));
+    }
+
+    /// Restores the latest checkpoint whose simulation and step count match, and rewinds the history to it.
+    pub(super) fn restore_checkpoint(&mut self, predicate: impl Fn(&dyn Simulation, u64) -> bool) {
+        let mut history = std::mem::take(self.simulation.history_mut());
+        let first_retained = history.first();
+        let mut min_replay = 0;
+        loop {
+            let predicate =
+                |checkpoint: &Checkpoint| predicate(checkpoint.simulation.as_ref(), checkpoint.scheduler.steps);
+            let checkpoint = self.checkpoints.latest_matching(min_replay, predicate);
+            let has_enough_history = checkpoint.events() >= first_retained.saturating_add(MIN_LOG_EVENTS);
+            if min_replay == 0 && first_retained > 0 && !has_enough_history {
+                min_replay = MIN_LOG_EVENTS;
+                continue;
+            }
+            // The history cannot have gaps, so a jump past its end clears it.
+            let end = if checkpoint.events() > history.end() { 0 } else { checkpoint.events() };
+            history.rewind(end, 0, checkpoint.digest);
+            history.actions.clone_from(&checkpoint.actions);
+            self.simulation = checkpoint.simulation.checkpoint();
+            self.scheduler = checkpoint.scheduler.clone();
+            break;
+        }
+        *self.simulation.history_mut() = history;
+        self.step_origin = None;
+    }
+}

@@ -1,0 +1,112 @@
+//! Builds the timeline's lanes, messages and traffic counts from the events of a run.
+
+use super::lanes::Lanes;
+use super::messages::{self, Messages};
+use super::traffic::Traffic;
+use crate::sim::checks::client_history::ClientHistory;
+use crate::sim::checks::linearizability::{StaleRead, check_linearizability};
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::history::Action;
+use crate::sim::kernel::Kernel;
+use crate::sim::network::in_flight::{Flight, FlightState};
+use crate::sim::simulation::Simulation;
+use std::cell::OnceCell;
+
+/// Limit for `find_flight`, far above what a realistic run reaches.
+const MAX_FLIGHTS_SCANNED: usize = 2_048;
+
+#[derive(Clone, Debug, Default)]
+pub struct TimelineIndex {
+    /// The first event not yet indexed.
+    next_event: EventId,
+    pub lanes: Lanes,
+    pub messages: Messages,
+    pub traffic: Traffic,
+    /// All actions up to the furthest moment. The simulation's history drops later ones on a rewind.
+    pub actions: Vec<Action>,
+    /// Client requests and responses up to the furthest moment.
+    pub clients: ClientHistory,
+    /// Whether `clients` must be copied from the kernel again.
+    clients_changed: bool,
+    stale_reads: OnceCell<Vec<StaleRead>>,
+}
+
+impl TimelineIndex {
+    /// Indexes new events. Call this after every step, while the kernel still has the messages in flight.
+    pub fn update(&mut self, simulation: &dyn Simulation) {
+        let history = simulation.history();
+        let end = history.end();
+        if self.next_event >= end {
+            return;
+        }
+        let kernel = simulation.kernel();
+        self.lanes.ensure_slots(kernel.topology.slot_count());
+        let mut first_action = None;
+        for id in self.next_event.max(history.first())..end {
+            if let Some(event) = history.event(id) {
+                self.record(kernel, event);
+                if let EventKind::Action { index: action } = event.kind {
+                    first_action = first_action.or(Some(action as usize));
+                }
+            }
+        }
+        self.next_event = end;
+        if std::mem::take(&mut self.clients_changed) {
+            self.clients = kernel.clients.clone();
+            self.stale_reads = OnceCell::new();
+        }
+        if let Some(first) = first_action {
+            self.actions.truncate(first);
+            self.actions.extend_from_slice(&history.actions[self.actions.len()..]);
+            // The action may have changed delivery times.
+            let in_flight = kernel.flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+            in_flight.for_each(|flight| self.messages.reschedule(flight.sent_event, flight.arrives_at));
+        }
+    }
+
+    /// Discards everything indexed from `event` on.
+    pub fn truncate(&mut self, event: EventId) {
+        self.next_event = self.next_event.min(event);
+        self.clients_changed = true;
+        self.lanes.truncate(event);
+        if let Some(since) = self.messages.truncate(event) {
+            self.traffic.truncate_at(since, &self.messages);
+        }
+    }
+
+    /// Reads that violate linearizability.
+    pub fn stale_reads(&self) -> &[StaleRead] {
+        self.stale_reads.get_or_init(|| check_linearizability(&self.clients).stale_reads)
+    }
+
+    fn record(&mut self, kernel: &Kernel, event: &Event) {
+        let slot = kernel.topology.slot(event.process);
+        match event.kind {
+            EventKind::Sent { message, arrives_at: arrives, loss: lost } => {
+                let to = kernel.topology.slot(message.to);
+                let flight = find_flight(kernel, event.id);
+                let segment = messages::Segment::new(event, (slot as u8, to as u8), &message, flight, (arrives, lost));
+                self.traffic.record(&segment, kernel.topology.slot_count());
+                self.messages.push(segment);
+            }
+            EventKind::Delivered { .. } | EventKind::Queued { .. } | EventKind::Lost { .. } => {
+                if let Some(sent_event) = event.cause {
+                    self.messages.finish(sent_event, event);
+                }
+            }
+            EventKind::ClientRequest { .. } | EventKind::ClientResponse { .. } => self.clients_changed = true,
+            _ => self.lanes.record(slot, event, usize::from(kernel.topology.nodes)),
+        }
+    }
+}
+
+/// Finds the in-flight or recently lost message sent by `sent_event`. The scan is linear, so it is skipped above
+/// `MAX_FLIGHTS_SCANNED` messages.
+pub fn find_flight(kernel: &Kernel, sent_event: EventId) -> Option<&Flight> {
+    if kernel.flights.len() > MAX_FLIGHTS_SCANNED {
+        return None;
+    }
+    let in_flight = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
+    let mut candidates = kernel.recently_lost.iter().rev().chain(in_flight);
+    candidates.find(|flight| flight.sent_event == sent_event)
+}

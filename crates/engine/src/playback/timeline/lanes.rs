@@ -1,0 +1,142 @@
+//! The state of each process over time, and the intervals with more than one leader.
+
+use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
+use crate::sim::event::{Event, EventId, EventKind};
+use crate::sim::time::Micros;
+
+/// Limit per lane. The oldest half is evicted when it is reached.
+const MAX_SPANS: usize = 16_384;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LaneState {
+    Up,
+    Candidate,
+    Leader,
+    /// A paused process keeps its role.
+    Paused,
+    Down,
+}
+
+/// A process's state from `event` until the next span in its lane.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Span {
+    pub event: EventId,
+    pub at: Micros,
+    pub state: LaneState,
+    /// The role that the process believes it has, even while paused.
+    pub role: Role,
+    /// Set for leaders and candidates.
+    pub term: Option<Term>,
+    /// Text ID of the protocol's name for the role.
+    pub title: &'static str,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Lanes {
+    lanes: Vec<Vec<Span>>,
+    /// Transitions into (`true`) and out of (`false`) having multiple leaders.
+    multi_leader: Vec<(EventId, Micros, bool)>,
+}
+
+impl Lanes {
+    /// Builds lanes from existing spans and multi-leader transitions, both in chronological order.
+    pub fn new(lanes: Vec<Vec<Span>>, multi_leader: Vec<(EventId, Micros, bool)>) -> Lanes {
+        Lanes { lanes, multi_leader }
+    }
+
+    /// The spans of one process in chronological order. Before the first span, the process had not started.
+    pub fn spans(&self, slot: usize) -> &[Span] {
+        self.lanes.get(slot).map_or(&[], Vec::as_slice)
+    }
+
+    /// The spans of one process that overlap a time range.
+    pub fn within(&self, slot: usize, from: Micros, until: Micros) -> &[Span] {
+        let spans = self.spans(slot);
+        let first = spans.partition_point(|span| span.at <= from).saturating_sub(1);
+        let end = spans.partition_point(|span| span.at <= until);
+        &spans[first.min(end)..end]
+    }
+
+    /// Restricts the lanes to a time range and omits spans that end within `resolution` of the previous visible one.
+    pub fn downsample(&self, (from, until): (Micros, Micros), resolution: Micros) -> Lanes {
+        let lane = |slot: usize| {
+            let spans = self.within(slot, from, until);
+            let mut last_end = None;
+            let is_visible = |&(index, _): &(usize, &Span)| {
+                let end = spans.get(index + 1).map_or(Micros::MAX, |next| next.at);
+                let is_visible = last_end.is_none_or(|last_end| end - last_end >= resolution);
+                last_end = if is_visible { Some(end) } else { last_end };
+                is_visible
+            };
+            spans.iter().enumerate().filter(is_visible).map(|(_, span)| *span).collect()
+        };
+        Lanes { lanes: (0..self.lanes.len()).map(lane).collect(), multi_leader: self.multi_leader.clone() }
+    }
+
+    /// The (start, end) of each interval with multiple leaders, in order. The last one may still be open.
+    pub fn multi_leader_intervals(&self) -> impl Iterator<Item = (Micros, Option<Micros>)> + '_ {
+        let starts = self.multi_leader.iter().enumerate().filter(|(_, change)| change.2);
+        starts.map(|(index, change)| (change.1, self.multi_leader.get(index + 1).map(|end| end.1)))
+    }
+
+    pub(super) fn ensure_slots(&mut self, slots: usize) {
+        if self.lanes.len() < slots {
+            self.lanes.resize(slots, Vec::new());
+        }
+    }
+
+    pub(super) fn record(&mut self, slot: usize, event: &Event, nodes: usize) {
+        let Some(lane) = self.lanes.get_mut(slot) else { return };
+        let before = lane.last().map_or((Role::Follower, None, ""), |span| (span.role, span.term, span.title));
+        let (state, (role, term, title)) = match event.kind {
+            EventKind::Started { .. } => (LaneState::Up, (Role::Follower, None, "")),
+            EventKind::Crashed => (LaneState::Down, (Role::Follower, None, "")),
+            EventKind::Paused { .. } => (LaneState::Paused, before),
+            EventKind::Resumed { .. } => (state_for_role(before.0), before),
+            EventKind::RoleChanged(role_state) => (state_for_role(role_state.role), displayed_role(&role_state)),
+            _ => return,
+        };
+        let span = Span { event: event.id, at: event.at, state, role, term, title };
+        if lane.last().is_some_and(|last| Span { event: span.event, at: span.at, ..*last } == span) {
+            return;
+        }
+        if lane.len() >= MAX_SPANS {
+            lane.drain(..MAX_SPANS / 2);
+        }
+        lane.push(span);
+        if slot < nodes {
+            self.update_multi_leader(nodes, event);
+        }
+    }
+
+    fn update_multi_leader(&mut self, nodes: usize, event: &Event) {
+        let is_leader = |lane: &&Vec<Span>| lane.last().is_some_and(|span| span.role == Role::Leader);
+        let has_multiple = self.lanes.iter().take(nodes).filter(is_leader).count() > 1;
+        if self.multi_leader.last().map_or(has_multiple, |last| last.2 != has_multiple) {
+            self.multi_leader.push((event.id, event.at, has_multiple));
+        }
+    }
+
+    pub(super) fn truncate(&mut self, event: EventId) {
+        for lane in &mut self.lanes {
+            lane.truncate(lane.partition_point(|span| span.event < event));
+        }
+        self.multi_leader.truncate(self.multi_leader.partition_point(|change| change.0 < event));
+    }
+}
+
+/// The role, term and title to draw. All followers look the same.
+fn displayed_role(role_state: &RoleState) -> (Role, Option<Term>, &'static str) {
+    match role_state.role {
+        Role::Follower => (Role::Follower, None, ""),
+        role => (role, role_state.term, role_state.label_id),
+    }
+}
+
+fn state_for_role(role: Role) -> LaneState {
+    match role {
+        Role::Follower => LaneState::Up,
+        Role::Candidate => LaneState::Candidate,
+        Role::Leader => LaneState::Leader,
+    }
+}

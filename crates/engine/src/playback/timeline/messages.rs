@@ -1,0 +1,180 @@
+//! The endpoints, times and outcome of every message in a run.
+
+use crate::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
+use crate::sim::network::in_flight::Flight;
+use crate::sim::network::message::Shape;
+use crate::sim::time::{MILLISECOND, Micros, SECOND};
+
+/// About ten minutes of traffic for nine nodes. The oldest quarter is evicted when this is reached.
+const MAX_SEGMENTS: usize = 1 << 18;
+
+/// Limit on the recorded duplicates of one message.
+const MAX_COPIES: usize = 16;
+
+/// How far back range queries look for messages that are still in flight.
+const MAX_FLIGHT_TIME: Micros = 5 * SECOND;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DeliveryState {
+    InFlight,
+    Delivered,
+    /// Waiting in the inbox of a paused process.
+    Queued,
+    Lost(LossReason),
+}
+
+/// One message, drawn as a line from its sender to its receiver.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Segment {
+    pub sent_event: EventId,
+    pub sent_at: Micros,
+    /// The delivery or loss event, or `EventId::MAX` while in flight.
+    pub end_event: EventId,
+    /// Actual or expected arrival time, or `Micros::MAX` if unknown.
+    pub end_at: Micros,
+    /// The message's term, or `NO_TERM`.
+    pub term: u64,
+    /// Sequence number on the directed link.
+    pub sequence: u32,
+    pub from: u8,
+    pub to: u8,
+    pub kind: u8,
+    pub shape: Shape,
+    pub state: DeliveryState,
+}
+
+pub const NO_TERM: u64 = u64::MAX;
+
+impl Segment {
+    pub(super) fn new(
+        event: &Event,
+        (from, to): (u8, u8),
+        message: &MessageRef,
+        flight: Option<&Flight>,
+        (arrives, lost): (Option<Micros>, Option<LossReason>),
+    ) -> Segment {
+        // The kernel only briefly retains the time at which a lost message would have arrived.
+        let expected_arrival = flight.map_or(event.at + 20 * MILLISECOND, |flight| flight.arrives_at);
+        let (end_event, end_at, state) = match (arrives, lost) {
+            (_, Some(reason)) => (event.id, expected_arrival, DeliveryState::Lost(reason)),
+            (Some(at), None) => (EventId::MAX, at, DeliveryState::InFlight),
+            (None, None) => (EventId::MAX, Micros::MAX, DeliveryState::InFlight),
+        };
+        let term = flight.and_then(|flight| flight.term).map_or(NO_TERM, |term| term.number);
+        let shape = flight.map_or(Shape::Reply, |flight| flight.shape);
+        let (sequence, kind) = (message.nth, message.kind);
+        Segment {
+            sent_event: event.id,
+            sent_at: event.at,
+            end_event,
+            end_at,
+            term,
+            sequence,
+            from,
+            to,
+            kind,
+            shape,
+            state,
+        }
+    }
+
+    /// Whether this is steady-state traffic: a heartbeat or a plain reply.
+    pub fn is_routine(&self) -> bool {
+        matches!(self.shape, Shape::Heartbeat | Shape::Reply)
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Messages {
+    /// Ordered by send time.
+    list: Vec<Segment>,
+}
+
+impl Messages {
+    pub fn list(&self) -> &[Segment] {
+        &self.list
+    }
+
+    /// Messages that may be in flight during a time range, ordered by send time.
+    pub fn within(&self, from: Micros, until: Micros) -> impl Iterator<Item = &Segment> {
+        let first = self.list.partition_point(|segment| segment.sent_at < from.saturating_sub(MAX_FLIGHT_TIME));
+        let end = self.list.partition_point(|segment| segment.sent_at <= until);
+        self.list[first.min(end)..end].iter().filter(move |segment| segment.end_at >= from)
+    }
+
+    /// Number of messages sent in `from..until`.
+    pub fn sent_within(&self, from: Micros, until: Micros) -> usize {
+        let count_before = |at: Micros| self.list.partition_point(|segment| segment.sent_at < at);
+        count_before(until).saturating_sub(count_before(from))
+    }
+
+    pub(super) fn push(&mut self, segment: Segment) {
+        if self.list.len() >= MAX_SEGMENTS {
+            self.list.drain(..MAX_SEGMENTS / 4);
+        }
+        self.list.push(segment);
+    }
+
+    pub(super) fn finish(&mut self, sent_event: EventId, event: &Event) {
+        let Some(index) = self.find(sent_event) else { return };
+        let state = match event.kind {
+            EventKind::Queued { .. } => DeliveryState::Queued,
+            EventKind::Lost { reason, .. } => DeliveryState::Lost(reason),
+            _ => DeliveryState::Delivered,
+        };
+        let has_room = self.count_copies(index) < MAX_COPIES;
+        let segment = &mut self.list[index];
+        match segment.state {
+            // The process has resumed, so the original arrival time stays.
+            DeliveryState::Queued => segment.state = state,
+            DeliveryState::InFlight => (segment.state, segment.end_at, segment.end_event) = (state, event.at, event.id),
+            // A duplicate delivery gets its own segment.
+            DeliveryState::Delivered | DeliveryState::Lost(_) if has_room => {
+                let duplicate = Segment { state, end_at: event.at, end_event: event.id, ..*segment };
+                self.list.insert(index + 1, duplicate);
+            }
+            DeliveryState::Delivered | DeliveryState::Lost(_) => {}
+        }
+    }
+
+    /// Updates the expected arrival time of a message in flight.
+    pub(super) fn reschedule(&mut self, sent_event: EventId, at: Micros) {
+        if let Some(index) = self.find(sent_event)
+            && self.list[index].state == DeliveryState::InFlight
+        {
+            self.list[index].end_at = at;
+        }
+    }
+
+    /// Number of segments for the message at `index`, up to `MAX_COPIES`.
+    fn count_copies(&self, index: usize) -> usize {
+        let sent_event = self.list[index].sent_event;
+        let end = self.list.partition_point(|segment| segment.sent_event <= sent_event);
+        self.list[..end].iter().rev().take(MAX_COPIES).take_while(|segment| segment.sent_event == sent_event).count()
+    }
+
+    fn find(&self, sent_event: EventId) -> Option<usize> {
+        let end = self.list.partition_point(|segment| segment.sent_event <= sent_event);
+        // Among duplicates, prefer the first one still in flight.
+        let copies = (0..end).rev().take(MAX_COPIES).take_while(|&index| self.list[index].sent_event == sent_event);
+        copies.min_by_key(|&index| (self.list[index].state != DeliveryState::InFlight, index))
+    }
+
+    /// Discards everything from `event` on. Returns the send time of the first discarded message.
+    pub(super) fn truncate(&mut self, event: EventId) -> Option<Micros> {
+        let keep_count = self.list.partition_point(|segment| segment.sent_event < event);
+        let since = self.list.get(keep_count).map(|segment| segment.sent_at);
+        self.list.truncate(keep_count);
+        let last_sent_at = self.list.last().map_or(0, |segment| segment.sent_at);
+        for segment in
+            self.list.iter_mut().rev().take_while(|segment| segment.sent_at + 2 * MAX_FLIGHT_TIME >= last_sent_at)
+        {
+            let dropped_on_send = segment.end_event == segment.sent_event;
+            if segment.end_event != EventId::MAX && segment.end_event >= event && !dropped_on_send {
+                // The message is in flight again, and its old end time becomes the expected arrival.
+                (segment.end_event, segment.state) = (EventId::MAX, DeliveryState::InFlight);
+            }
+        }
+        since
+    }
+}

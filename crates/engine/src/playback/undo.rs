@@ -1,0 +1,161 @@
+//! Applies user actions to a run, with undo and redo.
+
+use super::player::Player;
+use super::recording::UserAction;
+use crate::sim::changes::Changes;
+use crate::sim::event::EventKind;
+use crate::sim::faults::{Fault, Initiator, Target};
+use crate::sim::rule::Reason;
+
+const MAX_REDO: usize = 200;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ActionOutcome {
+    pub changes: Changes,
+    /// The reason that the action was rejected. A rejected action leaves the run unchanged.
+    pub rejection: Option<Reason>,
+    /// Number of the branch that preserves the old future, if the action was applied in the past.
+    pub previous_branch: Option<u32>,
+}
+
+/// Forcing a split vote times out several nodes at the same instant, in ID order. Undo treats them as one action.
+fn is_same_undo_group(previous: &UserAction, next: &UserAction) -> bool {
+    match (&previous.fault, &next.fault) {
+        (Fault::TimeoutNow(Target::Process(node)), Fault::TimeoutNow(Target::Process(next_node))) => {
+            previous.at == next.at && node < next_node
+        }
+        _ => false,
+    }
+}
+
+impl Player {
+    /// Applies a user action now. If now is in the past, the old future is saved as a branch.
+    pub fn apply_action(&mut self, fault: Fault) -> ActionOutcome {
+        let checkpoint = super::checkpoints::Checkpoint::capture(self.simulation.as_mut(), &self.scheduler);
+        let first_event = self.simulation.event_count();
+        let action_count = self.simulation.history().actions.len();
+        let steps_now = self.simulation.kernel().steps_this_instant;
+        let changes = self.simulation.inject(Initiator::User, &fault);
+        if let Some(reason) = self.rejection_since(first_event, &fault) {
+            let mut history = std::mem::take(self.simulation.history_mut());
+            history.rewind(first_event, action_count, checkpoint.digest);
+            self.simulation = checkpoint.simulation;
+            *self.simulation.history_mut() = history;
+            return ActionOutcome { changes: Changes::default(), rejection: Some(reason), previous_branch: None };
+        }
+        let previous_branch = (!self.is_live()).then(|| self.branch_here());
+        self.discard_future(first_event);
+        self.redo_stack.clear();
+        self.recording.actions.push(UserAction { at: self.now(), after_steps: steps_now, fault });
+        self.finish_action(&changes);
+        ActionOutcome { changes, rejection: None, previous_branch }
+    }
+
+    pub fn can_undo(&self) -> bool {
+        !self.recording.actions.is_empty()
+    }
+
+    /// The action that `undo` would revert.
+    pub fn last_action(&self) -> Option<&Fault> {
+        self.recording.actions.last().map(|action| &action.fault)
+    }
+
+    /// Whether recorded user actions are still ahead of the current moment.
+    pub fn has_pending_actions(&self) -> bool {
+        self.scheduler.next_action < self.recording.actions.len()
+    }
+
+    pub fn can_redo(&self) -> bool {
+        !self.redo_stack.is_empty()
+    }
+
+    /// The undone actions. The last one is redone first.
+    pub fn redo_stack(&self) -> &[UserAction] {
+        &self.redo_stack
+    }
+
+    /// Restores the redo stack from an earlier player of the same run.
+    pub fn restore_redo_stack(&mut self, redo_stack: Vec<UserAction>) {
+        self.redo_stack = redo_stack;
+        self.redo_stack.truncate(MAX_REDO);
+    }
+
+    /// Removes the last user action and everything after it, and rewinds to the moment before it.
+    pub fn undo(&mut self) -> Option<Changes> {
+        let actions = std::mem::take(&mut self.recording.actions);
+        let boundary = actions.windows(2).rposition(|pair| !is_same_undo_group(&pair[0], &pair[1]));
+        let keep_count = boundary.map_or(0, |index| index + 1);
+        let first_undone = actions.get(keep_count)?.clone();
+        self.replace_actions(&actions, actions[..keep_count].to_vec());
+        self.seek_action_position(first_undone.at, first_undone.after_steps);
+        self.furthest = self.moment();
+        // Reversed, so that the earliest action is redone first.
+        self.redo_stack.extend(actions[keep_count..].iter().rev().cloned());
+        let excess = self.redo_stack.len().saturating_sub(MAX_REDO);
+        self.redo_stack.drain(..excess);
+        Some(Changes::all())
+    }
+
+    /// Reapplies the most recently undone action.
+    pub fn redo(&mut self) -> Option<Changes> {
+        let mut changes = self.redo_one()?;
+        while let ([.., next], Some(last)) = (&self.redo_stack[..], self.recording.actions.last())
+            && is_same_undo_group(last, next)
+        {
+            changes = self.redo_one()?;
+        }
+        Some(changes)
+    }
+
+    fn redo_one(&mut self) -> Option<Changes> {
+        let action = self.redo_stack.pop()?;
+        self.seek_action_position(action.at, action.after_steps);
+        let first_event = self.simulation.event_count();
+        self.discard_future(first_event);
+        let changes = self.simulation.inject(Initiator::User, &action.fault);
+        self.recording.actions.push(action);
+        self.finish_action(&changes);
+        Some(Changes::all())
+    }
+
+    /// Discards the actions, checkpoints and index entries from `first_event` on.
+    fn discard_future(&mut self, first_event: u64) {
+        self.recording.actions.truncate(self.scheduler.next_action);
+        self.checkpoints.discard_after(self.scheduler.steps);
+        self.truncate_indexes(first_event);
+        self.furthest = self.moment();
+    }
+
+    fn finish_action(&mut self, changes: &Changes) {
+        self.scheduler.record_action(changes, self.simulation.now());
+        self.after_step(changes);
+    }
+
+    /// The reason that `fault` had no effect, if any. A node that rejects a command logs a single event with the
+    /// reason.
+    fn rejection_since(&self, first_event: u64, fault: &Fault) -> Option<Reason> {
+        let history = self.simulation.history();
+        let not_applied = (first_event..history.end())
+            .any(|id| history.event(id).is_some_and(|event| event.kind == EventKind::ActionFailed));
+        let reason = history.event(first_event).and_then(|event| event.reason);
+        match not_applied {
+            true => Some(reason.unwrap_or(Reason("nobody_fits"))),
+            false => reason
+                .filter(|_| (fault.is_admin_command() || fault.changes_members()) && history.end() == first_event + 1),
+        }
+    }
+
+    /// Replaces the recorded actions and rewinds to a checkpoint before the first difference between the two lists.
+    pub(super) fn replace_actions(&mut self, old: &[UserAction], new: Vec<UserAction>) {
+        let common_prefix = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
+        for list in [old, &new] {
+            if let Some(action) = list.get(common_prefix) {
+                self.checkpoints.discard_since(action, common_prefix);
+            }
+        }
+        self.recording.actions = new;
+        let steps = self.scheduler.steps;
+        self.restore_checkpoint(|_, checkpoint_steps| checkpoint_steps <= steps);
+        self.truncate_indexes(self.simulation.event_count());
+    }
+}

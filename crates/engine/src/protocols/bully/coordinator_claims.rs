@@ -1,0 +1,83 @@
+//! Accepting or challenging a claim to be coordinator (B-7). Coordinator messages and heartbeats are both claims.
+
+use super::message::{Attempt, BullyMessage};
+use super::process::{Bully, BullyTimer, Fx, State, rule};
+use super::rule_switches::{Switch, switched};
+use super::settings::Acceptance;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::rule::Reason;
+
+impl Bully {
+    /// Accepts an announcement from a higher node and challenges one from a lower node (B-7).
+    pub(super) fn on_coordinator(&mut self, from: ProcessId, reply_to: Option<Attempt>, fx: &mut Fx<'_>) {
+        let stale = self.is_electing() && reply_to.is_some_and(|attempt| attempt != self.attempt);
+        if stale && !switched(fx.settings, Switch::SkipAttemptCheck) {
+            fx.because(rule(9));
+            return fx.ignore(Reason("announced_to_an_earlier_attempt"));
+        }
+        fx.because(rule(7));
+        if fx.settings.acceptance == Acceptance::NotBelowCurrent {
+            if from < self.coordinator().unwrap_or(self.me) {
+                return fx.ignore(Reason("below_the_present_coordinator"));
+            }
+            return self.accept(from, fx);
+        }
+        if from > self.me || switched(fx.settings, Switch::AcceptAnyClaim) {
+            return self.accept(from, fx);
+        }
+        self.challenge(fx);
+    }
+
+    /// Treats a heartbeat as a repeated claim. It never ends an election, because it may predate the election.
+    pub(super) fn on_heartbeat(&mut self, from: ProcessId, fx: &mut Fx<'_>) {
+        self.on_heartbeat_claim(from, fx);
+        if fx.settings.requires_quorum() && self.coordinator() == Some(from) {
+            fx.send(from, BullyMessage::Here { attempt: None });
+        }
+    }
+
+    fn on_heartbeat_claim(&mut self, from: ProcessId, fx: &mut Fx<'_>) {
+        if self.state == (State::Follower { coordinator: Some(from) }) {
+            return fx.set_timer(BullyTimer::Silence, fx.settings.silence_timeout);
+        }
+        if self.is_electing() {
+            fx.because(rule(9));
+            return fx.ignore(Reason("election_runs"));
+        }
+        fx.because(rule(7));
+        if switched(fx.settings, Switch::AcceptAnyClaim) {
+            return self.accept(from, fx);
+        }
+        if self.coordinator().is_some_and(|current| from < current && current != self.me) {
+            return fx.ignore(Reason("follows_a_higher_one"));
+        }
+        if from > self.me {
+            return self.accept(from, fx);
+        }
+        self.challenge(fx);
+    }
+
+    fn accept(&mut self, coordinator: ProcessId, fx: &mut Fx<'_>) {
+        self.state = State::Follower { coordinator: Some(coordinator) };
+        fx.cancel_timer(BullyTimer::Answer);
+        fx.cancel_timer(BullyTimer::Coordinator);
+        fx.cancel_timer(BullyTimer::Heartbeat);
+        fx.cancel_timer(BullyTimer::Settling);
+        fx.cancel_timer(BullyTimer::QuorumCheck);
+        fx.set_timer(BullyTimer::Silence, fx.settings.silence_timeout);
+    }
+
+    /// Starts an election against a lower claimant, unless one is in progress or has just ended.
+    fn challenge(&mut self, fx: &mut Fx<'_>) {
+        if self.incarnation_write.is_some() {
+            return fx.ignore(Reason("still_starting"));
+        }
+        if self.is_electing() {
+            return fx.ignore(Reason("election_runs"));
+        }
+        if fx.is_running(BullyTimer::Settling) {
+            return fx.ignore(Reason("announcement_under_way"));
+        }
+        self.start_election(fx);
+    }
+}

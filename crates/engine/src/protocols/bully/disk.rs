@@ -1,0 +1,38 @@
+//! Durable state of a Bully node: only its incarnation number.
+
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::protocol::Disk;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct BullyDisk {
+    /// Incremented on every boot (Stoller's incarnation number).
+    pub incarnation: u32,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum BullyRecord {
+    Incarnation(u32),
+}
+
+impl Disk for BullyDisk {
+    type Record = BullyRecord;
+
+    fn apply(&mut self, record: &BullyRecord) {
+        let BullyRecord::Incarnation(incarnation) = record;
+        self.incarnation = *incarnation;
+    }
+}
+
+impl BullyDisk {
+    /// Applies one field of the node's `initial` entry in a scenario file.
+    pub fn seed(&mut self, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+        match field {
+            "incarnation" => {
+                self.incarnation = u32::try_from(value.as_number()?).map_err(|_| "must be below 4294967296")?;
+                Ok(())
+            }
+            _ => Err(ValidationError::new("bully_keeps", &[&field])),
+        }
+    }
+}

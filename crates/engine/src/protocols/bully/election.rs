@@ -1,0 +1,124 @@
+//! The Bully election: send Election to all higher nodes, wait for an OK, and announce victory if none arrives (B-2 to
+//! B-6, B-9).
+
+use super::message::{Attempt, BullyMessage};
+use super::process::{Bully, BullyTimer, Fx, State, rule};
+use super::rule_switches::{Switch, switched};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::rule::Reason;
+
+impl Bully {
+    /// Sends Election to every higher node and waits for the answer timeout T. The highest node announces itself at
+    /// once (B-2).
+    pub(super) fn start_election(&mut self, fx: &mut Fx<'_>) {
+        self.attempt.number += 1;
+        fx.cancel_timer(BullyTimer::Silence);
+        fx.cancel_timer(BullyTimer::Coordinator);
+        fx.cancel_timer(BullyTimer::Heartbeat);
+        fx.cancel_timer(BullyTimer::Settling);
+        fx.cancel_timer(BullyTimer::QuorumCheck);
+        self.responders = NodeSet::default();
+        if self.me.number() == self.node_count && !fx.settings.requires_quorum() {
+            // A recovered highest node preempts a healthy lower coordinator (B-8).
+            return self.announce(fx);
+        }
+        fx.because(rule(2));
+        self.state = State::Electing;
+        let lower = self.lower_nodes().filter(|_| fx.settings.requires_quorum());
+        for peer in self.higher_nodes().chain(lower) {
+            fx.send(peer, BullyMessage::Election { attempt: self.attempt });
+        }
+        fx.set_timer(BullyTimer::Answer, fx.settings.effective_answer_timeout());
+    }
+
+    /// Replies OK to a lower node and starts an election unless one is in progress (B-3). Ignores a higher node (B-4).
+    pub(super) fn on_election(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
+        if from > self.me && fx.settings.requires_quorum() {
+            fx.because(rule(10));
+            return fx.send(from, BullyMessage::Here { attempt: Some(attempt) });
+        }
+        if from > self.me {
+            fx.because(rule(4));
+            return fx.ignore(Reason("asked_by_a_higher_node"));
+        }
+        fx.because(rule(3));
+        self.peer_attempts[usize::from(from.number()) - 1] = Some(attempt);
+        if !switched(fx.settings, Switch::SkipOkReply) {
+            fx.send(from, BullyMessage::Ok { attempt });
+        }
+        if self.incarnation_write.is_some() {
+            return fx.ignore(Reason("still_starting"));
+        }
+        if self.is_electing() {
+            fx.because(rule(9));
+            return fx.ignore(Reason("election_runs"));
+        }
+        if self.state == State::Coordinator && (fx.is_running(BullyTimer::Settling) || fx.settings.requires_quorum()) {
+            // This node has just won, or a quorum relies on it. Only the sender may have missed the announcement.
+            fx.because(rule(9));
+            return fx.send(from, BullyMessage::Coordinator { reply_to: Some(attempt) });
+        }
+        self.start_election(fx);
+    }
+
+    /// Handles an OK: a higher node is alive, so wait for its announcement or that of an even higher node (B-6).
+    pub(super) fn on_ok(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
+        if attempt != self.attempt && !switched(fx.settings, Switch::SkipAttemptCheck) {
+            fx.because(rule(9));
+            return fx.ignore(Reason("answers_an_earlier_attempt"));
+        }
+        match self.state {
+            State::Electing => {
+                fx.because(rule(6));
+                fx.cancel_timer(BullyTimer::Answer);
+                fx.set_timer(BullyTimer::Coordinator, fx.settings.coordinator_timeout);
+                self.state = State::Waiting { highest: from };
+            }
+            State::Waiting { highest } => {
+                fx.because(rule(6));
+                self.state = State::Waiting { highest: highest.max(from) };
+            }
+            State::Follower { .. } | State::Coordinator => {
+                fx.because(rule(9));
+                fx.ignore(Reason("election_is_over"));
+            }
+        }
+    }
+
+    /// No OK arrived within T, so all higher nodes are presumed dead (B-5).
+    pub(super) fn on_answer_timeout(&mut self, fx: &mut Fx<'_>) {
+        if self.state != State::Electing {
+            return;
+        }
+        if self.has_quorum(fx) {
+            return self.announce(fx);
+        }
+        fx.because(rule(10));
+        fx.ignore(Reason("too_few_answer"));
+        self.start_election(fx);
+    }
+
+    /// Restarts the election at B-2 because no announcement followed the OK (B-6).
+    pub(super) fn on_coordinator_timeout(&mut self, fx: &mut Fx<'_>) {
+        if !matches!(self.state, State::Waiting { .. }) || switched(fx.settings, Switch::SkipElectionRestart) {
+            return;
+        }
+        fx.because(rule(6));
+        self.start_election(fx);
+    }
+
+    /// Becomes coordinator and notifies every lower node (B-5).
+    pub(super) fn announce(&mut self, fx: &mut Fx<'_>) {
+        let rule_number = if self.me.number() == self.node_count && self.attempt.number == 1 { 8 } else { 5 };
+        fx.because(rule(rule_number));
+        self.state = State::Coordinator;
+        for peer in self.lower_nodes() {
+            let reply_to = self.peer_attempts[usize::from(peer.number()) - 1];
+            fx.send(peer, BullyMessage::Coordinator { reply_to });
+        }
+        fx.set_timer(BullyTimer::Heartbeat, fx.settings.heartbeat_interval);
+        fx.set_timer(BullyTimer::Settling, fx.settings.answer_timeout);
+        self.schedule_quorum_check(fx);
+    }
+}

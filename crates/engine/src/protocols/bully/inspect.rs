@@ -1,0 +1,49 @@
+//! Inspector output for a Bully node.
+
+use super::disk::BullyDisk;
+use super::process::{Bully, BullyTimer, State};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::protocol::Timer;
+
+impl Bully {
+    pub(super) fn fill_inspection(&self, disk: &BullyDisk, inspection: &mut Inspection) {
+        let contacted = if self.is_electing() { self.higher_nodes().collect() } else { Vec::new() };
+        match self.state {
+            State::Follower { coordinator: Some(coordinator) } => {
+                inspection.subtitle = Some(("follows", DisplayValue::Process(coordinator)));
+                inspection.displayed_timer = Some(BullyTimer::Silence.number());
+            }
+            State::Follower { coordinator: None } => {
+                inspection.subtitle = Some(("follows_nobody", DisplayValue::Empty))
+            }
+            State::Electing => {
+                inspection.subtitle = Some(("asked", DisplayValue::Processes(contacted.clone())));
+                inspection.displayed_timer = Some(BullyTimer::Answer.number());
+            }
+            State::Waiting { highest } => {
+                inspection.subtitle = Some(("waits_for", DisplayValue::Process(highest)));
+                inspection.displayed_timer = Some(BullyTimer::Coordinator.number());
+                inspection.waits_for.push(highest);
+            }
+            State::Coordinator => inspection.subtitle = Some(("coordinates", DisplayValue::Empty)),
+        }
+        let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
+        inspection.add_row("coordinator", optional_node(self.coordinator()));
+        inspection.add_row("asked", DisplayValue::Processes(contacted));
+        // Bully has no votes to tally, so show the highest node that replied instead.
+        inspection.add_row("highest_answer", optional_node(inspection.waits_for.first().copied()));
+        if !self.responders.is_empty() {
+            let responders = (1..=self.node_count).map(ProcessId::Node).filter(|&node| self.responders.contains(node));
+            inspection.add_row("present", DisplayValue::Processes(responders.collect()));
+        }
+        inspection.add_row("attempt", DisplayValue::Number(u64::from(self.attempt.number)));
+        disk.fill_inspection(inspection);
+    }
+}
+
+impl BullyDisk {
+    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+        inspection.add_durable_row("incarnation", DisplayValue::Number(u64::from(self.incarnation)));
+    }
+}

@@ -1,0 +1,204 @@
+//! Bully's invariant: the highest live node wins, provided that no message is late or lost.
+
+use super::message::Attempt;
+use super::process::{Bully, State};
+use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::time::Micros;
+
+const HIGHEST_LIVE_WINS: usize = 0;
+
+/// Kinds of violation, reported as the first number of a `Violation`.
+const BEAT_HIGHER_NODE: u64 = 1;
+const FOLLOWS_LOWER_NODE: u64 = 2;
+const TWO_COORDINATORS: u64 = 3;
+const NOT_CONVERGED: u64 = 4;
+
+/// The last observed state of one node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+struct NodeSnapshot {
+    incarnation: u32,
+    up: bool,
+    up_since: Micros,
+    attempt: Attempt,
+    attempt_since: Micros,
+    is_coordinator: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Invariants {
+    /// Indexed by slot.
+    snapshots: Vec<NodeSnapshot>,
+    /// Time of the last boot, crash or injected action.
+    changed_at: Micros,
+    /// Last time that the synchrony assumption did not hold.
+    asynchronous_at: Option<Micros>,
+    /// Start of the current period with more than one coordinator.
+    split_brain_since: Option<Micros>,
+    /// Whether convergence has been checked since the last change.
+    converged: bool,
+}
+
+impl InvariantChecker<Bully> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "highest_live_wins", guaranteed: true, needs_durable_disks: false },
+        Invariant { id: "partition_or_pause", guaranteed: false, needs_durable_disks: false },
+    ];
+
+    fn check(&mut self, view: &WorldView<'_, Bully>, process: ProcessId, verdicts: &mut Verdicts) {
+        self.check_synchrony(view, verdicts);
+        if view.kernel.disruption.from_action {
+            self.mark_changed(view.now);
+        }
+        let slot = view.topology.slot(process);
+        let previous = self.observe(view, slot);
+        self.check_node(view, slot, previous, verdicts);
+        self.check_cluster(view, slot, verdicts);
+    }
+
+    fn on_action(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+        // An idle cluster produces no events, so use the action to check for a missed convergence deadline.
+        self.check_cluster(view, 0, verdicts);
+        self.mark_changed(view.now);
+        self.check_synchrony(view, verdicts);
+    }
+}
+
+impl Invariants {
+    /// Suspends the invariant while the system is not synchronous, and resumes it once the cluster has converged.
+    fn check_synchrony(&mut self, view: &WorldView<'_, Bully>, verdicts: &mut Verdicts) {
+        if let Some(reason) = asynchrony_reason(view) {
+            self.asynchronous_at = Some(view.now);
+            self.mark_changed(view.now);
+            return verdicts.suspend(HIGHEST_LIVE_WINS, reason);
+        }
+        if self.asynchronous_at.is_some_and(|at| view.now > at + convergence_time(view))
+            && self.find_dissenter(view).is_none()
+        {
+            self.asynchronous_at = None;
+            verdicts.resume(HIGHEST_LIVE_WINS);
+        }
+    }
+
+    fn mark_changed(&mut self, now: Micros) {
+        self.changed_at = now;
+        self.converged = false;
+    }
+
+    /// Updates a node's snapshot and returns the previous one.
+    fn observe(&mut self, view: &WorldView<'_, Bully>, slot: usize) -> NodeSnapshot {
+        if self.snapshots.len() < view.processes.len() {
+            self.snapshots.resize(view.processes.len(), NodeSnapshot::default());
+        }
+        let previous = self.snapshots[slot];
+        let snapshot = &mut self.snapshots[slot];
+        let process = view.processes[slot].as_ref();
+        if process.is_some() && (!previous.up || previous.incarnation != view.incarnations[slot]) {
+            snapshot.up_since = view.now;
+        }
+        let unchanged = previous.up == process.is_some() && previous.incarnation == view.incarnations[slot];
+        snapshot.up = process.is_some();
+        snapshot.incarnation = view.incarnations[slot];
+        snapshot.is_coordinator = process.is_some_and(|process| process.state == State::Coordinator);
+        let attempt = process.map_or(Attempt::default(), Bully::attempt);
+        if attempt != previous.attempt {
+            (snapshot.attempt, snapshot.attempt_since) = (attempt, view.now);
+        }
+        if !unchanged {
+            self.mark_changed(view.now);
+        }
+        previous
+    }
+
+    fn check_node(
+        &mut self,
+        view: &WorldView<'_, Bully>,
+        slot: usize,
+        previous: NodeSnapshot,
+        verdicts: &mut Verdicts,
+    ) {
+        let Some(process) = &view.processes[slot] else { return };
+        let me = view.topology.process_at(slot);
+        if let State::Follower { coordinator: Some(lower) } = process.state
+            && lower < me
+        {
+            self.report_violation(view, verdicts, [Some(me), Some(lower)], FOLLOWS_LOWER_NODE);
+        }
+        let snapshot = self.snapshots[slot];
+        if !snapshot.is_coordinator || previous.is_coordinator {
+            return;
+        }
+        verdicts.record_check(HIGHEST_LIVE_WINS);
+        // A higher node that was up for the whole attempt must have replied OK.
+        let higher = (slot + 1..self.snapshots.len())
+            .find(|&other| self.snapshots[other].up && self.snapshots[other].up_since <= snapshot.attempt_since);
+        if let Some(higher) = higher {
+            self.report_violation(view, verdicts, [Some(me), Some(view.topology.process_at(higher))], BEAT_HIGHER_NODE);
+        }
+    }
+
+    fn check_cluster(&mut self, view: &WorldView<'_, Bully>, slot: usize, verdicts: &mut Verdicts) {
+        let mut coordinators = (0..self.snapshots.len()).filter(|&slot| self.snapshots[slot].is_coordinator);
+        if let (Some(first), Some(second)) = (coordinators.next(), coordinators.next()) {
+            let since = *self.split_brain_since.get_or_insert(view.now);
+            // A recovered node's announcement arrives everywhere within one message delay, which is less than T.
+            if view.now > since + view.settings[slot].answer_timeout || self.asynchronous_at.is_some() {
+                let nodes = [first, second].map(|slot| Some(view.topology.process_at(slot)));
+                self.report_violation(view, verdicts, nodes, TWO_COORDINATORS);
+            }
+        } else {
+            self.split_brain_since = None;
+        }
+        if view.now <= self.changed_at + convergence_time(view) {
+            return;
+        }
+        if !self.converged {
+            verdicts.record_check(HIGHEST_LIVE_WINS);
+        }
+        if let Some(node) = self.find_dissenter(view) {
+            self.report_violation(view, verdicts, [Some(node), None], NOT_CONVERGED);
+        }
+        self.converged = true;
+    }
+
+    /// The first live node that doesn't follow the highest live node. Without a quorum, nodes must have no coordinator
+    /// (B-10).
+    fn find_dissenter(&self, view: &WorldView<'_, Bully>) -> Option<ProcessId> {
+        let live = view.processes.iter().flatten().count() as u64;
+        let has_quorum = view.settings.iter().all(|settings| live >= settings.quorum);
+        let highest = view.processes.iter().rposition(Option::is_some).filter(|_| has_quorum);
+        let highest = highest.map(|slot| view.topology.process_at(slot));
+        let disagrees = |process: &&Bully| process.coordinator() != highest;
+        view.processes.iter().flatten().find(disagrees).map(|process| process.me)
+    }
+
+    fn report_violation(
+        &mut self,
+        view: &WorldView<'_, Bully>,
+        verdicts: &mut Verdicts,
+        nodes: [Option<ProcessId>; 2],
+        kind: u64,
+    ) {
+        // Inconsistent timeouts also break the algorithm's assumptions.
+        if let Some(reason) = bad_timeouts_reason(view) {
+            self.asynchronous_at = Some(view.now);
+            verdicts.suspend(HIGHEST_LIVE_WINS, reason);
+        }
+        verdicts.record_violation(HIGHEST_LIVE_WINS, nodes, [kind, 0, 0]);
+    }
+}
+
+/// The longest convergence time that any node's settings allow.
+fn convergence_time(view: &WorldView<'_, Bully>) -> Micros {
+    view.settings.iter().map(|settings| settings.convergence_time()).max().unwrap_or(0)
+}
+
+/// Why the system is not synchronous right now, if it isn't (docs/protocols/bully.md).
+fn asynchrony_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+    view.why_not_synchronous(view.settings.iter().map(|settings| settings.answer_timeout).min().unwrap_or(0))
+}
+
+fn bad_timeouts_reason(view: &WorldView<'_, Bully>) -> Option<&'static str> {
+    let consistent = view.settings.iter().all(|settings| settings.has_consistent_timeouts());
+    (!consistent).then_some("timeouts_do_not_fit")
+}

@@ -1,0 +1,86 @@
+//! Messages between Bully nodes.
+
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+
+/// Identifies one election attempt by a node. The incarnation is durable (Stoller), so a reply meant for an earlier
+/// incarnation can't be mistaken for a current one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct Attempt {
+    pub incarnation: u32,
+    pub number: u32,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum BullyMessage {
+    Election {
+        attempt: Attempt,
+    },
+    /// Reply to `Election`: a higher node is alive and takes over.
+    Ok {
+        attempt: Attempt,
+    },
+    /// Announces the new coordinator. `reply_to` is the receiver's latest attempt known to the sender.
+    Coordinator {
+        reply_to: Option<Attempt>,
+    },
+    Heartbeat,
+    /// Counts the sender toward the quorum of a candidate's attempt, or of the coordinator (B-10).
+    Here {
+        attempt: Option<Attempt>,
+    },
+}
+
+impl Message for BullyMessage {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "election",
+            fields: &["incarnation", "attempt"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind {
+            id: "ok",
+            fields: &["incarnation", "attempt"],
+            purposes: &[Purpose::Election, Purpose::Rejection],
+        },
+        MessageKind { id: "coordinator", fields: &["incarnation", "attempt"], purposes: &[Purpose::Election] },
+        MessageKind { id: "heartbeat", fields: &[], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "here", fields: &["incarnation", "attempt"], purposes: &[Purpose::Heartbeat] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            BullyMessage::Election { .. } => 0,
+            BullyMessage::Ok { .. } => 1,
+            BullyMessage::Coordinator { .. } => 2,
+            BullyMessage::Heartbeat => 3,
+            BullyMessage::Here { .. } => 4,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            BullyMessage::Election { .. } => Shape::Request,
+            BullyMessage::Ok { .. } => Shape::Reject,
+            BullyMessage::Coordinator { .. } => Shape::Command,
+            BullyMessage::Heartbeat => Shape::Heartbeat,
+            BullyMessage::Here { .. } => Shape::Reply,
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        None
+    }
+
+    fn field_values(&self) -> FieldValues {
+        let attempt_fields =
+            |attempt: Attempt| [u64::from(attempt.incarnation), u64::from(attempt.number), ABSENT, ABSENT, ABSENT];
+        match *self {
+            BullyMessage::Election { attempt } | BullyMessage::Ok { attempt } => attempt_fields(attempt),
+            BullyMessage::Coordinator { reply_to: attempt } | BullyMessage::Here { attempt } => {
+                attempt.map_or([ABSENT; 5], attempt_fields)
+            }
+            BullyMessage::Heartbeat => [ABSENT; 5],
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! A Bully node's state and its `Protocol` implementation.
+
+use super::disk::{BullyDisk, BullyRecord};
+use super::invariants::Invariants;
+use super::message::{Attempt, BullyMessage};
+use super::rule_switches::{Switch, switched};
+use super::settings::BullySettings;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role, RoleState};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::rule::{Reason, Rule};
+
+pub(super) type Fx<'a> = Effects<'a, Bully>;
+
+pub(super) const fn rule(number: u8) -> Rule {
+    Rule::new('B', number)
+}
+
+/// A node's position in the election.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum State {
+    /// No election is in progress. The coordinator may still be unknown.
+    Follower {
+        coordinator: Option<ProcessId>,
+    },
+    /// Sent Election to the higher nodes and is waiting for an OK.
+    Electing,
+    /// Received an OK and is waiting for the announcement. `highest` is the highest node that replied.
+    Waiting {
+        highest: ProcessId,
+    },
+    Coordinator,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Bully {
+    pub(super) me: ProcessId,
+    pub(super) node_count: u8,
+    pub state: State,
+    pub(super) attempt: Attempt,
+    /// Latest attempt of each lower node, indexed by node number minus one. Announcements echo it.
+    pub(super) peer_attempts: Vec<Option<Attempt>>,
+    /// Disk write of the new incarnation number; `None` once it is durable.
+    pub(super) incarnation_write: Option<WriteId>,
+    /// Nodes that replied during this attempt or since the coordinator's last quorum check (B-10).
+    pub(super) responders: NodeSet,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum BullyTimer {
+    /// T: no OK arrived.
+    Answer,
+    /// T': no announcement followed the OK.
+    Coordinator,
+    Heartbeat,
+    /// No heartbeat arrived from the coordinator.
+    Silence,
+    /// Runs for T after an announcement, during which the election still counts as in progress (B-9).
+    Settling,
+    /// The coordinator checks that it still has a quorum (B-10).
+    QuorumCheck,
+}
+
+impl Timer for BullyTimer {
+    const NAMES: &'static [&'static str] = &["answer", "coordinator", "heartbeat", "silence", "settling", "quorum"];
+    const ROUTINE: &'static [&'static str] = &["heartbeat", "quorum"];
+
+    fn number(self) -> u8 {
+        self as u8
+    }
+
+    fn from_number(number: u8) -> Self {
+        use BullyTimer::*;
+        [Answer, Coordinator, Heartbeat, Silence, Settling, QuorumCheck][usize::from(number)]
+    }
+}
+
+impl Bully {
+    pub(super) fn is_electing(&self) -> bool {
+        matches!(self.state, State::Electing | State::Waiting { .. })
+    }
+
+    /// The coordinator according to this node.
+    pub fn coordinator(&self) -> Option<ProcessId> {
+        match self.state {
+            State::Follower { coordinator } => coordinator,
+            State::Coordinator => Some(self.me),
+            State::Electing | State::Waiting { .. } => None,
+        }
+    }
+
+    /// The current or most recent election attempt.
+    pub fn attempt(&self) -> Attempt {
+        self.attempt
+    }
+
+    pub(super) fn higher_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (self.me.number() + 1..=self.node_count).map(ProcessId::Node)
+    }
+
+    pub(super) fn lower_nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (1..self.me.number()).map(ProcessId::Node)
+    }
+}
+
+impl Protocol for Bully {
+    type Settings = BullySettings;
+    type Message = BullyMessage;
+    type Timer = BullyTimer;
+    type Disk = BullyDisk;
+    type Checker = Invariants;
+
+    fn has_fencing_tokens(_settings: &BullySettings) -> bool {
+        false
+    }
+
+    fn settings_warning(nodes: &[BullySettings]) -> Option<&'static str> {
+        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
+    }
+
+    fn init_disk_field(
+        disk: &mut BullyDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk.seed(field, value)
+    }
+
+    /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
+    fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
+        let reuse_incarnation = switched(fx.settings, Switch::ReuseIncarnation);
+        let incarnation = if reuse_incarnation { 1 } else { disk.incarnation.saturating_add(1) };
+        let incarnation_write = Some(fx.persist(BullyRecord::Incarnation(incarnation)));
+        Bully {
+            me: fx.me,
+            node_count: fx.topology.nodes,
+            state: State::Follower { coordinator: None },
+            attempt: Attempt { incarnation, number: 0 },
+            peer_attempts: vec![None; usize::from(fx.topology.nodes)],
+            incarnation_write,
+            responders: NodeSet::default(),
+        }
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: BullyMessage, fx: &mut Fx<'_>) {
+        match message {
+            BullyMessage::Election { attempt } => self.on_election(from, attempt, fx),
+            BullyMessage::Ok { attempt } => self.on_ok(from, attempt, fx),
+            BullyMessage::Coordinator { reply_to } => self.on_coordinator(from, reply_to, fx),
+            BullyMessage::Heartbeat => self.on_heartbeat(from, fx),
+            BullyMessage::Here { attempt } => self.on_here(from, attempt, fx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: BullyTimer, fx: &mut Fx<'_>) {
+        match timer {
+            BullyTimer::Answer => self.on_answer_timeout(fx),
+            BullyTimer::Coordinator => self.on_coordinator_timeout(fx),
+            BullyTimer::Heartbeat => self.send_heartbeats(fx),
+            BullyTimer::Silence => self.suspect_coordinator(fx),
+            BullyTimer::Settling => {}
+            BullyTimer::QuorumCheck => self.check_quorum(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        if self.incarnation_write == Some(write_id) {
+            self.incarnation_write = None;
+            fx.because(rule(1));
+            self.start_election(fx);
+        }
+    }
+
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        // Bully only elects a coordinator and has no log to write to.
+        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.suspect_coordinator(fx),
+            AdminCommand::ForgetLeader => self.forget_coordinator(fx),
+            AdminCommand::Transfer(_) | AdminCommand::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
+            // The token came from the store (F-2). The node must win a new election to lead again.
+            AdminCommand::Fenced(_) if self.state == State::Coordinator => self.suspect_coordinator(fx),
+            AdminCommand::Fenced(_) => fx.ignore(Reason("has_no_token")),
+            AdminCommand::SettingsChanged => self.apply_settings(fx),
+        }
+    }
+
+    fn role_state(&self) -> RoleState {
+        let (role, title) = match self.state {
+            State::Follower { .. } => (Role::Follower, "follower"),
+            State::Electing => (Role::Candidate, "electing"),
+            State::Waiting { .. } => (Role::Candidate, "waiting"),
+            State::Coordinator => (Role::Leader, "coordinator"),
+        };
+        // Bully has no majority-agreed counter that could serve as a term or fencing token.
+        RoleState { role, label_id: title, term: None, leader: self.coordinator(), token: None }
+    }
+
+    fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {
+        self.fill_inspection(disk, inspection);
+    }
+
+    fn inspect_disk(disk: &BullyDisk, inspection: &mut Inspection) {
+        disk.fill_inspection(inspection);
+    }
+}

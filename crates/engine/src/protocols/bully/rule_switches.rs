@@ -1,0 +1,22 @@
+//! Bully rules that can be disabled to show why they are needed (docs/protocols/bully.md).
+
+use super::settings::{ANSWER_TIMEOUT_KEY, BullySettings};
+use crate::sim::config::settings::{Relevance, Value};
+use crate::sim::rule::Rule;
+use crate::sim::time::MILLISECOND;
+
+crate::protocols::rule_switches::switches! {
+    BullySettings:
+    /// A higher node doesn't reply OK to an Election message.
+    SkipOkReply = "no_answer", Rule::new('B', 3);
+    /// A node doesn't restart the election when no announcement follows an OK.
+    SkipElectionRestart = "no_starting_over", Rule::new('B', 6);
+    /// A node accepts a lower node as coordinator.
+    AcceptAnyClaim = "any_claim", Rule::new('B', 7);
+    /// The answer timeout covers only a one-way delay. This matters only if the timeout is tight for the network.
+    HalveAnswerTimeout = "short_answer_timeout", Rule::new('B', 2), Relevance::WithSetting(ANSWER_TIMEOUT_KEY, Value::Duration(42 * MILLISECOND));
+    /// Replies to earlier attempts are accepted.
+    SkipAttemptCheck = "no_attempt_number", Rule::new('B', 9);
+    /// Replies to an earlier incarnation are accepted.
+    ReuseIncarnation = "no_incarnation", Rule::new('B', 9);
+}

@@ -1,0 +1,140 @@
+//! Bully settings and presets. The literature gives formulas for the timeouts but no defaults (B-2).
+
+use super::rule_switches::{Switch, Switches, switched};
+use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+
+/// Which Coordinator announcements a node accepts (B-7).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Acceptance {
+    /// Accept any higher node and challenge a lower one.
+    Higher,
+    /// A variant: accept any node at least as high as the current coordinator and ignore the rest.
+    NotBelowCurrent,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct BullySettings {
+    /// T: how long to wait for an OK. Twice the maximum one-way delay plus processing time.
+    pub answer_timeout: Micros,
+    /// T': how long to wait for the announcement after an OK. At least 2T.
+    pub coordinator_timeout: Micros,
+    pub heartbeat_interval: Micros,
+    /// A follower suspects the coordinator after this long without a heartbeat.
+    pub silence_timeout: Micros,
+    pub acceptance: Acceptance,
+    /// Number of nodes that a coordinator must reach, counting itself. 0 or 1 disables the check.
+    pub quorum: u64,
+    /// Disabled rules.
+    pub switches: Switches,
+}
+
+impl BullySettings {
+    /// Derives the timeouts from the maximum one-way delay D, the processing time and the heartbeat interval.
+    fn for_delay(delay_ms: Micros, processing_ms: Micros, heartbeat_ms: Micros) -> BullySettings {
+        let answer_timeout = (2 * delay_ms + processing_ms) * MILLISECOND;
+        let heartbeat_interval = heartbeat_ms * MILLISECOND;
+        BullySettings {
+            answer_timeout,
+            coordinator_timeout: 2 * answer_timeout,
+            heartbeat_interval,
+            silence_timeout: answer_timeout + 2 * heartbeat_interval,
+            acceptance: Acceptance::Higher,
+            quorum: 0,
+            switches: Switches::default(),
+        }
+    }
+
+    /// Elasticsearch before 7.0: 3 s election pings, and fault detection pings every second that fail after three 30 s
+    /// timeouts.
+    fn elasticsearch() -> BullySettings {
+        BullySettings {
+            answer_timeout: 3 * SECOND,
+            coordinator_timeout: 6 * SECOND,
+            heartbeat_interval: SECOND,
+            silence_timeout: 90 * SECOND,
+            quorum: 1,
+            ..BullySettings::default()
+        }
+    }
+
+    /// Whether a coordinator also needs replies from lower nodes (B-10).
+    pub(super) fn requires_quorum(&self) -> bool {
+        self.quorum > 1
+    }
+
+    /// T, or half of it under `Switch::HalveAnswerTimeout`.
+    pub(super) fn effective_answer_timeout(&self) -> Micros {
+        if switched(self, Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
+    }
+
+    /// Time after the last crash, boot or fault by which every live node follows the highest one. Covers failure
+    /// detection, at most one missed announcement, and a complete election.
+    pub fn convergence_time(&self) -> Micros {
+        let quorum_time = if self.requires_quorum() { self.silence_timeout + 2 * self.answer_timeout } else { 0 };
+        self.silence_timeout
+            + self.heartbeat_interval
+            + 2 * (self.answer_timeout + self.coordinator_timeout)
+            + self.answer_timeout
+            + quorum_time
+    }
+
+    /// Whether the timeouts satisfy the inequalities that the algorithm assumes (B-2).
+    pub fn has_consistent_timeouts(&self) -> bool {
+        self.coordinator_timeout >= 2 * self.answer_timeout
+            && self.silence_timeout >= self.heartbeat_interval + self.answer_timeout
+    }
+}
+
+impl Default for BullySettings {
+    fn default() -> BullySettings {
+        BullySettings::for_delay(50, 10, 100)
+    }
+}
+
+pub(super) const ANSWER_TIMEOUT_KEY: u8 = 0;
+
+const TIMEOUT: FieldKind = FieldKind::Duration { low: MILLISECOND, high: HOUR };
+
+impl Settings for BullySettings {
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
+    const FIELDS: &'static [Field] = &[
+        Field { key: ANSWER_TIMEOUT_KEY, id: "answer", kind: TIMEOUT },
+        Field { key: 1, id: "coordinator", kind: TIMEOUT },
+        Field { key: 2, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 60 * SECOND } },
+        Field { key: 3, id: "silence", kind: TIMEOUT },
+        Field { key: 4, id: "acceptance", kind: FieldKind::Choice(&["higher", "not_below_present"]) },
+        Field { key: 5, id: "quorum", kind: FieldKind::Count { low: 0, high: 25 } },
+    ];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[
+        ("lan", BullySettings::default),
+        ("wan", || BullySettings::for_delay(200, 20, 400)),
+        ("elasticsearch", BullySettings::elasticsearch),
+    ];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            DISABLED_RULES_KEY => self.switches.value(),
+            ANSWER_TIMEOUT_KEY => Value::Duration(self.answer_timeout),
+            1 => Value::Duration(self.coordinator_timeout),
+            2 => Value::Duration(self.heartbeat_interval),
+            3 => Value::Duration(self.silence_timeout),
+            4 => Value::Choice(self.acceptance as u8),
+            _ => Value::Count(self.quorum),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (ANSWER_TIMEOUT_KEY, Value::Duration(duration)) => self.answer_timeout = duration,
+            (1, Value::Duration(duration)) => self.coordinator_timeout = duration,
+            (2, Value::Duration(duration)) => self.heartbeat_interval = duration,
+            (3, Value::Duration(duration)) => self.silence_timeout = duration,
+            (4, Value::Choice(0)) => self.acceptance = Acceptance::Higher,
+            (4, Value::Choice(_)) => self.acceptance = Acceptance::NotBelowCurrent,
+            (5, Value::Count(count)) => self.quorum = count,
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! Broker state and the follower side of replication: applying controller updates, fetching and truncating (A-7 to
+//!
+
+use super::disk::{Disk, PartitionState, Record};
+use super::leader::LeaderState;
+use super::message::Message;
+use super::process::{Fx, Timer, rule};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::{Disk as _, WriteId};
+use crate::sim::rule::Reason;
+use crate::sim::time::Micros;
+use std::collections::VecDeque;
+
+pub(super) const CONTROLLER: ProcessId = ProcessId::Server(1);
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Broker {
+    pub(super) me: u8,
+    /// Boot time, which distinguishes this incarnation from earlier ones.
+    incarnation: Micros,
+    /// In-memory copy of the disk, including writes that are not durable yet.
+    pub(super) disk: Disk,
+    /// Latest partition state received from the controller.
+    pub(super) partition: PartitionState,
+    /// Records before this offset are known to be committed.
+    pub(super) high_watermark: u32,
+    /// Appends that are not durable yet, each with the log end offset after it.
+    pub(super) pending_writes: VecDeque<(WriteId, u32)>,
+    pub(super) leader_state: Option<LeaderState>,
+}
+
+impl Broker {
+    pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Broker {
+        let mut broker = Broker {
+            me: fx.me.number(),
+            incarnation: fx.now,
+            disk: disk.clone(),
+            partition: PartitionState::default(),
+            high_watermark: 0,
+            pending_writes: VecDeque::new(),
+            leader_state: None,
+        };
+        broker.send_heartbeat(fx);
+        fx.set_timer(Timer::LagCheck, fx.settings.lag_time / 2);
+        broker
+    }
+
+    pub(super) fn log_end_offset(&self) -> u32 {
+        self.disk.log.len() as u32
+    }
+
+    pub(super) fn send_heartbeat(&mut self, fx: &mut Fx<'_>) {
+        fx.because(rule(1));
+        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat_interval);
+        fx.send(CONTROLLER, Message::Heartbeat { partition: self.partition, incarnation: self.incarnation });
+        self.resend_isr_request(fx);
+    }
+
+    pub(super) fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        match message {
+            Message::LeaderAndIsr { partition, incarnation }
+                if incarnation.is_none_or(|incarnation| incarnation == self.incarnation) =>
+            {
+                self.on_leader_and_isr(partition, fx);
+            }
+            Message::LeaderAndIsr { .. } => fx.ignore(Reason("meant_for_an_earlier_life")),
+            Message::Fetch { epoch, offset, last_epoch } => {
+                self.on_fetch(from.number(), epoch, offset, last_epoch, fx);
+            }
+            Message::Records { epoch, offset, entries, high_watermark } => {
+                if !self.follows(from, epoch) || offset != self.log_end_offset() {
+                    return fx.ignore(Reason("not_asked_for"));
+                }
+                fx.because(rule(9));
+                let mut last_write = None;
+                for entry in entries {
+                    self.disk.log.push(entry);
+                    let write_id = fx.persist(Record::Append(entry));
+                    self.pending_writes.push_back((write_id, self.log_end_offset()));
+                    last_write = Some(write_id);
+                }
+                self.high_watermark = self.high_watermark.max(high_watermark.min(self.log_end_offset()));
+                match last_write {
+                    // The next fetch acknowledges these records, so it must wait until they are durable.
+                    Some(write_id) => fx.send_after(write_id, from, self.fetch_request(epoch)),
+                    None => fx.send(from, self.fetch_request(epoch)),
+                }
+                self.reset_fetch_timer(fx);
+            }
+            Message::Diverged { epoch, offset, last_epoch, truncate_to } => {
+                let matches_fetch = self.fetch_request(epoch) == Message::Fetch { epoch, offset: offset, last_epoch };
+                if !self.follows(from, epoch) || !matches_fetch || truncate_to >= self.log_end_offset() {
+                    return fx.ignore(Reason("not_asked_for"));
+                }
+                fx.because(rule(10));
+                fx.note("truncated", [(self.log_end_offset() - truncate_to).into(), 0, 0]);
+                self.disk.apply(&Record::Truncate(truncate_to));
+                self.high_watermark = self.high_watermark.min(truncate_to);
+                self.pending_writes.clear();
+                let write_id = fx.persist(Record::Truncate(truncate_to));
+                fx.send_after(write_id, from, self.fetch_request(epoch));
+                self.reset_fetch_timer(fx);
+            }
+            Message::Fenced { .. } => fx.ignore(Reason("epoch_is_over")),
+            Message::Heartbeat { .. } | Message::AlterIsr { .. } => fx.ignore(Reason("not_the_controller")),
+        }
+    }
+
+    fn follows(&self, from: ProcessId, epoch: u32) -> bool {
+        self.leader_state.is_none() && self.partition.leader == from.number() && self.partition.leader_epoch == epoch
+    }
+
+    /// Applies a controller update, unless its controller epoch or version is stale.
+    fn on_leader_and_isr(&mut self, partition: PartitionState, fx: &mut Fx<'_>) {
+        fx.because(rule(7));
+        if partition.revision() < self.partition.revision() {
+            return fx.ignore(Reason("older_decision"));
+        }
+        if partition.revision() == self.partition.revision() {
+            if partition.leader == self.me && self.leader_state.is_none() {
+                // The store fenced this broker, but the controller still lists it as the leader.
+                self.start_leading(fx);
+            }
+            return;
+        }
+        let same_epoch = partition.leader_epoch == self.partition.leader_epoch;
+        self.partition = partition;
+        if partition.leader != self.me {
+            self.step_down(fx);
+            if !same_epoch {
+                self.fetch(fx);
+            }
+        } else if self.leader_state.is_some() && same_epoch {
+            self.on_isr_update(fx);
+        } else {
+            self.step_down(fx);
+            self.start_leading(fx);
+        }
+    }
+
+    fn fetch_request(&self, epoch: u32) -> Message {
+        let last_epoch = self.disk.log.last().map_or(0, |entry| entry.epoch);
+        Message::Fetch { epoch, offset: self.log_end_offset(), last_epoch }
+    }
+
+    /// Schedules a retry after twice `fetch_wait`, the time within which even an idle leader responds.
+    fn reset_fetch_timer(&self, fx: &mut Fx<'_>) {
+        fx.set_timer(Timer::Fetch, 2 * fx.settings.fetch_wait);
+    }
+
+    /// Handles the fetch timer: a leader answers its delayed fetches, and a follower fetches again.
+    pub(super) fn on_fetch_timeout(&mut self, fx: &mut Fx<'_>) {
+        fx.because(rule(9));
+        if self.leader_state.is_some() { self.complete_delayed_fetches(fx) } else { self.fetch(fx) }
+    }
+
+    /// Fetches from the leader once all earlier appends are durable.
+    fn fetch(&mut self, fx: &mut Fx<'_>) {
+        self.reset_fetch_timer(fx);
+        if self.partition.leader != 0 && self.pending_writes.is_empty() {
+            fx.because(rule(9));
+            let leader = ProcessId::Node(self.partition.leader);
+            fx.send(leader, self.fetch_request(self.partition.leader_epoch));
+        }
+    }
+
+    pub(super) fn on_saved(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        while let Some(&(pending_id, end_offset)) = self.pending_writes.front()
+            && pending_id <= write_id
+        {
+            self.pending_writes.pop_front();
+            if let Some(leader) = &mut self.leader_state {
+                leader.durable_end = leader.durable_end.max(end_offset);
+            }
+        }
+        self.advance_high_watermark(fx);
+        self.complete_delayed_fetches(fx);
+    }
+}

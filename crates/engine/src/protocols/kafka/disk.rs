@@ -1,0 +1,102 @@
+//! Durable state: a broker's log and the controller's partition state.
+
+use super::broker::CONTROLLER;
+use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::protocol;
+
+/// A record in the partition's log, tagged with its leader epoch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Entry {
+    pub epoch: u32,
+    pub value: u64,
+}
+
+/// The partition's leader and ISR (in-sync replica set), as decided by the controller.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct PartitionState {
+    pub controller_epoch: u32,
+    pub leader_epoch: u32,
+    /// The leader's broker id, or 0 while the partition is offline.
+    pub leader: u8,
+    /// Bit n is set if broker n is in the ISR.
+    pub isr: u32,
+    /// Incremented on every update. An `AlterIsr` request must carry the current version.
+    pub version: u64,
+    /// Number of leaders appointed from outside the ISR.
+    pub unclean_elections: u32,
+}
+
+impl PartitionState {
+    /// Sort key for partition states: newer states compare greater.
+    pub fn revision(&self) -> (u32, u64) {
+        (self.controller_epoch, self.version)
+    }
+
+    pub fn is_in_sync(&self, broker: u8) -> bool {
+        self.isr & 1 << broker != 0
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Disk {
+    pub partition: PartitionState,
+    pub log: Vec<Entry>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Record {
+    UpdatePartition(PartitionState),
+    Append(Entry),
+    Truncate(u32),
+}
+
+impl Disk {
+    /// Identifies the record just before `offset` by its epoch and value.
+    pub(super) fn digest(&self, offset: u64) -> Option<WriteDigest> {
+        let record = self.log.get(usize::try_from(offset.checked_sub(1)?).ok()?)?;
+        Some((record.epoch.into(), record.value))
+    }
+
+    /// Applies one field of a broker's `initial` entry in a scenario file. The only field is `log`, a list of epochs.
+    ///
+    /// # Errors
+    /// Fails if the process is the controller, the field is unknown or the value is invalid.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+        if !me.is_node() {
+            return Err("controller_keeps".into());
+        }
+        if field != "log" {
+            return Err("broker_keeps".into());
+        }
+        let epochs = value.as_numbers()?;
+        if epochs.windows(2).any(|pair| pair[0] > pair[1]) || epochs.first() == Some(&0) {
+            return Err("epochs".into());
+        }
+        self.log = epochs.into_iter().map(|epoch| Entry { epoch: epoch as u32, value: 0 }).collect();
+        Ok(())
+    }
+}
+
+/// Seeds the controller's disk so that the first leader epoch is higher than any epoch in the initial logs.
+pub(super) fn seed_controller_epoch(disks: &mut Vec<(ProcessId, Disk)>) {
+    let leader_epoch = disks.iter().filter_map(|(_, disk)| disk.log.last()).map(|entry| entry.epoch).max();
+    if let Some(leader_epoch) = leader_epoch {
+        let partition = PartitionState { leader_epoch, ..PartitionState::default() };
+        disks.push((CONTROLLER, Disk { partition, log: Vec::new() }));
+    }
+}
+
+impl protocol::Disk for Disk {
+    type Record = Record;
+
+    fn apply(&mut self, record: &Record) {
+        match *record {
+            Record::UpdatePartition(partition) => self.partition = partition,
+            Record::Append(entry) => self.log.push(entry),
+            Record::Truncate(length) => self.log.truncate(length as usize),
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! Inspector output for brokers and the controller.
+
+use super::broker::Broker;
+use super::disk::{Disk, PartitionState};
+use super::process::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::inspection::{DisplayValue, Inspection, LogCell};
+use crate::sim::protocol::Timer as _;
+
+/// Number of recent records drawn below a broker.
+const MAX_LOG_CELLS: usize = 8;
+
+pub(super) fn broker(broker: &Broker, disk: &Disk, inspection: &mut Inspection) {
+    inspection.subtitle = Some(("epoch", DisplayValue::Number(broker.partition.leader_epoch.into())));
+    inspection.displayed_timer = Some(Timer::Heartbeat.number());
+    add_partition_rows(&broker.partition, inspection);
+    inspection.add_row("commit", DisplayValue::Number(broker.high_watermark.into()));
+    inspection.add_row("log_in_memory", DisplayValue::Number(broker.log_end_offset().into()));
+    log(disk, broker.high_watermark, inspection);
+}
+
+pub(super) fn controller(disk: &Disk, inspection: &mut Inspection) {
+    inspection.subtitle = Some(("controller_epoch", DisplayValue::Number(disk.partition.controller_epoch.into())));
+    add_partition_rows(&disk.partition, inspection);
+    inspection.add_durable_row("controller_epoch", DisplayValue::Number(disk.partition.controller_epoch.into()));
+    inspection.add_durable_row("unclean", DisplayValue::Number(disk.partition.unclean_elections.into()));
+}
+
+fn add_partition_rows(partition: &PartitionState, inspection: &mut Inspection) {
+    let leader = partition.leader;
+    inspection.add_row(
+        "leader",
+        if leader == 0 { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(leader)) },
+    );
+    inspection.add_row("epoch", DisplayValue::Number(partition.leader_epoch.into()));
+    let isr = (1..32).filter(|&broker| partition.is_in_sync(broker)).map(ProcessId::Node).collect();
+    inspection.add_row("in_sync", DisplayValue::Processes(isr));
+    inspection.add_row("version", DisplayValue::Number(partition.version));
+}
+
+pub(super) fn log(disk: &Disk, high_watermark: u32, inspection: &mut Inspection) {
+    inspection.add_durable_row("log", DisplayValue::Numbers(disk.log.iter().map(|entry| entry.epoch.into()).collect()));
+    let start = disk.log.len().saturating_sub(MAX_LOG_CELLS);
+    inspection.log_start = start as u64 + 1;
+    let cell = |(index, entry): (usize, &super::disk::Entry)| LogCell {
+        number: entry.epoch.into(),
+        prefix: ' ',
+        term: Term::new(entry.epoch.into()),
+        settled: index < high_watermark as usize,
+    };
+    inspection.log = disk.log.iter().enumerate().skip(start).map(cell).collect();
+}

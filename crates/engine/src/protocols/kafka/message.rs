@@ -1,0 +1,122 @@
+//! Messages between brokers and the controller.
+
+use super::disk::{Entry, PartitionState};
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::time::Micros;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// Broker to controller: renews the session and reports the broker's latest partition state.
+    Heartbeat {
+        partition: PartitionState,
+        incarnation: Micros,
+    },
+    /// Controller to broker: the current partition state, addressed to the registered incarnation if there is one.
+    LeaderAndIsr {
+        partition: PartitionState,
+        incarnation: Option<Micros>,
+    },
+    /// Leader to controller: requests a new ISR, provided that `version` is still current.
+    AlterIsr {
+        leader_epoch: u32,
+        version: u64,
+        isr: u32,
+    },
+    /// Follower to leader: requests records from `offset` on. `last_epoch` is the epoch of the follower's last record.
+    Fetch {
+        epoch: u32,
+        offset: u32,
+        last_epoch: u32,
+    },
+    Records {
+        epoch: u32,
+        offset: u32,
+        entries: Vec<Entry>,
+        high_watermark: u32,
+    },
+    /// Leader to follower: the logs diverge, so truncate. Echoes the fetch so that a late duplicate can't truncate
+    /// newer records.
+    Diverged {
+        epoch: u32,
+        offset: u32,
+        last_epoch: u32,
+        truncate_to: u32,
+    },
+    /// Leader to follower: the fetch had a stale leader epoch.
+    Fenced {
+        epoch: u32,
+    },
+}
+
+impl Told for Message {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "beat", fields: &[], purposes: &[Purpose::Routine] },
+        MessageKind {
+            id: "state",
+            fields: &["epoch", "leader", "version"],
+            purposes: &[Purpose::Election, Purpose::Routine],
+        },
+        MessageKind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Purpose::Request] },
+        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Purpose::Request, Purpose::Routine] },
+        MessageKind {
+            id: "records",
+            fields: &["epoch", "offset", "count"],
+            purposes: &[Purpose::Replication, Purpose::Routine],
+        },
+        MessageKind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Purpose::Rejection] },
+        MessageKind { id: "fenced", fields: &["epoch"], purposes: &[Purpose::Rejection] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            Message::Heartbeat { .. } => 0,
+            Message::LeaderAndIsr { .. } => 1,
+            Message::AlterIsr { .. } => 2,
+            Message::Fetch { .. } => 3,
+            Message::Records { .. } => 4,
+            Message::Diverged { .. } => 5,
+            Message::Fenced { .. } => 6,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            Message::Heartbeat { .. } => Shape::Heartbeat,
+            Message::LeaderAndIsr { .. } => Shape::Command,
+            Message::AlterIsr { .. } => Shape::Write,
+            Message::Fetch { .. } => Shape::Request,
+            Message::Records { entries, .. } if entries.is_empty() => Shape::Reply,
+            Message::Records { .. } => Shape::Entries,
+            Message::Diverged { .. } | Message::Fenced { .. } => Shape::Reject,
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        let epoch = match self {
+            Message::Heartbeat { .. } => return None,
+            Message::LeaderAndIsr { partition, .. } => partition.leader_epoch,
+            Message::AlterIsr { leader_epoch, .. } => *leader_epoch,
+            Message::Fetch { epoch, .. }
+            | Message::Records { epoch, .. }
+            | Message::Diverged { epoch, .. }
+            | Message::Fenced { epoch } => *epoch,
+        };
+        (epoch > 0).then(|| Term::new(epoch.into()))
+    }
+
+    fn field_values(&self) -> FieldValues {
+        let pad = |a: u64, b: u64, c: u64| [a, b, c, ABSENT, ABSENT];
+        match self {
+            Message::Heartbeat { .. } => [ABSENT; 5],
+            Message::LeaderAndIsr { partition: p, .. } => pad(p.leader_epoch.into(), p.leader.into(), p.version),
+            Message::AlterIsr { leader_epoch, version, .. } => pad((*leader_epoch).into(), *version, ABSENT),
+            Message::Fetch { epoch, offset, .. } => pad((*epoch).into(), (*offset).into(), ABSENT),
+            Message::Records { epoch, offset, entries, .. } => {
+                pad((*epoch).into(), (*offset).into(), entries.len() as u64)
+            }
+            Message::Diverged { epoch, truncate_to, .. } => pad((*epoch).into(), (*truncate_to).into(), ABSENT),
+            Message::Fenced { epoch } => pad((*epoch).into(), ABSENT, ABSENT),
+        }
+    }
+}

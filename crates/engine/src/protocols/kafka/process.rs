@@ -1,0 +1,195 @@
+//! The `Protocol` implementation, which dispatches events to a broker or the controller.
+
+use super::broker::Broker;
+use super::controller::Controller;
+use super::disk::{self, Disk};
+use super::inspect;
+use super::invariants::Invariants;
+use super::message::Message;
+use super::settings::KafkaSettings;
+use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::rule::{Reason, Rule};
+use crate::sim::time::Micros;
+
+pub type Fx<'a> = Effects<'a, Process>;
+
+pub(super) const fn rule(number: u8) -> Rule {
+    Rule::new('A', number)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Timer {
+    /// A broker sends a heartbeat; the controller expires sessions.
+    Heartbeat,
+    /// A follower retries its fetch; a leader answers delayed fetches.
+    Fetch,
+    /// The leader checks for lagging followers.
+    LagCheck,
+    /// The controller checks whether the preferred leader can take over again.
+    Rebalance,
+}
+
+impl protocol::Timer for Timer {
+    const NAMES: &'static [&'static str] = &["beat", "fetch", "lag", "balance"];
+    const ROUTINE: &'static [&'static str] = &["beat", "fetch", "lag", "balance"];
+
+    fn number(self) -> u8 {
+        self as u8
+    }
+
+    fn from_number(number: u8) -> Timer {
+        [Timer::Heartbeat, Timer::Fetch, Timer::LagCheck, Timer::Rebalance][usize::from(number).min(3)]
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(clippy::large_enum_variant)]
+pub enum Process {
+    Broker(Broker),
+    Controller(Controller),
+}
+
+impl Protocol for Process {
+    type Settings = KafkaSettings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Checker = Invariants;
+
+    fn server_count(_settings: &KafkaSettings) -> u8 {
+        1
+    }
+
+    fn settings_warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
+    }
+
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk.seed(me, field, value)
+    }
+
+    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
+        disk::seed_controller_epoch(disks);
+    }
+
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
+        if fx.me.is_node() {
+            Process::Broker(Broker::boot(disk, fx))
+        } else {
+            Process::Controller(Controller::boot(disk.partition, fx))
+        }
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        match self {
+            Process::Broker(broker) => broker.on_message(from, message, fx),
+            Process::Controller(controller) => controller.on_message(from, &message, fx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
+        match (self, timer) {
+            (Process::Broker(broker), Timer::Heartbeat) => broker.send_heartbeat(fx),
+            (Process::Broker(broker), Timer::Fetch) => broker.on_fetch_timeout(fx),
+            (Process::Broker(broker), _) => broker.maybe_shrink_isr(fx),
+            (Process::Controller(controller), Timer::Rebalance) => controller.rebalance(fx),
+            (Process::Controller(controller), _) => controller.expire_sessions(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        if let Process::Broker(broker) = self {
+            broker.on_saved(write_id, fx);
+        }
+    }
+
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+        match (self, request) {
+            (Process::Broker(broker), Request::Write(text)) => broker.write(id, text.to_u64(), fx),
+            (Process::Broker(broker), Request::Read(_)) if broker.leader_state.is_some() => {
+                fx.respond(id, Response::Read { as_of: broker.high_watermark.into() });
+            }
+            _ => fx.respond(id, Response::Rejected(Reason("not_the_leader"))),
+        }
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match (self, command) {
+            (Process::Controller(controller), AdminCommand::Transfer(to)) => controller.transfer_leadership(to, fx),
+            (Process::Broker(broker), AdminCommand::Fenced(token))
+                if token.number > broker.partition.leader_epoch.into() =>
+            {
+                broker.step_down(fx);
+            }
+            (_, AdminCommand::SettingsChanged) => {}
+            _ => fx.ignore(Reason("only_the_controller_appoints")),
+        }
+    }
+
+    fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
+        match self {
+            Process::Controller(controller) => controller.leader_session_window(settings),
+            Process::Broker(_) => None,
+        }
+    }
+
+    fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
+        match self {
+            Process::Broker(broker) => broker.disk.digest(offset),
+            Process::Controller(_) => None,
+        }
+    }
+
+    fn digest_on_disk(disk: &Disk, offset: u64) -> Option<WriteDigest> {
+        disk.digest(offset)
+    }
+
+    fn role_state(&self) -> RoleState {
+        let Process::Broker(broker) = self else { return RoleState { label_id: "controller", ..RoleState::default() } };
+        let epoch = broker.partition.leader_epoch;
+        let term = (epoch > 0).then(|| Term::new(epoch.into()));
+        let is_leader = broker.leader_state.is_some();
+        let title = match (is_leader, broker.partition.is_in_sync(broker.me)) {
+            (true, _) => "leader",
+            (false, true) => "in_sync",
+            (false, false) => "out_of_sync",
+        };
+        let leader = broker.partition.leader;
+        RoleState {
+            role: if is_leader { Role::Leader } else { Role::Follower },
+            label_id: title,
+            term,
+            leader: (leader > 0).then_some(ProcessId::Node(leader)),
+            token: term.filter(|_| is_leader),
+        }
+    }
+
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Broker(broker) => inspect::broker(broker, disk, inspection),
+            Process::Controller(_) => inspect::controller(disk, inspection),
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        if disk.partition.controller_epoch > 0 {
+            inspect::controller(disk, inspection);
+        } else {
+            inspect::log(disk, 0, inspection);
+        }
+    }
+}

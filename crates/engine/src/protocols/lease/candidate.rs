@@ -1,0 +1,295 @@
+//! A candidate: polls, acquires, renews and releases the lease (L-1 to L-7).
+
+use super::disk::Lease;
+use super::message::{Message, WATCH_ID};
+use super::process::{Fx, Timer, rule};
+use super::rule_switches::{Switch, switched};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::rule::Reason;
+use crate::sim::time::Micros;
+
+const SERVICE: ProcessId = ProcessId::Server(1);
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Candidate {
+    pub(super) me: u8,
+    /// Distinguishes incarnations of this node, so that a restarted process doesn't inherit the lease. 0 with
+    /// `stable_identity`.
+    identity: Micros,
+    /// Id of the latest request. Responses to earlier requests are stale.
+    pub(super) request_id: u64,
+    /// The newest lease record seen, and the local time at which it was first seen.
+    pub(super) observed: Option<(Lease, Micros)>,
+    /// Send time of the outstanding `Put`.
+    pub(super) put_sent_at: Option<Micros>,
+    /// The lease's transition count while this candidate is the leader.
+    pub(super) leader_term: Option<u64>,
+    /// The lease may have expired, and the grace period is running.
+    in_jeopardy: bool,
+    pub(super) resigning: bool,
+    /// Whether writes to the store carry the transition count as a fencing token.
+    pub(super) uses_sequencer: bool,
+    /// Whether the deadline timer is set. With `renews_in_rounds`, it is set only during a round.
+    pub(super) deadline_running: bool,
+}
+
+impl Candidate {
+    pub(super) fn boot(fx: &mut Fx<'_>) -> Candidate {
+        let mut candidate = Candidate {
+            me: fx.me.number(),
+            identity: 0,
+            request_id: fx.now,
+            observed: None,
+            put_sent_at: None,
+            leader_term: None,
+            in_jeopardy: false,
+            resigning: false,
+            uses_sequencer: fx.settings.sequencer,
+            deadline_running: false,
+        };
+        candidate.reset_identity(fx);
+        candidate.poll(fx);
+        candidate
+    }
+
+    /// Uses the current time as the identity, since no two incarnations of a node start at the same time.
+    fn reset_identity(&mut self, fx: &Fx<'_>) {
+        self.identity = if fx.settings.stable_identity { 0 } else { fx.now };
+    }
+
+    pub(super) fn is_leader(&self) -> bool {
+        self.leader_term.is_some()
+    }
+
+    fn is_own(&self, lease: &Lease) -> bool {
+        lease.holder == self.me && lease.identity == self.identity
+    }
+
+    /// When another holder's last renewal was observed, and when its lease expires (L-2).
+    pub(super) fn expiry_window(&self) -> Option<(Micros, Micros)> {
+        let (lease, observed_at) = self.observed.filter(|(lease, _)| lease.holder != 0 && !self.is_own(lease))?;
+        Some((observed_at, observed_at + lease.duration))
+    }
+
+    /// Renews the lease as the holder, or otherwise reads the record (L-1).
+    pub(super) fn poll(&mut self, fx: &mut Fx<'_>) {
+        fx.because(rule(1));
+        self.request_id += 1;
+        self.resigning = false;
+        let retry = fx.settings.retry_period;
+        let wait = if self.is_leader() { retry } else { fx.random_between(retry, fx.settings.max_poll_interval()) };
+        fx.set_timer(Timer::Poll, wait);
+        if self.is_leader() && fx.settings.renews_in_rounds && !self.deadline_running {
+            self.set_deadline(fx.settings.renew_deadline, fx);
+        }
+        match self.observed {
+            Some((lease, _)) if self.is_leader() && self.is_own(&lease) => self.renew(lease, fx),
+            _ => fx.send(SERVICE, Message::Get { request_id: self.request_id }),
+        }
+    }
+
+    fn set_deadline(&mut self, duration: Micros, fx: &mut Fx<'_>) {
+        self.deadline_running = true;
+        fx.set_timer(Timer::Deadline, duration);
+    }
+
+    /// The next version of the lease record, with this candidate as the holder.
+    fn next_record(&self, previous: Lease, transitions: u64, fx: &Fx<'_>) -> Lease {
+        let duration = fx.settings.lease_duration;
+        Lease { version: previous.version + 1, holder: self.me, transitions, duration, identity: self.identity }
+    }
+
+    /// Extends the lease before other candidates can consider it expired (L-4).
+    fn renew(&mut self, lease: Lease, fx: &mut Fx<'_>) {
+        fx.because(rule(4));
+        self.put_sent_at = Some(fx.now);
+        let renewed = self.next_record(lease, lease.transitions, fx);
+        fx.send(SERVICE, Message::Put { request_id: self.request_id, lease: renewed });
+    }
+
+    pub(super) fn on_message(&mut self, message: Message, fx: &mut Fx<'_>) {
+        match message {
+            Message::Record { request_id, lease } => self.on_record(request_id, lease, fx),
+            Message::Done { request_id, lease } => self.on_done(request_id, lease, fx),
+            Message::Conflict { request_id, lease } => self.on_conflict(request_id, lease, fx),
+            _ => fx.ignore(Reason("not_asked_for")),
+        }
+    }
+
+    fn on_record(&mut self, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
+        if request_id == self.request_id {
+            // A lower version means that the service lost its disk, so discard the earlier observation.
+            self.observed = self.observed.filter(|(latest, _)| lease.version >= latest.version);
+        }
+        let is_newer = self.observe(lease, fx);
+        let is_relevant = request_id == self.request_id || request_id == WATCH_ID && is_newer;
+        if !is_relevant || self.resigning {
+            return;
+        }
+        if !self.is_leader() || fx.settings.renews_in_rounds {
+            return self.try_acquire(lease, fx);
+        }
+        if !self.is_own(&lease) {
+            fx.because(rule(5));
+            self.step_down(Reason("another_holds_it"), fx);
+        }
+    }
+
+    /// Stores a newer record and returns whether it was newer. Expiry counts from this local time, not from a timestamp
+    /// in the record (L-2).
+    fn observe(&mut self, lease: Lease, fx: &mut Fx<'_>) -> bool {
+        fx.because(rule(2));
+        let is_newer = self.observed.is_none_or(|(latest, _)| lease.version > latest.version);
+        if is_newer {
+            self.observed = Some((lease, fx.now));
+        }
+        is_newer
+    }
+
+    /// Tries to acquire the lease if it is free or has gone unrenewed for its whole duration (L-3, L-7).
+    fn try_acquire(&mut self, lease: Lease, fx: &mut Fx<'_>) {
+        let Some((latest, observed_at)) = self.observed else { return };
+        let held = latest.holder != 0 && !self.is_own(&latest);
+        // If the service expires leases, candidates must wait for it to do so.
+        let expires_at = observed_at + latest.duration;
+        let is_blocked = fx.settings.server_side_expiry || fx.now < expires_at + fx.settings.lock_delay;
+        if held && is_blocked && !switched(fx.settings, Switch::StealHeldLease) {
+            let in_lock_delay = fx.now >= expires_at && !fx.settings.server_side_expiry;
+            fx.because(if in_lock_delay { rule(7) } else { rule(2) });
+            return fx.ignore(Reason(if in_lock_delay { "lock_delay" } else { "lease_is_held" }));
+        }
+        if latest.version != lease.version {
+            return fx.ignore(Reason("older_record"));
+        }
+        if fx.settings.exceeds_max_lag() && !self.is_own(&latest) {
+            fx.because(rule(10));
+            return fx.ignore(Reason("lags_too_far"));
+        }
+        fx.because(rule(3));
+        self.request_id += 1;
+        self.put_sent_at = Some(fx.now);
+        let acquired = self.next_record(lease, lease.transitions + 1, fx);
+        fx.send(SERVICE, Message::Put { request_id: self.request_id, lease: acquired });
+    }
+
+    fn on_done(&mut self, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
+        self.observe(lease, fx);
+        if request_id != self.request_id {
+            return fx.ignore(Reason("old_answer"));
+        }
+        let sent_at = self.put_sent_at.take();
+        let sent_at = if switched(fx.settings, Switch::DeadlineFromResponse) { Some(fx.now) } else { sent_at };
+        if !self.is_own(&lease) {
+            self.resigning = false;
+            return;
+        }
+        // Count from the send time, because the service may have applied the write at any point since.
+        let Some(remaining) = sent_at.and_then(|at| (at + fx.settings.local_validity()).checked_sub(fx.now)) else {
+            return fx.ignore(Reason("answered_too_late"));
+        };
+        fx.because(if self.is_leader() { rule(4) } else { rule(3) });
+        self.in_jeopardy = false;
+        if fx.settings.renews_in_rounds {
+            // This round succeeded. The next round sets its own deadline.
+            self.deadline_running = false;
+            fx.cancel_timer(Timer::Deadline);
+            fx.set_timer(Timer::Poll, fx.settings.retry_period);
+        } else {
+            self.set_deadline(remaining.max(1), fx);
+        }
+        if self.leader_term.replace(lease.transitions).is_none() {
+            fx.set_timer(Timer::Poll, fx.settings.retry_period);
+            fx.note("took_lease", [lease.transitions, 0, 0]);
+        }
+    }
+
+    fn on_conflict(&mut self, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
+        self.observe(lease, fx);
+        if request_id != self.request_id {
+            return fx.ignore(Reason("old_answer"));
+        }
+        self.put_sent_at = None;
+        let resigning = std::mem::take(&mut self.resigning);
+        if !self.is_own(&lease) {
+            if self.is_leader() && fx.settings.renews_in_rounds {
+                // client-go keeps retrying until the round ends (tools/leaderelection/leaderelection.go, renew).
+                return fx.ignore(Reason("tries_until_its_deadline"));
+            }
+            if self.is_leader() {
+                fx.because(rule(5));
+                self.step_down(Reason("another_holds_it"), fx);
+            }
+            return;
+        }
+        // The conflict is with this candidate's own write, whose response is lost or late. Retry now with that version.
+        if resigning {
+            return self.release(lease, fx);
+        }
+        if self.is_leader() {
+            self.request_id += 1;
+            self.renew(lease, fx);
+        }
+    }
+
+    /// Steps down after failing to renew, before another candidate can acquire the lease (L-5). A Chubby client first
+    /// stays leader for a grace period, in case only the service was unavailable (L-8).
+    pub(super) fn on_deadline(&mut self, fx: &mut Fx<'_>) {
+        self.deadline_running = false;
+        if switched(fx.settings, Switch::IgnoreRenewDeadline) {
+            return;
+        }
+        if fx.settings.grace_period > 0 && !self.in_jeopardy {
+            fx.because(rule(8));
+            self.in_jeopardy = true;
+            fx.note("in_jeopardy", [0; 3]);
+            return self.set_deadline(fx.settings.grace_period, fx);
+        }
+        fx.because(rule(5));
+        self.step_down(Reason("not_renewed_in_time"), fx);
+    }
+
+    fn step_down(&mut self, reason: Reason, fx: &mut Fx<'_>) {
+        if self.leader_term.take().is_none() {
+            return;
+        }
+        (self.in_jeopardy, self.deadline_running) = (false, false);
+        fx.cancel_timer(Timer::Deadline);
+        fx.note("lost_lease", [0; 3]);
+        fx.ignore(reason);
+        if reason != Reason("ordered_to") {
+            // A Kubernetes controller manager that loses its lease exits and restarts with a new identity.
+            self.reset_identity(fx);
+        }
+    }
+
+    /// Steps down and, if `release` is set, clears the record so that others don't have to wait for expiry (L-6).
+    pub(super) fn resign(&mut self, fx: &mut Fx<'_>) {
+        if !self.is_leader() {
+            return fx.ignore(Reason("holds_no_lease"));
+        }
+        fx.because(rule(6));
+        self.step_down(Reason("ordered_to"), fx);
+        // Back off until every other candidate has seen the free lease, to avoid reacquiring it immediately.
+        let backoff = 2 * fx.settings.max_poll_interval();
+        match self.observed {
+            Some((lease, _)) if fx.settings.release && self.is_own(&lease) => {
+                fx.set_timer(Timer::Poll, backoff);
+                self.release(lease, fx);
+            }
+            _ => {
+                // The last request may still succeed. A new request id makes its response stale.
+                self.request_id += 1;
+                self.resigning = true;
+                fx.set_timer(Timer::Poll, fx.settings.lease_duration + fx.settings.lock_delay + backoff);
+            }
+        }
+    }
+
+    fn release(&mut self, lease: Lease, fx: &mut Fx<'_>) {
+        fx.because(rule(6));
+        self.resigning = true;
+        self.request_id += 1;
+        let cleared = Lease { version: lease.version + 1, holder: 0, ..lease };
+        fx.send(SERVICE, Message::Put { request_id: self.request_id, lease: cleared });
+    }
+}

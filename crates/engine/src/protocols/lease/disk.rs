@@ -1,0 +1,49 @@
+//! The lease record on the service's disk. Candidates have no durable state.
+
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::protocol;
+use crate::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Lease {
+    /// Incremented on every write and used for compare-and-set.
+    pub version: u64,
+    /// The holder's node number, or 0 if the lease is free.
+    pub holder: u8,
+    /// Number of times that the lease has been acquired. Can serve as a fencing token.
+    pub transitions: u64,
+    /// How long the lease lasts without renewal. Set by the holder, not by the waiting candidates.
+    pub duration: Micros,
+    /// The incarnation of the holder that wrote the record, or 0 with `stable_identity`.
+    pub identity: Micros,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Disk {
+    pub lease: Lease,
+}
+
+impl Disk {
+    /// Applies one field of the service's `initial` entry in a scenario file.
+    ///
+    /// # Errors
+    /// Fails if the process is a candidate, the field is unknown or the value is not a number.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+        match field {
+            _ if me.is_node() => return Err("candidate_keeps".into()),
+            "transitions" => self.lease.transitions = value.as_number()?,
+            _ => return Err("lease_keeps".into()),
+        }
+        Ok(())
+    }
+}
+
+impl protocol::Disk for Disk {
+    type Record = Lease;
+
+    fn apply(&mut self, lease: &Lease) {
+        self.lease = *lease;
+    }
+}

@@ -1,0 +1,49 @@
+//! Inspector output for candidates and the lease service.
+
+use super::candidate::Candidate;
+use super::disk::{Disk, Lease};
+use super::process::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::protocol::Timer as _;
+
+pub(super) fn candidate(candidate: &Candidate, inspection: &mut Inspection) {
+    let timer = if candidate.deadline_running { Timer::Deadline } else { Timer::Poll };
+    inspection.displayed_timer = Some(timer.number());
+    let lease = candidate.observed.map(|(lease, _)| lease).unwrap_or_default();
+    // A candidate's copy of the record may be stale, so only the service's summary names the holder.
+    if candidate.is_leader() {
+        inspection.subtitle = Some(("holder", DisplayValue::Empty));
+    } else if lease.holder != 0 {
+        inspection.subtitle = Some(("session_state", DisplayValue::CatalogId("waits")));
+    } else {
+        inspection.subtitle = Some(("checking", DisplayValue::Empty));
+    }
+    inspection.add_row("holder", holder(&lease));
+    inspection.add_row("transitions", DisplayValue::Number(lease.transitions));
+    inspection.add_row("version", DisplayValue::Number(lease.version));
+    if let Some((_, observed_at)) = candidate.observed {
+        inspection.add_row("seen_at", DisplayValue::Number(observed_at / 1_000));
+    }
+}
+
+pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
+    // A candidate's disk is always empty.
+    if disk.lease.version > 0 {
+        set_holder_line(inspection, &disk.lease);
+    }
+    inspection.add_durable_row("holder", holder(&disk.lease));
+    inspection.add_durable_row("transitions", DisplayValue::Number(disk.lease.transitions));
+    inspection.add_durable_row("version", DisplayValue::Number(disk.lease.version));
+}
+
+fn set_holder_line(inspection: &mut Inspection, lease: &Lease) {
+    inspection.subtitle = Some(("no_holder", DisplayValue::Empty));
+    if lease.holder != 0 {
+        inspection.subtitle = Some(("holder", holder(lease)));
+    }
+}
+
+fn holder(lease: &Lease) -> DisplayValue {
+    if lease.holder == 0 { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(lease.holder)) }
+}

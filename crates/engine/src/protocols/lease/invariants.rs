@@ -1,0 +1,100 @@
+//! Lease invariants: at most one holder at a time, provided that clock drift is bounded and no process pauses.
+
+use super::process::Process;
+use super::settings::LeaseSettings;
+use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::time::Micros;
+
+const NO_OVERLAP: usize = 0;
+const MONOTONIC_TOKENS: usize = 1;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Invariants {
+    transitions: u64,
+    version: u64,
+    holder: u8,
+    /// Last time that the assumptions behind `NO_OVERLAP` did not hold.
+    suspended_at: Option<Micros>,
+}
+
+impl InvariantChecker<Process> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        Invariant { id: "leases_do_not_overlap", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "every_holder_has_its_number", guaranteed: true, needs_durable_disks: true },
+        Invariant { id: "one_holder_even_if_paused", guaranteed: false, needs_durable_disks: false },
+    ];
+
+    fn check(&mut self, view: &WorldView<'_, Process>, process_id: ProcessId, verdicts: &mut Verdicts) {
+        if !process_id.is_node() {
+            return self.check_record(view, process_id, verdicts);
+        }
+        let leaders = || {
+            let is_leader = |node: &ProcessId| {
+                view.process(*node)
+                    .is_some_and(|process| matches!(process, Process::Candidate(candidate) if candidate.is_leader()))
+            };
+            view.topology.nodes().filter(is_leader)
+        };
+        let overlapping = leaders().count() > 1;
+        if let Some(reason) = suspension_reason(view) {
+            self.suspended_at = Some(view.now);
+            verdicts.suspend(NO_OVERLAP, reason);
+        } else if !overlapping
+            && self.suspended_at.is_some_and(|at| view.now > at + 3 * view.settings[0].lease_duration)
+        {
+            // Timers set during the suspension have expired by now.
+            self.suspended_at = None;
+            verdicts.resume(NO_OVERLAP);
+        }
+        if overlapping {
+            verdicts.record_check(NO_OVERLAP);
+            let mut holders = leaders();
+            verdicts.record_violation(NO_OVERLAP, [holders.next(), holders.next()], [0; 3]);
+        }
+    }
+}
+
+impl Invariants {
+    /// Checks that each new holder increments the transition count, and that neither the count nor the version
+    /// decreases.
+    fn check_record(&mut self, view: &WorldView<'_, Process>, service: ProcessId, verdicts: &mut Verdicts) {
+        let lease = view.disk(service).lease;
+        if lease.version == self.version {
+            return;
+        }
+        verdicts.record_check(MONOTONIC_TOKENS);
+        let acquired = lease.holder != 0 && lease.holder != self.holder;
+        let is_valid = lease.version > self.version
+            && if acquired { lease.transitions > self.transitions } else { lease.transitions >= self.transitions };
+        if !is_valid {
+            verdicts.record_violation(
+                MONOTONIC_TOKENS,
+                [Some(service), None],
+                [lease.transitions, self.transitions, 0],
+            );
+        }
+        (self.version, self.transitions, self.holder) = (lease.version, lease.transitions, lease.holder);
+    }
+}
+
+/// Why leases may overlap right now: a paused process, or settings or clock drift that let a holder outlast its lease.
+fn suspension_reason(view: &WorldView<'_, Process>) -> Option<&'static str> {
+    let node_count = usize::from(view.topology.nodes);
+    if (0..node_count).any(|slot| view.kernel.statuses[slot] == Status::Paused) {
+        return Some("somebody_is_paused");
+    }
+    if view.settings[..node_count].iter().any(|settings| settings.step_down_after() >= settings.free_after()) {
+        return Some("holders_give_up_too_late");
+    }
+    // Include the service's clock if the service decides when a lease expires.
+    let clock_count = if view.settings[0].server_side_expiry { view.topology.process_count() } else { node_count };
+    let rates = || (0..clock_count).map(|slot| (1_000_000 + i64::from(view.kernel.drift(slot))) as u64);
+    let (slowest, fastest) = (rates().min().unwrap_or(1), rates().max().unwrap_or(1));
+    let steps_down_too_late = |settings: &LeaseSettings| {
+        u128::from(fastest) * u128::from(settings.step_down_after())
+            >= u128::from(slowest) * u128::from(settings.free_after())
+    };
+    view.settings[..node_count].iter().any(steps_down_too_late).then_some("clocks_differ_too_much")
+}

@@ -1,0 +1,85 @@
+//! Requests from candidates to the lease service, and its responses.
+
+use super::disk::Lease;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+
+/// The `request_id` of a change notification that the service pushes to candidates.
+pub const WATCH_ID: u64 = 0;
+
+/// A request or response. `request_id` is at least 1 and lets a candidate recognize late responses.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    Get {
+        request_id: u64,
+    },
+    /// Compare-and-set: stores `lease` if its version directly follows the stored one.
+    Put {
+        request_id: u64,
+        lease: Lease,
+    },
+    Record {
+        request_id: u64,
+        lease: Lease,
+    },
+    Done {
+        request_id: u64,
+        lease: Lease,
+    },
+    /// The `Put` was rejected. `lease` is the current record.
+    Conflict {
+        request_id: u64,
+        lease: Lease,
+    },
+}
+
+const LEASE_FIELDS: &[&str] = &["holder", "version", "transitions"];
+
+impl Told for Message {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "get", fields: &[], purposes: &[Purpose::Routine] },
+        MessageKind { id: "put", fields: LEASE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "record", fields: LEASE_FIELDS, purposes: &[Purpose::Routine] },
+        MessageKind { id: "done", fields: LEASE_FIELDS, purposes: &[Purpose::Election] },
+        MessageKind { id: "conflict", fields: LEASE_FIELDS, purposes: &[Purpose::Election, Purpose::Rejection] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            Message::Get { .. } => 0,
+            Message::Put { .. } => 1,
+            Message::Record { .. } => 2,
+            Message::Done { .. } => 3,
+            Message::Conflict { .. } => 4,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            Message::Get { .. } => Shape::Request,
+            Message::Put { .. } => Shape::Write,
+            Message::Record { .. } => Shape::Reply,
+            Message::Done { .. } => Shape::Grant,
+            Message::Conflict { .. } => Shape::Reject,
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        match self {
+            Message::Put { lease, .. } | Message::Done { lease, .. } => Some(Term::new(lease.transitions)),
+            _ => None,
+        }
+    }
+
+    fn field_values(&self) -> FieldValues {
+        match self {
+            Message::Get { .. } => [ABSENT; 5],
+            Message::Put { lease, .. }
+            | Message::Record { lease, .. }
+            | Message::Done { lease, .. }
+            | Message::Conflict { lease, .. } => {
+                [lease.holder.into(), lease.version, lease.transitions, ABSENT, ABSENT]
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! The `Protocol` implementation, which dispatches events to a candidate or the lease service.
+
+use super::candidate::Candidate;
+use super::disk::Disk;
+use super::inspect;
+use super::invariants::Invariants;
+use super::message::Message;
+use super::service::Service;
+use super::settings::LeaseSettings;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::rule::{Reason, Rule};
+use crate::sim::time::Micros;
+
+pub type Fx<'a> = Effects<'a, Process>;
+
+pub(super) const fn rule(number: u8) -> Rule {
+    Rule::new('L', number)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Timer {
+    Poll,
+    Deadline,
+    /// The service expires a lease that wasn't renewed.
+    Expiry,
+}
+
+const ALL: [Timer; 3] = [Timer::Poll, Timer::Deadline, Timer::Expiry];
+
+impl protocol::Timer for Timer {
+    const NAMES: &'static [&'static str] = &["poll", "deadline", "expiry"];
+    const ROUTINE: &'static [&'static str] = &["poll"];
+
+    fn number(self) -> u8 {
+        self as u8
+    }
+
+    fn from_number(number: u8) -> Timer {
+        ALL[usize::from(number).min(ALL.len() - 1)]
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Process {
+    Candidate(Candidate),
+    Service(Service),
+}
+
+impl Protocol for Process {
+    type Settings = LeaseSettings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Checker = Invariants;
+
+    fn has_fencing_tokens(settings: &LeaseSettings) -> bool {
+        settings.sequencer
+    }
+
+    fn server_count(_settings: &LeaseSettings) -> u8 {
+        1
+    }
+
+    fn settings_warning(nodes: &[LeaseSettings]) -> Option<&'static str> {
+        let deadline_too_short = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
+        if nodes.iter().any(|settings| deadline_too_short(settings) && !settings.renews_in_rounds) {
+            return Some("late_renewal");
+        }
+        // client-go rejects this combination (leaderelection.go, NewLeaderElector).
+        let deadline_too_long = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
+        nodes.iter().find(|settings| deadline_too_long(settings) && settings.grace_period == 0).map(|_| "late_deadline")
+    }
+
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk.seed(me, field, value)
+    }
+
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
+        if fx.me.is_node() {
+            Process::Candidate(Candidate::boot(fx))
+        } else {
+            Process::Service(Service::boot(disk, fx))
+        }
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        match self {
+            Process::Candidate(candidate) => candidate.on_message(message, fx),
+            Process::Service(service) => service.on_message(from, message, fx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
+        match (self, timer) {
+            (Process::Candidate(candidate), Timer::Poll) => candidate.poll(fx),
+            (Process::Candidate(candidate), _) => candidate.on_deadline(fx),
+            (Process::Service(service), _) => service.expire(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
+
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        let Process::Candidate(candidate) = self else {
+            if command != AdminCommand::SettingsChanged {
+                fx.ignore(Reason("nothing_to_do"));
+            }
+            return;
+        };
+        match command {
+            AdminCommand::Resign | AdminCommand::Fenced(_) => candidate.resign(fx),
+            AdminCommand::TimeoutNow => candidate.poll(fx),
+            AdminCommand::SettingsChanged => candidate.uses_sequencer = fx.settings.sequencer,
+            _ => fx.ignore(Reason("nothing_to_do")),
+        }
+    }
+
+    /// `None` if the service expires leases, because its expiry timer already shows the deadline.
+    fn leader_expiry(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
+        match self {
+            Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),
+            _ => None,
+        }
+    }
+
+    fn role_state(&self) -> RoleState {
+        let Process::Candidate(candidate) = self else {
+            return RoleState { label_id: "service", ..RoleState::default() };
+        };
+        // A leader reports the term that it acquired, even if the record has changed since.
+        let observed = candidate.observed.map(|(lease, _)| lease).filter(|lease| lease.transitions > 0);
+        let term = candidate.leader_term.or(observed.map(|lease| lease.transitions)).map(Term::new);
+        // The record may still name this candidate after it has stepped down.
+        let me = ProcessId::Node(candidate.me);
+        let holder = observed.filter(|lease| lease.holder > 0).map(|lease| ProcessId::Node(lease.holder));
+        let is_leader = candidate.is_leader();
+        RoleState {
+            role: if is_leader { Role::Leader } else { Role::Follower },
+            label_id: if is_leader { "holder" } else { "candidate" },
+            term,
+            leader: if is_leader { Some(me) } else { holder.filter(|&holder| holder != me) },
+            token: term.filter(|_| is_leader && candidate.uses_sequencer),
+        }
+    }
+
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Candidate(candidate) => inspect::candidate(candidate, inspection),
+            Process::Service(_) => {
+                inspection.displayed_timer = Some(protocol::Timer::number(Timer::Expiry));
+                inspect::disk(disk, inspection);
+            }
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspect::disk(disk, inspection);
+    }
+}

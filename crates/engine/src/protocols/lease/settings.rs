@@ -1,0 +1,227 @@
+//! Lease settings and presets. The durations use Kubernetes' names.
+
+use super::rule_switches::Switches;
+use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LeaseSettings {
+    /// A candidate may acquire the lease after seeing no renewal for this long.
+    pub lease_duration: Micros,
+    /// A holder steps down after failing to renew for this long.
+    pub renew_deadline: Micros,
+    /// Time between renewals.
+    pub retry_period: Micros,
+    /// Other candidates poll every `retry_period` plus a random extra of up to this percentage.
+    pub jitter_percent: u64,
+    /// How long an expired lease can't be acquired. Doesn't apply to a released lease.
+    pub lock_delay: Micros,
+    /// Whether a holder clears the record when it resigns.
+    pub release: bool,
+    /// Send the transition count with every write as a fencing token, like Chubby's sequencer and Consul's LockIndex. A
+    /// plain lease has no token (docs/protocols/fencing.md).
+    pub sequencer: bool,
+    /// A restarted node recognizes its own lease, as Patroni does by member name. Otherwise each incarnation has a new
+    /// identity and waits for its predecessor's lease to expire.
+    pub stable_identity: bool,
+    /// Renew in rounds like client-go: each round gets a full `renew_deadline`, and the holder steps down only when one
+    /// fails. Otherwise the deadline counts from the last renewal, and a holder steps down as soon as it sees another.
+    pub renews_in_rounds: bool,
+    /// The service expires unrenewed leases and notifies candidates of changes. Otherwise candidates detect expiry on
+    /// their own clocks when they poll.
+    pub server_side_expiry: bool,
+    /// How long a holder stays leader after its lease may have expired, in case only the service was unavailable.
+    pub grace_period: Micros,
+    /// This node's replication lag behind the last holder.
+    pub lag_bytes: u64,
+    /// A node with more lag than this doesn't acquire the lease. 0 means no limit.
+    pub max_lag_bytes: u64,
+    /// Disabled rules.
+    pub switches: Switches,
+}
+
+impl LeaseSettings {
+    pub fn quick() -> LeaseSettings {
+        LeaseSettings {
+            lease_duration: 3 * SECOND,
+            renew_deadline: 2 * SECOND,
+            retry_period: 400 * MILLISECOND,
+            jitter_percent: 120,
+            lock_delay: 0,
+            release: true,
+            sequencer: false,
+            stable_identity: true,
+            renews_in_rounds: false,
+            server_side_expiry: false,
+            grace_period: 0,
+            lag_bytes: 0,
+            max_lag_bytes: 0,
+            switches: Switches::default(),
+        }
+    }
+
+    /// How long a holder trusts its lease after a renewal: until the next round of retries has failed. Without
+    /// `renews_in_rounds`, this ends one retry period before expiry at the latest, but never before `renew_deadline`.
+    pub(super) fn local_validity(&self) -> Micros {
+        let round_end = self.retry_period + self.renew_deadline;
+        if self.renews_in_rounds {
+            return round_end;
+        }
+        round_end.min(self.lease_duration.saturating_sub(self.retry_period)).max(self.renew_deadline)
+    }
+
+    /// Maximum time from the last renewal until a holder that can't renew steps down.
+    pub(super) fn step_down_after(&self) -> Micros {
+        self.local_validity() + self.grace_period
+    }
+
+    /// Minimum time from the last renewal until another candidate may acquire the lease.
+    pub(super) fn free_after(&self) -> Micros {
+        self.lease_duration + self.lock_delay
+    }
+
+    /// Maximum time between polls by a candidate that doesn't hold the lease.
+    pub(super) fn max_poll_interval(&self) -> Micros {
+        self.retry_period + self.retry_period * self.jitter_percent / 100
+    }
+
+    /// Defaults of the Kubernetes controller manager. Unlike the scheduler, it doesn't release its lease on exit.
+    pub fn kubernetes() -> LeaseSettings {
+        LeaseSettings {
+            lease_duration: 15 * SECOND,
+            renew_deadline: 10 * SECOND,
+            retry_period: 2 * SECOND,
+            release: false,
+            stable_identity: false,
+            renews_in_rounds: true,
+            ..LeaseSettings::quick()
+        }
+    }
+
+    pub(super) fn exceeds_max_lag(&self) -> bool {
+        self.max_lag_bytes > 0 && self.lag_bytes > self.max_lag_bytes
+    }
+
+    /// Patroni's defaults: `ttl` 30 s, `loop_wait` 10 s, another 10 s of `retry_timeout` before the leader demotes
+    /// itself, and `maximum_lag_on_failover` 1 MiB.
+    pub fn patroni() -> LeaseSettings {
+        LeaseSettings {
+            lease_duration: 30 * SECOND,
+            renew_deadline: 20 * SECOND,
+            retry_period: 10 * SECOND,
+            jitter_percent: 0,
+            server_side_expiry: true,
+            max_lag_bytes: 1_048_576,
+            ..LeaseSettings::quick()
+        }
+    }
+
+    /// A lock in Consul's Go client: a 15 s session TTL, renewed at half the TTL and expired at twice the TTL, with the
+    /// default lock delay.
+    pub fn consul() -> LeaseSettings {
+        LeaseSettings {
+            lease_duration: 30 * SECOND,
+            renew_deadline: 7_500 * MILLISECOND,
+            retry_period: 7_500 * MILLISECOND,
+            jitter_percent: 0,
+            lock_delay: 15 * SECOND,
+            sequencer: true,
+            stable_identity: false,
+            server_side_expiry: true,
+            ..LeaseSettings::quick()
+        }
+    }
+
+    /// A Chubby lock: a 12 s session lease followed by a 45 s grace period (Burrows 2006, 2.8, 2.9).
+    pub fn chubby() -> LeaseSettings {
+        LeaseSettings {
+            lease_duration: 12 * SECOND,
+            renew_deadline: 12 * SECOND,
+            retry_period: 4 * SECOND,
+            jitter_percent: 0,
+            lock_delay: 60 * SECOND,
+            sequencer: true,
+            stable_identity: false,
+            server_side_expiry: true,
+            grace_period: 45 * SECOND,
+            ..LeaseSettings::quick()
+        }
+    }
+}
+
+impl Default for LeaseSettings {
+    fn default() -> LeaseSettings {
+        LeaseSettings::quick()
+    }
+}
+
+pub(super) const RENEW_DEADLINE_KEY: u8 = 1;
+
+const BYTES: FieldKind = FieldKind::Count { low: 0, high: 1 << 40 };
+
+const DURATION: FieldKind = FieldKind::Duration { low: 10 * MILLISECOND, high: HOUR };
+
+impl Settings for LeaseSettings {
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
+    const FIELDS: &'static [Field] = &[
+        Field { key: 0, id: "lease_duration", kind: DURATION },
+        Field { key: RENEW_DEADLINE_KEY, id: "renew_deadline", kind: DURATION },
+        Field { key: 2, id: "retry_period", kind: DURATION },
+        Field { key: 3, id: "jitter", kind: FieldKind::Count { low: 0, high: 1_000 } },
+        Field { key: 4, id: "lock_delay", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 5, id: "release", kind: FieldKind::Bool },
+        Field { key: 6, id: "sequencer", kind: FieldKind::Bool },
+        Field { key: 7, id: "knows_itself", kind: FieldKind::Bool },
+        Field { key: 8, id: "renews_in_rounds", kind: FieldKind::Bool },
+        Field { key: 9, id: "service_ends_leases", kind: FieldKind::Bool },
+        Field { key: 10, id: "grace", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 11, id: "lag", kind: BYTES },
+        Field { key: 12, id: "maximum_lag", kind: BYTES },
+    ];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[
+        ("quick", LeaseSettings::quick),
+        ("kubernetes", LeaseSettings::kubernetes),
+        ("patroni", LeaseSettings::patroni),
+        ("consul", LeaseSettings::consul),
+        ("chubby", LeaseSettings::chubby),
+    ];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            DISABLED_RULES_KEY => self.switches.value(),
+            0 => Value::Duration(self.lease_duration),
+            RENEW_DEADLINE_KEY => Value::Duration(self.renew_deadline),
+            2 => Value::Duration(self.retry_period),
+            3 => Value::Count(self.jitter_percent),
+            4 => Value::Duration(self.lock_delay),
+            5 => Value::Bool(self.release),
+            6 => Value::Bool(self.sequencer),
+            7 => Value::Bool(self.stable_identity),
+            8 => Value::Bool(self.renews_in_rounds),
+            9 => Value::Bool(self.server_side_expiry),
+            10 => Value::Duration(self.grace_period),
+            11 => Value::Count(self.lag_bytes),
+            _ => Value::Count(self.max_lag_bytes),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Duration(duration)) => self.lease_duration = duration,
+            (RENEW_DEADLINE_KEY, Value::Duration(duration)) => self.renew_deadline = duration,
+            (2, Value::Duration(duration)) => self.retry_period = duration,
+            (3, Value::Count(count)) => self.jitter_percent = count,
+            (4, Value::Duration(duration)) => self.lock_delay = duration,
+            (5, Value::Bool(enabled)) => self.release = enabled,
+            (6, Value::Bool(enabled)) => self.sequencer = enabled,
+            (7, Value::Bool(enabled)) => self.stable_identity = enabled,
+            (8, Value::Bool(enabled)) => self.renews_in_rounds = enabled,
+            (9, Value::Bool(enabled)) => self.server_side_expiry = enabled,
+            (10, Value::Duration(duration)) => self.grace_period = duration,
+            (11, Value::Count(bytes)) => self.lag_bytes = bytes,
+            (12, Value::Count(bytes)) => self.max_lag_bytes = bytes,
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! The leader election protocols, as pure state machines that don't depend on each other.
+//! To add one, create a directory here, a catalog in `locales/` and a line in `for_all_protocols!`.
+
+pub mod aliases;
+pub mod bully;
+pub mod kafka;
+pub mod lease;
+pub mod paxos;
+pub mod raft;
+pub mod ring;
+pub mod rule_switches;
+pub mod zab;
+pub mod zookeeper;
+
+use crate::sim::network::message::Shape;
+
+/// Invokes the given macro with the list of all protocols, in menu order. Each line has:
+/// - the id used in scenario files and URLs, which also names the protocol's catalog and lazy chunk
+/// - the number used in links, which is never reused
+/// - the process type
+///
+/// The first protocol is the default and is part of the web app's first load.
+#[macro_export]
+macro_rules! for_all_protocols {
+    ($take:ident) => {
+        $take! {
+            raft 1 raft::Raft;
+            paxos 3 paxos::Paxos;
+            zab 4 zab::Zab;
+            bully 2 bully::Bully;
+            zookeeper 5 zookeeper::Process;
+            lease 6 lease::Process;
+            appointed 7 kafka::Process;
+            ring 8 ring::Ring;
+        }
+    };
+}
+
+/// The two message kinds that the legend shows for each protocol. A protocol uses the pair whose kinds it has.
+pub static LEGEND_MESSAGES: [[(&str, Shape); 2]; 8] = [
+    [("vote_request", Shape::Request), ("append", Shape::Entries)],
+    [("prepare", Shape::Request), ("accept", Shape::Entries)],
+    [("looking_vote", Shape::Request), ("proposal", Shape::Entries)],
+    [("election", Shape::Request), ("coordinator", Shape::Command)],
+    [("election", Shape::Request), ("elected", Shape::Command)],
+    [("create", Shape::Write), ("event", Shape::Command)],
+    [("get", Shape::Request), ("put", Shape::Write)],
+    [("fetch", Shape::Request), ("state", Shape::Command)],
+];
+
+/// Abbreviations of protocol ids, for hand-written URLs.
+pub const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];

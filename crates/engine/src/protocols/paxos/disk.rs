@@ -1,0 +1,137 @@
+//! A Paxos node's persistent state: its promise, its acceptances, its last ballot and the values it has learned.
+
+use super::value::Value;
+use super::{Ballot, Slot};
+use crate::sim::cluster::process_id::Topology;
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::protocol::Disk;
+use crate::sim::request::ShortText;
+use std::collections::BTreeMap;
+
+/// A value and the ballot in which it was accepted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Acceptance {
+    pub ballot: Ballot,
+    pub value: Value,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct PaxosDisk {
+    /// Acceptor: the highest ballot promised or accepted. It applies to all slots.
+    pub promised: Ballot,
+    /// Acceptor: the latest acceptance in each slot.
+    pub accepted: BTreeMap<Slot, Acceptance>,
+    /// Proposer: the number of the last ballot used.
+    pub last_ballot_number: u64,
+    /// Learner: the chosen values from slot 1, without gaps. Optional, but avoids fetching them again after a restart.
+    pub chosen: Vec<Value>,
+}
+
+/// The highest slot that a scenario file may set. A new leader has to fill every gap below it.
+const MAX_INITIAL_SLOT: Slot = 10_000;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum PaxosRecord {
+    Promised(Ballot),
+    Accepted {
+        slot: Slot,
+        ballot: Ballot,
+        value: Value,
+    },
+    /// The proposer has started this ballot, and the node's own acceptor has promised it.
+    BallotUsed(Ballot),
+    /// The value chosen for the next slot.
+    Chosen(Value),
+}
+
+impl Disk for PaxosDisk {
+    type Record = PaxosRecord;
+
+    fn apply(&mut self, record: &PaxosRecord) {
+        match *record {
+            PaxosRecord::Promised(ballot) => self.promised = self.promised.max(ballot),
+            PaxosRecord::Accepted { slot, ballot, value } => {
+                self.promised = self.promised.max(ballot);
+                self.accepted.insert(slot, Acceptance { ballot, value });
+            }
+            PaxosRecord::BallotUsed(ballot) => {
+                self.last_ballot_number = ballot.number;
+                self.promised = self.promised.max(ballot);
+            }
+            PaxosRecord::Chosen(value) => self.chosen.push(value),
+        }
+    }
+}
+
+impl PaxosDisk {
+    /// Applies one field of a scenario file's `initial` entry: `"promised": [3, 2]`, `"used": 4`, `"accepted": [[1, [3,
+    /// 2], "v"]]` or `"accepted": {"1": [[3, 2], "v"]}`.
+    pub fn set_initial_field(
+        &mut self,
+        topology: Topology,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        match field {
+            "promised" => self.promised = self.promised.max(parse_ballot(topology, value)?),
+            "used" => self.last_ballot_number = value.as_number()?,
+            "accepted" => {
+                for (slot, pair) in parse_slots(value)? {
+                    let pair = pair?;
+                    if slot == 0 || slot > MAX_INITIAL_SLOT {
+                        return Err(ValidationError::new("slots", &[&MAX_INITIAL_SLOT]));
+                    }
+                    let [raw_ballot, raw_value] = pair else { return Err("accepted_pair".into()) };
+                    let ballot = parse_ballot(topology, raw_ballot)?;
+                    self.promised = self.promised.max(ballot);
+                    self.accepted.insert(slot, Acceptance { ballot, value: parse_value(raw_value)? });
+                }
+            }
+            _ => return Err(ValidationError::new("paxos_keeps", &[&field])),
+        }
+        Ok(())
+    }
+}
+
+type RawAcceptance<'a> = Result<&'a [DataValue], ValidationError>;
+
+/// Splits the `accepted` field, a list or a map, into slots and their unparsed ballot and value.
+fn parse_slots(value: &DataValue) -> Result<Vec<(Slot, RawAcceptance<'_>)>, ValidationError> {
+    match value {
+        DataValue::Map(entries) => entries
+            .iter()
+            .map(|(slot, pair)| {
+                let slot = slot.parse().map_err(|_| ValidationError::new("no_slot", &[slot]))?;
+                Ok((slot, pair.as_list()))
+            })
+            .collect(),
+        _ => value
+            .as_list()?
+            .iter()
+            .map(|entry| {
+                let entry = entry.as_list()?;
+                let [slot, pair @ ..] = entry else { return Err("accepted_entry".into()) };
+                Ok((slot.as_number()?, Ok(pair)))
+            })
+            .collect(),
+    }
+}
+
+fn parse_ballot(topology: Topology, value: &DataValue) -> Result<Ballot, ValidationError> {
+    let parts = value.as_numbers()?;
+    let [number, by] = parts[..] else { return Err("ballot".into()) };
+    let by = u8::try_from(by).ok().filter(|&by| by >= 1 && by <= topology.nodes);
+    let by = by.ok_or("ballot_node")?;
+    Ok(Ballot { number, node: by })
+}
+
+fn parse_value(value: &DataValue) -> Result<Value, ValidationError> {
+    let text = match value {
+        DataValue::Null => return Ok(Value::NoOp),
+        DataValue::Text(text) => text.clone(),
+        _ => value.as_number()?.to_string(),
+    };
+    let text = ShortText::new(&text).ok_or("short_value")?;
+    Ok(Value::Write { request: 0, text })
+}

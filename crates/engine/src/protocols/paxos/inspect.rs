@@ -1,0 +1,184 @@
+//! Describes a Paxos node's state for the inspector and the cluster view.
+
+use super::disk::{Acceptance, PaxosDisk};
+use super::leader::Leader;
+use super::membership::latest_voters;
+use super::process::{Paxos, PaxosTimer, Phase};
+use super::settings::Mode;
+use super::value::Value;
+use super::{Ballot, Slot};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::inspection::{DisplayValue, Inspection, InspectorRow, LogCell, QuorumCount, VoterStatus};
+use crate::sim::protocol::Timer;
+use std::collections::BTreeMap;
+
+/// How many of the latest slots are shown.
+const MAX_VISIBLE_SLOTS: u64 = 24;
+
+impl Paxos {
+    pub(super) fn describe(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
+        self.describe_phase(inspection);
+        inspection.card = acceptor_rows(self.promised, &self.accepted);
+        inspection.add_row("ballot", self.ballot().map_or(DisplayValue::Empty, DisplayValue::Term));
+        inspection.add_row("seen", format_ballot(self.highest_seen));
+        inspection.add_row("commit", DisplayValue::Number(self.chosen_up_to()));
+        inspection.add_row("chosen", format_values(&self.chosen));
+        let members = self.membership();
+        if members.voters.len() < self.votes.len() || latest_voters(&self.chosen).is_some() {
+            let node_list = |nodes: NodeSet| DisplayValue::Processes(nodes.nodes().collect());
+            inspection.add_row("members", node_list(members.voters));
+            if !members.outgoing_voters.is_empty() {
+                inspection.add_row("members_before", node_list(members.outgoing_voters));
+            }
+            inspection.add_row("learners", node_list(members.learners));
+        }
+        if let Some((_, value)) = self.pending_write {
+            inspection.add_row("wish", DisplayValue::Text(value.to_string()));
+        }
+        if let Phase::Leading(leader) = &self.phase {
+            inspection.add_row("next", DisplayValue::Number(leader.next_slot));
+            inspection.add_row(
+                "open",
+                DisplayValue::Numbers(leader.proposals.iter().map(|proposal| proposal.slot).collect()),
+            );
+        }
+        if let Some(leader) = self.lease_holder {
+            inspection.add_row("granted", DisplayValue::Process(leader));
+        }
+        add_slot_strip(
+            &self.accepted,
+            |slot| slot <= self.chosen_up_to() || self.chosen_after_gap.contains_key(&slot),
+            inspection,
+        );
+        disk.add_rows(inspection);
+    }
+
+    fn describe_phase(&self, inspection: &mut Inspection) {
+        match &self.phase {
+            Phase::Follower { leader } => {
+                inspection.subtitle = match leader {
+                    Some(ballot) => Some(("ballot", DisplayValue::Term(*ballot))),
+                    None if self.mode == Mode::SingleDecree && !self.chosen.is_empty() => {
+                        Some(("learned", DisplayValue::Text(self.chosen[0].to_string())))
+                    }
+                    None if self.promised == Ballot::default() => Some(("unpromised", DisplayValue::Empty)),
+                    None => Some(("promised", format_ballot(self.promised))),
+                };
+                let ring =
+                    if self.lease_holder.is_some() { PaxosTimer::GrantedLease } else { PaxosTimer::LeaderTimeout };
+                inspection.displayed_timer = Some(ring.number());
+            }
+            Phase::Waiting => {
+                inspection.subtitle = Some(("promised", format_ballot(self.promised)));
+                inspection.displayed_timer = Some(PaxosTimer::Election.number());
+            }
+            Phase::Probing { replies, .. } => {
+                inspection.subtitle = Some(("asking", DisplayValue::Empty));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("answers", *replies, NodeSet::default()));
+            }
+            Phase::Preparing { ballot, promises, rejections, .. } => {
+                inspection.subtitle = Some(("preparing", DisplayValue::Term(*ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("promises", *promises, *rejections));
+            }
+            Phase::Accepting { ballot, accepts, .. } => {
+                inspection.subtitle = Some(("accepting", DisplayValue::Term(*ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Round.number());
+                inspection.quorum = Some(self.tally("accepts", *accepts, NodeSet::default()));
+            }
+            Phase::Leading(leader) => {
+                inspection.subtitle = Some(("ballot", DisplayValue::Term(leader.ballot)));
+                inspection.displayed_timer = Some(PaxosTimer::Lease.number());
+                inspection.quorum = Some(self.leader_tally(leader));
+            }
+        }
+    }
+
+    /// Tallies acceptances of the oldest pending proposal or, if there is none, replies to recent heartbeats.
+    fn leader_tally(&self, leader: &Leader) -> QuorumCount {
+        match leader.proposals.front() {
+            Some(proposal) => self.tally("accepts", proposal.accepts, NodeSet::default()),
+            None => {
+                let mut active = leader.recently_active[0];
+                self.nodes().filter(|&node| leader.recently_active[1].contains(node)).for_each(|node| {
+                    active.insert(node);
+                });
+                self.tally("heard", active, NodeSet::default())
+            }
+        }
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (1..=self.votes.len() as u8).map(ProcessId::Node)
+    }
+
+    fn tally(&self, counts: &'static str, granted: NodeSet, rejected: NodeSet) -> QuorumCount {
+        let vote_of = |node: ProcessId| match () {
+            () if granted.contains(node) => VoterStatus::Counted,
+            () if rejected.contains(node) => VoterStatus::Rejected,
+            () => VoterStatus::Pending,
+        };
+        let members = self.membership();
+        let voters = self.nodes().filter(|&node| members.may_vote(node));
+        let seats = voters.map(|node| (node, vote_of(node))).collect();
+        QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding: true }
+    }
+}
+
+impl PaxosDisk {
+    pub(super) fn describe(&self, inspection: &mut Inspection) {
+        inspection.subtitle = Some(("promised", format_ballot(self.promised)));
+        inspection.card = acceptor_rows(self.promised, &self.accepted);
+        add_slot_strip(&self.accepted, |slot| slot <= self.chosen.len() as Slot, inspection);
+        inspection.add_durable_row("chosen", format_values(&self.chosen));
+        self.add_rows(inspection);
+    }
+
+    fn add_rows(&self, inspection: &mut Inspection) {
+        inspection.add_durable_row("promised", format_ballot(self.promised));
+        inspection.add_durable_row("used", DisplayValue::Number(self.last_ballot_number));
+        let is_visible =
+            |slot: &Slot| *slot + MAX_VISIBLE_SLOTS > self.accepted.keys().next_back().copied().unwrap_or(0);
+        let visible = self.accepted.iter().filter(|(slot, _)| is_visible(slot));
+        let text: Vec<String> =
+            visible.map(|(slot, acceptance)| format!("{slot}: {} {}", acceptance.ballot, acceptance.value)).collect();
+        inspection.add_durable_row("accepted", DisplayValue::Text(text.join(", ")));
+    }
+}
+
+/// Lists the latest chosen values in slot order.
+fn format_values(chosen: &[Value]) -> DisplayValue {
+    let latest = &chosen[chosen.len().saturating_sub(MAX_VISIBLE_SLOTS as usize)..];
+    match latest {
+        [] => DisplayValue::Empty,
+        _ => DisplayValue::Text(latest.iter().map(Value::to_string).collect::<Vec<String>>().join(", ")),
+    }
+}
+
+fn format_ballot(ballot: Ballot) -> DisplayValue {
+    if ballot == Ballot::default() { DisplayValue::Empty } else { DisplayValue::Term(ballot) }
+}
+
+/// Rows for the acceptor's promised ballot and the ballot accepted in its highest slot.
+fn acceptor_rows(promised: Ballot, accepted: &BTreeMap<Slot, Acceptance>) -> Vec<InspectorRow> {
+    let latest =
+        accepted.values().next_back().map_or(DisplayValue::Empty, |acceptance| DisplayValue::Term(acceptance.ballot));
+    let row = |id, value| InspectorRow { id, value, durable: true };
+    vec![row("promised", format_ballot(promised)), row("accepted", latest)]
+}
+
+/// Adds one cell per slot. An empty cell is a gap.
+fn add_slot_strip(
+    accepted: &BTreeMap<Slot, Acceptance>,
+    is_chosen: impl Fn(Slot) -> bool,
+    inspection: &mut Inspection,
+) {
+    let Some(&last) = accepted.keys().next_back() else { return };
+    inspection.log_start = last.saturating_sub(MAX_VISIBLE_SLOTS - 1).max(1);
+    for slot in inspection.log_start..=last {
+        let ballot = accepted.get(&slot).map_or(Ballot::default(), |acceptance| acceptance.ballot);
+        inspection.log.push(LogCell { number: ballot.number, prefix: ' ', term: ballot, settled: is_chosen(slot) });
+    }
+}

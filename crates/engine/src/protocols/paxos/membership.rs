@@ -1,0 +1,92 @@
+//! Membership changes: the voter set is a value in the log (P-17). Other nodes receive the log but don't count toward
+//! quorums.
+//! Based on riak_ensemble's views (`riak_ensemble_peer.erl`, `riak_ensemble_msg.erl`): during a change, both sets need
+//! a majority.
+
+use super::leader::Leader;
+use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
+use super::rule_switches::{Switch, switched};
+use super::settings::{Mode, PaxosSettings};
+use super::value::Value;
+use crate::sim::cluster::membership::{Members, MembershipChange};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::Topology;
+use crate::sim::rule::Reason;
+
+/// The voters until the log contains a voter set.
+pub(super) fn initial_voters(settings: &PaxosSettings, topology: Topology) -> NodeSet {
+    NodeSet::up_to(if settings.members == 0 { topology.nodes } else { settings.members.min(topology.nodes) })
+}
+
+/// The last voter set in `values`.
+pub(super) fn latest_voters(values: &[Value]) -> Option<NodeSet> {
+    values.iter().rev().find_map(|value| value.voters())
+}
+
+impl Paxos {
+    /// Voter sets that this node has accepted beyond its chosen prefix.
+    fn pending_voter_sets(&self) -> impl Iterator<Item = NodeSet> {
+        self.accepted.range(self.chosen_up_to() + 1..).filter_map(|(_, acceptance)| acceptance.value.voters())
+    }
+
+    /// Whether `nodes` include a majority of the current voters and of every pending voter set.
+    pub(super) fn is_quorum(&self, nodes: NodeSet, fx: &Fx<'_>) -> bool {
+        let mut pending = self.pending_voter_sets().peekable();
+        let ignore_old_voters = switched(fx.settings, Switch::SkipJointQuorum) && pending.peek().is_some();
+        (ignore_old_voters || nodes.is_majority_of(self.voters)) && pending.all(|voters| nodes.is_majority_of(voters))
+    }
+
+    pub(super) fn is_voter(&self) -> bool {
+        self.voters.contains(self.me) || self.pending_voter_sets().any(|voters| voters.contains(self.me))
+    }
+
+    pub(super) fn membership(&self) -> Members {
+        let all_nodes = NodeSet::up_to(self.votes.len() as u8);
+        let voters = self.pending_voter_sets().last().unwrap_or(self.voters);
+        let before = if voters == self.voters { NodeSet::default() } else { self.voters };
+        Members { voters, outgoing_voters: before, learners: all_nodes - (voters | before) }
+    }
+
+    pub(super) fn change_voters(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        fx.because(rule(17));
+        let next = match step {
+            MembershipChange::Add | MembershipChange::Promote => self.voters | nodes,
+            MembershipChange::AddLearner | MembershipChange::Remove => self.voters - nodes,
+            MembershipChange::Replace => nodes,
+            MembershipChange::ForceReplace => return fx.ignore(Reason("majority_decides")),
+        };
+        let reason = match &self.phase {
+            _ if fx.settings.mode == Mode::SingleDecree => "one_decision_same_voters",
+            Phase::Leading(_) if self.pending_voter_sets().next().is_some() => "change_not_chosen",
+            Phase::Leading(_) if next == self.voters => "same_voters",
+            Phase::Leading(_) if next.is_empty() => "nobody_left",
+            Phase::Leading(_) => "",
+            _ => "not_the_leader",
+        };
+        if !reason.is_empty() {
+            return fx.ignore(Reason(reason));
+        }
+        fx.note("voters_change", [next.len() as u64, next.len() as u64 / 2 + 1, 0]);
+        self.propose_next(Value::Voters(next), fx);
+    }
+
+    /// Drops the lease that the old voters granted, and steps down if the leader is no longer a voter.
+    pub(super) fn on_voters_chosen(&mut self, fx: &mut Fx<'_>) {
+        let Phase::Leading(leader) = &mut self.phase else { return };
+        fx.because(rule(17));
+        leader.drop_lease();
+        fx.cancel_timer(PaxosTimer::Lease);
+        if !self.voters.contains(self.me) {
+            fx.ignore(Reason("has_no_vote"));
+            self.step_down(fx);
+            self.discover_leader(fx.settings.deferral_timeout, fx);
+        }
+    }
+}
+
+impl Leader {
+    fn drop_lease(&mut self) {
+        self.pending_heartbeats.clear();
+        (self.lease_start, self.lease_end) = (None, 0);
+    }
+}

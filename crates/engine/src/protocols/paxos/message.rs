@@ -1,0 +1,200 @@
+//! Paxos messages.
+
+use super::value::Value;
+use super::{Ballot, Slot};
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+
+/// One acceptance, as reported in a Promise.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct AcceptedSlot {
+    pub slot: Slot,
+    pub ballot: Ballot,
+    pub value: Value,
+}
+
+/// Why an acceptor rejected a ballot.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum NackReason {
+    /// The acceptor has promised an equal or higher ballot.
+    Preempted,
+    /// The acceptor has granted a lease to another leader, or may have done so before a crash.
+    Leased,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum PaxosMessage {
+    /// Phase 1a, for all slots from `first_slot` on.
+    Prepare {
+        ballot: Ballot,
+        first_slot: Slot,
+    },
+    /// Phase 1b.
+    Promise {
+        ballot: Ballot,
+        accepted: Vec<AcceptedSlot>,
+    },
+    /// Phase 2a. `chosen` is the last slot of the leader's chosen prefix.
+    Accept {
+        ballot: Ballot,
+        slot: Slot,
+        value: Value,
+        chosen: Slot,
+    },
+    /// Phase 2b.
+    Accepted {
+        ballot: Ballot,
+        slot: Slot,
+        value: Value,
+    },
+    /// Rejects `ballot` and reports the ballot that the acceptor has promised.
+    Nack {
+        ballot: Ballot,
+        promised: Ballot,
+        reason: NackReason,
+    },
+    Heartbeat {
+        ballot: Ballot,
+        seq: u64,
+        chosen: Slot,
+    },
+    /// Reports the sender's chosen prefix, and grants a lease if leases are enabled.
+    HeartbeatReply {
+        ballot: Ballot,
+        seq: u64,
+        chosen: Slot,
+    },
+    /// Chosen values from `first_slot` on, for a lagging node.
+    Chosen {
+        ballot: Ballot,
+        first_slot: Slot,
+        values: Vec<Value>,
+    },
+    /// Asks whether the recipient has a leader. Carries the highest ballot that the sender has seen.
+    Probe {
+        ballot: Ballot,
+    },
+    /// The latest heartbeat that the sender knows of, and whether the sender still has a leader.
+    ProbeReply {
+        ballot: Ballot,
+        seq: u64,
+        has_leader: bool,
+    },
+}
+
+impl PaxosMessage {
+    /// The ballot that the message refers to.
+    pub fn ballot(&self) -> Ballot {
+        use PaxosMessage::*;
+        match *self {
+            Prepare { ballot, .. }
+            | Promise { ballot, .. }
+            | Accept { ballot, .. }
+            | Accepted { ballot, .. }
+            | Nack { ballot, .. }
+            | Heartbeat { ballot, .. }
+            | HeartbeatReply { ballot, .. }
+            | Chosen { ballot, .. }
+            | Probe { ballot }
+            | ProbeReply { ballot, .. } => ballot,
+        }
+    }
+}
+
+impl Message for PaxosMessage {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "prepare",
+            fields: &["ballot", "by", "slot"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind {
+            id: "promise",
+            fields: &["ballot", "by", "accepted_slots", "accepted_ballot", "accepted_by"],
+            purposes: &[Purpose::Election, Purpose::DurableVote],
+        },
+        MessageKind {
+            id: "accept",
+            fields: &["ballot", "by", "slot", "value", "chosen"],
+            purposes: &[Purpose::Request, Purpose::Replication],
+        },
+        MessageKind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[] },
+        MessageKind {
+            id: "nack",
+            fields: &["ballot", "by", "promised", "promised_by", "leased"],
+            purposes: &[Purpose::Rejection],
+        },
+        MessageKind { id: "heartbeat", fields: &["ballot", "by", "beat", "chosen"], purposes: &[Purpose::Heartbeat] },
+        MessageKind {
+            id: "heartbeat_reply",
+            fields: &["ballot", "by", "beat", "chosen"],
+            purposes: &[Purpose::Heartbeat],
+        },
+        MessageKind { id: "chosen", fields: &["ballot", "by", "slot", "count"], purposes: &[] },
+        MessageKind { id: "probe", fields: &["ballot", "by"], purposes: &[] },
+        MessageKind { id: "probe_reply", fields: &["ballot", "by", "beat", "follows"], purposes: &[] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            PaxosMessage::Prepare { .. } => 0,
+            PaxosMessage::Promise { .. } => 1,
+            PaxosMessage::Accept { .. } => 2,
+            PaxosMessage::Accepted { .. } => 3,
+            PaxosMessage::Nack { .. } => 4,
+            PaxosMessage::Heartbeat { .. } => 5,
+            PaxosMessage::HeartbeatReply { .. } => 6,
+            PaxosMessage::Chosen { .. } => 7,
+            PaxosMessage::Probe { .. } => 8,
+            PaxosMessage::ProbeReply { .. } => 9,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            PaxosMessage::Prepare { .. } | PaxosMessage::Probe { .. } => Shape::Request,
+            PaxosMessage::Promise { .. } => Shape::Grant,
+            PaxosMessage::Accept { .. } | PaxosMessage::Chosen { .. } => Shape::Entries,
+            PaxosMessage::Nack { .. } => Shape::Reject,
+            PaxosMessage::Heartbeat { .. } => Shape::Heartbeat,
+            PaxosMessage::Accepted { .. } | PaxosMessage::HeartbeatReply { .. } | PaxosMessage::ProbeReply { .. } => {
+                Shape::Reply
+            }
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        match self {
+            PaxosMessage::Nack { promised, .. } => Some(*promised),
+            other => Some(other.ballot()).filter(|ballot| ballot.number > 0),
+        }
+    }
+
+    fn field_values(&self) -> FieldValues {
+        let Ballot { number, node: by } = self.ballot();
+        let fields = |a, b, c| [number, u64::from(by), a, b, c];
+        match self {
+            PaxosMessage::Prepare { first_slot, .. } => fields(*first_slot, ABSENT, ABSENT),
+            PaxosMessage::Promise { accepted, .. } => {
+                let highest = accepted.iter().map(|report| report.ballot).max();
+                let highest_field = |field: fn(Ballot) -> u64| highest.map_or(ABSENT, field);
+                fields(
+                    accepted.len() as u64,
+                    highest_field(|ballot| ballot.number),
+                    highest_field(|ballot| u64::from(ballot.node)),
+                )
+            }
+            PaxosMessage::Accept { slot, value, chosen, .. } => fields(*slot, value.number(), *chosen),
+            PaxosMessage::Accepted { slot, value, .. } => fields(*slot, value.number(), ABSENT),
+            PaxosMessage::Nack { promised, reason, .. } => {
+                fields(promised.number, u64::from(promised.node), u64::from(*reason == NackReason::Leased))
+            }
+            PaxosMessage::Heartbeat { seq, chosen, .. } | PaxosMessage::HeartbeatReply { seq, chosen, .. } => {
+                fields(*seq, *chosen, ABSENT)
+            }
+            PaxosMessage::Chosen { first_slot, values, .. } => fields(*first_slot, values.len() as u64, ABSENT),
+            PaxosMessage::Probe { .. } => fields(ABSENT, ABSENT, ABSENT),
+            PaxosMessage::ProbeReply { seq, has_leader, .. } => fields(*seq, u64::from(*has_leader), ABSENT),
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Admin commands from operators, and fencing rejections from the store.
+
+use super::role::Role;
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use super::timer::Timer;
+use crate::sim::cluster::term_and_role::FencingToken;
+
+impl Raft {
+    /// Steps down to follower without changing the term.
+    pub(super) fn on_resign(&mut self, fx: &mut Fx<'_>) {
+        if !self.is_leader() {
+            return fx.ignore(reason::NOT_LEADER);
+        }
+        fx.note("resigned", [self.current_term, 0, 0]);
+        self.become_follower(None, fx);
+    }
+
+    /// Forgets the current leader, which ends leader stickiness.
+    pub(super) fn on_forget_leader(&mut self, fx: &mut Fx<'_>) {
+        if super::read::uses_lease_reads(fx.settings) {
+            return fx.ignore(reason::LEASE_NEEDS_STICKINESS);
+        }
+        let Role::Follower { leader } = &mut self.role else { return fx.ignore(reason::NOT_FOLLOWER) };
+        if leader.take().is_none() {
+            return fx.ignore(reason::NOTHING_TO_DO);
+        }
+        fx.cancel_timer(Timer::LeaderContact);
+    }
+
+    /// Steps down if the store has seen a higher fencing token (F-2).
+    pub(super) fn on_fenced(&mut self, token: FencingToken, fx: &mut Fx<'_>) {
+        if !self.is_leader() || token.number <= self.current_term {
+            return fx.ignore(reason::NOTHING_TO_DO);
+        }
+        fx.note("fenced", [token.number, 0, 0]);
+        self.become_follower(None, fx);
+    }
+
+    /// A leader applies new settings immediately. A follower applies them when it next resets its election timer.
+    pub(super) fn on_settings_changed(&mut self, fx: &mut Fx<'_>) {
+        self.refresh_membership(fx);
+        if !self.is_leader() {
+            self.randomized_timeout = 0;
+            return;
+        }
+        fx.because(rules::LEADER_APPENDS);
+        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
+        if !fx.settings.check_quorum {
+            fx.cancel_timer(Timer::QuorumCheck);
+        } else if !fx.is_running(Timer::QuorumCheck) {
+            fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! Advancing the commit index (R-12 to R-14, Raft 5.3 and 5.4.2).
+
+use super::role::Role;
+use super::rule_switches::{Switch, switched};
+use super::rules;
+use super::server::{Fx, Raft};
+use crate::sim::request::Response;
+use crate::sim::rule::Rule;
+
+impl Raft {
+    /// commits the highest entry that a quorum has persisted, provided that it is from the current term.
+    pub(super) fn advance_commit(&mut self, fx: &mut Fx<'_>) {
+        let Role::Leader(leader) = &self.role else { return };
+        let extra_count = self.removed_leader_count(fx);
+        let is_replicated =
+            |index: u64| self.is_quorum(leader.nodes_where(|progress| progress.match_index >= index), extra_count);
+        let match_indexes = leader.progress.iter().map(|progress| progress.match_index);
+        let Some(index) = match_indexes.filter(|&index| index > self.commit_index && is_replicated(index)).max() else {
+            return;
+        };
+        let is_current_term = self.log.term_at(index) == Some(self.current_term);
+        if !is_current_term && !switched(fx.settings, Switch::CommitOldTerms) {
+            return;
+        }
+        let had_committed_in_term = self.has_committed_in_term();
+        let old_commit = self.commit_index;
+        fx.because(rules::LEADER_COMMIT);
+        self.commit_to(index, rules::LEADER_COMMIT, fx);
+        self.respond_to_writes(fx);
+        if fx.settings.broadcast_commit {
+            self.broadcast_append(fx);
+        }
+        if !had_committed_in_term {
+            self.start_deferred_reads(fx);
+        }
+        self.maybe_compact(rules::LEADER_COMMIT, fx);
+        self.finish_membership_change(old_commit, fx);
+    }
+
+    /// raises a follower's commit index. The follower's log must be known to match the leader's up to `index`.
+    pub(super) fn update_follower_commit(&mut self, index: u64, fx: &mut Fx<'_>) {
+        // the commit index never decreases.
+        if index > self.commit_index {
+            self.commit_to(index, rules::FOLLOWER_COMMIT, fx);
+        }
+    }
+
+    /// Sets the commit index and serves the follower reads that waited for it. Later effects cite `resume_rule`.
+    fn commit_to(&mut self, index: u64, resume_rule: Rule, fx: &mut Fx<'_>) {
+        self.commit_index = index;
+        fx.note("committed", [index, self.log.term_at(index).unwrap_or(0), 0]);
+        self.refresh_membership(fx);
+        self.serve_follower_reads(resume_rule, fx);
+    }
+
+    /// Acknowledges committed client writes. An etcd server first waits for its own disk write (R-6c).
+    pub(super) fn respond_to_writes(&mut self, fx: &mut Fx<'_>) {
+        let limit = if fx.settings.etcd_server { self.durable_index } else { u64::MAX };
+        let commit = self.commit_index.min(limit);
+        let Role::Leader(leader) = &mut self.role else { return };
+        while let Some(write) = leader.pending_writes.front().copied().filter(|write| write.index <= commit) {
+            leader.pending_writes.pop_front();
+            fx.respond(write.id, Response::Written { index: write.index });
+        }
+    }
+}

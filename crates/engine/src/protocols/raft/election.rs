@@ -1,0 +1,148 @@
+//! The candidate's side of an election: requesting votes, counting them and becoming leader (R-3 to R-9, Raft 5.2).
+
+use super::log::Command;
+use super::message::{Message, RequestVote};
+use super::role::{Leader, Progress, Role, Votes};
+use super::rule_switches::{Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use super::timer::Timer;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::WriteId;
+use std::collections::VecDeque;
+
+impl Raft {
+    pub(super) fn on_election_timeout(&mut self, fx: &mut Fx<'_>) {
+        if self.is_leader() {
+            return fx.ignore(reason::ALREADY_LEADER);
+        }
+        if !self.can_campaign() {
+            return fx.ignore(reason::NOT_A_VOTER);
+        }
+        if fx.settings.pre_vote {
+            return self.start_pre_vote(fx);
+        }
+        self.campaign(false, fx);
+    }
+
+    /// increments the term, votes for itself, restarts the election timer and sends RequestVote to the other
+    /// voters.
+    pub(super) fn campaign(&mut self, force: bool, fx: &mut Fx<'_>) {
+        fx.because(rules::CAMPAIGN);
+        fx.cancel_timer(Timer::LeaderContact);
+        self.current_term += 1;
+        self.voted_for = Some(self.me);
+        self.role = Role::Candidate { votes: Votes::default() };
+        self.restart_election_timer(fx);
+        let request = Message::RequestVote(self.vote_request(self.current_term, force, fx));
+        if fx.settings.persist_before_campaign {
+            let write_id = self.persist_vote(fx);
+            for peer in self.voting_peers(fx) {
+                fx.send_after(write_id, peer, request.clone());
+            }
+            return;
+        }
+        // R-6b: the requests may go out while the candidate's vote is being persisted. `on_own_vote_saved` counts it.
+        self.send_to_voters(&request, fx);
+        self.persist_vote(fx);
+    }
+
+    pub(super) fn vote_request(&self, term: u64, force: bool, fx: &Fx<'_>) -> RequestVote {
+        let priority = fx.settings.priority;
+        // R-6b: report only durable entries. Others could be lost in a crash after they have won votes.
+        let last_index = if fx.settings.persist_before_campaign { self.log.last_index() } else { self.durable_index };
+        RequestVote { term, last_index, last_term: self.log.term_at(last_index).unwrap_or(0), force, priority }
+    }
+
+    /// a candidate counts only replies from its current term, and each voter once.
+    pub(super) fn on_request_vote_reply(&mut self, from: ProcessId, term: u64, granted: bool, fx: &mut Fx<'_>) {
+        if term > self.current_term {
+            return self.advance_term(term, fx);
+        }
+        fx.because(rules::COUNT_REPLY);
+        let is_stale = term < self.current_term && !switched(fx.settings, Switch::CountStaleVotes);
+        if is_stale {
+            return fx.ignore(reason::STALE_REPLY);
+        }
+        let Role::Candidate { votes } = &mut self.role else {
+            return fx.ignore(reason::NO_LONGER_CANDIDATE);
+        };
+        if votes.granted.contains(from) || votes.rejected.contains(from) {
+            if !(granted && switched(fx.settings, Switch::CountDuplicateVotes)) {
+                return fx.ignore(reason::ALREADY_COUNTED);
+            }
+            votes.duplicates = votes.duplicates.saturating_add(1);
+        }
+        if granted {
+            votes.granted.insert(from);
+            self.count_votes(fx);
+        } else {
+            votes.rejected.insert(from);
+            self.count_rejections(fx);
+        }
+    }
+
+    /// becomes leader once a quorum has granted its vote and the candidate's own vote is durable (R-6b).
+    pub(super) fn count_votes(&mut self, fx: &mut Fx<'_>) {
+        let Role::Candidate { votes } = &self.role else { return };
+        let (mut granted, duplicates) = (votes.granted, usize::from(votes.duplicates));
+        if granted.insert(self.me) && !switched(fx.settings, Switch::LeadBeforePersisting) {
+            return fx.ignore(reason::OWN_VOTE_NOT_DURABLE);
+        }
+        let has_won = match switched(fx.settings, Switch::WinByPlurality) {
+            true => granted.len() + duplicates > votes.rejected.len(),
+            false => self.is_quorum(granted, duplicates),
+        };
+        if !has_won {
+            return fx.ignore(reason::NEEDS_MORE_VOTES);
+        }
+        self.become_leader(fx);
+    }
+
+    /// in etcd, a candidate that can no longer win becomes a follower. In the paper, it waits for its timeout.
+    fn count_rejections(&mut self, fx: &mut Fx<'_>) {
+        let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &self.role else { return };
+        let can_win = self.is_quorum(NodeSet::up_to(fx.topology.nodes) - votes.rejected, 0);
+        if fx.settings.concede_lost_elections && !can_win {
+            fx.because(rules::ELECTION_RESULT);
+            return self.become_follower(None, fx);
+        }
+        fx.ignore(reason::VOTE_REJECTED);
+    }
+
+    pub(super) fn count_pre_vote_rejections(&mut self, fx: &mut Fx<'_>) {
+        self.count_rejections(fx);
+    }
+
+    /// resets all replication progress, then appends and replicates a no-op entry for the new term.
+    fn become_leader(&mut self, fx: &mut Fx<'_>) {
+        self.fail_reads_on_leader_change(self.me, fx);
+        fx.because(rules::NEW_LEADER);
+        let last_index = self.log.last_index();
+        let heartbeats_per_timeout = fx.settings.heartbeats_per_timeout();
+        let mut progress = vec![Progress::new(last_index + 1, heartbeats_per_timeout); usize::from(fx.topology.nodes)];
+        progress[super::role::progress_index(self.me)].match_index = self.durable_index;
+        self.role = Role::Leader(Leader {
+            progress,
+            term_start_index: last_index + 1,
+            recently_active: NodeSet::default(),
+            heartbeats_per_timeout,
+            round: 0,
+            blocking_write: WriteId(0),
+            transfer_target: None,
+            pending_writes: VecDeque::new(),
+            pending_reads: VecDeque::new(),
+        });
+        fx.cancel_timer(Timer::Election);
+        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
+        if fx.settings.check_quorum {
+            fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
+        }
+        if !switched(fx.settings, Switch::SkipNoop) {
+            self.append_as_leader(Command::Noop, fx);
+        }
+        self.append_forced_members(fx);
+        self.broadcast_append(fx);
+    }
+}

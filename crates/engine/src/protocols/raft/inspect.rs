@@ -1,0 +1,133 @@
+//! Describes a Raft server's state for the inspector and the cluster view.
+
+use super::disk::Disk;
+use super::log::Log;
+use super::role::{Leader, Role, Votes, progress_index};
+use super::server::Raft;
+use super::timer::Timer;
+use crate::sim::cluster::membership::Members;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::inspection::{CastVote, DisplayValue, Inspection, LogCell, QuorumCount, VoterStatus};
+use crate::sim::protocol::Timer as _;
+
+/// How many of the latest log entries are drawn.
+const MAX_VISIBLE_ENTRIES: u64 = 40;
+
+pub(super) fn inspect_server(raft: &Raft, disk: &Disk, inspection: &mut Inspection) {
+    let next_term = Term::new(raft.current_term + 1);
+    inspection.subtitle = Some(("term", DisplayValue::Number(raft.current_term)));
+    inspection.displayed_timer = (!raft.is_leader()).then_some(Timer::Election.number());
+    inspection.vote =
+        raft.voted_for.map(|to| CastVote { candidate: to, term: Term::new(raft.current_term), binding: true });
+    if let Role::PreCandidate { .. } = raft.role {
+        inspection.subtitle = Some(("term_asked", DisplayValue::Number(next_term.number)));
+        inspection.vote = Some(CastVote { candidate: raft.me, term: next_term, binding: false });
+    }
+    add_log_strip(&raft.log, raft.commit_index, inspection);
+    add_disk_rows(disk, inspection);
+    inspection.add_row("commit", DisplayValue::Number(raft.commit_index));
+    inspection.add_row("last_index", DisplayValue::Number(raft.log.last_index()));
+    inspection.add_row("leader", raft.leader().map_or(DisplayValue::Empty, DisplayValue::Process));
+    if raft.has_config_entry() || raft.members() != Members::all_voters(raft.topology) {
+        add_member_rows(raft.members(), inspection);
+    }
+    if let Some(index) = raft.pending_snapshot_index() {
+        inspection.add_row("loading", DisplayValue::Number(index));
+    }
+    if !raft.is_fully_persisted() {
+        inspection.add_row("term_in_memory", DisplayValue::Number(raft.current_term));
+        inspection.add_row("vote_in_memory", raft.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
+        inspection.add_row("log_in_memory", log_terms(&raft.log));
+    }
+    match &raft.role {
+        Role::Follower { .. } => raft.inspect_follower_reads(inspection),
+        Role::PreCandidate { votes } => add_vote_tally("pre_votes", false, votes, raft, inspection),
+        Role::Candidate { votes } => add_vote_tally("votes", true, votes, raft, inspection),
+        Role::Leader(leader) => add_leader_state(leader, raft, inspection),
+    }
+}
+
+pub(super) fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+    inspection.subtitle = Some(("term", DisplayValue::Number(disk.term)));
+    inspection.vote = disk.vote.map(|to| CastVote { candidate: to, term: Term::new(disk.term), binding: true });
+    add_log_strip(&disk.log, 0, inspection);
+    add_disk_rows(disk, inspection);
+}
+
+fn add_member_rows(members: Members, inspection: &mut Inspection) {
+    let node_list = |nodes: NodeSet| DisplayValue::Processes(nodes.nodes().collect());
+    inspection.add_row("members", node_list(members.voters));
+    if !members.outgoing_voters.is_empty() {
+        inspection.add_row("members_before", node_list(members.outgoing_voters));
+    }
+    inspection.add_row("learners", node_list(members.learners));
+}
+
+fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
+    inspection.add_durable_row("term", DisplayValue::Number(disk.term));
+    inspection.add_durable_row("vote", disk.vote.map_or(DisplayValue::Empty, DisplayValue::Process));
+    inspection.add_durable_row("log", log_terms(&disk.log));
+    if disk.log.snapshot_index() > 0 {
+        inspection.add_durable_row("snapshot", DisplayValue::Number(disk.log.snapshot_index()));
+    }
+}
+
+fn log_terms(log: &Log) -> DisplayValue {
+    DisplayValue::Numbers(log.entries_after(log.snapshot_index(), usize::MAX).iter().map(|entry| entry.term).collect())
+}
+
+fn add_log_strip(log: &Log, commit_index: u64, inspection: &mut Inspection) {
+    let first = log.last_index().saturating_sub(MAX_VISIBLE_ENTRIES).max(log.snapshot_index()) + 1;
+    inspection.log_start = first;
+    let cell = |(entry, index): (&super::log::Entry, u64)| LogCell {
+        number: entry.term,
+        prefix: ' ',
+        term: Term::new(entry.term),
+        settled: index <= commit_index,
+    };
+    inspection.log = log.entries_after(first - 1, MAX_VISIBLE_ENTRIES as usize).iter().zip(first..).map(cell).collect();
+}
+
+fn add_vote_tally(counts: &'static str, binding: bool, votes: &Votes, raft: &Raft, inspection: &mut Inspection) {
+    let (topology, members) = (raft.topology, raft.members());
+    let granted = topology.nodes().filter(|&node| votes.granted.contains(node)).collect();
+    let rejected = topology.nodes().filter(|&node| votes.rejected.contains(node)).collect();
+    let vote_of = |node: ProcessId| match node {
+        node if votes.granted.contains(node) => VoterStatus::Counted,
+        node if votes.rejected.contains(node) => VoterStatus::Rejected,
+        _ => VoterStatus::Pending,
+    };
+    let seats: Vec<(ProcessId, VoterStatus)> =
+        topology.nodes().filter(|&node| members.may_vote(node)).map(|node| (node, vote_of(node))).collect();
+    inspection.quorum = Some(QuorumCount { label_id: counts, voters: seats, needed: members.quorum() as u8, binding });
+    inspection.add_row(counts, DisplayValue::Processes(granted));
+    inspection.add_row("refused", DisplayValue::Processes(rejected));
+}
+
+/// Adds the leader's rows and its quorum tally: the followers that replied within one election timeout or, during joint
+/// consensus, those that have persisted the joint configuration.
+fn add_leader_state(leader: &Leader, raft: &Raft, inspection: &mut Inspection) {
+    let (me, topology, members) = (raft.me, raft.topology, raft.members());
+    let is_joint = !members.outgoing_voters.is_empty();
+    let is_counted = |node: ProcessId| match is_joint {
+        true => leader.progress[progress_index(node)].match_index >= raft.log.config_index(),
+        false => node == me || leader.is_responsive(node),
+    };
+    let voters = topology.nodes().filter(|&node| members.may_vote(node));
+    let seats =
+        voters.map(|node| (node, if is_counted(node) { VoterStatus::Counted } else { VoterStatus::Pending })).collect();
+    let needed = members.quorum() as u8;
+    inspection.quorum =
+        Some(QuorumCount { label_id: if is_joint { "holds" } else { "heard" }, voters: seats, needed, binding: true });
+    // The leader doesn't replicate to itself, so its own next index is one past its log.
+    let next_index =
+        |node| if node == me { raft.log.last_index() + 1 } else { leader.progress[progress_index(node)].next_index };
+    inspection.add_row("next", DisplayValue::Numbers(topology.nodes().map(next_index).collect()));
+    inspection
+        .add_row("match", DisplayValue::Numbers(leader.progress.iter().map(|progress| progress.match_index).collect()));
+    inspection.add_row("transfer", leader.transfer_target.map_or(DisplayValue::Empty, DisplayValue::Process));
+    inspection.add_row("writes_pending", DisplayValue::Number(leader.pending_writes.len() as u64));
+    inspection.add_row("reads_pending", DisplayValue::Number(leader.pending_reads.len() as u64));
+}

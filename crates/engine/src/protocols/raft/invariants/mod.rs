@@ -1,0 +1,326 @@
+//! Checks Raft's safety properties against the whole cluster after every event.
+
+pub mod first_seen;
+pub mod history;
+pub mod observed_node;
+
+use super::role::Role;
+use super::server::Raft;
+use crate::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::request::{Request, RequestId, Response};
+use history::History;
+use observed_node::ObservedNode;
+use std::collections::VecDeque;
+
+const fn invariant(id: &'static str, needs_disks: bool) -> Invariant {
+    Invariant { id, guaranteed: true, needs_durable_disks: needs_disks }
+}
+
+// Indexes into the invariant list below.
+const ELECTION_SAFETY: usize = 0;
+const LEADER_APPEND_ONLY: usize = 1;
+const LOG_MATCHING: usize = 2;
+const LEADER_COMPLETENESS: usize = 3;
+const STATE_MACHINE_SAFETY: usize = 4;
+const ONE_VOTE_PER_TERM: usize = 5;
+const MONOTONIC_TERM: usize = 6;
+const MONOTONIC_COMMIT: usize = 7;
+const COMMIT_QUORUM: usize = 8;
+const NO_STALE_READS: usize = 9;
+
+/// How many unanswered reads are tracked. The oldest is dropped first.
+const MAX_PENDING_READS: usize = 1_024;
+
+/// Raft's invariant checker. Its memory use grows with terms and entries, not with simulated time.
+#[derive(Clone, Debug, Default)]
+pub struct Invariants {
+    /// Each node's state at its last check, by process slot.
+    nodes: Vec<ObservedNode>,
+    history: History,
+    /// The highest index acknowledged to a client.
+    acknowledged: u64,
+    /// Unanswered reads, each with the value of `acknowledged` when it arrived.
+    pending_reads: VecDeque<(RequestId, u64)>,
+}
+
+impl InvariantChecker<Raft> for Invariants {
+    const INVARIANTS: &'static [Invariant] = &[
+        invariant("one_leader_per_term", true),
+        invariant("leader_append_only", false),
+        invariant("logs_agree", true),
+        invariant("committed_survive", true),
+        invariant("same_applied", true),
+        invariant("one_vote_per_term", true),
+        invariant("terms_never_fall", true),
+        invariant("commit_never_falls", false),
+        invariant("commit_has_quorum", true),
+        invariant("fresh_reads", true),
+        Invariant { id: "one_believes", guaranteed: false, needs_durable_disks: false },
+    ];
+
+    fn check(&mut self, view: &WorldView<'_, Raft>, node: ProcessId, verdicts: &mut Verdicts) {
+        let slot = view.topology.slot(node);
+        if self.nodes.len() <= slot {
+            self.nodes.resize_with(view.topology.process_count(), ObservedNode::default);
+        }
+        let incarnation = view.incarnations[slot];
+        let Some(raft) = &view.processes[slot] else {
+            return self.nodes[slot].on_crash(view.disk(node));
+        };
+        if raft.was_forced() {
+            // Forcing a configuration can lose committed entries.
+            (0..Self::INVARIANTS.len()).filter(|&index| Self::INVARIANTS[index].needs_durable_disks).for_each(
+                |index| {
+                    verdicts.suspend(index, "majority_overruled");
+                },
+            );
+        }
+        // Fast path: most events, such as heartbeats and their replies, change nothing relevant.
+        if self.nodes[slot].is_up_to_date(raft, incarnation) {
+            return;
+        }
+        self.check_terms_and_votes(node, slot, raft, incarnation, verdicts);
+        self.check_log(node, slot, raft, incarnation, verdicts);
+        self.check_leadership(node, slot, raft, incarnation, view, verdicts);
+        self.check_commit(node, slot, raft, incarnation, view, verdicts);
+        self.nodes[slot].update(raft, incarnation);
+    }
+
+    fn on_client_request(
+        &mut self,
+        _: &WorldView<'_, Raft>,
+        _: ProcessId,
+        id: RequestId,
+        request: Request,
+        _: &mut Verdicts,
+    ) {
+        if let Request::Read(_) = request {
+            if self.pending_reads.len() == MAX_PENDING_READS {
+                self.pending_reads.pop_front();
+            }
+            self.pending_reads.push_back((id, self.acknowledged));
+        }
+    }
+
+    fn on_leader_missing_write(
+        &mut self,
+        view: &WorldView<'_, Raft>,
+        leader: ProcessId,
+        _: RequestId,
+        index: u64,
+        verdicts: &mut Verdicts,
+    ) {
+        let term = view.process(leader).map_or(0, |raft| raft.current_term);
+        verdicts.record_violation_if_voided(LEADER_COMPLETENESS, [Some(leader), None], [index, term, view.now]);
+    }
+
+    fn on_client_response(
+        &mut self,
+        view: &WorldView<'_, Raft>,
+        node: ProcessId,
+        id: RequestId,
+        response: Response,
+        verdicts: &mut Verdicts,
+    ) {
+        let pending = self
+            .pending_reads
+            .iter()
+            .position(|&(read, _)| read == id)
+            .and_then(|position| self.pending_reads.remove(position));
+        match (response, pending) {
+            (Response::Written { index }, _) => self.acknowledged = self.acknowledged.max(index),
+            (Response::Read { as_of }, Some((_, acknowledged))) => {
+                verdicts.record_check(NO_STALE_READS);
+                if as_of < acknowledged {
+                    super::read::suspend_if_not_guaranteed(
+                        &view.settings[view.topology.slot(node)],
+                        NO_STALE_READS,
+                        verdicts,
+                    );
+                    verdicts.record_violation(NO_STALE_READS, [Some(node), None], [as_of, acknowledged, 0]);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Invariants {
+    /// Checks that a server votes once per term and that its term never decreases, even across crashes.
+    fn check_terms_and_votes(
+        &mut self,
+        node: ProcessId,
+        slot: usize,
+        raft: &Raft,
+        incarnation: u32,
+        verdicts: &mut Verdicts,
+    ) {
+        let observed = &mut self.nodes[slot];
+        let min_term = if observed.incarnation == incarnation { observed.term } else { observed.durable_term };
+        if raft.current_term != observed.term {
+            verdicts.record_check(MONOTONIC_TERM);
+        }
+        if raft.current_term < min_term {
+            verdicts.record_violation(MONOTONIC_TERM, [Some(node), None], [min_term, raft.current_term, 0]);
+        }
+        // A vote is not binding until it is durable.
+        if !raft.is_fully_persisted() {
+            return;
+        }
+        observed.durable_term = observed.durable_term.max(raft.current_term);
+        let Some(vote) = raft.voted_for else { return };
+        if let Some(other) = observed.record_vote(raft.current_term, vote) {
+            verdicts.record_violation(
+                ONE_VOTE_PER_TERM,
+                [Some(node), Some(other)],
+                [raft.current_term, u64::from(vote.number()), 0],
+            );
+        } else {
+            verdicts.record_check(ONE_VOTE_PER_TERM);
+        }
+    }
+
+    /// Checks Leader Append-Only and Log Matching.
+    fn check_log(&mut self, node: ProcessId, slot: usize, raft: &Raft, incarnation: u32, verdicts: &mut Verdicts) {
+        let observed = &mut self.nodes[slot];
+        if observed.has_same_log(&raft.log) {
+            return;
+        }
+        let prefix_len = observed.common_prefix_len(&raft.log);
+        let is_same_tenure = observed.is_leader
+            && observed.incarnation == incarnation
+            && raft.is_leader()
+            && observed.term == raft.current_term;
+        if is_same_tenure {
+            verdicts.record_check(LEADER_APPEND_ONLY);
+            if prefix_len < observed.last_index() {
+                verdicts.record_violation(
+                    LEADER_APPEND_ONLY,
+                    [Some(node), None],
+                    [raft.current_term, prefix_len + 1, 0],
+                );
+            }
+        }
+        observed.truncate(prefix_len);
+        for index in prefix_len + 1..=raft.log.last_index() {
+            let Some(&entry) = raft.log.entry(index) else { return };
+            let digest = observed.push(entry);
+            verdicts.record_check(LOG_MATCHING);
+            if let Some(other) = self.history.record_entry(index, entry.term, digest, node) {
+                verdicts.record_violation(LOG_MATCHING, [Some(node), Some(other)], [index, entry.term, 0]);
+            }
+        }
+    }
+
+    /// Checks Election Safety and Leader Completeness for a new leader. A restarted server counts as a different
+    /// leader.
+    fn check_leadership(
+        &mut self,
+        node: ProcessId,
+        slot: usize,
+        raft: &Raft,
+        incarnation: u32,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
+    ) {
+        let observed = &self.nodes[slot];
+        let is_new_tenure =
+            !(observed.is_leader && observed.incarnation == incarnation && observed.term == raft.current_term);
+        if !raft.is_leader() || !is_new_tenure {
+            return;
+        }
+        let term = raft.current_term;
+        verdicts.record_check(ELECTION_SAFETY);
+        if let Some((other, other_incarnation)) = self.history.record_leader(term, node, incarnation) {
+            verdicts.record_violation(
+                ELECTION_SAFETY,
+                [Some(other), Some(node)],
+                [term, u64::from(other_incarnation), u64::from(incarnation)],
+            );
+        }
+        verdicts.record_check(LEADER_COMPLETENESS);
+        if let Some(index) = self.history.first_missing_commit(term, observed) {
+            verdicts.record_violation(LEADER_COMPLETENESS, [Some(node), None], [index, term, view.now]);
+        }
+    }
+
+    /// Checks State Machine Safety, that the commit index never decreases, and that a quorum stores each committed
+    /// entry.
+    fn check_commit(
+        &mut self,
+        node: ProcessId,
+        slot: usize,
+        raft: &Raft,
+        incarnation: u32,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
+    ) {
+        let observed = &self.nodes[slot];
+        let old_commit = if observed.incarnation == incarnation { observed.commit_index } else { 0 };
+        // Entries in a scenario's initial snapshot were committed before the run began.
+        let initial_commit = if observed.incarnation == 0 { raft.log.snapshot_index() } else { 0 };
+        if raft.commit_index == old_commit {
+            return;
+        }
+        verdicts.record_check(MONOTONIC_COMMIT);
+        if raft.commit_index < old_commit || raft.commit_index > raft.log.last_index() {
+            verdicts.record_violation(
+                MONOTONIC_COMMIT,
+                [Some(node), None],
+                [old_commit, raft.commit_index, raft.log.last_index()],
+            );
+        }
+        for index in old_commit + 1..=raft.commit_index.min(raft.log.last_index()) {
+            let Some(&entry) = raft.log.entry(index) else { return };
+            let digest = self.nodes[slot].digest_at(index);
+            verdicts.record_check(STATE_MACHINE_SAFETY);
+            if let Some(other) = self.history.record_commit(index, digest, node, raft.current_term) {
+                verdicts.record_violation(STATE_MACHINE_SAFETY, [Some(other), Some(node)], [index, entry.term, 0]);
+            }
+        }
+        let newly_committed = self.history.take_newly_committed();
+        for index in newly_committed.into_iter().filter(|&index| index > initial_commit) {
+            self.check_newly_committed(node, index, raft, view, verdicts);
+        }
+    }
+
+    /// Checks that a quorum and every leader of a later term have an entry that was just committed for the first time.
+    fn check_newly_committed(
+        &mut self,
+        node: ProcessId,
+        index: u64,
+        raft: &Raft,
+        view: &WorldView<'_, Raft>,
+        verdicts: &mut Verdicts,
+    ) {
+        let entry = raft.log.entry(index);
+        verdicts.record_check(COMMIT_QUORUM);
+        let replicas: NodeSet =
+            view.topology.nodes().filter(|&replica| view.disk(replica).log.entry(index) == entry).collect();
+        // Use the configuration in the committing server's log, whichever servers it actually counted.
+        let members = raft.configuration();
+        if !members.is_majority(replicas) {
+            let replica_count = (replicas & members.voters).len();
+            verdicts.record_violation(
+                COMMIT_QUORUM,
+                [Some(node), None],
+                [index, replica_count as u64, members.quorum() as u64],
+            );
+        }
+        let digest = self.nodes[view.topology.slot(node)].digest_at(index);
+        for (slot, other) in view.processes.iter().enumerate() {
+            let Some(other) = other else { continue };
+            let is_later_leader = matches!(other.role, Role::Leader(_)) && other.current_term > raft.current_term;
+            if is_later_leader && self.nodes[slot].is_leader && self.nodes[slot].digest_at(index) != digest {
+                let leader = Some(view.topology.process_at(slot));
+                verdicts.record_violation(
+                    LEADER_COMPLETENESS,
+                    [leader, Some(node)],
+                    [index, other.current_term, view.now],
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The replicated log.
+
+use super::rule_switches::RULES_CAN_GO;
+use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::membership::Members;
+use crate::sim::request::ShortText;
+
+/// Whether membership changes are compiled in. False in the minimal build.
+pub(super) const DYNAMIC_MEMBERSHIP: bool = RULES_CAN_GO;
+
+/// Array length for state that only the full build has: 1 there, and 0 in the minimal build.
+pub(super) const FULL_ONLY: usize = DYNAMIC_MEMBERSHIP as usize;
+
+/// The payload of a log entry.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Command {
+    /// A new leader's first entry.
+    Noop,
+    Write(ShortText),
+    /// A new cluster configuration, which takes effect as soon as it is appended.
+    Members(Members),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Entry {
+    pub term: u64,
+    pub command: Command,
+}
+
+/// Log entries, indexed from 1. Index 0 is the empty prefix that all logs share, and has term 0.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Log {
+    entries: Vec<Entry>,
+    /// The index of the latest configuration entry, or 0.
+    config_index: [u64; FULL_ONLY],
+    /// The last index that the snapshot covers, or 0.
+    pub(super) snapshot_index: [u64; FULL_ONLY],
+}
+
+impl Log {
+    pub fn from_entries(entries: Vec<Entry>) -> Log {
+        let mut log = Log::default();
+        entries.into_iter().for_each(|entry| log.push(entry));
+        log
+    }
+
+    pub fn entries(&self) -> &[Entry] {
+        &self.entries
+    }
+
+    pub fn last_index(&self) -> u64 {
+        self.entries.len() as u64
+    }
+
+    pub fn last_term(&self) -> u64 {
+        self.entries.last().map_or(0, |entry| entry.term)
+    }
+
+    pub fn entry(&self, index: u64) -> Option<&Entry> {
+        let position = index.checked_sub(1)?;
+        self.entries.get(usize::try_from(position).ok()?)
+    }
+
+    /// A digest that distinguishes the entry at `index` from other entries at the same index.
+    pub fn digest(&self, index: u64) -> Option<WriteDigest> {
+        self.entry(index).map(|entry| match entry.command {
+            Command::Write(text) => (entry.term, text.to_u64()),
+            _ => (entry.term, 0),
+        })
+    }
+
+    /// The term of the entry at `index`: 0 at index 0, and `None` past the end.
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        if index == 0 { Some(0) } else { self.entry(index).map(|entry| entry.term) }
+    }
+
+    /// Up to `limit` entries that follow `index`.
+    pub fn entries_after(&self, index: u64, limit: usize) -> &[Entry] {
+        let start = usize::try_from(index).unwrap_or(usize::MAX).min(self.entries.len());
+        let end = start.saturating_add(limit).min(self.entries.len());
+        &self.entries[start..end]
+    }
+
+    pub fn push(&mut self, entry: Entry) {
+        self.entries.push(entry);
+        if let Command::Members(_) = entry.command {
+            self.config_index = [self.last_index(); FULL_ONLY];
+        }
+    }
+
+    /// Removes every entry after `index`.
+    pub fn truncate(&mut self, index: u64) {
+        self.entries.truncate(usize::try_from(index).unwrap_or(usize::MAX));
+        self.snapshot_index = self.snapshot_index.map(|at| at.min(index));
+        if self.config_index() > index {
+            // revert to the previous configuration.
+            self.config_index = [self.config_up_to(index).map_or(0, |(at, _)| at); FULL_ONLY];
+        }
+    }
+
+    /// The last index that the snapshot covers, or 0.
+    pub fn snapshot_index(&self) -> u64 {
+        self.snapshot_index.first().copied().unwrap_or(0)
+    }
+
+    /// The snapshot's last included index and term.
+    pub(super) fn snapshot(&self) -> Option<(u64, u64)> {
+        let index = self.snapshot_index();
+        (index > 0).then(|| (index, self.term_at(index).unwrap_or(0)))
+    }
+
+    pub(super) fn compact(&mut self, index: u64) {
+        self.snapshot_index = [index; FULL_ONLY];
+    }
+
+    /// The index of the latest configuration entry, or 0.
+    pub fn config_index(&self) -> u64 {
+        self.config_index.first().copied().unwrap_or(0)
+    }
+
+    /// The latest configuration entry at or before `index`, with its index.
+    pub fn config_up_to(&self, index: u64) -> Option<(u64, Members)> {
+        if self.config_index() == 0 {
+            return None;
+        }
+        (1..=index.min(self.config_index())).rev().find_map(|at| match self.entry(at)?.command {
+            Command::Members(members) => Some((at, members)),
+            _ => None,
+        })
+    }
+
+    /// The highest index up to `index` whose term is at most `term`.
+    pub fn find_conflict_by_term(&self, index: u64, term: u64) -> u64 {
+        let mut index = index.min(self.last_index());
+        while self.term_at(index).is_some_and(|found| found > term) {
+            index -= 1;
+        }
+        index
+    }
+
+    /// Whether a log with the given last entry is at least as up to date as this one, by term and then by length (R-5,
+    /// Raft 5.4.1).
+    pub fn is_no_newer_than(&self, last_term: u64, last_index: u64) -> bool {
+        (last_term, last_index) >= (self.last_term(), self.last_index())
+    }
+}

@@ -1,0 +1,284 @@
+//! Membership changes, one server at a time or by joint consensus (R-26 to R-29, thesis 4). In the minimal build, every
+//! node is always a voter.
+
+use super::log::{Command, DYNAMIC_MEMBERSHIP, Log};
+use super::role::{Progress, Role, progress_index};
+use super::rule_switches::{Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use super::settings::Settings;
+use super::timer::Timer;
+use crate::sim::cluster::membership::{Members, MembershipChange};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::rule::Reason;
+
+/// One server's view of the cluster configuration.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Membership {
+    /// The bootstrap configuration, which applies until the log contains one.
+    initial: Members,
+    current: Members,
+    /// A configuration that an operator forced and that is not in the log yet.
+    forced: Option<Members>,
+    /// Whether an operator has forced a configuration since the server last started.
+    was_forced: bool,
+}
+
+impl Membership {
+    pub(super) fn new(settings: &Settings, topology: Topology, log: &Log) -> Membership {
+        let voters = match settings.members {
+            0 => topology.nodes.saturating_sub(settings.learners),
+            members => members.min(topology.nodes),
+        };
+        let all_members = NodeSet::up_to(voters.saturating_add(settings.learners).min(topology.nodes));
+        let voters = NodeSet::up_to(voters);
+        let initial = Members { voters, learners: all_members - voters, ..Members::default() };
+        // A starting server knows only the entries in its snapshot to be committed.
+        let limit = if switched(settings, Switch::UseCommittedConfig) { log.snapshot_index() } else { u64::MAX };
+        let current = log.config_up_to(limit).map_or(initial, |(_, members)| members);
+        Membership { initial, current, forced: None, was_forced: false }
+    }
+}
+
+impl Raft {
+    /// The configuration that this server uses for quorums.
+    pub fn members(&self) -> Members {
+        self.membership.first().map_or(Members::all_voters(self.topology), |membership| membership.current)
+    }
+
+    /// The forced configuration, else the latest one in the log (committed or not), else the initial one.
+    pub(super) fn configuration(&self) -> Members {
+        self.forced_members().unwrap_or_else(|| self.configuration_up_to(u64::MAX))
+    }
+
+    fn forced_members(&self) -> Option<Members> {
+        self.membership.first().and_then(|membership| membership.forced)
+    }
+
+    /// Whether an operator has forced a configuration since this server last started.
+    pub(super) fn was_forced(&self) -> bool {
+        self.membership.first().is_some_and(|membership| membership.was_forced)
+    }
+
+    fn configuration_up_to(&self, index: u64) -> Members {
+        match (self.log.config_up_to(index), self.membership.first()) {
+            (Some((_, members)), _) => members,
+            (None, Some(membership)) => membership.initial,
+            (None, None) => Members::all_voters(self.topology),
+        }
+    }
+
+    pub(super) fn has_config_entry(&self) -> bool {
+        self.log.config_index() > 0
+    }
+
+    /// Whether `nodes`, plus `extra` additional votes, form a quorum. Joint consensus requires both majorities.
+    pub(super) fn is_quorum(&self, nodes: NodeSet, extra: usize) -> bool {
+        if !DYNAMIC_MEMBERSHIP {
+            return nodes.len() + extra >= self.topology.quorum();
+        }
+        let members = self.members();
+        let has_majority = |voters: NodeSet| (nodes & voters).len() + extra > voters.len() / 2;
+        has_majority(members.voters) && (members.outgoing_voters.is_empty() || has_majority(members.outgoing_voters))
+    }
+
+    /// Whether this server may start an election. Learners and non-members may not, but a voter that is being removed
+    /// may be needed until its removal is committed (thesis 4.2.2).
+    pub(super) fn can_campaign(&self) -> bool {
+        if !DYNAMIC_MEMBERSHIP || self.members().may_vote(self.me) {
+            return true;
+        }
+        let config_index = self.log.config_index();
+        config_index > self.commit_index && self.configuration_up_to(config_index - 1).may_vote(self.me)
+    }
+
+    /// The role name shown for a follower that cannot start an election.
+    pub(super) fn non_voter_title(&self) -> &'static str {
+        if self.members().learners.contains(self.me) { "learner" } else { "outside" }
+    }
+
+    pub(super) fn voting_peers(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
+        let members = self.members();
+        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || members.may_vote(peer))
+    }
+
+    /// The peers that a leader replicates to: all members, and removed servers until their removal is committed.
+    pub(super) fn replication_targets(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
+        let mut targets = NodeSet::default();
+        if DYNAMIC_MEMBERSHIP {
+            let config_index = self.log.config_index();
+            targets = self.configuration().all_nodes();
+            if config_index > self.commit_index {
+                targets = targets | self.configuration_up_to(config_index - 1).all_nodes();
+            }
+        }
+        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || targets.contains(peer))
+    }
+
+    /// Recomputes the configuration after the log or commit index changes, and starts or stops the election timer to
+    /// match.
+    pub(super) fn refresh_membership(&mut self, fx: &mut Fx<'_>) {
+        if !DYNAMIC_MEMBERSHIP {
+            return;
+        }
+        let mut current = self.configuration();
+        if switched(fx.settings, Switch::UseCommittedConfig) && self.forced_members().is_none() {
+            current = self.configuration_up_to(self.commit_index);
+        }
+        if switched(fx.settings, Switch::SkipJointConsensus) {
+            current.outgoing_voters = NodeSet::default();
+        }
+        if !self.has_config_entry() && current == self.members() {
+            return;
+        }
+        self.membership.iter_mut().for_each(|membership| membership.current = current);
+        if !self.can_campaign() {
+            fx.cancel_timer(Timer::Election);
+        } else if !self.is_leader() && !fx.is_running(Timer::Election) {
+            self.restart_election_timer(fx);
+        }
+    }
+
+    /// Overrides the configuration after a quorum is permanently lost, like etcd's force-new-cluster or Consul's
+    /// peers.json, and starts an election among `voters`.
+    fn force_members(&mut self, voters: NodeSet, fx: &mut Fx<'_>) {
+        if !voters.contains(self.me) {
+            return fx.ignore(reason::NOT_A_MEMBER);
+        }
+        if self.is_leader() {
+            self.become_follower(None, fx);
+        }
+        let forced = Some(Members { voters, ..Members::default() });
+        self.membership.iter_mut().for_each(|membership| (membership.forced, membership.was_forced) = (forced, true));
+        fx.note("members_forced", [0, voters.len() as u64, voters.len() as u64 / 2 + 1]);
+        self.refresh_membership(fx);
+        self.campaign(true, fx);
+    }
+
+    /// Appends the forced configuration, if any, to a new leader's log.
+    pub(super) fn append_forced_members(&mut self, fx: &mut Fx<'_>) {
+        if let Some(members) = self.take_forced_members() {
+            self.append_members(members, fx);
+        }
+    }
+
+    /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster has
+    /// recovered.
+    pub(super) fn take_forced_members(&mut self) -> Option<Members> {
+        self.membership.first_mut().and_then(|membership| membership.forced.take())
+    }
+
+    /// starts a change only after the previous change and an entry from the current term are committed.
+    pub(super) fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        if step == MembershipChange::ForceReplace {
+            return self.force_members(nodes, fx);
+        }
+        let Role::Leader(leader) = &self.role else { return fx.ignore(reason::NOT_LEADER) };
+        let current = self.configuration();
+        let next = match apply_change(current, step, nodes) {
+            Ok(next) => next,
+            Err(reason) => return fx.ignore(reason),
+        };
+        // a change that takes away the transfer target's vote is allowed, and aborts the transfer.
+        if leader.transfer_target.is_some_and(|target| next.voters.contains(target)) {
+            return fx.ignore(reason::TRANSFER_IN_PROGRESS);
+        }
+        fx.because(rules::ONE_CHANGE_AT_A_TIME);
+        let is_changing = self.log.config_index() > self.commit_index || !current.outgoing_voters.is_empty();
+        if is_changing && !switched(fx.settings, Switch::AllowConcurrentChanges) {
+            return fx.ignore(reason::CHANGE_NOT_COMMITTED);
+        }
+        if !self.has_committed_in_term() && !switched(fx.settings, Switch::ChangeBeforeTermCommit) {
+            return fx.ignore(reason::NO_COMMIT_IN_TERM);
+        }
+        fx.because(if step == MembershipChange::Replace { rules::JOINT_CONSENSUS } else { rules::LATEST_CONFIG });
+        let event = match step {
+            MembershipChange::AddLearner if !(nodes & current.voters).is_empty() => "member_listens",
+            MembershipChange::Add => "member_joins",
+            MembershipChange::AddLearner => "learner_joins",
+            MembershipChange::Promote => "learner_votes",
+            MembershipChange::Remove => "member_leaves",
+            MembershipChange::Replace | MembershipChange::ForceReplace => "two_majorities",
+        };
+        let node = nodes.nodes().next().map_or(0, ProcessId::number);
+        fx.note(event, [node.into(), next.voters.len() as u64, next.quorum() as u64]);
+        self.append_members(next, fx);
+    }
+
+    /// appends a configuration, which takes effect immediately.
+    fn append_members(&mut self, next: Members, fx: &mut Fx<'_>) {
+        let added = next.all_nodes() - self.configuration().all_nodes();
+        let index = self.append_as_leader(Command::Members(next), fx);
+        if let Role::Leader(leader) = &mut self.role {
+            // A returning member may have lost its log, so reset its progress.
+            added.nodes().for_each(|node| {
+                leader.progress[progress_index(node)] = Progress::new(index, leader.heartbeats_per_timeout)
+            });
+            // New members count as active, so that CheckQuorum doesn't fail before they can reply (etcd-io/raft,
+            // confchange, initProgress).
+            leader.recently_active = leader.recently_active | added;
+            if leader.transfer_target.is_some_and(|target| !next.voters.contains(target)) {
+                leader.transfer_target = None;
+                fx.cancel_timer(Timer::Transfer);
+            }
+        }
+        self.refresh_membership(fx);
+        self.broadcast_append(fx);
+        // Pending reads may have been waiting for a server that is no longer a member.
+        self.serve_reads(fx);
+    }
+
+    /// Continues a membership change once its entry is committed: leaves joint consensus, notifies removed
+    /// servers, and steps down if the leader itself is no longer a voter.
+    pub(super) fn finish_membership_change(&mut self, old_commit: u64, fx: &mut Fx<'_>) {
+        let config_index = self.log.config_index();
+        if !DYNAMIC_MEMBERSHIP || config_index == 0 || config_index > self.commit_index {
+            return;
+        }
+        let members = self.configuration();
+        if !members.outgoing_voters.is_empty() {
+            fx.because(rules::JOINT_CONSENSUS);
+            fx.note("one_majority", [0, members.voters.len() as u64, members.quorum() as u64]);
+            return self.append_members(Members { outgoing_voters: NodeSet::default(), ..members }, fx);
+        }
+        if config_index <= old_commit {
+            return;
+        }
+        let removed = self.configuration_up_to(config_index - 1).all_nodes() - members.all_nodes();
+        (removed - self.me.into()).nodes().for_each(|node| self.send_append(node, fx));
+        if !members.voters.contains(self.me) {
+            fx.because(rules::REMOVED_LEADER);
+            fx.note("removed_itself", [self.current_term, 0, 0]);
+            self.broadcast_append(fx);
+            self.become_follower(None, fx);
+        }
+    }
+
+    /// The extra count that a removed leader gives itself: 1 if R-28 is disabled, otherwise 0.
+    pub(super) fn removed_leader_count(&self, fx: &Fx<'_>) -> usize {
+        let is_removed = DYNAMIC_MEMBERSHIP && !self.members().may_vote(self.me);
+        usize::from(is_removed && switched(fx.settings, Switch::CountRemovedLeader))
+    }
+}
+
+/// Returns the configuration after `step`, or the reason why the step is invalid.
+fn apply_change(current: Members, step: MembershipChange, nodes: NodeSet) -> Result<Members, Reason> {
+    let Members { voters, learners, .. } = current;
+    let next = match step {
+        MembershipChange::Add if !(nodes & voters).is_empty() => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::AddLearner if !(nodes & learners).is_empty() => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::Promote if !(nodes - learners).is_empty() => return Err(reason::NOT_A_LEARNER),
+        MembershipChange::Remove if !(nodes - current.all_nodes()).is_empty() => return Err(reason::NOT_A_MEMBER),
+        MembershipChange::Replace if nodes == voters => return Err(reason::ALREADY_MEMBER),
+        MembershipChange::AddLearner => Members { voters: voters - nodes, learners: learners | nodes, ..current },
+        MembershipChange::Add | MembershipChange::Promote => {
+            Members { voters: voters | nodes, learners: learners - nodes, ..current }
+        }
+        MembershipChange::Remove => Members { voters: voters - nodes, learners: learners - nodes, ..current },
+        MembershipChange::Replace | MembershipChange::ForceReplace => {
+            Members { voters: nodes, outgoing_voters: voters, learners: learners - nodes }
+        }
+    };
+    if next.voters.is_empty() { Err(reason::NO_VOTERS_LEFT) } else { Ok(next) }
+}

@@ -1,0 +1,210 @@
+//! Raft's messages (Raft figure 2; thesis 3.10 and 9.6).
+
+use super::log::{Entry, FULL_ONLY};
+use super::rule_switches::RULES_CAN_GO;
+use crate::protocols::rule_switches::prefix;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
+use crate::sim::request::RequestId;
+use std::convert::Infallible;
+
+/// A request for a vote or a pre-vote. In a pre-vote, `term` is the proposed term.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct RequestVote {
+    pub term: u64,
+    pub last_index: u64,
+    pub last_term: u64,
+    /// Set during a leadership transfer, so that voters respond even though they have a leader.
+    pub force: bool,
+    /// The candidate's election priority (R-5b).
+    pub priority: u64,
+}
+
+/// A request to replicate entries. A heartbeat is a request with no entries.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AppendEntries {
+    pub term: u64,
+    pub prev_index: u64,
+    pub prev_term: u64,
+    pub entries: Vec<Entry>,
+    pub leader_commit: u64,
+    /// The leader's current read confirmation round, which the reply echoes.
+    pub round: u64,
+    /// Marks an InstallSnapshot. `entries` then models the snapshot and holds everything up to `prev_index`.
+    pub is_snapshot: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct AppendEntriesReply {
+    pub term: u64,
+    pub success: bool,
+    /// On success, the last index known to match. On failure, a hint at where the logs may match.
+    pub index: u64,
+    /// On failure, the term of the follower's entry at `index`.
+    pub hint_term: u64,
+    pub round: u64,
+}
+
+/// A follower's request for a read index, or the leader's reply (R-16d).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct ReadIndex {
+    pub term: u64,
+    pub request: RequestId,
+    /// The read index in a reply, and `None` in a request.
+    pub index: Option<u64>,
+    /// Makes this type uninhabited in the minimal build, so that the code that handles it is compiled out.
+    full_build_only: [Infallible; 1 - FULL_ONLY],
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    RequestVote(RequestVote),
+    RequestVoteReply {
+        term: u64,
+        granted: bool,
+    },
+    PreVoteRequest(RequestVote),
+    /// `term` is the proposed term if the pre-vote is granted, and the voter's own term otherwise.
+    PreVoteReply {
+        term: u64,
+        granted: bool,
+    },
+    AppendEntries(AppendEntries),
+    AppendEntriesReply(AppendEntriesReply),
+    TimeoutNow {
+        term: u64,
+    },
+    ReadIndex(ReadIndex),
+}
+
+/// Message kind numbers, for `Fault::Drop` and tests.
+pub const REQUEST_VOTE: u8 = 0;
+pub const REQUEST_VOTE_REPLY: u8 = 1;
+pub const PRE_VOTE_REQUEST: u8 = 2;
+pub const PRE_VOTE_REPLY: u8 = 3;
+pub const APPEND_ENTRIES: u8 = 4;
+pub const HEARTBEAT: u8 = 5;
+pub const APPEND_ENTRIES_REPLY: u8 = 6;
+pub const TIMEOUT_NOW: u8 = 7;
+pub const INSTALL_SNAPSHOT: u8 = 8;
+pub const READ_INDEX: u8 = 9;
+pub const READ_INDEX_REPLY: u8 = 10;
+
+impl Message {
+    /// Builds a ReadIndex message. Returns `None` in the minimal build, which has no follower reads.
+    pub fn read_index(term: u64, request: RequestId, index: Option<u64>) -> Option<Message> {
+        let full_build_only = <[Infallible; 1 - FULL_ONLY]>::try_from([].as_slice()).ok()?;
+        Some(Message::ReadIndex(ReadIndex { term, request, index, full_build_only }))
+    }
+
+    pub fn term(&self) -> u64 {
+        match self {
+            Message::RequestVote(request) | Message::PreVoteRequest(request) => request.term,
+            Message::RequestVoteReply { term, .. }
+            | Message::PreVoteReply { term, .. }
+            | Message::TimeoutNow { term } => *term,
+            Message::AppendEntries(request) => request.term,
+            Message::AppendEntriesReply(reply) => reply.term,
+            Message::ReadIndex(read) => read.term,
+        }
+    }
+}
+
+const ALL_KINDS: [MessageKind; 11] = [
+    MessageKind {
+        id: "vote_request",
+        fields: &["term", "last_index", "last_term", "force"],
+        purposes: &[Purpose::Election, Purpose::Candidacy],
+    },
+    MessageKind {
+        id: "vote",
+        fields: &["term", "granted"],
+        purposes: &[Purpose::Election, Purpose::Vote, Purpose::DurableVote],
+    },
+    MessageKind {
+        id: "pre_vote_request",
+        fields: &["term", "last_index", "last_term"],
+        purposes: &[Purpose::Election, Purpose::Candidacy],
+    },
+    MessageKind { id: "pre_vote", fields: &["term", "granted"], purposes: &[Purpose::Election] },
+    MessageKind {
+        id: "append",
+        fields: &["term", "prev_index", "prev_term", "commit", "entries"],
+        purposes: &[Purpose::Replication],
+    },
+    MessageKind {
+        id: "heartbeat",
+        fields: &["term", "prev_index", "prev_term", "commit"],
+        purposes: &[Purpose::Heartbeat],
+    },
+    MessageKind {
+        id: "append_reply",
+        fields: &["term", "success", "index", "hint_term"],
+        purposes: &[Purpose::Heartbeat],
+    },
+    MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Purpose::Election] },
+    MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Purpose::Replication] },
+    MessageKind { id: "read_index", fields: &["term", "request"], purposes: &[] },
+    MessageKind { id: "read_index_reply", fields: &["term", "request", "index"], purposes: &[] },
+];
+
+impl crate::sim::network::message::Message for Message {
+    /// The minimal build omits the snapshot and ReadIndex kinds.
+    const KINDS: &'static [MessageKind] = if RULES_CAN_GO { &ALL_KINDS } else { &prefix::<MessageKind, 8>(&ALL_KINDS) };
+
+    fn kind(&self) -> u8 {
+        match self {
+            Message::RequestVote(_) => REQUEST_VOTE,
+            Message::RequestVoteReply { .. } => REQUEST_VOTE_REPLY,
+            Message::PreVoteRequest(_) => PRE_VOTE_REQUEST,
+            Message::PreVoteReply { .. } => PRE_VOTE_REPLY,
+            Message::AppendEntries(request) if RULES_CAN_GO && request.is_snapshot => INSTALL_SNAPSHOT,
+            Message::AppendEntries(request) if request.entries.is_empty() => HEARTBEAT,
+            Message::AppendEntries(_) => APPEND_ENTRIES,
+            Message::AppendEntriesReply(_) => APPEND_ENTRIES_REPLY,
+            Message::TimeoutNow { .. } => TIMEOUT_NOW,
+            Message::ReadIndex(ReadIndex { index: None, .. }) => READ_INDEX,
+            Message::ReadIndex(_) => READ_INDEX_REPLY,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            Message::RequestVote(_) | Message::PreVoteRequest(_) => Shape::Request,
+            Message::ReadIndex(ReadIndex { index: None, .. }) => Shape::Request,
+            Message::RequestVoteReply { granted: true, .. } | Message::PreVoteReply { granted: true, .. } => {
+                Shape::Grant
+            }
+            Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => Shape::Reject,
+            Message::AppendEntries(request) if request.entries.is_empty() => Shape::Heartbeat,
+            Message::AppendEntries(_) => Shape::Entries,
+            Message::AppendEntriesReply(_) | Message::ReadIndex(_) => Shape::Reply,
+            Message::TimeoutNow { .. } => Shape::Command,
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        Some(Term::new(self.term()))
+    }
+
+    fn field_values(&self) -> FieldValues {
+        use crate::sim::network::message::ABSENT;
+        match *self {
+            Message::RequestVote(b) | Message::PreVoteRequest(b) => {
+                [b.term, b.last_index, b.last_term, u64::from(b.force), ABSENT]
+            }
+            Message::RequestVoteReply { term, granted } | Message::PreVoteReply { term, granted } => {
+                [term, u64::from(granted), ABSENT, ABSENT, ABSENT]
+            }
+            Message::AppendEntries(ref a) if RULES_CAN_GO && a.is_snapshot => {
+                [a.term, a.prev_index, a.prev_term, ABSENT, ABSENT]
+            }
+            Message::AppendEntries(ref a) => {
+                [a.term, a.prev_index, a.prev_term, a.leader_commit, a.entries.len() as u64]
+            }
+            Message::AppendEntriesReply(r) => [r.term, u64::from(r.success), r.index, r.hint_term, ABSENT],
+            Message::TimeoutNow { term } => [term, ABSENT, ABSENT, ABSENT, ABSENT],
+            Message::ReadIndex(r) => [r.term, r.request.into(), r.index.unwrap_or(ABSENT), ABSENT, ABSENT],
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Settings presets from the Raft paper and from real systems.
+
+use super::read::ReadMode;
+use super::rule_switches::Switches;
+use super::settings::Settings;
+use crate::sim::time::{MILLISECOND, SECOND};
+
+impl Settings {
+    /// The paper's settings: an election timeout of 150 to 300 ms and a heartbeat every 75 ms (Raft 9.3).
+    pub fn paper() -> Settings {
+        Settings {
+            election_timeout: (150 * MILLISECOND, 300 * MILLISECOND),
+            timeout_override: None,
+            heartbeat: 75 * MILLISECOND,
+            tick: 0,
+            tick_phase: 0,
+            pre_vote: false,
+            check_quorum: false,
+            reset_on_step_down: false,
+            concede_lost_elections: false,
+            persist_before_campaign: false,
+            broadcast_commit: false,
+            etcd_rules: false,
+            etcd_server: false,
+            read_mode: ReadMode::ReadIndex,
+            follower_reads: false,
+            priority: 0,
+            members: 0,
+            learners: 0,
+            snapshot_every: 0,
+            snapshot_time: 0,
+            switches: Switches::default(),
+        }
+    }
+
+    /// Settings for links with 30 to 40 ms of latency (thesis 9.4).
+    pub fn wan() -> Settings {
+        Settings {
+            election_timeout: (300 * MILLISECOND, 600 * MILLISECOND),
+            heartbeat: 150 * MILLISECOND,
+            ..Settings::paper()
+        }
+    }
+
+    /// The etcd server's defaults: an election timeout of 10 to 19 ticks of 100 ms.
+    pub fn etcd() -> Settings {
+        Settings {
+            election_timeout: (1_000 * MILLISECOND, 1_900 * MILLISECOND),
+            heartbeat: 100 * MILLISECOND,
+            tick: 100 * MILLISECOND,
+            pre_vote: true,
+            check_quorum: true,
+            reset_on_step_down: true,
+            concede_lost_elections: true,
+            persist_before_campaign: true,
+            broadcast_commit: true,
+            etcd_rules: true,
+            etcd_server: true,
+            follower_reads: true,
+            ..Settings::paper()
+        }
+    }
+
+    /// The raft-rs defaults: an election timeout of 20 to 39 ticks and a heartbeat every 2 ticks, assuming 100 ms
+    /// ticks.
+    pub fn raft_rs() -> Settings {
+        Settings {
+            election_timeout: (2_000 * MILLISECOND, 3_900 * MILLISECOND),
+            heartbeat: 200 * MILLISECOND,
+            pre_vote: false,
+            check_quorum: false,
+            etcd_server: false,
+            ..Settings::etcd()
+        }
+    }
+
+    /// TiKV's defaults (components/raftstore/src/store/config.rs): an election timeout of 10 to 19 ticks of 1 s and a
+    /// heartbeat every 2 ticks. The commit index is sent with the next message (peer.rs, skip_bcast_commit), and the
+    /// leader serves lease reads (peer.rs, RequestInspector).
+    pub fn tikv() -> Settings {
+        Settings {
+            election_timeout: (10 * SECOND, 19 * SECOND),
+            heartbeat: 2 * SECOND,
+            tick: SECOND,
+            pre_vote: true,
+            check_quorum: true,
+            broadcast_commit: false,
+            read_mode: ReadMode::Lease,
+            follower_reads: false,
+            ..Settings::raft_rs()
+        }
+    }
+
+    /// CockroachDB's leader leases (pkg/base/config.go). Every second, stores extend their support for the leader by 3
+    /// s, and they wait up to 2 s longer before starting an election. The last 0.5 s of a lease is unused to allow for
+    /// clock skew.
+    pub fn cockroachdb() -> Settings {
+        Settings {
+            election_timeout: (3 * SECOND, 5 * SECOND),
+            heartbeat: SECOND,
+            tick: 500 * MILLISECOND,
+            broadcast_commit: true,
+            ..Settings::tikv()
+        }
+    }
+}

@@ -1,0 +1,20 @@
+//! Election priorities, as in raft-rs (R-5b; src/raft.rs, step).
+
+use super::message::RequestVote;
+use super::rule_switches::RULES_CAN_GO;
+use super::server::{Fx, Raft};
+use crate::sim::rule::{Reason, Rule};
+
+const PRIORITY: Rule = Rule::with_suffix('R', 5, 'b');
+
+impl Raft {
+    /// R-5b: rejects a lower-priority candidate unless its log is longer. This also applies to the target of a
+    /// leadership transfer.
+    pub(super) fn priority_rejection(&self, request: &RequestVote, fx: &mut Fx<'_>) -> Option<Reason> {
+        if !RULES_CAN_GO || request.priority >= fx.settings.priority || request.last_index > self.log.last_index() {
+            return None;
+        }
+        fx.because(PRIORITY);
+        Some(Reason("has_higher_priority"))
+    }
+}

@@ -1,0 +1,193 @@
+//! Reads that bypass the log: ReadIndex (R-16, thesis 6.4), lease reads (6.4.1) and local reads.
+
+use super::log::FULL_ONLY;
+use super::message::Message;
+use super::role::{PendingRead, Role};
+use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use super::settings::Settings;
+use crate::sim::checks::invariants::Verdicts;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::request::{RequestId, Response};
+use crate::sim::rule::Rule;
+use crate::sim::time::Micros;
+
+const LEASE_READ: Rule = Rule::with_suffix('R', 16, 'b');
+const LOCAL_READ: Rule = Rule::with_suffix('R', 16, 'c');
+
+/// How a server confirms that its state is current before it serves a read.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum ReadMode {
+    /// The leader contacts a quorum for every read.
+    ReadIndex,
+    /// The leader skips the round trip if a quorum has acknowledged a recent enough heartbeat.
+    Lease,
+    /// Any server responds from its own state, which may be stale.
+    Local,
+}
+
+impl ReadMode {
+    pub(super) const IDS: &'static [&'static str] = &["read_index", "lease", "local"];
+
+    pub(super) fn from_index(index: u8) -> ReadMode {
+        [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local][usize::from(index).min(2)]
+    }
+}
+
+fn read_mode(settings: &Settings) -> ReadMode {
+    if RULES_CAN_GO { settings.read_mode } else { ReadMode::ReadIndex }
+}
+
+/// Whether reads use a lease and therefore rely on leader stickiness. If so, etcd's library doesn't let a follower
+/// forget its leader (etcd-io/raft, raft.go, MsgForgetLeader).
+pub(super) fn uses_lease_reads(settings: &Settings) -> bool {
+    read_mode(settings) == ReadMode::Lease
+}
+
+/// The lease duration, measured from sending a heartbeat: the leader stickiness period minus one tick or 10%,
+/// whichever is larger. For TiKV, that is 9 s of 10 s (components/raftstore/src/store/config.rs,
+/// raft-store-max-leader-lease).
+fn lease_duration(settings: &Settings) -> Micros {
+    let sticky_for = settings.minimum_election_timeout();
+    sticky_for.saturating_sub(settings.tick.max(sticky_for / 10))
+}
+
+/// Warns about lease reads without CheckQuorum, where voters can elect a new leader during a lease. etcd's library
+/// rejects this.
+pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+    let is_unsafe = |settings: &Settings| read_mode(settings) == ReadMode::Lease && !settings.check_quorum;
+    nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
+}
+
+/// Suspends the stale read invariant if the read mode doesn't guarantee it.
+pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, verdicts: &mut Verdicts) {
+    match read_mode(settings) {
+        ReadMode::ReadIndex => {}
+        ReadMode::Lease => verdicts.suspend(invariant, "reads_trust_clocks"),
+        ReadMode::Local => verdicts.suspend(invariant, "reads_ask_nobody"),
+    }
+}
+
+impl Raft {
+    /// a read requires a commit in the current term, then a quorum's replies to a round that began after the
+    /// request.
+    pub(super) fn on_read(&mut self, id: RequestId, fx: &mut Fx<'_>) {
+        if read_mode(fx.settings) == ReadMode::Local {
+            fx.because(LOCAL_READ);
+            return fx.respond(id, Response::Read { as_of: self.commit_index });
+        }
+        if !self.is_leader() {
+            return if RULES_CAN_GO && fx.settings.follower_reads {
+                self.start_follower_read(id, fx)
+            } else {
+                self.reject_as_follower(id, fx)
+            };
+        }
+        self.start_leader_read(id, [fx.me; FULL_ONLY], fx);
+    }
+
+    /// Starts a read on the leader, for one of its own clients or on behalf of a follower.
+    pub(super) fn start_leader_read(&mut self, id: RequestId, origin: [ProcessId; FULL_ONLY], fx: &mut Fx<'_>) {
+        fx.because(rules::READ);
+        let index = self.commit_index;
+        let can_start = self.has_committed_in_term() || switched(fx.settings, Switch::SkipNoop);
+        let Role::Leader(leader) = &mut self.role else { return };
+        if !can_start {
+            leader.pending_reads.push_back(PendingRead { id, round: None, index, origin });
+            return fx.ignore(reason::NO_COMMIT_IN_TERM);
+        }
+        if read_mode(fx.settings) == ReadMode::Lease && self.has_lease(fx) {
+            fx.because(LEASE_READ);
+            return self.respond_to_read(PendingRead { id, round: None, index, origin }, fx);
+        }
+        let Role::Leader(leader) = &mut self.role else { return };
+        leader.round += 1;
+        leader.pending_reads.push_back(PendingRead { id, round: Some(leader.round), index, origin });
+        self.broadcast_append(fx);
+        self.serve_reads(fx);
+    }
+
+    /// Starts a confirmation round for the reads that were waiting for the first commit of this term.
+    pub(super) fn start_deferred_reads(&mut self, fx: &mut Fx<'_>) {
+        let index = self.commit_index;
+        let Role::Leader(leader) = &mut self.role else { return };
+        if leader.pending_reads.is_empty() || index < leader.term_start_index {
+            return;
+        }
+        leader.round += 1;
+        for read in leader.pending_reads.iter_mut().filter(|read| read.round.is_none()) {
+            read.round = Some(leader.round);
+            read.index = index;
+        }
+        fx.because(rules::READ);
+        self.broadcast_append(fx);
+        self.serve_reads(fx);
+    }
+
+    /// Serves the reads whose round a quorum has acknowledged, counting the leader itself.
+    pub(super) fn serve_reads(&mut self, fx: &mut Fx<'_>) {
+        let me = self.me;
+        let Role::Leader(leader) = &mut self.role else { return };
+        if leader.pending_reads.is_empty() {
+            return;
+        }
+        leader.progress[super::role::progress_index(me)].round = leader.round;
+        while let Role::Leader(leader) = &self.role
+            && let Some(&read) = leader.pending_reads.front()
+        {
+            let Some(round) = read.round else { return };
+            if !self.is_quorum(leader.nodes_where(|progress| progress.round >= round), 0) {
+                return;
+            }
+            if let Role::Leader(leader) = &mut self.role {
+                leader.pending_reads.pop_front();
+            }
+            fx.because(rules::READ);
+            self.respond_to_read(read, fx);
+        }
+    }
+
+    fn respond_to_read(&self, read: PendingRead, fx: &mut Fx<'_>) {
+        let Some(follower) = read.follower(self.me) else {
+            // Entries are applied as soon as they commit, so the state includes the read index.
+            return fx.respond(read.id, Response::Read { as_of: read.index.max(self.commit_index) });
+        };
+        if let Some(message) = Message::read_index(self.current_term, read.id, Some(read.index)) {
+            self.send(follower, message, fx);
+        }
+    }
+}
+
+impl Raft {
+    /// R-16b: with lease reads, a round's number is its start time, so a reply shows when the request was sent.
+    pub(super) fn start_lease_round(&mut self, fx: &Fx<'_>) {
+        if read_mode(fx.settings) == ReadMode::Lease
+            && let Role::Leader(leader) = &mut self.role
+        {
+            leader.round = leader.round.max(fx.now);
+        }
+    }
+
+    /// Whether a quorum, counting the leader, acknowledged a round that began within the lease duration. A leadership
+    /// transfer voids the lease, because the target doesn't wait for it to expire.
+    fn has_lease(&self, fx: &Fx<'_>) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        let is_within_lease = |round: Micros| round > 0 && fx.now < round + lease_duration(fx.settings);
+        let acked = leader.nodes_where(|progress| is_within_lease(progress.round)) | self.me.into();
+        leader.transfer_target.is_none() && self.is_quorum(acked, 0)
+    }
+
+    /// Rejects a client request and names the leader, if known.
+    pub(super) fn reject_as_follower(&self, id: RequestId, fx: &mut Fx<'_>) {
+        let reason = match self.leader() {
+            Some(leader) => {
+                fx.note("leader_is", [u64::from(leader.number()), 0, 0]);
+                reason::NOT_LEADER
+            }
+            None => reason::NO_LEADER_KNOWN,
+        };
+        fx.ignore(reason);
+        fx.respond(id, Response::Rejected(reason));
+    }
+}

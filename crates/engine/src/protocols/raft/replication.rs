@@ -1,0 +1,138 @@
+//! The leader's side of log replication: appending entries, sending AppendEntries and handling replies (R-15, Raft
+//! 5.3).
+
+use super::disk::Record;
+use super::log::{Command, Entry};
+use super::message::{AppendEntries, AppendEntriesReply, Message};
+use super::role::{Role, progress_index};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft, UnsavedWrite};
+use super::timer::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+
+const MAX_ENTRIES_PER_MESSAGE: usize = 64;
+
+impl Raft {
+    /// appends an entry to the leader's log and returns its index. A leader never removes entries.
+    pub(super) fn append_as_leader(&mut self, command: Command, fx: &mut Fx<'_>) -> u64 {
+        let entry = Entry { term: self.current_term, command };
+        let keep_up_to = self.log.last_index();
+        self.log.push(entry);
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to + 1 });
+        fx.persist(Record::Log { keep_up_to, entries: vec![entry], snapshot_index: self.log.snapshot_index });
+        keep_up_to + 1
+    }
+
+    pub(super) fn on_heartbeat_timer(&mut self, fx: &mut Fx<'_>) {
+        let is_blocked = self.is_blocked_on_disk(fx);
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
+        if is_blocked {
+            fx.because(rules::ETCD_LOOP);
+            fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
+            return fx.ignore(reason::DISK_BUSY);
+        }
+        leader.blocking_write = fx.last_write_before();
+        let max_missed = leader.heartbeats_per_timeout.saturating_add(1);
+        for progress in &mut leader.progress {
+            progress.missed_heartbeats = max_missed.min(progress.missed_heartbeats.saturating_add(1));
+        }
+        fx.because(rules::LEADER_APPENDS);
+        fx.set_timer(Timer::Heartbeat, fx.settings.heartbeat);
+        self.broadcast_append(fx);
+    }
+
+    pub(super) fn broadcast_append(&mut self, fx: &mut Fx<'_>) {
+        self.start_lease_round(fx);
+        for peer in self.replication_targets(fx) {
+            self.send_append(peer, fx);
+        }
+    }
+
+    /// Sends the entries that a follower lacks, or a heartbeat. `next_index` advances without waiting for the reply.
+    pub(super) fn send_append(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        let progress = &mut leader.progress[progress_index(to)];
+        let prev_index = progress.next_index - 1;
+        if prev_index < self.log.snapshot_index() {
+            return self.send_snapshot(to, fx);
+        }
+        let entries = self.log.entries_after(prev_index, MAX_ENTRIES_PER_MESSAGE).to_vec();
+        progress.next_index += entries.len() as u64;
+        let request = AppendEntries {
+            term: self.current_term,
+            prev_index,
+            prev_term: self.log.term_at(prev_index).unwrap_or(0),
+            entries,
+            leader_commit: self.commit_index,
+            round: leader.round,
+            is_snapshot: false,
+        };
+        self.send(to, Message::AppendEntries(request), fx);
+    }
+
+    pub(super) fn on_append_entries_reply(&mut self, from: ProcessId, reply: AppendEntriesReply, fx: &mut Fx<'_>) {
+        if reply.term > self.current_term {
+            return self.advance_term(reply.term, fx);
+        }
+        if reply.term < self.current_term {
+            fx.because(rules::LOWER_TERM);
+            return fx.ignore(reason::STALE_REPLY);
+        }
+        let last_index = self.log.last_index();
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
+        leader.recently_active.insert(from);
+        let progress = &mut leader.progress[progress_index(from)];
+        progress.missed_heartbeats = 0;
+        progress.round = progress.round.max(reply.round);
+        if reply.success {
+            self.on_append_success(from, reply.index.min(last_index), fx);
+        } else {
+            self.on_append_rejected(from, reply, fx);
+        }
+        self.serve_reads(fx);
+    }
+
+    fn on_append_success(&mut self, from: ProcessId, index: u64, fx: &mut Fx<'_>) {
+        let last_index = self.log.last_index();
+        let Role::Leader(leader) = &mut self.role else { return };
+        let progress = &mut leader.progress[progress_index(from)];
+        let has_advanced = index > progress.match_index;
+        fx.because(rules::LEADER_COMMIT);
+        progress.match_index = progress.match_index.max(index);
+        progress.next_index = progress.next_index.max(index + 1);
+        if progress.round >= progress.recheck_round {
+            progress.recheck_round = 0;
+        }
+        if has_advanced {
+            self.advance_commit(fx);
+        }
+        if matches!(&self.role, Role::Leader(leader) if leader.progress[progress_index(from)].next_index <= last_index)
+        {
+            self.send_append(from, fx);
+        }
+        self.maybe_send_timeout_now(from, fx);
+    }
+
+    /// Moves `next_index` back to where the logs may match (R-10, thesis 3.5). A rejection of acknowledged entries is
+    /// treated as a delayed message (etcd-io/raft, tracker/progress.go, MaybeDecrTo), unless the follower repeats it in
+    /// a later round, which means that it lost its disk.
+    fn on_append_rejected(&mut self, from: ProcessId, reply: AppendEntriesReply, fx: &mut Fx<'_>) {
+        fx.because(rules::CONSISTENCY_CHECK);
+        let possible_match = self.log.find_conflict_by_term(reply.index, reply.hint_term);
+        let Role::Leader(leader) = &mut self.role else { return };
+        let progress = &mut leader.progress[progress_index(from)];
+        let contradicts_ack = possible_match < progress.match_index;
+        // Start a recheck, unless the follower has since replied to a later round, which proves the rejection stale.
+        if contradicts_ack && progress.recheck_round == 0 && reply.round >= progress.round {
+            leader.round += 1;
+            progress.recheck_round = leader.round;
+        }
+        if possible_match + 1 >= progress.next_index
+            || contradicts_ack && reply.round < progress.recheck_round.max(progress.round)
+        {
+            return fx.ignore(reason::STALE_REPLY);
+        }
+        progress.next_index = possible_match + 1;
+        self.send_append(from, fx);
+    }
+}

@@ -1,0 +1,129 @@
+//! Server roles and the state that belongs to each.
+
+use super::log::FULL_ONLY;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::WriteId;
+use crate::sim::request::RequestId;
+use std::collections::VecDeque;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Role {
+    Follower {
+        leader: Option<ProcessId>,
+    },
+    /// Collecting pre-votes before starting an election.
+    PreCandidate {
+        votes: Votes,
+    },
+    Candidate {
+        votes: Votes,
+    },
+    Leader(Leader),
+}
+
+/// The replies that a candidate has received, one per voter.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Votes {
+    pub granted: NodeSet,
+    pub rejected: NodeSet,
+    /// Duplicate votes that were counted anyway. Nonzero only if R-3 is disabled.
+    pub duplicates: u8,
+}
+
+/// The leader's view of one server's log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Progress {
+    /// The index of the next entry to send.
+    pub next_index: u64,
+    /// The highest index known to be durable on the server. Never decreases within a term.
+    pub match_index: u64,
+    /// The latest round that the server has acknowledged.
+    pub round: u64,
+    /// Set when the server rejects entries that it has already acknowledged, and 0 otherwise. The rejection counts as
+    /// stale unless the server repeats it in this round or a later one.
+    pub recheck_round: u64,
+    /// Heartbeats sent since the server last replied, capped at `heartbeats_per_timeout` + 1.
+    pub missed_heartbeats: u8,
+}
+
+impl Progress {
+    /// Progress for a server that has not replied yet.
+    pub(super) fn new(next_index: u64, heartbeats_per_timeout: u8) -> Progress {
+        Progress {
+            next_index,
+            match_index: 0,
+            round: 0,
+            recheck_round: 0,
+            missed_heartbeats: heartbeats_per_timeout.saturating_add(1),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Leader {
+    /// Progress of each node. The leader's own element tracks its disk writes.
+    pub progress: Vec<Progress>,
+    /// The index of the first entry from the leader's term.
+    pub term_start_index: u64,
+    /// The nodes that have replied since the last quorum check.
+    pub recently_active: NodeSet,
+    /// Heartbeats per election timeout. A follower that misses more counts as unresponsive.
+    pub heartbeats_per_timeout: u8,
+    /// The latest read confirmation round.
+    pub round: u64,
+    /// The disk write that must complete before the latest heartbeat is sent (R-6c).
+    pub blocking_write: WriteId,
+    /// The target of the leadership transfer in progress.
+    pub transfer_target: Option<ProcessId>,
+    /// Client writes that are appended but not yet acknowledged, oldest first.
+    pub pending_writes: VecDeque<PendingWrite>,
+    /// Reads that are waiting for a quorum's confirmation, oldest first.
+    pub pending_reads: VecDeque<PendingRead>,
+}
+
+impl Leader {
+    /// Whether `node` has replied within about one election timeout.
+    pub fn is_responsive(&self, node: ProcessId) -> bool {
+        self.progress[progress_index(node)].missed_heartbeats <= self.heartbeats_per_timeout
+    }
+
+    /// The nodes whose progress satisfies `predicate`.
+    pub(super) fn nodes_where(&self, predicate: impl Fn(&Progress) -> bool) -> NodeSet {
+        (1..)
+            .map(ProcessId::Node)
+            .zip(&self.progress)
+            .filter(|(_, progress)| predicate(progress))
+            .map(|(node, _)| node)
+            .collect()
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct PendingWrite {
+    pub id: RequestId,
+    pub index: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct PendingRead {
+    pub id: RequestId,
+    /// The round that a quorum must acknowledge. `None` until the leader has committed an entry in its term.
+    pub round: Option<u64>,
+    /// The read index: the commit index when the round began. The read must reflect every entry up to it.
+    pub index: u64,
+    /// The server that received the client's request, which may be a follower (R-16d).
+    pub origin: [ProcessId; FULL_ONLY],
+}
+
+impl PendingRead {
+    /// The follower that is waiting for the read index, or `None` if the read came from the leader's own client.
+    pub(super) fn follower(&self, me: ProcessId) -> Option<ProcessId> {
+        self.origin.first().copied().filter(|&origin| origin != me)
+    }
+}
+
+/// The index of `node` in `Leader::progress`.
+pub(super) fn progress_index(node: ProcessId) -> usize {
+    usize::from(node.number()).saturating_sub(1)
+}

@@ -1,0 +1,269 @@
+//! A Raft server's state (Raft figure 2) and event dispatch.
+
+use super::disk::{self, Disk};
+use super::follower_read::FollowerRead;
+use super::invariants::Invariants;
+use super::log::{DYNAMIC_MEMBERSHIP, FULL_ONLY, Log};
+use super::membership::Membership;
+use super::message::Message;
+use super::role::Role;
+use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rules::{self, reason};
+use super::settings::Settings;
+use super::snapshot::PendingSnapshot;
+use super::timer::Timer;
+use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::membership::{Members, MembershipChange};
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role as Belief, RoleState, Term};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{Protocol, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId};
+use crate::sim::time::Micros;
+use std::collections::VecDeque;
+
+pub(super) type Fx<'a> = Effects<'a, Raft>;
+
+/// A disk write that has been issued but is not durable yet.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum UnsavedWrite {
+    /// The term and vote.
+    Vote { term: u64 },
+    /// The log up to `up_to`, which is lowered if the log is truncated in the meantime.
+    Log { up_to: u64 },
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Raft {
+    pub me: ProcessId,
+    pub topology: Topology,
+    pub current_term: u64,
+    pub voted_for: Option<ProcessId>,
+    pub log: Log,
+    pub commit_index: u64,
+    pub role: Role,
+    /// With etcd's rules, the election timeout to reuse until the role or term changes. 0 means pick a new one at each
+    /// reset.
+    pub(super) randomized_timeout: Micros,
+    /// The last log index that is durable on this server's disk.
+    pub(super) durable_index: u64,
+    /// Disk writes in progress, in the order in which they will complete.
+    pub(super) unsaved_writes: VecDeque<UnsavedWrite>,
+    /// This server's view of the cluster configuration.
+    pub(super) membership: [Membership; FULL_ONLY],
+    /// The snapshot that is being installed.
+    pub(super) pending_snapshot: [Option<PendingSnapshot>; FULL_ONLY],
+    /// Client reads that this server is serving as a follower, oldest first.
+    pub(super) follower_reads: [Vec<FollowerRead>; FULL_ONLY],
+}
+
+impl Raft {
+    pub fn is_leader(&self) -> bool {
+        matches!(self.role, Role::Leader(_))
+    }
+
+    pub fn leader(&self) -> Option<ProcessId> {
+        match self.role {
+            Role::Follower { leader } => leader,
+            Role::Leader(_) => Some(self.me),
+            Role::PreCandidate { .. } | Role::Candidate { .. } => None,
+        }
+    }
+
+    /// Whether the in-memory term, vote and log are all durable.
+    pub fn is_fully_persisted(&self) -> bool {
+        self.unsaved_writes.is_empty()
+    }
+
+    /// Whether this server is a leader that has committed an entry in its term, so that its commit index is current
+    ///
+    pub fn has_committed_in_term(&self) -> bool {
+        matches!(&self.role, Role::Leader(leader) if self.commit_index >= leader.term_start_index)
+    }
+}
+
+impl Protocol for Raft {
+    type Settings = Settings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Checker = Invariants;
+
+    const RECORDS_READ_VALUES: bool = RULES_CAN_GO;
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = DYNAMIC_MEMBERSHIP;
+    const SUPPORTS_MEMBER_REMOVAL: bool = true;
+
+    fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+        super::settings::settings_warning(nodes).or_else(|| super::read::settings_warning(nodes))
+    }
+
+    fn vote_timeout(settings: &Settings) -> Option<Micros> {
+        Some(settings.timeout_override.unwrap_or(settings.election_timeout).1)
+    }
+
+    fn init_disk_field(
+        disk: &mut Disk,
+        topology: Topology,
+        _me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk::set_initial_field(disk, topology, field, value)
+    }
+
+    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
+        if RULES_CAN_GO {
+            disk::reconcile_snapshots(disks);
+        }
+    }
+
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Raft {
+        let mut raft = Raft {
+            me: fx.me,
+            topology: fx.topology,
+            current_term: disk.term,
+            voted_for: disk.vote,
+            log: disk.log.clone(),
+            // A snapshot contains only committed entries.
+            commit_index: disk.log.snapshot_index(),
+            role: Role::Follower { leader: None },
+            randomized_timeout: 0,
+            durable_index: disk.log.last_index(),
+            unsaved_writes: VecDeque::new(),
+            membership: [Membership::new(fx.settings, fx.topology, &disk.log); FULL_ONLY],
+            pending_snapshot: [const { None }; FULL_ONLY],
+            follower_reads: [const { Vec::new() }; FULL_ONLY],
+        };
+        raft.start_first_election_timer(fx);
+        raft
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        if self.is_leader() && message.term() > self.current_term && switched(fx.settings, Switch::IgnoreHigherTerm) {
+            return fx.ignore(reason::ALREADY_LEADER);
+        }
+        if self.is_installing_snapshot() && switched(fx.settings, Switch::IgnoreMessagesDuringInstall) {
+            return fx.ignore(reason::INSTALLING_SNAPSHOT);
+        }
+        match message {
+            Message::AppendEntries(request) => self.on_append_entries(from, request, fx),
+            Message::AppendEntriesReply(reply) => self.on_append_entries_reply(from, reply, fx),
+            Message::RequestVote(request) => self.on_request_vote(from, request, fx),
+            Message::RequestVoteReply { term, granted } => self.on_request_vote_reply(from, term, granted, fx),
+            Message::PreVoteRequest(request) => self.on_pre_vote_request(from, request, fx),
+            Message::PreVoteReply { term, granted } => self.on_pre_vote_reply(from, term, granted, fx),
+            Message::TimeoutNow { term } => self.on_timeout_now(term, fx),
+            Message::ReadIndex(read) => self.on_read_index(from, read, fx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
+        match timer {
+            Timer::Election => self.on_election_timeout(fx),
+            Timer::Heartbeat => self.on_heartbeat_timer(fx),
+            Timer::LeaderContact => fx.ignore(reason::LEADER_CONTACT_EXPIRED),
+            Timer::QuorumCheck => self.on_quorum_check(fx),
+            Timer::Transfer => self.on_transfer_timeout(fx),
+            Timer::Snapshot => self.finish_snapshot_install(fx),
+            Timer::ReadIndex => self.retry_read_index(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, _write_id: WriteId, fx: &mut Fx<'_>) {
+        match self.unsaved_writes.pop_front() {
+            Some(UnsavedWrite::Vote { term }) => self.on_own_vote_saved(term, fx),
+            Some(UnsavedWrite::Log { up_to }) => self.on_own_log_saved(up_to, fx),
+            None => {}
+        }
+    }
+
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+        match request {
+            Request::Write(text) => self.on_write(id, text, fx),
+            Request::Read(_) => self.on_read(id, fx),
+        }
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.on_election_timeout(fx),
+            AdminCommand::Transfer(target) => self.start_transfer(target, fx),
+            AdminCommand::Resign => self.on_resign(fx),
+            AdminCommand::ForgetLeader => self.on_forget_leader(fx),
+            AdminCommand::Fenced(token) => self.on_fenced(token, fx),
+            AdminCommand::SettingsChanged => self.on_settings_changed(fx),
+        }
+    }
+
+    fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+        self.on_membership_change(step, nodes, fx);
+    }
+
+    fn members(&self) -> Option<Members> {
+        DYNAMIC_MEMBERSHIP.then(|| self.configuration())
+    }
+
+    fn digest_at(&self, index: u64) -> Option<WriteDigest> {
+        self.log.digest(index)
+    }
+
+    fn digest_on_disk(disk: &Disk, index: u64) -> Option<WriteDigest> {
+        disk.log.digest(index)
+    }
+
+    fn role_state(&self) -> RoleState {
+        let (role, title) = match self.role {
+            Role::Follower { .. } if !self.can_campaign() => (Belief::Follower, self.non_voter_title()),
+            Role::Follower { .. } => (Belief::Follower, "follower"),
+            Role::PreCandidate { .. } => (Belief::Candidate, "pre_candidate"),
+            Role::Candidate { .. } => (Belief::Candidate, "candidate"),
+            Role::Leader(_) => (Belief::Leader, "leader"),
+        };
+        let term = Term::new(self.current_term);
+        let token = self.has_committed_in_term().then_some(term);
+        RoleState { role, label_id: title, term: Some(term), leader: self.leader(), token }
+    }
+
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        super::inspect::inspect_server(self, disk, inspection);
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        super::inspect::inspect_disk(disk, inspection);
+    }
+}
+
+impl Raft {
+    /// R-6b: counts the candidate's own vote now that it is durable.
+    fn on_own_vote_saved(&mut self, term: u64, fx: &mut Fx<'_>) {
+        let me = self.me;
+        if term != self.current_term || self.voted_for != Some(me) {
+            return;
+        }
+        if let Role::Candidate { votes } = &mut self.role {
+            let replies = votes.granted.len() + votes.rejected.len();
+            votes.granted.insert(me);
+            if replies == 0 && !self.is_quorum(me.into(), 0) && !switched(fx.settings, Switch::WinByPlurality) {
+                // No replies have arrived yet, so there is nothing to count.
+                return;
+            }
+            fx.because(rules::PERSIST_OWN_VOTE);
+            self.count_votes(fx);
+        }
+    }
+
+    /// Advances the durable index. A leader's own copy counts toward a quorum only from this point (R-6b).
+    fn on_own_log_saved(&mut self, up_to: u64, fx: &mut Fx<'_>) {
+        self.durable_index = self.durable_index.max(up_to);
+        let (me, durable_index) = (self.me, self.durable_index);
+        if let Role::Leader(leader) = &mut self.role {
+            leader.progress[super::role::progress_index(me)].match_index = durable_index;
+            self.advance_commit(fx);
+            self.respond_to_writes(fx);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! Raft's settings, with their keys and valid ranges.
+
+use super::read::ReadMode;
+use super::rule_switches::{RULES_CAN_GO, Switches};
+use crate::protocols::rule_switches::prefix;
+use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Value};
+use crate::sim::time::{HOUR, MILLISECOND, Micros};
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Settings {
+    /// The range from which the election timeout is drawn uniformly.
+    pub election_timeout: (Micros, Micros),
+    /// A per-server range that replaces `election_timeout` for the election timer only. As in etcd, leader stickiness
+    /// and CheckQuorum use the same timeout on all servers.
+    pub timeout_override: Option<(Micros, Micros)>,
+    pub heartbeat: Micros,
+    /// Timeouts are multiples of this duration. 0 disables ticks.
+    pub tick: Micros,
+    /// The offset of this server's ticks on its own clock, or 0 to start ticks with each timer. etcd members start at
+    /// different times, so their ticks are never aligned.
+    pub tick_phase: Micros,
+    /// Run PreVote before incrementing the term.
+    pub pre_vote: bool,
+    /// Enables CheckQuorum and leader stickiness.
+    pub check_quorum: bool,
+    /// Restart the election timer on every transition to follower, as etcd does. Otherwise the paper's rule applies
+    ///
+    pub reset_on_step_down: bool,
+    /// A candidate that a quorum has rejected becomes a follower in the same term, as in etcd.
+    pub concede_lost_elections: bool,
+    /// Send RequestVote only after the candidate's own vote is durable. R-6b allows sending it earlier.
+    pub persist_before_campaign: bool,
+    /// Broadcast a new commit index immediately, as etcd does. Otherwise the next AppendEntries carries it (Raft 5.3).
+    pub broadcast_commit: bool,
+    /// Behave like etcd's library:
+    /// - Reply to a stale leader only with PreVote or CheckQuorum, and never to a stale candidate.
+    /// - Grant no new vote in a term whose leader is known.
+    /// - Pick a new election timeout only when the role or term changes.
+    /// - Persist before sending, except on the leader.
+    pub etcd_rules: bool,
+    /// Behave like the etcd server: one loop handles ticks, sends and writes, so a slow disk delays heartbeats (R-6c),
+    /// and a starting server skips most of its first election timeout.
+    pub etcd_server: bool,
+    pub read_mode: ReadMode,
+    /// Followers serve reads after getting a read index from the leader (R-16d).
+    pub follower_reads: bool,
+    /// This server's election priority. Higher values are preferred (R-5b).
+    pub priority: u64,
+    /// The number of initial voters, starting at node 1. 0 means all nodes except the learners.
+    pub members: u8,
+    /// The number of initial learners, which follow the voters.
+    pub learners: u8,
+    /// Take a snapshot after this many committed entries. 0 disables snapshots.
+    pub snapshot_every: u64,
+    /// How long a server takes to install a snapshot.
+    pub snapshot_time: Micros,
+    /// The rules that are disabled.
+    pub switches: Switches,
+}
+
+impl Settings {
+    /// The shortest election timeout. It also limits leader stickiness and leadership transfers.
+    pub fn minimum_election_timeout(&self) -> Micros {
+        self.election_timeout.0
+    }
+
+    /// Shortens a duration of whole ticks so that it ends on a tick boundary. The current tick counts as a full one.
+    pub(super) fn align_to_tick(&self, duration: Micros, now: Micros) -> Micros {
+        if self.tick == 0 || self.tick_phase == 0 {
+            return duration;
+        }
+        let tick_elapsed = (now + self.tick - self.tick_phase % self.tick) % self.tick;
+        duration.saturating_sub(tick_elapsed).max(1)
+    }
+
+    /// Heartbeats per minimum election timeout, rounded up and clamped to 1..=100.
+    pub(super) fn heartbeats_per_timeout(&self) -> u8 {
+        self.minimum_election_timeout().div_ceil(self.heartbeat.max(1)).clamp(1, 100) as u8
+    }
+}
+
+/// Warns about settings that prevent a stable leader: the same fixed timeout on all nodes, or a timeout no longer than
+/// the heartbeat interval. etcd and raft-rs always randomize the timeout and reject the latter (raft-rs, config.rs,
+/// validate).
+pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+    let fixed_timeout = |settings: &Settings| {
+        let (low, high) = settings.timeout_override.unwrap_or(settings.election_timeout);
+        let ticks = |duration: Micros| duration.checked_div(settings.tick).unwrap_or(duration);
+        (ticks(low) == ticks(high)).then_some(ticks(low))
+    };
+    let first = nodes.first().and_then(fixed_timeout);
+    if nodes.len() > 1 && first.is_some() && nodes.iter().all(|settings| fixed_timeout(settings) == first) {
+        return Some("no_spread");
+    }
+    nodes.iter().any(|settings| settings.election_timeout.0 <= settings.heartbeat).then_some("timeout_below_heartbeat")
+}
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings::paper()
+    }
+}
+
+/// The number of settings. The minimal build has only the first `MINIMAL_FIELD_COUNT`.
+const FIELD_COUNT: usize = 19;
+const MINIMAL_FIELD_COUNT: usize = 12;
+
+const ALL_FIELDS: [Field; FIELD_COUNT] = [
+    Field { key: 0, id: "election_timeout", kind: FieldKind::Range { low: MILLISECOND, high: 24 * HOUR } },
+    Field { key: 1, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 24 * HOUR } },
+    Field { key: 2, id: "tick", kind: FieldKind::Duration { low: 0, high: HOUR } },
+    Field { key: 3, id: "pre_vote", kind: FieldKind::Bool },
+    Field { key: 4, id: "check_quorum", kind: FieldKind::Bool },
+    Field { key: 5, id: "reset_on_step_down", kind: FieldKind::Bool },
+    Field { key: 6, id: "refused_by_quorum_steps_back", kind: FieldKind::Bool },
+    Field { key: 7, id: "write_before_asking", kind: FieldKind::Bool },
+    Field { key: 8, id: "tick_phase", kind: FieldKind::Duration { low: 0, high: HOUR } },
+    Field { key: 9, id: "tell_commits_at_once", kind: FieldKind::Bool },
+    Field { key: 10, id: "etcd_rules", kind: FieldKind::Bool },
+    Field { key: 11, id: "etcd_server", kind: FieldKind::Bool },
+    Field { key: READS, id: "reads", kind: FieldKind::Choice(ReadMode::IDS) },
+    Field { key: FOLLOWER_READS, id: "follower_reads", kind: FieldKind::Bool },
+    Field { key: 13, id: "priority", kind: FieldKind::Count { low: 0, high: 1_000 } },
+    Field { key: MEMBERS, id: "members", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
+    Field { key: LEARNERS, id: "learners", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
+    Field { key: SNAPSHOT_EVERY, id: "snapshot_every", kind: FieldKind::Count { low: 0, high: 1_000_000 } },
+    Field { key: SNAPSHOT_TIME, id: "snapshot_time", kind: FieldKind::Duration { low: 0, high: HOUR } },
+];
+
+/// Keys of the settings that built-in scenarios use. They are defined in both builds.
+pub const READS: u8 = 12;
+pub const MEMBERS: u8 = 14;
+pub const LEARNERS: u8 = 15;
+pub const SNAPSHOT_EVERY: u8 = 16;
+pub const SNAPSHOT_TIME: u8 = 17;
+pub const FOLLOWER_READS: u8 = 18;
+
+const MAX_MEMBERS: u64 = 25;
+
+impl crate::sim::config::settings::Settings for Settings {
+    const SWITCHES: &'static [DisableableRule] = Switches::ALL;
+    const FIELDS: &'static [Field] =
+        if RULES_CAN_GO { &ALL_FIELDS } else { &prefix::<Field, MINIMAL_FIELD_COUNT>(&ALL_FIELDS) };
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[
+        ("paper", Settings::paper),
+        ("etcd", Settings::etcd),
+        ("wide", Settings::wan),
+        ("raft_rs", Settings::raft_rs),
+        ("tikv", Settings::tikv),
+        ("cockroachdb", Settings::cockroachdb),
+    ];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            DISABLED_RULES_KEY => self.switches.value(),
+            0 => {
+                let (low, high) = self.timeout_override.unwrap_or(self.election_timeout);
+                Value::Range(low, high)
+            }
+            1 => Value::Duration(self.heartbeat),
+            2 => Value::Duration(self.tick),
+            3 => Value::Bool(self.pre_vote),
+            4 => Value::Bool(self.check_quorum),
+            5 => Value::Bool(self.reset_on_step_down),
+            6 => Value::Bool(self.concede_lost_elections),
+            7 => Value::Bool(self.persist_before_campaign),
+            8 => Value::Duration(self.tick_phase),
+            9 => Value::Bool(self.broadcast_commit),
+            10 => Value::Bool(self.etcd_rules),
+            12 if RULES_CAN_GO => Value::Choice(self.read_mode as u8),
+            13 if RULES_CAN_GO => Value::Count(self.priority),
+            MEMBERS if RULES_CAN_GO => Value::Count(self.members.into()),
+            LEARNERS if RULES_CAN_GO => Value::Count(self.learners.into()),
+            SNAPSHOT_EVERY if RULES_CAN_GO => Value::Count(self.snapshot_every),
+            SNAPSHOT_TIME if RULES_CAN_GO => Value::Duration(self.snapshot_time),
+            FOLLOWER_READS if RULES_CAN_GO => Value::Bool(self.follower_reads),
+            _ => Value::Bool(self.etcd_server),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (0, Value::Range(low, high)) => (self.election_timeout, self.timeout_override) = ((low, high), None),
+            (1, Value::Duration(duration)) => self.heartbeat = duration,
+            (2, Value::Duration(duration)) => self.tick = duration,
+            (3, Value::Bool(on)) => self.pre_vote = on,
+            (4, Value::Bool(on)) => self.check_quorum = on,
+            (5, Value::Bool(on)) => self.reset_on_step_down = on,
+            (6, Value::Bool(on)) => self.concede_lost_elections = on,
+            (7, Value::Bool(on)) => self.persist_before_campaign = on,
+            (8, Value::Duration(duration)) => self.tick_phase = duration,
+            (9, Value::Bool(on)) => self.broadcast_commit = on,
+            (10, Value::Bool(on)) => self.etcd_rules = on,
+            (11, Value::Bool(on)) => self.etcd_server = on,
+            (12, Value::Choice(choice)) if RULES_CAN_GO => self.read_mode = ReadMode::from_index(choice),
+            (13, Value::Count(count)) if RULES_CAN_GO => self.priority = count,
+            (MEMBERS, Value::Count(count)) if RULES_CAN_GO => self.members = count as u8,
+            (LEARNERS, Value::Count(count)) if RULES_CAN_GO => self.learners = count as u8,
+            (SNAPSHOT_EVERY, Value::Count(count)) if RULES_CAN_GO => self.snapshot_every = count,
+            (SNAPSHOT_TIME, Value::Duration(duration)) if RULES_CAN_GO => self.snapshot_time = duration,
+            (FOLLOWER_READS, Value::Bool(on)) if RULES_CAN_GO => self.follower_reads = on,
+            _ => {}
+        }
+    }
+
+    fn set_for_node(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (0, Value::Range(low, high)) => self.timeout_override = Some((low, high)),
+            _ => self.set(key, value),
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! Log compaction and InstallSnapshot (R-30, R-31, Raft 7). Compacted entries stay in the log for the invariant
+//! checker, but are no longer replicated individually or shown. Only in the full build.
+
+use super::append_entries::acknowledge;
+use super::disk::Record;
+use super::message::{AppendEntries, AppendEntriesReply, Message};
+use super::role::Role;
+use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft, UnsavedWrite};
+use super::timer::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::rule::Rule;
+
+/// A snapshot that a follower is installing.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) struct PendingSnapshot {
+    from: ProcessId,
+    snapshot: AppendEntries,
+}
+
+impl Raft {
+    /// takes a snapshot if enough entries were committed since the last one. Later effects cite `resume_rule`.
+    pub(super) fn maybe_compact(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
+        let threshold = if RULES_CAN_GO { fx.settings.snapshot_every } else { 0 };
+        let limit = if switched(fx.settings, Switch::CompactUncommitted) { u64::MAX } else { self.commit_index };
+        let index = limit.min(self.durable_index);
+        if threshold == 0 || index < self.log.snapshot_index().saturating_add(threshold) {
+            return;
+        }
+        fx.because(rules::COMPACT_LOG);
+        self.compact_log(index, fx);
+        fx.because(resume_rule);
+    }
+
+    fn compact_log(&mut self, index: u64, fx: &mut Fx<'_>) {
+        self.log.compact(index);
+        let keep_up_to = self.log.last_index();
+        self.unsaved_writes.push_back(UnsavedWrite::Log { up_to: keep_up_to });
+        fx.persist(Record::Log { keep_up_to, entries: Vec::new(), snapshot_index: self.log.snapshot_index });
+        fx.note("log_cut", [index, self.log.term_at(index).unwrap_or(0), 0]);
+    }
+
+    /// sends the snapshot, with its last index and term, to a follower that needs compacted entries.
+    pub(super) fn send_snapshot(&mut self, to: ProcessId, fx: &mut Fx<'_>) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        let index = self.log.snapshot_index();
+        leader.progress[super::role::progress_index(to)].next_index = index + 1;
+        let snapshot = AppendEntries {
+            term: self.current_term,
+            prev_index: index,
+            prev_term: self.log.term_at(index).unwrap_or(0),
+            entries: self.log.entries_after(0, usize::try_from(index).unwrap_or(usize::MAX)).to_vec(),
+            leader_commit: index,
+            round: leader.round,
+            is_snapshot: true,
+        };
+        self.send(to, Message::AppendEntries(snapshot), fx);
+    }
+
+    /// Whether a snapshot from the current term is being installed. One from an earlier term is never completed.
+    pub(super) fn is_installing_snapshot(&self) -> bool {
+        let is_current = |pending: &Option<PendingSnapshot>| {
+            pending.as_ref().is_some_and(|pending| pending.snapshot.term == self.current_term)
+        };
+        self.pending_snapshot.first().is_some_and(is_current)
+    }
+
+    /// The last index of the snapshot that is being installed.
+    pub(super) fn pending_snapshot_index(&self) -> Option<u64> {
+        let pending = self.pending_snapshot.first().filter(|_| self.is_installing_snapshot())?;
+        pending.as_ref().map(|pending| pending.snapshot.prev_index)
+    }
+
+    /// while installing a snapshot, a server accepts no entries but still replies to the leader with its
+    /// progress.
+    pub(super) fn reply_while_installing(&self, from: ProcessId, round: u64, fx: &mut Fx<'_>) {
+        fx.because(rules::INSTALL_SNAPSHOT);
+        fx.ignore(reason::INSTALLING_SNAPSHOT);
+        self.report_progress(from, round, fx);
+    }
+
+    fn report_progress(&self, to: ProcessId, round: u64, fx: &mut Fx<'_>) {
+        let index = self.commit_index.min(self.durable_index);
+        let reply = AppendEntriesReply { term: self.current_term, success: true, index, hint_term: 0, round };
+        self.send(to, Message::AppendEntriesReply(reply), fx);
+    }
+
+    pub(super) fn on_install_snapshot(&mut self, from: ProcessId, snapshot: AppendEntries, fx: &mut Fx<'_>) {
+        fx.because(rules::INSTALL_SNAPSHOT);
+        if snapshot.prev_index <= self.commit_index {
+            fx.ignore(reason::NOTHING_TO_DO);
+            return self.report_progress(from, snapshot.round, fx);
+        }
+        fx.note("loads_snapshot", [snapshot.prev_index, snapshot.prev_term, 0]);
+        if let Some(pending) = self.pending_snapshot.first_mut() {
+            *pending = Some(PendingSnapshot { from, snapshot });
+        }
+        match fx.settings.snapshot_time {
+            0 => self.finish_snapshot_install(fx),
+            duration => fx.set_timer(Timer::Snapshot, duration),
+        }
+    }
+
+    /// Replaces the log up to the snapshot's last entry and acknowledges the snapshot.
+    pub(super) fn finish_snapshot_install(&mut self, fx: &mut Fx<'_>) {
+        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.first_mut().and_then(Option::take) else {
+            return;
+        };
+        fx.because(rules::INSTALL_SNAPSHOT);
+        if snapshot.term != self.current_term {
+            return fx.ignore(reason::STALE_TERM);
+        }
+        self.append_to_log(0, &snapshot.entries, fx);
+        self.update_follower_commit(snapshot.prev_index, fx);
+        self.compact_log(snapshot.prev_index, fx);
+        acknowledge(from, self.current_term, snapshot.prev_index, snapshot.round, fx);
+    }
+}

@@ -1,0 +1,105 @@
+//! Terms (R-1, Raft 5.1), stepping down to follower, and the election timer.
+
+use super::disk::Record;
+use super::role::Role;
+use super::rule_switches::{Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft, UnsavedWrite};
+use super::timer::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::protocol::WriteId;
+use crate::sim::request::Response;
+use crate::sim::time::{Micros, SECOND};
+
+/// The longest election timeout that etcd accepts (server/embed/config.go, maxElectionMs).
+const ETCD_MAX_ELECTION_TIMEOUT: Micros = 50 * SECOND;
+
+impl Raft {
+    /// adopts a higher term, becomes a follower and persists the term.
+    pub(super) fn advance_term(&mut self, term: u64, fx: &mut Fx<'_>) {
+        fx.because(rules::HIGHER_TERM);
+        self.set_term(term, fx);
+        self.persist_vote(fx);
+    }
+
+    /// R-1 without the disk write. The caller persists the term together with the vote, once the vote is decided.
+    pub(super) fn set_term(&mut self, term: u64, fx: &mut Fx<'_>) {
+        self.current_term = term;
+        self.voted_for = None;
+        self.become_follower(None, fx);
+        if switched(fx.settings, Switch::AlwaysResetTimer) {
+            self.restart_election_timer(fx);
+        }
+    }
+
+    /// Becomes a follower in the current term. A leader also fails its pending client requests.
+    pub(super) fn become_follower(&mut self, leader: Option<ProcessId>, fx: &mut Fx<'_>) {
+        let old_role = std::mem::replace(&mut self.role, Role::Follower { leader });
+        fx.cancel_timer(Timer::LeaderContact);
+        if let Role::Leader(leader) = old_role {
+            fx.cancel_timer(Timer::Heartbeat);
+            fx.cancel_timer(Timer::QuorumCheck);
+            fx.cancel_timer(Timer::Transfer);
+            for write in leader.pending_writes {
+                fx.respond(write.id, Response::Unknown(reason::LOST_LEADERSHIP));
+            }
+            for read in leader.pending_reads.iter().filter(|read| read.follower(self.me).is_none()) {
+                fx.respond(read.id, Response::Rejected(reason::LOST_LEADERSHIP));
+            }
+            self.restart_election_timer(fx);
+        } else if fx.settings.reset_on_step_down {
+            self.restart_election_timer(fx);
+        }
+    }
+
+    /// Restarts the election timer with a new random timeout (Raft 5.2). R-4 lists when this is allowed.
+    pub(super) fn restart_election_timer(&mut self, fx: &mut Fx<'_>) {
+        if !self.can_campaign() {
+            return;
+        }
+        let timeout = self.randomize_timeout(fx);
+        fx.set_timer(Timer::Election, fx.settings.align_to_tick(timeout, fx.now));
+    }
+
+    /// Restarts the election timer. With etcd's rules, reuses the last random timeout instead of picking a new one.
+    pub(super) fn extend_election_timer(&mut self, fx: &mut Fx<'_>) {
+        if self.randomized_timeout == 0 || !self.can_campaign() {
+            return self.restart_election_timer(fx);
+        }
+        fx.set_timer(Timer::Election, fx.settings.align_to_tick(self.randomized_timeout, fx.now));
+    }
+
+    /// Starts the election timer at boot. An etcd server with peers skips all but two ticks of the minimum timeout
+    /// (server/etcdserver/server.go, adjustTicks).
+    pub(super) fn start_first_election_timer(&mut self, fx: &mut Fx<'_>) {
+        if !self.can_campaign() {
+            return;
+        }
+        let timeout = self.randomize_timeout(fx);
+        let (min_timeout, tick) = (fx.settings.minimum_election_timeout(), fx.settings.tick);
+        let skips_ticks = fx.settings.etcd_server && fx.topology.nodes > 1 && min_timeout <= ETCD_MAX_ELECTION_TIMEOUT;
+        let skipped_ticks = min_timeout.div_ceil(tick.max(1)).saturating_sub(2);
+        let remaining = if skips_ticks { timeout.saturating_sub(skipped_ticks * tick).max(tick) } else { timeout };
+        fx.set_timer(Timer::Election, fx.settings.align_to_tick(remaining, fx.now));
+    }
+
+    fn randomize_timeout(&mut self, fx: &mut Fx<'_>) -> Micros {
+        let (low, high) = fx.settings.timeout_override.unwrap_or(fx.settings.election_timeout);
+        let timeout = match fx.settings.tick {
+            0 => fx.random_between(low, high),
+            tick => {
+                // Use whole ticks, and never go below the configured minimum.
+                let min_ticks = low.div_ceil(tick).max(1);
+                fx.random_between(min_ticks, (high / tick).max(min_ticks)) * tick
+            }
+        };
+        self.randomized_timeout = if fx.settings.etcd_rules { timeout } else { 0 };
+        timeout
+    }
+
+    /// Persists the term and vote. Messages sent after the returned write wait until both are durable.
+    pub(super) fn persist_vote(&mut self, fx: &mut Fx<'_>) -> WriteId {
+        self.unsaved_writes.push_back(UnsavedWrite::Vote { term: self.current_term });
+        fx.persist(Record::Vote { term: self.current_term, vote: self.voted_for })
+    }
+}

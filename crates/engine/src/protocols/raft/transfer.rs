@@ -1,0 +1,88 @@
+//! Leadership transfer (R-24, R-25, thesis 3.10).
+
+use super::log::DYNAMIC_MEMBERSHIP;
+use super::message::Message;
+use super::role::{Role, progress_index};
+use super::rule_switches::{Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use super::timer::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+
+impl Raft {
+    /// stops accepting writes, brings the target up to date and sends it TimeoutNow.
+    pub(super) fn start_transfer(&mut self, target: Option<ProcessId>, fx: &mut Fx<'_>) {
+        fx.because(rules::TRANSFER);
+        let target = target.or_else(|| self.best_transfer_target(fx));
+        let (me, members) = (self.me, self.members());
+        let is_voter = |target| !DYNAMIC_MEMBERSHIP || members.may_vote(target);
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NOT_LEADER) };
+        let Some(target) = target.filter(|&target| target.is_node() && is_voter(target)) else {
+            return fx.ignore(reason::NOT_A_VOTER);
+        };
+        if target == me {
+            leader.transfer_target = None;
+            fx.cancel_timer(Timer::Transfer);
+            return fx.ignore(reason::ALREADY_LEADER);
+        }
+        if leader.transfer_target == Some(target) {
+            // a repeated request doesn't extend the deadline.
+            return fx.ignore(reason::DUPLICATE_TRANSFER);
+        }
+        leader.transfer_target = Some(target);
+        fx.set_timer(Timer::Transfer, fx.settings.minimum_election_timeout());
+        fx.note("handing_over", [u64::from(target.number()), 0, 0]);
+        if !self.maybe_send_timeout_now(target, fx) {
+            self.send_append(target, fx);
+        }
+    }
+
+    /// Sends TimeoutNow if `to` is the transfer target and has caught up. Returns whether it was sent.
+    pub(super) fn maybe_send_timeout_now(&mut self, to: ProcessId, fx: &mut Fx<'_>) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        if leader.transfer_target != Some(to) || leader.progress[progress_index(to)].match_index < self.log.last_index()
+        {
+            return false;
+        }
+        fx.because(rules::TRANSFER);
+        self.send(to, Message::TimeoutNow { term: self.current_term }, fx);
+        true
+    }
+
+    /// The voter with the highest match index. Ties go to the most recent reply, then to the lowest node number.
+    fn best_transfer_target(&self, fx: &Fx<'_>) -> Option<ProcessId> {
+        let Role::Leader(leader) = &self.role else { return None };
+        let rank = |peer: &ProcessId| {
+            let progress = leader.progress[progress_index(*peer)];
+            (progress.match_index, u8::MAX - progress.missed_heartbeats, u8::MAX - peer.number())
+        };
+        self.voting_peers(fx).max_by_key(rank)
+    }
+
+    /// aborts a transfer that has not completed within an election timeout.
+    pub(super) fn on_transfer_timeout(&mut self, fx: &mut Fx<'_>) {
+        fx.because(rules::TRANSFER_TIMEOUT);
+        let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NO_LONGER_LEADER) };
+        if let Some(target) = leader.transfer_target.take() {
+            fx.note("handover_failed", [u64::from(target.number()), 0, 0]);
+        }
+    }
+
+    /// starts an election immediately, bypassing PreVote and leader stickiness.
+    pub(super) fn on_timeout_now(&mut self, term: u64, fx: &mut Fx<'_>) {
+        if term > self.current_term {
+            self.advance_term(term, fx);
+        }
+        fx.because(rules::TRANSFER);
+        if term < self.current_term {
+            return fx.ignore(reason::STALE_TERM);
+        }
+        if !matches!(self.role, Role::Follower { .. }) {
+            return fx.ignore(reason::NOT_FOLLOWER);
+        }
+        if !self.can_campaign() {
+            return fx.ignore(reason::NOT_A_VOTER);
+        }
+        self.campaign(!switched(fx.settings, Switch::OmitTransferFlag), fx);
+    }
+}

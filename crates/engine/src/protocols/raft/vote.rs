@@ -1,0 +1,106 @@
+//! The voter's side of an election: handling RequestVote (R-5, R-6, R-22, Raft 5.2 and 5.4.1).
+
+use super::message::{Message, RequestVote};
+use super::role::Role;
+use super::rule_switches::{Switch, switched};
+use super::rules::{self, reason};
+use super::server::{Fx, Raft};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::rule::Reason;
+
+impl Raft {
+    pub(super) fn on_request_vote(&mut self, from: ProcessId, request: RequestVote, fx: &mut Fx<'_>) {
+        if request.term < self.current_term {
+            fx.because(rules::LOWER_TERM);
+            if fx.settings.etcd_rules {
+                return fx.ignore(reason::STALE_TERM);
+            }
+            return self.reject_vote(from, reason::STALE_TERM, fx);
+        }
+        let is_new_term = request.term > self.current_term;
+        if is_new_term && !request.force && self.has_live_leader(fx) {
+            fx.because(rules::LEADER_STICKINESS);
+            return fx.ignore(reason::HAS_LIVE_LEADER);
+        }
+        if is_new_term {
+            self.set_term(request.term, fx);
+        }
+        fx.because(rules::GRANT_VOTE);
+        if let Some(reason) = self.vote_rejection(from, &request, fx) {
+            if is_new_term {
+                self.persist_vote(fx);
+            }
+            if switched(fx.settings, Switch::AlwaysResetTimer) && !self.is_leader() {
+                self.restart_election_timer(fx);
+            }
+            return self.reject_vote(from, reason, fx);
+        }
+        self.grant_vote(from, is_new_term, fx);
+    }
+
+    /// the reason to deny a vote, if any. The vote goes to the term's first candidate whose log is up to date.
+    fn vote_rejection(&self, candidate: ProcessId, request: &RequestVote, fx: &mut Fx<'_>) -> Option<Reason> {
+        let is_vote_available = self.voted_for.is_none_or(|voted_for| voted_for == candidate);
+        if !is_vote_available {
+            return Some(reason::ALREADY_VOTED);
+        }
+        if self.is_vote_closed(fx) {
+            return Some(reason::HAS_LIVE_LEADER);
+        }
+        if switched(fx.settings, Switch::SkipLogCheck) {
+            return None;
+        }
+        if switched(fx.settings, Switch::CompareLengthOnly) {
+            return (request.last_index < self.log.last_index()).then_some(reason::LOG_NOT_UP_TO_DATE);
+        }
+        let up_to_date = self.log.is_no_newer_than(request.last_term, request.last_index);
+        if up_to_date { self.priority_rejection(request, fx) } else { Some(reason::LOG_NOT_UP_TO_DATE) }
+    }
+
+    /// persists the term and vote before replying. A repeated request is granted again.
+    fn grant_vote(&mut self, candidate: ProcessId, is_new_term: bool, fx: &mut Fx<'_>) {
+        let is_first_vote = self.voted_for.is_none();
+        self.voted_for = Some(candidate);
+        let grant = Message::RequestVoteReply { term: self.current_term, granted: true };
+        // Granting a vote resets the election timer, which gives the candidate time to win.
+        self.extend_election_timer(fx);
+        if switched(fx.settings, Switch::ForgetVote) {
+            return fx.send(candidate, grant);
+        }
+        fx.because(rules::PERSIST_VOTE);
+        if is_new_term || is_first_vote {
+            self.persist_vote(fx);
+        }
+        if switched(fx.settings, Switch::VoteBeforePersisting) {
+            return fx.send(candidate, grant);
+        }
+        fx.send_after(fx.last_write(), candidate, grant);
+    }
+
+    fn reject_vote(&self, candidate: ProcessId, reason: Reason, fx: &mut Fx<'_>) {
+        fx.ignore(reason);
+        self.send(candidate, Message::RequestVoteReply { term: self.current_term, granted: false }, fx);
+    }
+
+    /// With etcd's rules, a server that knows the term's leader and has not voted in that term grants no vote.
+    pub(super) fn is_vote_closed(&self, fx: &Fx<'_>) -> bool {
+        fx.settings.etcd_rules && self.voted_for.is_none() && self.leader().is_some()
+    }
+
+    /// Whether the candidate's log is at least as up to date as this server's.
+    pub(super) fn is_candidate_up_to_date(&self, request: &RequestVote) -> bool {
+        self.log.is_no_newer_than(request.last_term, request.last_index)
+    }
+
+    /// R-22 (leader stickiness): whether CheckQuorum is on and this server is the leader or has recently heard from it.
+    pub(super) fn has_live_leader(&self, fx: &Fx<'_>) -> bool {
+        if !fx.settings.check_quorum {
+            return false;
+        }
+        match self.role {
+            Role::Leader(_) => true,
+            Role::Follower { leader: Some(_) } => fx.is_running(super::timer::Timer::LeaderContact),
+            _ => false,
+        }
+    }
+}

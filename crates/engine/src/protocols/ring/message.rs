@@ -1,0 +1,76 @@
+//! Messages that travel around the ring.
+
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Purpose, Shape};
+
+/// A ring message. `hops` counts the sends so far, starting at 1 for the originator.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum RingMessage {
+    /// Carries the highest id seen so far.
+    Election { candidate: ProcessId, hops: u8 },
+    /// Announces the node whose id circled the ring.
+    Elected { leader: ProcessId, hops: u8 },
+    /// The leader's heartbeat.
+    Alive { leader: ProcessId, hops: u8 },
+    /// Confirms receipt to the sender.
+    Ack,
+}
+
+impl Message for RingMessage {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "election",
+            fields: &["candidate", "hops"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind { id: "elected", fields: &["leader", "hops"], purposes: &[Purpose::Election] },
+        MessageKind { id: "alive", fields: &["leader", "hops"], purposes: &[Purpose::Heartbeat] },
+        MessageKind { id: "ack", fields: &[], purposes: &[Purpose::Heartbeat] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            RingMessage::Election { .. } => 0,
+            RingMessage::Elected { .. } => 1,
+            RingMessage::Alive { .. } => 2,
+            RingMessage::Ack => 3,
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        match self {
+            RingMessage::Election { .. } => Shape::Request,
+            RingMessage::Elected { .. } => Shape::Command,
+            RingMessage::Alive { .. } => Shape::Heartbeat,
+            RingMessage::Ack => Shape::Reply,
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        None
+    }
+
+    fn field_values(&self) -> FieldValues {
+        match *self {
+            RingMessage::Election { candidate: node, hops }
+            | RingMessage::Elected { leader: node, hops }
+            | RingMessage::Alive { leader: node, hops } => [node.number().into(), hops.into(), ABSENT, ABSENT, ABSENT],
+            RingMessage::Ack => [ABSENT; 5],
+        }
+    }
+}
+
+impl RingMessage {
+    /// A copy of the message with the hop count incremented.
+    pub(super) fn next_hop(self) -> RingMessage {
+        match self {
+            RingMessage::Election { candidate, hops } => {
+                RingMessage::Election { candidate, hops: hops.saturating_add(1) }
+            }
+            RingMessage::Elected { leader, hops } => RingMessage::Elected { leader, hops: hops.saturating_add(1) },
+            RingMessage::Alive { leader, hops } => RingMessage::Alive { leader, hops: hops.saturating_add(1) },
+            RingMessage::Ack => self,
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! A ring node's state and its `Protocol` implementation.
+
+use super::disk::RingDisk;
+use super::invariants::Invariants;
+use super::message::RingMessage;
+use super::settings::{Direction, RingSettings};
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role, RoleState};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::rule::{Reason, Rule};
+
+pub(super) type Fx<'a> = Effects<'a, Ring>;
+
+pub(super) const fn rule(number: u8) -> Rule {
+    Rule::new('C', number)
+}
+
+/// A node's position in the election.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum State {
+    /// No election is in progress. The leader may still be unknown.
+    Follower {
+        leader: Option<ProcessId>,
+    },
+    /// Has sent its own id or forwarded a higher one.
+    Participant,
+    Leader,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Ring {
+    pub(super) me: ProcessId,
+    pub(super) node_count: u8,
+    pub(super) direction: Direction,
+    pub state: State,
+    /// Nodes presumed dead: bit n is set for node n.
+    pub(super) skipped: u32,
+    /// The successor that has yet to acknowledge the messages in `unacked`.
+    pub(super) awaiting_ack: Option<ProcessId>,
+    pub(super) unacked: Vec<RingMessage>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum RingTimer {
+    LeaderTimeout,
+    Election,
+    Ack,
+    Heartbeat,
+}
+
+impl Timer for RingTimer {
+    const NAMES: &'static [&'static str] = &["patience", "election", "answer", "heartbeat"];
+    const ROUTINE: &'static [&'static str] = &["heartbeat"];
+
+    fn number(self) -> u8 {
+        self as u8
+    }
+
+    fn from_number(number: u8) -> Self {
+        use RingTimer::*;
+        [LeaderTimeout, Election, Ack, Heartbeat][usize::from(number)]
+    }
+}
+
+impl Ring {
+    /// The leader according to this node.
+    pub fn leader(&self) -> Option<ProcessId> {
+        match self.state {
+            State::Follower { leader } => leader,
+            State::Participant => None,
+            State::Leader => Some(self.me),
+        }
+    }
+
+    fn forget_leader(&mut self, fx: &mut Fx<'_>) {
+        match &mut self.state {
+            State::Follower { leader: leader @ Some(_) } => *leader = None,
+            _ => fx.ignore(Reason("follows_nobody")),
+        }
+    }
+
+    /// Applies a settings change: updates the direction and restarts the running timers with their new durations.
+    fn apply_settings(&mut self, fx: &mut Fx<'_>) {
+        self.direction = fx.settings.direction;
+        if fx.is_running(RingTimer::LeaderTimeout) {
+            self.reset_leader_timeout(fx);
+        }
+        for (timer, duration) in [
+            (RingTimer::Election, fx.settings.election_timeout),
+            (RingTimer::Ack, fx.settings.ack_timeout),
+            (RingTimer::Heartbeat, fx.settings.heartbeat_interval),
+        ] {
+            if fx.is_running(timer) {
+                fx.set_timer(timer, duration);
+            }
+        }
+    }
+}
+
+impl Protocol for Ring {
+    type Settings = RingSettings;
+    type Message = RingMessage;
+    type Timer = RingTimer;
+    type Disk = RingDisk;
+    type Checker = Invariants;
+
+    fn has_fencing_tokens(_settings: &RingSettings) -> bool {
+        false
+    }
+
+    fn settings_warning(nodes: &[RingSettings]) -> Option<&'static str> {
+        nodes
+            .iter()
+            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
+            .then_some("late_heartbeat")
+    }
+
+    fn init_disk_field(
+        _: &mut RingDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        _: &DataValue,
+    ) -> Result<(), ValidationError> {
+        Err(ValidationError::new("ring_keeps", &[&field]))
+    }
+
+    /// Starts as a follower, since an existing leader's heartbeat will arrive soon.
+    fn on_start(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
+        let mut ring = Ring {
+            me: fx.me,
+            node_count: fx.topology.nodes,
+            direction: fx.settings.direction,
+            state: State::Follower { leader: None },
+            skipped: 0,
+            awaiting_ack: None,
+            unacked: Vec::new(),
+        };
+        ring.reset_leader_timeout(fx);
+        ring
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: RingMessage, fx: &mut Fx<'_>) {
+        self.mark_alive(from);
+        if message != RingMessage::Ack {
+            fx.send(from, RingMessage::Ack);
+        }
+        match message {
+            RingMessage::Election { candidate, hops } => self.on_election(candidate, hops, fx),
+            RingMessage::Elected { leader, hops } => self.on_elected(leader, hops, fx),
+            RingMessage::Alive { leader, hops } => self.on_alive(leader, hops, fx),
+            RingMessage::Ack => self.on_ack(from, fx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: RingTimer, fx: &mut Fx<'_>) {
+        match timer {
+            RingTimer::LeaderTimeout => self.suspect_leader(fx),
+            RingTimer::Election => self.restart_election(fx),
+            RingTimer::Ack => self.skip_successor(fx),
+            RingTimer::Heartbeat => self.send_heartbeat(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
+
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        match command {
+            AdminCommand::TimeoutNow => self.suspect_leader(fx),
+            AdminCommand::ForgetLeader => self.forget_leader(fx),
+            AdminCommand::Transfer(_) | AdminCommand::Resign => fx.ignore(Reason("highest_id_cannot_yield")),
+            // The token came from the store (F-2). The node must win a new election to lead again.
+            AdminCommand::Fenced(_) if self.state == State::Leader => self.suspect_leader(fx),
+            AdminCommand::Fenced(_) => fx.ignore(Reason("has_no_token")),
+            AdminCommand::SettingsChanged => self.apply_settings(fx),
+        }
+    }
+
+    fn role_state(&self) -> RoleState {
+        let (role, title) = match self.state {
+            State::Follower { .. } => (Role::Follower, "follower"),
+            State::Participant => (Role::Candidate, "participant"),
+            State::Leader => (Role::Leader, "leader"),
+        };
+        // The ring election has no terms and therefore no fencing token.
+        RoleState { role, label_id: title, term: None, leader: self.leader(), token: None }
+    }
+
+    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
+        self.fill_inspection(inspection);
+    }
+
+    fn inspect_disk(_disk: &RingDisk, _inspection: &mut Inspection) {}
+}

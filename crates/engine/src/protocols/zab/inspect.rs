@@ -1,0 +1,245 @@
+//! Inspector output for a Zab server.
+
+use super::disk::Disk;
+use super::process::Zab;
+use super::role::{Looking, Progress, ServerRole, ZabPhase};
+use super::synchronization::SyncMode;
+use super::timer::Timer;
+use super::vote::{Ballot, Ballots, State, VoteField};
+use crate::sim::cluster::membership::Members;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::inspection::{DisplayValue, Inspection, LogCell, QuorumCount, ReceivedVote, VoterStatus};
+use crate::sim::protocol::Timer as _;
+
+/// Number of recent transactions drawn below a server.
+const MAX_LOG_CELLS: usize = 8;
+
+pub(super) fn server(server: &Zab, disk: &Disk, inspection: &mut Inspection) {
+    let epoch = server.disk.current_epoch;
+    inspection.add_row("phase", DisplayValue::CatalogId(phase_id(server)));
+    inspection.add_row("round", DisplayValue::Number(server.round.into()));
+    let has_no_vote = server.vote.leader == 0;
+    inspection.add_row(
+        "vote",
+        if has_no_vote { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(server.vote.leader)) },
+    );
+    inspection.add_row("vote_epoch", DisplayValue::Number(server.vote.epoch.into()));
+    inspection.add_row("vote_zxid", DisplayValue::Text(server.vote.zxid.to_string()));
+    add_disk_rows(disk, inspection);
+    inspection.add_row("commit", DisplayValue::Number(server.delivered as u64));
+    let members = server.membership();
+    if members != Members::all_voters(Topology { nodes: server.server_count, servers: 0 }) || server.voters.version > 0
+    {
+        let node_list = |servers: NodeSet| DisplayValue::Processes(servers.nodes().collect());
+        inspection.add_row("members", node_list(members.voters));
+        if !members.outgoing_voters.is_empty() {
+            inspection.add_row("members_before", node_list(members.outgoing_voters));
+        }
+        inspection.add_row("learners", node_list(members.learners));
+    }
+    match &server.role {
+        ServerRole::Looking(looking) => {
+            inspection.quorum = Some(quorum_tally(server));
+            inspection.subtitle = Some(("state", DisplayValue::CatalogId("looking")));
+            inspection.caption.push(("round", DisplayValue::Number(server.round.into())));
+            if looking.finalizing {
+                inspection.caption.push(("settling", DisplayValue::Empty));
+            }
+            let timer = if looking.finalizing { Timer::FinalizeWait } else { Timer::Resend };
+            inspection.displayed_timer = Some(timer.number());
+            inspection.log = vote_cells(server, looking.decided_by);
+            inspection.add_row("votes", format_ballots(&looking.received));
+            inspection.add_row("settling", DisplayValue::Bool(looking.finalizing));
+            inspection.add_row("settled_votes", format_ballots(&looking.out_of_election));
+            inspection.received_votes = vote_table(server, looking);
+        }
+        ServerRole::Following(following) => {
+            inspection.subtitle = Some(status_line("following", following.phase, epoch));
+            if following.phase != ZabPhase::Broadcast {
+                inspection.caption.push(match following.sync_mode {
+                    None => ("asks", DisplayValue::Process(ProcessId::Node(following.leader))),
+                    Some(sync_mode) => ("takes", DisplayValue::CatalogId(sync_mode_id(sync_mode))),
+                });
+            }
+            inspection.displayed_timer = Some(Timer::Silence.number());
+            inspection.add_row("leader", DisplayValue::Process(ProcessId::Node(following.leader)));
+            inspection.add_row(
+                "sync",
+                following
+                    .sync_mode
+                    .map_or(DisplayValue::Empty, |sync_mode| DisplayValue::CatalogId(sync_mode_id(sync_mode))),
+            );
+            add_cells(server, following.phase, inspection);
+        }
+        ServerRole::Leading(leading) => {
+            inspection.quorum = Some(quorum_tally(server));
+            inspection.subtitle = Some(status_line("leading", leading.phase, leading.epoch.max(epoch)));
+            if leading.phase != ZabPhase::Broadcast {
+                inspection.caption.push(match leading.epoch {
+                    0 => ("wants_followers", DisplayValue::Empty),
+                    epoch => ("new_epoch", DisplayValue::Number(epoch.into())),
+                });
+            }
+            let timer = if leading.phase == ZabPhase::Broadcast { Timer::HalfTick } else { Timer::InitLimit };
+            inspection.displayed_timer = Some(timer.number());
+            let learners_with = |progress: Progress| {
+                let reached = leading.learners.iter().filter(move |(_, learner)| learner.progress >= progress);
+                DisplayValue::Processes(reached.map(|(&server, _)| ProcessId::Node(server)).collect())
+            };
+            inspection.add_row("connected", learners_with(Progress::Connected));
+            inspection.add_row("promised", learners_with(Progress::AckedKnownEpoch));
+            inspection.add_row("synced", learners_with(Progress::Synced));
+            let sync_modes = leading.learners.iter().filter_map(|(server, learner)| {
+                Some(format!("N{server}: {}", sync_mode_id(learner.sync_mode?).to_ascii_uppercase()))
+            });
+            inspection.add_row("sync_by", DisplayValue::Text(sync_modes.collect::<Vec<String>>().join(", ")));
+            add_cells(server, leading.phase, inspection);
+        }
+    }
+}
+
+pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
+    add_disk_rows(disk, inspection);
+    add_disk_cells(disk, 0, inspection);
+}
+
+fn quorum_tally(server: &Zab) -> QuorumCount {
+    let voters = (1..=server.server_count).filter(|&other| server.is_voter(other));
+    let seats = voters.map(|other| (ProcessId::Node(other), voter_status(server, other))).collect();
+    let binding = !matches!(server.role, ServerRole::Looking(_));
+    QuorumCount { label_id: tally_id(server), voters: seats, needed: server.membership().quorum() as u8, binding }
+}
+
+fn tally_id(server: &Zab) -> &'static str {
+    match &server.role {
+        ServerRole::Looking(_) | ServerRole::Following(_) => "same_votes",
+        ServerRole::Leading(leading) => match leading.phase {
+            ZabPhase::Discovery => "promised",
+            ZabPhase::Synchronization | ZabPhase::Broadcast => "synced",
+        },
+    }
+}
+
+fn voter_status(server: &Zab, other: u8) -> VoterStatus {
+    if other == server.me {
+        return VoterStatus::Counted;
+    }
+    let agrees = match &server.role {
+        ServerRole::Looking(looking) => match looking.received.get(&other) {
+            Some(ballot) if ballot.vote == server.vote => true,
+            Some(ballot) if ballot.state == State::Looking => return VoterStatus::Rejected,
+            _ => false,
+        },
+        ServerRole::Following(_) => false,
+        ServerRole::Leading(leading) => {
+            let needed =
+                if leading.phase == ZabPhase::Discovery { Progress::AckedKnownEpoch } else { Progress::Synced };
+            leading.learners.get(&other).is_some_and(|learner| learner.progress >= needed)
+        }
+    };
+    if agrees { VoterStatus::Counted } else { VoterStatus::Pending }
+}
+
+fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
+    inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
+    inspection.add_durable_row("accepted_epoch", DisplayValue::Number(disk.accepted_epoch.into()));
+    inspection.add_durable_row("zxid", DisplayValue::Text(disk.last_zxid().to_string()));
+    inspection
+        .add_durable_row("log", DisplayValue::Numbers(disk.history.iter().map(|txn| txn.zxid.epoch.into()).collect()));
+    inspection.add_durable_row("in_snapshot", DisplayValue::Number(disk.snapshot_len.into()));
+}
+
+fn phase_id(server: &Zab) -> &'static str {
+    let phase = match &server.role {
+        ServerRole::Looking(_) => return "looking",
+        ServerRole::Following(following) => following.phase,
+        ServerRole::Leading(leading) => leading.phase,
+    };
+    match phase {
+        ZabPhase::Discovery => "discovery",
+        ZabPhase::Synchronization => "synchronization",
+        ZabPhase::Broadcast => "broadcast",
+    }
+}
+
+/// The server's state until it starts serving, and its epoch afterward.
+fn status_line(state: &'static str, phase: ZabPhase, epoch: u32) -> (&'static str, DisplayValue) {
+    match phase {
+        ZabPhase::Discovery | ZabPhase::Synchronization => ("state", DisplayValue::CatalogId(state)),
+        ZabPhase::Broadcast => ("epoch", DisplayValue::Number(epoch.into())),
+    }
+}
+
+fn sync_mode_id(sync_mode: SyncMode) -> &'static str {
+    match sync_mode {
+        SyncMode::Diff => "diff",
+        SyncMode::Trunc(_) => "trunc",
+        SyncMode::Snap => "snap",
+    }
+}
+
+/// Formats each ballot as `N1: N3 e4 z12 r2`: voter, candidate, epoch, zxid counter and round.
+fn format_ballots(ballots: &Ballots) -> DisplayValue {
+    let row = |(server, ballot): (&u8, &Ballot)| {
+        let (vote, round) = (ballot.vote, ballot.round);
+        format!("N{server}: N{} e{} z{} r{round}", vote.leader, vote.epoch, vote.zxid.counter)
+    };
+    DisplayValue::Text(ballots.iter().map(row).collect::<Vec<String>>().join(", "))
+}
+
+/// The vote table drawn next to a server: its own vote and the latest vote of each peer.
+fn vote_table(server: &Zab, looking: &Looking) -> Vec<ReceivedVote> {
+    let row = |other: u8| {
+        let (vote, round) = match looking.received.get(&other).or_else(|| looking.out_of_election.get(&other)) {
+            _ if other == server.me => (server.vote, server.round),
+            Some(ballot) => (ballot.vote, ballot.round),
+            None => return None,
+        };
+        Some(ReceivedVote {
+            from: ProcessId::Node(other),
+            parts: [
+                ('e', vote.epoch.into()),
+                ('z', vote.zxid.counter.into()),
+                ('s', vote.leader.into()),
+                ('r', round.into()),
+            ],
+            in_quorum: voter_status(server, other) == VoterStatus::Counted,
+        })
+    };
+    (1..=server.server_count).filter_map(row).collect()
+}
+
+/// Shows the server's vote until it starts serving, and its history afterward.
+fn add_cells(server: &Zab, phase: ZabPhase, inspection: &mut Inspection) {
+    match phase {
+        ZabPhase::Discovery | ZabPhase::Synchronization => inspection.log = vote_cells(server, None),
+        ZabPhase::Broadcast => add_history_cells(server, inspection),
+    }
+}
+
+/// The vote as three cells (epoch, zxid, server id). The field that decided the last comparison is drawn solid.
+fn vote_cells(server: &Zab, decided_by: Option<VoteField>) -> Vec<LogCell> {
+    let (vote, term) = (server.vote, Term::new(server.vote.epoch.into()));
+    let decided = decided_by.map(VoteField::index);
+    let fields = [('e', u64::from(vote.epoch)), ('z', u64::from(vote.zxid.counter)), ('s', u64::from(vote.leader))];
+    let cell = |(index, (prefix, number))| LogCell { number, prefix, term, settled: decided == Some(index) };
+    fields.into_iter().enumerate().map(cell).collect()
+}
+
+fn add_history_cells(server: &Zab, inspection: &mut Inspection) {
+    add_disk_cells(&server.disk, server.delivered, inspection);
+}
+
+fn add_disk_cells(disk: &Disk, delivered: usize, inspection: &mut Inspection) {
+    let start = disk.history.len().saturating_sub(MAX_LOG_CELLS);
+    inspection.log_start = start as u64 + 1;
+    let cell = |(index, txn): (usize, &super::disk::Txn)| LogCell {
+        number: txn.zxid.counter.into(),
+        prefix: ' ',
+        term: Term::new(txn.zxid.epoch.into()),
+        settled: index < delivered,
+    };
+    inspection.log = disk.history.iter().enumerate().skip(start).map(cell).collect();
+}

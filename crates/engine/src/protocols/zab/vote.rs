@@ -1,0 +1,109 @@
+//! Ordering (Z-1) and equivalence (Z-7) of votes in Fast Leader Election.
+
+use super::rule_switches::{Switch, switched};
+use super::settings::ZabSettings;
+use super::zxid::Zxid;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use std::collections::BTreeMap;
+
+/// A proposed leader, with its last zxid and its epoch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Vote {
+    pub leader: u8,
+    pub zxid: Zxid,
+    pub epoch: u32,
+}
+
+/// The sender's state in a notification: LOOKING, FOLLOWING or LEADING.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum State {
+    Looking,
+    Following,
+    Leading,
+}
+
+/// The contents of a notification: a vote with the sender's round and state.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Ballot {
+    pub vote: Vote,
+    /// The election round (logical clock) in which the vote was cast.
+    pub round: u32,
+    pub state: State,
+    /// Sent by an older release, whose votes have no epoch.
+    pub old_format: bool,
+}
+
+/// A field of a `Vote`, in comparison order.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum VoteField {
+    Epoch,
+    Zxid,
+    ServerId,
+}
+
+impl Vote {
+    /// Compares by epoch, then zxid, then server id (Z-1). A candidate without weight never wins.
+    pub fn beats(&self, other: &Vote, settings: &ZabSettings) -> bool {
+        if !settings.has_weight(self.leader) {
+            return false;
+        }
+        if switched(settings, Switch::CompareServerIdOnly) {
+            return self.leader > other.leader;
+        }
+        if switched(settings, Switch::CompareZxidFirst) {
+            return (self.zxid, self.epoch, self.leader) > (other.zxid, other.epoch, other.leader);
+        }
+        (self.epoch, self.zxid, self.leader) > (other.epoch, other.zxid, other.leader)
+    }
+
+    /// The first field in which two votes differ.
+    pub fn deciding_field(&self, other: &Vote) -> VoteField {
+        if self.epoch != other.epoch {
+            VoteField::Epoch
+        } else if self.zxid != other.zxid {
+            VoteField::Zxid
+        } else {
+            VoteField::ServerId
+        }
+    }
+}
+
+impl Ballot {
+    /// Whether two ballots match (Z-7). If either server is LOOKING, vote and round must be equal. Final votes need
+    /// only the same leader and epoch, since zxid and round drift, or just the same leader if their formats differ.
+    pub fn agrees_with(&self, other: &Ballot, settings: &ZabSettings) -> bool {
+        let either_looking = self.state == State::Looking || other.state == State::Looking;
+        if either_looking || switched(settings, Switch::RequireIdenticalVotes) {
+            return self.vote == other.vote && self.round == other.round;
+        }
+        let same_format = self.old_format == other.old_format;
+        self.vote.leader == other.vote.leader && (!same_format || self.vote.epoch == other.vote.epoch)
+    }
+}
+
+/// The latest ballot from each server, keyed by server id.
+pub type Ballots = BTreeMap<u8, Ballot>;
+
+/// Whether a quorum of both voter sets cast a ballot that matches `ballot`.
+pub fn quorum_agrees(ballots: &Ballots, ballot: &Ballot, settings: &ZabSettings, voter_sets: [NodeSet; 2]) -> bool {
+    let agreeing = ballots.iter().filter(|(_, other)| other.agrees_with(ballot, settings));
+    settings.is_quorum(voter_sets, agreeing.map(|(&server, _)| ProcessId::Node(server)).collect())
+}
+
+/// Whether the elected server really leads (Z-6). Another server must itself report LEADING; this server must be in the
+/// ballot's round.
+pub fn check_leader(
+    ballots: &Ballots,
+    elected: u8,
+    round: u32,
+    me: u8,
+    own_round: u32,
+    settings: &ZabSettings,
+) -> bool {
+    if elected == me {
+        return own_round == round || switched(settings, Switch::SkipRoundCheck);
+    }
+    ballots.get(&elected).is_some_and(|ballot| ballot.state == State::Leading)
+        || switched(settings, Switch::SkipLeaderCheck)
+}

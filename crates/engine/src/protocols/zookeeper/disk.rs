@@ -1,0 +1,79 @@
+//! Durable state of a ZooKeeper server. Clients have none: their sessions and znodes are stored by the ensemble.
+
+use super::data_tree::{DataTree, Txn};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::protocol;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Disk {
+    /// The newest epoch that this server has claimed or granted.
+    pub accepted_epoch: u32,
+    /// The epoch of the leader whose state this server has.
+    pub current_epoch: u32,
+    /// The result of applying all transactions known to be committed.
+    pub tree: DataTree,
+    /// Logged transactions that are not applied to `tree` yet.
+    pub uncommitted: Vec<Txn>,
+}
+
+impl Disk {
+    /// The zxid of the last logged transaction, committed or not.
+    pub fn last_zxid(&self) -> u64 {
+        self.uncommitted.last().map_or(self.tree.zxid, |txn| txn.zxid)
+    }
+
+    /// Applies one field of a server's `initial` entry in a scenario file: `created` (the next sequence number), `zxid`
+    /// (the last zxid) or `epoch`.
+    ///
+    /// # Errors
+    /// Fails if the process is a client, the field is unknown or the value is invalid.
+    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+        if me.is_node() {
+            return Err("client_keeps".into());
+        }
+        let parse_u32 =
+            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]));
+        match field {
+            "created" => self.tree.next_sequence = parse_u32()?,
+            "zxid" => self.tree.zxid = value.as_number()?,
+            "epoch" => (self.accepted_epoch, self.current_epoch) = (parse_u32()?, parse_u32()?),
+            _ => return Err("server_keeps".into()),
+        }
+        Ok(())
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Record {
+    AcceptedEpoch(u32),
+    Append(Txn),
+    /// Commits all logged transactions up to this zxid.
+    Commit(u64),
+    CurrentEpoch(u32),
+    Snapshot(u32, DataTree, Vec<Txn>),
+}
+
+impl protocol::Disk for Disk {
+    type Record = Record;
+
+    fn apply(&mut self, record: &Record) {
+        match record {
+            Record::AcceptedEpoch(epoch) => self.accepted_epoch = *epoch,
+            Record::Append(txn) => self.uncommitted.push(*txn),
+            Record::Commit(zxid) => {
+                let committed = self.uncommitted.partition_point(|txn| txn.zxid <= *zxid);
+                for txn in self.uncommitted.drain(..committed) {
+                    self.tree.apply(&txn, &mut Vec::new());
+                }
+            }
+            Record::CurrentEpoch(epoch) => self.current_epoch = *epoch,
+            Record::Snapshot(epoch, tree, uncommitted) => {
+                (self.accepted_epoch, self.current_epoch) = (*epoch, *epoch);
+                self.tree.clone_from(tree);
+                self.uncommitted.clone_from(uncommitted);
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! Inspector output for ZooKeeper clients and servers.
+
+use super::client::{Client, ConnectionState};
+use super::data_tree::Znode;
+use super::disk::Disk;
+use super::ensemble_election::ServerState;
+use super::server::Server;
+use super::timer::Timer;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::inspection::{DisplayValue, Inspection, LogCell};
+use crate::sim::protocol::Timer as _;
+use crate::sim::time::MILLISECOND;
+
+pub(super) fn client(client: &Client, inspection: &mut Inspection) {
+    inspection.subtitle = Some(match (client.own_znode, client.is_connected()) {
+        (Some(own), _) if client.is_leader => ("czxid", DisplayValue::Number(own.czxid)),
+        (Some(_), true) => ("session_state", DisplayValue::CatalogId("waits")),
+        _ => ("session_state", DisplayValue::CatalogId(session_state(client))),
+    });
+    let timer = if client.is_connected() { Timer::Read } else { Timer::Connect };
+    inspection.displayed_timer = Some(timer.number());
+    inspection.add_row("session_state", DisplayValue::CatalogId(session_state(client)));
+    inspection.add_row("session", client.session.map_or(DisplayValue::Empty, DisplayValue::Number));
+    inspection.add_row("session_ms", DisplayValue::Number(client.timeout / MILLISECOND));
+    inspection.add_row("server", DisplayValue::Process(ProcessId::Server(client.server)));
+    inspection
+        .add_row("znode", client.own_znode.map_or(DisplayValue::Empty, |own| DisplayValue::Text(znode_name(&own))));
+    inspection.add_row("czxid", client.own_znode.map_or(DisplayValue::Empty, |own| DisplayValue::Number(own.czxid)));
+    inspection.add_row(
+        "watches",
+        client.watched_znode.map_or(DisplayValue::Empty, |watched| DisplayValue::Text(znode_name(&watched))),
+    );
+    inspection.add_row("leader", client.known_leader().map_or(DisplayValue::Empty, DisplayValue::Process));
+    inspection.add_row("zxid", DisplayValue::Number(client.last_seen.1));
+    inspection.waits_for.extend(client.watched_znode.map(|watched| ProcessId::Node(watched.client)));
+}
+
+pub(super) fn server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
+    let tree = &server.disk.tree;
+    inspection.subtitle = Some(("zxid", DisplayValue::Number(tree.zxid)));
+    inspection.displayed_timer = match &server.state {
+        ServerState::Leading(_) => Some(Timer::Expire.number()),
+        ServerState::Following { .. } => Some(Timer::Silence.number()),
+        ServerState::Looking { .. } | ServerState::Claiming { .. } => Some(Timer::Takeover.number()),
+    };
+    inspection.add_row("part", DisplayValue::CatalogId(server.title()));
+    inspection.add_row(
+        "leading_server",
+        match &server.state {
+            ServerState::Leading(_) => DisplayValue::Process(ProcessId::Server(server.me)),
+            ServerState::Following { leader, .. } => DisplayValue::Process(ProcessId::Server(*leader)),
+            ServerState::Looking { .. } | ServerState::Claiming { .. } => DisplayValue::Empty,
+        },
+    );
+    let clients = server.connections.keys().map(|&client| ProcessId::Node(client)).collect();
+    inspection.add_row("connections", DisplayValue::Processes(clients));
+    let watches = server.connections.iter().flat_map(|(client, connection)| {
+        connection.watches.iter().map(move |sequence| format!("N{client}: {sequence:010}"))
+    });
+    inspection.watched_cells = server
+        .connections
+        .iter()
+        .flat_map(|(&client, connection)| {
+            connection.watches.iter().map(move |&sequence| (ProcessId::Node(client), sequence.into()))
+        })
+        .collect();
+    inspection.add_row("watches", DisplayValue::Text(watches.collect::<Vec<String>>().join(", ")));
+    inspection.add_row("sessions", DisplayValue::Numbers(tree.sessions.keys().copied().collect()));
+    add_znodes(&server.disk, inspection);
+    inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
+}
+
+pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
+    inspection.add_durable_row("sessions", DisplayValue::Numbers(disk.tree.sessions.keys().copied().collect()));
+    inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
+    add_znodes(disk, inspection);
+}
+
+/// Shows the queue of znodes, with the lowest one drawn solid.
+fn add_znodes(disk: &Disk, inspection: &mut Inspection) {
+    let tree = &disk.tree;
+    inspection.add_durable_row("zxid", DisplayValue::Number(tree.zxid));
+    inspection.add_durable_row(
+        "znodes",
+        DisplayValue::Numbers(tree.znodes.keys().map(|&sequence| sequence.into()).collect()),
+    );
+    let owners = tree.znodes.values().map(|znode| ProcessId::Node(znode.client)).collect();
+    inspection.add_durable_row("queue", DisplayValue::Processes(owners));
+    let lowest = tree.lowest().map(|znode| znode.sequence);
+    inspection.log_start = u64::from(lowest.unwrap_or(0));
+    inspection.log = tree.znodes.values().map(|znode| znode_cell(znode, lowest)).collect();
+}
+
+fn znode_cell(znode: &Znode, lowest: Option<u32>) -> LogCell {
+    LogCell {
+        number: znode.sequence.into(),
+        prefix: ' ',
+        term: Term::new(znode.czxid),
+        settled: lowest == Some(znode.sequence),
+    }
+}
+
+/// A znode's name: its GUID followed by its ten-digit sequence number.
+fn znode_name(znode: &Znode) -> String {
+    format!("{:08x}-n_{:010}", znode.guid, znode.sequence)
+}
+
+fn session_state(client: &Client) -> &'static str {
+    match (client.session, client.connection_state) {
+        (None, _) => "no_session",
+        (Some(_), ConnectionState::Connected) => "connected",
+        (Some(_), _) => "disconnected",
+    }
+}
+
+impl Server {
+    pub(super) fn title(&self) -> &'static str {
+        match &self.state {
+            ServerState::Leading(leading) if leading.established => "server_leading",
+            ServerState::Leading(_) | ServerState::Claiming { .. } => "server_claiming",
+            ServerState::Following { .. } => "server_following",
+            ServerState::Looking { .. } => "server_out",
+        }
+    }
+}

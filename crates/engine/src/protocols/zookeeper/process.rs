@@ -1,0 +1,195 @@
+//! The `Protocol` implementation, which dispatches events to a ZooKeeper client or server.
+
+use super::client::Client;
+use super::disk::Disk;
+use super::inspect;
+use super::invariants::Invariants;
+use super::message::Message;
+use super::recipe::Step;
+use super::server::Server;
+use super::settings::{ENSEMBLE_SIZE, RecipeSettings};
+use super::timer::Timer;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::effects::Effects;
+use crate::sim::inspection::Inspection;
+use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::rule::Reason;
+use crate::sim::time::Micros;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+pub type Fx<'a> = Effects<'a, Process>;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(clippy::large_enum_variant)]
+pub enum Process {
+    Client(Client),
+    Server(Server),
+}
+
+impl Process {
+    pub fn client(&self) -> Option<&Client> {
+        match self {
+            Process::Client(client) => Some(client),
+            Process::Server(_) => None,
+        }
+    }
+
+    pub fn server(&self) -> Option<&Server> {
+        match self {
+            Process::Server(server) => Some(server),
+            Process::Client(_) => None,
+        }
+    }
+}
+
+impl Protocol for Process {
+    type Settings = RecipeSettings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Checker = Invariants;
+
+    fn server_count(_settings: &RecipeSettings) -> u8 {
+        ENSEMBLE_SIZE
+    }
+
+    /// Clients and servers use TCP. Clients never talk to each other.
+    fn transport(_settings: &RecipeSettings, from: ProcessId, to: ProcessId) -> Transport {
+        if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
+    }
+
+    fn init_disk_field(
+        disk: &mut Disk,
+        _topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        disk.seed(me, field, value)
+    }
+
+    fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
+        if fx.me.is_node() {
+            return Process::Client(Client::boot(fx));
+        }
+        let mut server = Server {
+            me: fx.me.number(),
+            disk: disk.clone(),
+            pending_writes: VecDeque::new(),
+            state: super::ensemble_election::ServerState::Looking { leaderless_peers: BTreeSet::new() },
+            connections: BTreeMap::new(),
+            touched_sessions: Vec::new(),
+        };
+        server.look_for_leader(fx);
+        Process::Server(server)
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
+        match (self, message) {
+            (Process::Client(client), Message::Reply { connection, last_seen, reply }) => {
+                client.on_reply(from.number(), connection, last_seen, reply, fx);
+            }
+            (Process::Server(server), Message::Request { connection, request }) => {
+                server.on_client_request(from.number(), connection, request, fx);
+            }
+            (Process::Server(server), Message::Ensemble(message)) => server.on_peer_message(from.number(), message, fx),
+            _ => fx.ignore(Reason("not_asked_for")),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
+        match (self, timer) {
+            (Process::Client(client), Timer::Ping) => client.ping(fx),
+            (Process::Client(client), Timer::Read) => client.disconnect(fx),
+            (Process::Client(client), Timer::Connect) => client.try_next_server(fx),
+            (Process::Client(client), Timer::LocalExpiry) => client.expire_session_locally(fx),
+            (Process::Server(server), Timer::Heartbeat) => server.send_heartbeats(fx),
+            (Process::Server(server), Timer::Expire) => server.expire_sessions(fx),
+            (Process::Server(server), Timer::Silence) => server.start_looking(Reason("leading_server_silent"), fx),
+            (Process::Server(server), Timer::Takeover) => server.claim_epoch(fx),
+            _ => {}
+        }
+    }
+
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
+        if let Process::Server(server) = self {
+            server.on_saved(write_id, fx);
+        }
+    }
+
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, fx: &mut Fx<'_>) {
+        match (self, peer, change) {
+            (Process::Client(client), ProcessId::Server(server), LinkChange::Down) => client.on_server_down(server, fx),
+            (Process::Server(server), ProcessId::Node(client), LinkChange::Down) => {
+                server.connections.remove(&client);
+            }
+            (Process::Server(server), ProcessId::Server(peer), LinkChange::Down) => server.on_peer_down(peer, fx),
+            (Process::Server(server), ProcessId::Server(peer), LinkChange::Up) => server.on_peer_up(peer, fx),
+            _ => {}
+        }
+    }
+
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
+        let Process::Client(client) = self else {
+            if command != AdminCommand::SettingsChanged {
+                fx.ignore(Reason("nothing_to_do"));
+            }
+            return;
+        };
+        match command {
+            AdminCommand::Resign => client.resign(fx),
+            AdminCommand::Fenced(token) if client.own_znode.is_some_and(|own| own.czxid < token.number) => {
+                client.resign(fx)
+            }
+            AdminCommand::TimeoutNow if client.is_connected() => client.close_session(fx),
+            AdminCommand::SettingsChanged => {}
+            AdminCommand::Transfer(_) => fx.ignore(Reason("the_queue_decides")),
+            _ => fx.ignore(Reason("nothing_to_do")),
+        }
+    }
+
+    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
+        self.server()?.leader_session_window(settings.tick_time)
+    }
+
+    fn role_state(&self) -> RoleState {
+        let Process::Client(client) = self else {
+            return RoleState { label_id: self.server().map_or("", |server| server.title()), ..RoleState::default() };
+        };
+        let term = client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(own.czxid));
+        let title = match client.step {
+            _ if client.is_leader => "leader",
+            Step::Resigned => "resigned",
+            _ if client.session.is_none() => "without_session",
+            _ if !client.is_connected() => "disconnected",
+            Step::Waiting(_) | Step::SettingWatch(_) => "waiting",
+            _ => "entering",
+        };
+        RoleState {
+            role: if client.is_leader { Role::Leader } else { Role::Follower },
+            label_id: title,
+            term,
+            leader: client.known_leader(),
+            token: client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(client.fencing_token(&own))),
+        }
+    }
+
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Client(client) => inspect::client(client, inspection),
+            Process::Server(server) => inspect::server(server, disk, inspection),
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspect::disk(disk, inspection);
+    }
+}

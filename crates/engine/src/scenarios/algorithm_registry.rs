@@ -1,0 +1,338 @@
+//! Registry of the algorithms that a scenario can run, generated from the list in `protocols`.
+//!
+//! With the `split` feature, every protocol but the first is in a lazily loaded chunk. Until `register` is called for
+//! it, `Algorithm::is_loaded` is false and its scenarios fail to open.
+
+use super::scenario::{Scenario, ScenarioError};
+use crate::protocols::SHORT_IDS;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, Settings, Value};
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::faults::slow_disk::DiskConfig;
+use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::network::message::{Message, MessageKind};
+use crate::sim::protocol::Protocol;
+use crate::sim::simulation::Simulation;
+use crate::sim::world::{World, WorldConfig};
+use std::fmt;
+use std::sync::OnceLock;
+
+/// Type-erased registry entry for a protocol.
+pub struct Registration {
+    /// Stable ID used in scenario files and URLs, such as `"raft"`.
+    pub id: &'static str,
+    /// Stable number used in share links. Never reuse one.
+    pub key: u8,
+    /// Builds the vtable. `None` if the protocol is loaded lazily.
+    init: Option<fn() -> ProtocolVtable>,
+    vtable: OnceLock<ProtocolVtable>,
+    /// Variant that supports disabling rules. Takes precedence over `vtable` once loaded.
+    vtable_with_switches: OnceLock<ProtocolVtable>,
+}
+
+/// A protocol's metadata and entry points, with its types erased.
+#[derive(Clone, Copy)]
+struct ProtocolVtable {
+    fields: &'static [Field],
+    switches: &'static [DisableableRule],
+    supports_membership_changes: bool,
+    supports_removal: bool,
+    message_kinds: &'static [MessageKind],
+    presets: fn() -> Vec<&'static str>,
+    preset_value: fn(&str, u8) -> Option<Value>,
+    servers: fn(&Scenario) -> u8,
+    has_tokens: fn(&Scenario) -> bool,
+    config_warning: fn(&Scenario) -> Option<&'static str>,
+    open: fn(&Scenario) -> Result<Box<dyn Simulation>, ScenarioError>,
+}
+
+impl ProtocolVtable {
+    fn new<P: Protocol>() -> ProtocolVtable {
+        ProtocolVtable {
+            fields: P::Settings::FIELDS,
+            switches: P::Settings::SWITCHES,
+            supports_membership_changes: P::SUPPORTS_MEMBERSHIP_CHANGES,
+            supports_removal: P::SUPPORTS_MEMBER_REMOVAL,
+            message_kinds: P::Message::KINDS,
+            presets: preset_names::<P::Settings>,
+            preset_value: preset_value::<P::Settings>,
+            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| P::server_count(&settings)),
+            has_tokens: |scenario| {
+                resolve_settings::<P>(scenario).is_ok_and(|settings| P::has_fencing_tokens(&settings))
+            },
+            config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
+            open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?))),
+        }
+    }
+}
+
+impl Registration {
+    pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
+        let is_linked = key == DEFAULT_KEY || cfg!(not(feature = "split"));
+        let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
+        Registration { id, key, init, vtable: OnceLock::new(), vtable_with_switches: OnceLock::new() }
+    }
+
+    /// Returns `None` until the protocol is loaded.
+    fn vtable(&self) -> Option<&ProtocolVtable> {
+        if let Some(vtable) = self.vtable_with_switches.get() {
+            return Some(vtable);
+        }
+        match self.init {
+            Some(init) => Some(self.vtable.get_or_init(init)),
+            None => self.vtable.get(),
+        }
+    }
+}
+
+/// Handle to a registered protocol.
+#[derive(Clone, Copy)]
+pub struct Algorithm(pub &'static Registration);
+
+impl Algorithm {
+    pub fn all() -> impl Iterator<Item = Algorithm> + Clone {
+        REGISTRY.iter().map(Algorithm)
+    }
+
+    pub fn by_id(id: &str) -> Option<Algorithm> {
+        let canonical = SHORT_IDS.iter().find(|(alias, _)| *alias == id).map_or(id, |(_, canonical)| canonical);
+        Algorithm::all().find(|algorithm| algorithm.0.id == canonical)
+    }
+
+    /// The default algorithm.
+    pub fn first() -> Algorithm {
+        Algorithm(&REGISTRY[0])
+    }
+
+    pub fn by_key(key: u8) -> Option<Algorithm> {
+        Algorithm::all().find(|algorithm| algorithm.0.key == key)
+    }
+
+    pub fn id(self) -> &'static str {
+        self.0.id
+    }
+
+    pub fn key(self) -> u8 {
+        self.0.key
+    }
+
+    /// The algorithm's settings. Empty until it is loaded.
+    pub fn fields(self) -> &'static [Field] {
+        self.0.vtable().map_or(&[], |vtable| vtable.fields)
+    }
+
+    /// Rules that can be disabled. Empty if the loaded code does not support disabling rules.
+    pub fn switches(self) -> &'static [DisableableRule] {
+        self.0.vtable().map_or(&[], |vtable| vtable.switches)
+    }
+
+    pub fn supports_membership_changes(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.supports_membership_changes)
+    }
+
+    /// Whether nodes can be removed entirely, and the survivors can force a new configuration after losing quorum.
+    pub fn supports_removal(self) -> bool {
+        self.0.vtable().is_some_and(|vtable| vtable.supports_removal)
+    }
+
+    /// Checks that every rule in `mask` can be disabled.
+    ///
+    /// # Errors
+    /// Fails if `mask` includes an unknown rule.
+    pub fn check_disabled_rules(self, mask: u64) -> Result<(), ScenarioError> {
+        if mask >> self.switches().len() == 0 { Ok(()) } else { Err(cannot_disable_error(self.switches())) }
+    }
+
+    /// The algorithm's message kinds. Empty until it is loaded.
+    pub fn message_kinds(self) -> &'static [MessageKind] {
+        self.0.vtable().map_or(&[], |vtable| vtable.message_kinds)
+    }
+
+    /// Looks up a protocol or store message kind by number.
+    pub fn message_kind(self, number: u8) -> Option<&'static MessageKind> {
+        match number.checked_sub(FIRST_STORE_KIND) {
+            Some(store_index) => STORE_KINDS.get(usize::from(store_index)),
+            None => self.message_kinds().get(usize::from(number)),
+        }
+    }
+
+    pub fn is_loaded(self) -> bool {
+        self.0.vtable().is_some()
+    }
+
+    /// Preset names, starting with the default.
+    pub fn presets(self) -> Vec<&'static str> {
+        self.0.vtable().map_or_else(Vec::new, |vtable| (vtable.presets)())
+    }
+
+    /// The value of setting `key` in a preset, or `None` if the preset does not exist.
+    pub fn preset_value(self, preset: &str, key: u8) -> Option<Value> {
+        self.0.vtable().and_then(|vtable| (vtable.preset_value)(preset, key))
+    }
+
+    pub(super) fn servers(self, scenario: &Scenario) -> u8 {
+        self.0.vtable().map_or(0, |vtable| (vtable.servers)(scenario))
+    }
+
+    pub(super) fn has_tokens(self, scenario: &Scenario) -> bool {
+        self.0.vtable().is_some_and(|vtable| (vtable.has_tokens)(scenario))
+    }
+
+    pub(super) fn config_warning(self, scenario: &Scenario) -> Option<&'static str> {
+        self.0.vtable().and_then(|vtable| (vtable.config_warning)(scenario))
+    }
+
+    pub(super) fn open(self, scenario: &Scenario) -> Result<Box<dyn Simulation>, ScenarioError> {
+        let vtable = self.0.vtable();
+        let vtable =
+            vtable.ok_or_else(|| ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.id()])))?;
+        (vtable.open)(scenario)
+    }
+}
+
+impl PartialEq for Algorithm {
+    fn eq(&self, other: &Algorithm) -> bool {
+        self.0.key == other.0.key
+    }
+}
+
+impl Eq for Algorithm {}
+
+impl fmt::Debug for Algorithm {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.0.id)
+    }
+}
+
+fn cannot_disable_error(switches: &[DisableableRule]) -> ScenarioError {
+    ScenarioError::new("without", if switches.is_empty() { "rules_stay" } else { "unknown_rules" })
+}
+
+fn preset_names<S: Settings>() -> Vec<&'static str> {
+    S::PRESETS.iter().map(|&(name, _)| name).collect()
+}
+
+fn find_preset<S: Settings>(name: &str) -> Option<S> {
+    S::PRESETS.iter().find(|&&(candidate, _)| candidate == name).map(|(_, build)| build())
+}
+
+fn preset_value<S: Settings>(name: &str, key: u8) -> Option<Value> {
+    find_preset::<S>(name).map(|settings| settings.value(key))
+}
+
+fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, ScenarioError> {
+    let mut settings = find_preset::<P::Settings>(scenario.preset)
+        .ok_or_else(|| ScenarioError::new("settings.preset", ValidationError::new("no_preset", &[&scenario.preset])))?;
+    apply_overrides(&mut settings, &scenario.settings, "settings", P::Settings::set)?;
+    Ok(settings)
+}
+
+/// Validates each override against the protocol's field definitions and applies it.
+fn apply_overrides<S: Settings>(
+    settings: &mut S,
+    overrides: &[(u8, Value)],
+    path: &str,
+    set: fn(&mut S, u8, Value),
+) -> Result<(), ScenarioError> {
+    for &(key, value) in overrides {
+        if key == DISABLED_RULES_KEY {
+            if !S::is_valid_rule_mask(value) {
+                return Err(cannot_disable_error(S::SWITCHES));
+            }
+            set(settings, key, value);
+            continue;
+        }
+        let field = S::FIELDS.iter().find(|field| field.key == key);
+        let field = field.ok_or_else(|| ScenarioError::new(path, ValidationError::new("no_setting", &[&key])))?;
+        if !field.kind.accepts(value) {
+            return Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range"));
+        }
+        set(settings, key, value);
+    }
+    Ok(())
+}
+
+fn config_warning<P: Protocol>(config: &WorldConfig<P>) -> Option<&'static str> {
+    let override_for =
+        |node| config.setting_overrides.iter().find(|&&(process, _)| process == node).map(|(_, settings)| settings);
+    let settings_for = |node| override_for(ProcessId::Node(node)).unwrap_or(&config.settings).clone();
+    let node_settings: Vec<P::Settings> = (1..=config.nodes).map(settings_for).collect();
+    let round_trip = 2 * config.network.latency.0;
+    let always_times_out = |settings| P::vote_timeout(settings).is_some_and(|timeout| timeout <= round_trip);
+    let has_uniform_links = config.nodes > 1 && config.links.is_empty();
+    P::settings_warning(&node_settings)
+        .or_else(|| (has_uniform_links && node_settings.iter().all(always_times_out)).then_some("slow_wires"))
+}
+
+fn missing_process_error(process: ProcessId) -> ValidationError {
+    match process {
+        ProcessId::Node(number) => ValidationError::new("no_node", &[&number]),
+        ProcessId::Server(number) => ValidationError::new("no_server", &[&number]),
+        ProcessId::Store => "no_store".into(),
+    }
+}
+
+fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, ScenarioError> {
+    let settings = resolve_settings::<P>(scenario)?;
+    let topology = Topology { nodes: scenario.nodes, servers: P::server_count(&settings) };
+    let mut config = WorldConfig::<P>::new(scenario.nodes, scenario.seed, settings.clone());
+    config.network = scenario.network;
+    config.pauses = scenario.pauses;
+    config.workload = scenario.workload;
+    config.store = scenario.store;
+    config.links.clone_from(&scenario.links);
+    for initial in &scenario.initial {
+        let process = initial.process;
+        let path = format!("initial.{}", super::target_names::process_key(process));
+        if !topology.contains(process) || process == ProcessId::Store {
+            return Err(ScenarioError::new(path, missing_process_error(process)));
+        }
+        if initial.down {
+            config.down.push(process);
+        }
+        if initial.disk_override != DiskConfig::default() {
+            config.disk_configs.push((process, initial.disk_override));
+        }
+        if !initial.settings.is_empty() {
+            let mut process_settings = settings.clone();
+            apply_overrides(&mut process_settings, &initial.settings, &path, P::Settings::set_for_node)?;
+            config.setting_overrides.push((process, process_settings));
+        }
+        let mut disk = P::Disk::default();
+        let mut seed_field = |(field, value): &(String, DataValue)| {
+            P::init_disk_field(&mut disk, topology, process, field, value)
+                .map_err(|error| ScenarioError::new(format!("{path}.{field}"), error))
+        };
+        // A field may depend on a later one, so failed fields are retried at the end.
+        let failed: Vec<_> = initial.disk.iter().filter(|field| seed_field(field).is_err()).collect();
+        failed.into_iter().try_for_each(seed_field)?;
+        config.disks.push((process, disk));
+    }
+    P::reconcile_disks(&mut config.disks);
+    Ok(config)
+}
+
+/// Registers a lazily loaded protocol. Its code is linked into the calling chunk.
+pub fn register<P: Protocol>(id: &str) {
+    if let Some(Algorithm(registration)) = Algorithm::by_id(id) {
+        registration.vtable.get_or_init(ProtocolVtable::new::<P>);
+    }
+}
+
+/// Registers the variant of the default protocol whose rules can be disabled. Its code is linked into the calling
+/// chunk.
+pub fn register_with_switches<P: Protocol>() {
+    REGISTRY[0].vtable_with_switches.get_or_init(ProtocolVtable::new::<P>);
+}
+
+macro_rules! listed {
+    ($($id:ident $key:literal $module:ident::$process:ident;)*) => {
+        /// All protocols, in menu order.
+        pub static REGISTRY: [Registration; [$($key),*].len()] =
+            [$(Registration::new::<crate::protocols::$module::$process>(stringify!($id), $key)),*];
+
+        const DEFAULT_KEY: u8 = [$($key),*][0];
+    };
+}
+crate::for_all_protocols!(listed);

@@ -1,0 +1,55 @@
+//! The leader can receive but not send, so the other nodes replace it.
+
+use crate::scenarios::builtin::helpers::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
+use crate::scenarios::condition::Condition;
+use crate::scenarios::scenario::Scenario;
+use crate::scenarios::script::Entry;
+use crate::sim::faults::{Fault, Target};
+use crate::sim::fencing::store::Job;
+
+pub fn bully() -> Scenario {
+    let mut scenario = with_workload("bully", Job::Scheduler);
+    scenario.network.latency = LAN_LATENCY;
+    scenario.script = cut_outbound(5, 1..=4);
+    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
+    scenario
+}
+
+/// The old leader steps down as soon as it receives a message with a higher term.
+pub fn raft() -> Scenario {
+    let mut scenario = with_workload("raft", Job::Database);
+    scenario.elect_n1_first();
+    scenario.script = cut_outbound(1, 2..=5);
+    scenario.script.push(Entry::after(ms(4_000), Fault::Heal));
+    scenario
+}
+
+/// A proposer with a higher ballot sends Prepare to every node, including the old leader.
+pub fn paxos() -> Scenario {
+    mute_leader("paxos")
+}
+
+/// Followers that time out close their connections. The leader only checks its quorum at the next full tick (Z-23).
+pub fn zab() -> Scenario {
+    let mut scenario = mute_leader("zab");
+    scenario.preset = "zookeeper";
+    scenario
+}
+
+fn mute_leader(algorithm: &str) -> Scenario {
+    let mut scenario = with_workload(algorithm, Job::Database);
+    let cut = |to| Fault::CutLink { from: Target::Leader, to: node(to), both: false };
+    scenario.script = (1..=scenario.nodes).map(|to| Entry::after(0, cut(to))).collect();
+    scenario.script[0] = Entry::when(Condition::Working(4), cut(1));
+    scenario
+}
+
+/// Script entries that cut the links from node `from` to `others`, in that direction only.
+fn cut_outbound(from: u8, others: std::ops::RangeInclusive<u8>) -> Vec<Entry> {
+    let first = *others.start();
+    let cut = |to| match to == first {
+        true => Entry::when(Condition::Working(4), cut_one_way(from, to)),
+        false => Entry::after(0, cut_one_way(from, to)),
+    };
+    others.map(cut).collect()
+}

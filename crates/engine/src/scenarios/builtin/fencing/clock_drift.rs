@@ -1,0 +1,18 @@
+//! The lease holder's clock runs slow, so it keeps using a lease that the other nodes consider expired.
+
+use crate::scenarios::builtin::helpers::{ms, partition_off, with_workload};
+use crate::scenarios::condition::Condition;
+use crate::scenarios::scenario::Scenario;
+use crate::scenarios::script::Entry;
+use crate::sim::faults::{Fault, Target};
+use crate::sim::fencing::store::Job;
+
+pub fn scenario() -> Scenario {
+    let mut scenario = with_workload("lease", Job::Scheduler);
+    scenario.script = vec![
+        Entry::when(Condition::Working(2), Fault::Drift(Target::Leader, -500_000)),
+        Entry::after(ms(500), partition_off(Target::Leader)),
+        Entry::after(ms(9_000), Fault::Heal),
+    ];
+    scenario
+}

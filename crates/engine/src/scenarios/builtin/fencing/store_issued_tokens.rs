@@ -1,0 +1,19 @@
+//! If the algorithm has no fencing token, the store can issue one. The store then effectively decides who leads.
+
+use super::{paused_leader, two_coordinators};
+use crate::scenarios::scenario::Scenario;
+use crate::sim::fencing::store::FencingMode;
+
+fn with_store_tokens(mut scenario: Scenario) -> Scenario {
+    scenario.store.grants_tokens = true;
+    scenario.store.fencing = FencingMode::On;
+    scenario
+}
+
+pub fn bully() -> Scenario {
+    with_store_tokens(two_coordinators::scenario())
+}
+
+pub fn lease() -> Scenario {
+    with_store_tokens(paused_leader::lease())
+}

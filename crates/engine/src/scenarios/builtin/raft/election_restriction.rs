@@ -1,0 +1,16 @@
+//! Voters reject a candidate with an outdated log, however high its term.
+
+use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::scenario::Scenario;
+
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    for number in 1..=3 {
+        scenario.set_raft_disk(number, 1, &[1, 1]);
+    }
+    scenario.set_raft_disk(4, 1, &[1]);
+    scenario.set_raft_disk(5, 6, &[1]);
+    scenario.set_election_timeout(5, ms(100), ms(110));
+    scenario.script = Vec::new();
+    scenario
+}

@@ -1,0 +1,15 @@
+//! A follower that can send but not receive repeatedly disrupts the cluster.
+
+use crate::scenarios::builtin::helpers::{cut_one_way, ms, raft};
+use crate::scenarios::scenario::Scenario;
+use crate::scenarios::script::Entry;
+use crate::sim::faults::Fault;
+
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    // A long election timeout keeps N5 from winning the first election.
+    scenario.set_election_timeout(5, ms(600), ms(900));
+    scenario.script = (1..=4).map(|from| Entry::at(ms(1_000), cut_one_way(from, 5))).collect();
+    scenario.script.push(Entry::at(ms(6_000), Fault::Heal));
+    scenario
+}

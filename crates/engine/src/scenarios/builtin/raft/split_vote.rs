@@ -1,0 +1,14 @@
+//! Identical election timeouts cause repeated split votes until the timeouts are randomized.
+
+use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::scenario::Scenario;
+use crate::scenarios::script::Entry;
+use crate::sim::config::settings::Value;
+
+pub fn scenario() -> Scenario {
+    let mut scenario = raft();
+    scenario.set("election_timeout", Value::Range(ms(150), ms(150)));
+    let wider = scenario.tune("election_timeout", Value::Range(ms(150), ms(300)));
+    scenario.script = vec![Entry::at(ms(3_000), wider)];
+    scenario
+}

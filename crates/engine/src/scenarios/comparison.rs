@@ -1,0 +1,82 @@
+//! Scenarios for comparing two algorithms side by side under the same faults.
+
+use super::algorithm_registry::Algorithm;
+use super::condition::Condition;
+use super::scenario::Scenario;
+use super::script::Entry;
+use crate::sim::faults::{Fault, ResumeOrder, Target};
+use crate::sim::fencing::store::{FencingMode, Job};
+use crate::sim::fencing::workload::WorkloadConfig;
+use crate::sim::time::{MILLISECOND, Micros};
+
+/// Faults injected into both sides of a comparison. They target roles or links, which each side resolves separately.
+#[derive(Clone, Copy, Debug)]
+pub struct FaultSchedule {
+    /// Stable ID used in URLs.
+    pub id: &'static str,
+    script: fn() -> Vec<Entry>,
+}
+
+pub static FAULT_SCHEDULES: [FaultSchedule; 5] = [
+    FaultSchedule { id: "minority", script: minority_partition },
+    FaultSchedule { id: "pause", script: pause_leader },
+    FaultSchedule { id: "crash", script: crash_leader },
+    FaultSchedule { id: "alone", script: isolate_leader },
+    NO_FAULTS,
+];
+
+pub const NO_FAULTS: FaultSchedule = FaultSchedule { id: "none", script: Vec::new };
+
+impl PartialEq for FaultSchedule {
+    fn eq(&self, other: &FaultSchedule) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for FaultSchedule {}
+
+impl FaultSchedule {
+    pub fn by_id(id: &str) -> Option<FaultSchedule> {
+        FAULT_SCHEDULES.iter().copied().find(|schedule| schedule.id == id)
+    }
+}
+
+/// Builds one side of a comparison, in which leaders write to the store while `schedule` runs.
+pub fn comparison_scenario(algorithm: Algorithm, fencing: FencingMode, schedule: FaultSchedule) -> Scenario {
+    let mut scenario = Scenario::default_view(algorithm);
+    scenario.network.latency = (ms(30), ms(40));
+    scenario.store.fencing = fencing;
+    scenario.workload =
+        WorkloadConfig { job: Job::Database, interval: ms(240), duration: ms(100), ..WorkloadConfig::default() };
+    scenario.script = (schedule.script)();
+    scenario
+}
+
+const fn ms(milliseconds: u64) -> Micros {
+    milliseconds * MILLISECOND
+}
+
+/// Faults start in the middle of a job, after a few writes. At a fixed time, some algorithms would not have a leader
+/// yet.
+const FAULT_TRIGGER: Condition = Condition::Working(4);
+/// Long enough for every algorithm to replace its leader.
+const FAULT_DURATION: Micros = ms(6_500);
+
+fn minority_partition() -> Vec<Entry> {
+    let partition = Fault::Partition(vec![Vec::new(), vec![Target::Leader, Target::Follower]]);
+    vec![Entry::when(FAULT_TRIGGER, partition), Entry::after(FAULT_DURATION, Fault::Heal)]
+}
+
+fn isolate_leader() -> Vec<Entry> {
+    let partition = Fault::Partition(vec![Vec::new(), vec![Target::Leader]]);
+    vec![Entry::when(FAULT_TRIGGER, partition), Entry::after(FAULT_DURATION, Fault::Heal)]
+}
+
+fn pause_leader() -> Vec<Entry> {
+    let resume = Fault::Resume(Target::OldLeader, ResumeOrder::TimersFirst);
+    vec![Entry::when(FAULT_TRIGGER, Fault::Pause(Target::Leader)), Entry::after(FAULT_DURATION, resume)]
+}
+
+fn crash_leader() -> Vec<Entry> {
+    vec![Entry::when(FAULT_TRIGGER, Fault::Crash(Target::Leader))]
+}

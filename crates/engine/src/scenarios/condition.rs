@@ -1,0 +1,136 @@
+//! Conditions that a script entry can wait for. They are evaluated after every event.
+
+use crate::sim::checks::invariants::Verdict;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::{Role, Term};
+use crate::sim::faults::Target;
+use crate::sim::fencing::workload::WorkerStage;
+use crate::sim::inspection::VoterStatus;
+use crate::sim::kernel::Kernel;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Condition {
+    /// A running leader was elected since the closest earlier `at` or `when` entry ran, or since the start if there is
+    /// none.
+    Elected,
+    /// A running (neither crashed nor paused) node is leader.
+    Leader,
+    /// No running node is leader.
+    Leaderless,
+    /// At least two nodes act as leader, counting paused ones.
+    TwoLeaders,
+    /// A quorum follows a running leader.
+    QuorumFollows,
+    /// The latest term has at least two candidates, and none of them can still win it.
+    SplitVote,
+    /// No node has changed its role state for this long. Time before the entry started waiting does not count.
+    Quiet(Micros),
+    /// The leader has started a job but not yet sent its write, and the store has accepted at least this many writes.
+    Working(u32),
+    /// An invariant has been violated, even if its assumptions no longer held at the time.
+    Violation,
+}
+
+/// The conditions without parameters, as spelled in scenario files.
+pub const NAMED_CONDITIONS: &[(&str, Condition)] = &[
+    ("elected", Condition::Elected),
+    ("leader", Condition::Leader),
+    ("leaderless", Condition::Leaderless),
+    ("two leaders", Condition::TwoLeaders),
+    ("followed", Condition::QuorumFollows),
+    ("split vote", Condition::SplitVote),
+    ("broken promise", Condition::Violation),
+];
+
+impl Condition {
+    /// Whether the condition holds now. `Elected` ignores the first `prior_tenures` tenures. `Quiet` depends on elapsed
+    /// time, which the caller must track, and is always false here.
+    pub fn holds(self, simulation: &dyn Simulation, prior_tenures: usize) -> bool {
+        let kernel = simulation.kernel();
+        match self {
+            Condition::Elected => {
+                kernel.metrics.tenures.iter().skip(prior_tenures).any(|tenure| {
+                    tenure.until.is_none() && is_active_leader(kernel, kernel.topology.slot(tenure.process))
+                })
+            }
+            Condition::Leader => node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
+            Condition::Leaderless => !node_slots(kernel).any(|slot| is_active_leader(kernel, slot)),
+            Condition::TwoLeaders => kernel.metrics.has_multiple_leaders(),
+            Condition::QuorumFollows => kernel.metrics.has_quorum_leader(),
+            Condition::SplitVote => is_split_vote(simulation),
+            Condition::Violation => simulation.invariants().iter().any(|status| is_violated(&status.verdict)),
+            Condition::Working(writes) => is_leader_working(kernel) && kernel.store.stats.accepted >= u64::from(writes),
+            Condition::Quiet(_) => false,
+        }
+    }
+}
+
+fn is_leader_working(kernel: &Kernel) -> bool {
+    let leader = kernel.resolve(Target::Leader).map(|leader| kernel.topology.slot(leader));
+    leader.is_some_and(|slot| {
+        is_active_leader(kernel, slot)
+            && matches!(kernel.workers[slot].stage, WorkerStage::Processing { finishes: false, .. })
+    })
+}
+
+fn is_violated(verdict: &Verdict) -> bool {
+    match verdict {
+        Verdict::Violated(_) => true,
+        Verdict::Voided { violation: then, .. } | Verdict::Suspended { violation: then, .. } => then.is_some(),
+        _ => false,
+    }
+}
+
+fn node_slots(kernel: &Kernel) -> std::ops::Range<usize> {
+    0..usize::from(kernel.topology.nodes)
+}
+
+fn is_live(kernel: &Kernel, slot: usize) -> bool {
+    kernel.statuses[slot] != Status::Down
+}
+
+/// Whether the node is leader and neither crashed nor paused.
+fn is_active_leader(kernel: &Kernel, slot: usize) -> bool {
+    kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Leader
+}
+
+/// Whether the latest term has at least two live candidates, no leader, and too few votes left for a quorum. In
+/// protocols that do not count votes, two competing candidates are enough.
+fn is_split_vote(simulation: &dyn Simulation) -> bool {
+    let kernel = simulation.kernel();
+    let live = |&slot: &usize| is_live(kernel, slot);
+    let latest_term = node_slots(kernel).filter(live).map(|slot| kernel.role_states[slot].term).max().flatten();
+    let with_role = |role: Role| {
+        node_slots(kernel)
+            .filter(live)
+            .filter(move |&slot| kernel.role_states[slot].role == role && kernel.role_states[slot].term == latest_term)
+    };
+    with_role(Role::Leader).next().is_none()
+        && with_role(Role::Candidate).nth(1).is_some()
+        && !with_role(Role::Candidate).any(|slot| can_win(simulation, slot, latest_term))
+}
+
+/// Whether the candidate can still reach a quorum. A vote is available if the voter is live, has not rejected the
+/// candidate and has not voted in `term`.
+fn can_win(simulation: &dyn Simulation, slot: usize, term: Option<Term>) -> bool {
+    let kernel = simulation.kernel();
+    let candidate = kernel.topology.process_at(slot);
+    let Some(tally) = simulation.inspect(candidate).quorum else { return false };
+    if !tally.binding {
+        return true;
+    }
+    let vote_of = |voter: ProcessId| {
+        let vote = simulation.inspect(voter).vote?;
+        (vote.binding && Some(vote.term) == term).then_some(vote.candidate)
+    };
+    let possible_votes = tally.voters.iter().filter(|&&(voter, seat)| match (seat, vote_of(voter)) {
+        (VoterStatus::Counted, _) => true,
+        (_, Some(to)) => to == candidate,
+        (VoterStatus::Rejected, None) => false,
+        (VoterStatus::Pending, None) => is_live(kernel, kernel.topology.slot(voter)),
+    });
+    possible_votes.count() >= usize::from(tally.needed)
+}

@@ -1,0 +1,82 @@
+//! Former preset values, so that old links replay with the values they were created with.
+//!
+//! When you change a preset's value, or add a setting whose value in a preset changes its behavior, add the old value
+//! to `LEGACY_VALUES`.
+
+use super::scenario::Scenario;
+use crate::sim::config::settings::{Value, field_by_id};
+use crate::sim::time::SECOND;
+
+struct LegacyValue {
+    algorithm: &'static str,
+    preset: &'static str,
+    setting: &'static str,
+    /// The last `ENGINE_REVISION` in which the preset had this value.
+    last_revision: u32,
+    value: Value,
+}
+
+const fn until(
+    last_revision: u32,
+    algorithm: &'static str,
+    preset: &'static str,
+    setting: &'static str,
+    value: Value,
+) -> LegacyValue {
+    LegacyValue { algorithm, preset, setting, last_revision, value }
+}
+
+/// Ordered by revision.
+const LEGACY_VALUES: &[LegacyValue] = &[
+    // kube-controller-manager does not release its lease on exit, and client-go renews in rounds.
+    until(6, "lease", "kubernetes", "release", Value::Bool(true)),
+    until(6, "lease", "kubernetes", "renews_in_rounds", Value::Bool(false)),
+    until(6, "lease", "kubernetes", "knows_itself", Value::Bool(true)),
+    until(6, "lease", "consul", "knows_itself", Value::Bool(true)),
+    until(6, "lease", "chubby", "knows_itself", Value::Bool(true)),
+    // The service expires sessions and TTL keys itself and notifies the waiting clients.
+    until(6, "lease", "patroni", "service_ends_leases", Value::Bool(false)),
+    until(6, "lease", "consul", "service_ends_leases", Value::Bool(false)),
+    until(6, "lease", "chubby", "service_ends_leases", Value::Bool(false)),
+    until(6, "lease", "consul", "renew_deadline", Value::Duration(15 * SECOND)),
+    until(6, "lease", "consul", "retry_period", Value::Duration(5 * SECOND)),
+    until(6, "lease", "chubby", "renew_deadline", Value::Duration(10 * SECOND)),
+    until(6, "lease", "chubby", "grace", Value::Duration(0)),
+    // riak_ensemble waits for a follower timeout and then an election timeout. A leader steps down without a quorum.
+    until(6, "paxos", "riak_ensemble", "slack", Value::Duration(3 * SECOND)),
+    until(6, "paxos", "riak_ensemble", "deference", Value::Duration(4 * SECOND)),
+    until(6, "paxos", "riak_ensemble", "round", Value::Duration(SECOND)),
+    until(6, "paxos", "riak_ensemble", "election", Value::Range(0, 0)),
+    until(6, "paxos", "riak_ensemble", "steps_down", Value::Bool(false)),
+    // Kafka checks for preferred leader election every 300 s, not on every heartbeat.
+    until(6, "appointed", "kraft", "balance_every", Value::Duration(2 * SECOND)),
+    until(6, "appointed", "kafka_zookeeper", "balance_every", Value::Duration(6 * SECOND)),
+    until(6, "appointed", "kafka_zookeeper", "through_zookeeper", Value::Bool(false)),
+    // etcd's library and server deviate from the Raft paper.
+    until(6, "raft", "etcd", "etcd_rules", Value::Bool(false)),
+    until(6, "raft", "etcd", "etcd_server", Value::Bool(false)),
+    until(6, "raft", "etcd", "write_before_asking", Value::Bool(false)),
+    until(6, "raft", "raft_rs", "etcd_rules", Value::Bool(false)),
+    until(6, "raft", "raft_rs", "write_before_asking", Value::Bool(false)),
+    // TiKV only uses a quorum read after its lease has expired.
+    until(8, "raft", "tikv", "reads", Value::Choice(0)),
+    // etcd followers also serve reads.
+    until(9, "raft", "etcd", "follower_reads", Value::Bool(false)),
+    until(9, "raft", "raft_rs", "follower_reads", Value::Bool(false)),
+];
+
+impl Scenario {
+    /// Restores the preset values of an earlier engine revision, except for settings that the scenario overrides.
+    pub fn with_presets_of_revision(mut self, revision: u32) -> Scenario {
+        let applicable = LEGACY_VALUES.iter().filter(|legacy| {
+            revision <= legacy.last_revision && legacy.algorithm == self.algorithm.id() && legacy.preset == self.preset
+        });
+        for legacy in applicable {
+            let key = field_by_id(self.algorithm.fields(), legacy.setting).map(|field| field.key);
+            if let Some(key) = key.filter(|key| self.settings.iter().all(|(overridden, _)| overridden != key)) {
+                self.settings.push((key, legacy.value));
+            }
+        }
+        self
+    }
+}

@@ -1,0 +1,220 @@
+//! A scenario holds everything that determines a run, except the user's actions.
+
+use super::algorithm_registry::Algorithm;
+use super::script::Entry;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value};
+use crate::sim::config::validation_error::ValidationError;
+use crate::sim::faults::LinkConfig;
+use crate::sim::faults::random_pauses::PauseConfig;
+use crate::sim::faults::slow_disk::DiskConfig;
+use crate::sim::fencing::store::{FencingMode, StoreConfig};
+use crate::sim::fencing::workload::WorkloadConfig;
+use crate::sim::network::delay_and_loss::NetworkConfig;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::MILLISECOND;
+
+pub const MAX_NODES: u8 = 25;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Scenario {
+    pub title: String,
+    /// One line that tells the user what to look for.
+    pub description: String,
+    pub algorithm: Algorithm,
+    /// Name of one of the algorithm's presets.
+    pub preset: &'static str,
+    /// Overrides of the preset, by setting key.
+    pub settings: Vec<(u8, Value)>,
+    pub nodes: u8,
+    pub seed: u64,
+    pub network: NetworkConfig,
+    pub pauses: PauseConfig,
+    /// The job that leaders run against the store.
+    pub workload: WorkloadConfig,
+    pub store: StoreConfig,
+    /// Network overrides for directed links, as (from, to, settings).
+    pub links: Vec<(ProcessId, ProcessId, LinkConfig)>,
+    pub initial: Vec<InitialState>,
+    pub script: Vec<Entry>,
+}
+
+/// Overrides for the initial state of one process.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct InitialState {
+    pub process: ProcessId,
+    /// Whether the process starts out crashed.
+    pub down: bool,
+    /// Overrides the speed of the process's disk.
+    pub disk_override: DiskConfig,
+    /// Initial disk contents, by protocol-specific field name.
+    pub disk: Vec<(String, DataValue)>,
+    /// Per-process overrides, by setting key.
+    pub settings: Vec<(u8, Value)>,
+}
+
+impl InitialState {
+    pub fn new(process: ProcessId) -> InitialState {
+        InitialState {
+            process,
+            down: false,
+            disk_override: DiskConfig::default(),
+            disk: Vec::new(),
+            settings: Vec::new(),
+        }
+    }
+}
+
+/// The reason that a scenario cannot be opened.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ScenarioError {
+    /// Path of the invalid field in a scenario file, such as `initial.1.vote`.
+    pub path: String,
+    pub cause: ValidationError,
+}
+
+impl ScenarioError {
+    pub fn new(path: impl Into<String>, cause: impl Into<ValidationError>) -> ScenarioError {
+        ScenarioError { path: path.into(), cause: cause.into() }
+    }
+}
+
+impl Scenario {
+    /// Whether node logs are worth showing: a disk starts with data, or clients write to the cluster.
+    pub fn involves_logs(&self) -> bool {
+        let writes = |entry: &Entry| entry.action.is_write();
+        self.script.iter().any(writes) || self.initial.iter().any(|initial| !initial.disk.is_empty())
+    }
+
+    /// Five nodes with the algorithm's default preset, a cold start and no script.
+    pub fn new(algorithm: Algorithm) -> Scenario {
+        Scenario {
+            title: String::new(),
+            description: String::new(),
+            algorithm,
+            preset: algorithm.presets().first().copied().unwrap_or(""),
+            settings: Vec::new(),
+            nodes: 5,
+            seed: 1,
+            network: NetworkConfig::default(),
+            pauses: PauseConfig::default(),
+            workload: WorkloadConfig::default(),
+            store: StoreConfig::default(),
+            links: Vec::new(),
+            initial: Vec::new(),
+            script: Vec::new(),
+        }
+    }
+
+    /// The scenario that the web app opens with: a cold start of five nodes, on a WAN if the algorithm has a `wide`
+    /// preset.
+    pub fn default_view(algorithm: Algorithm) -> Scenario {
+        let mut scenario = Scenario::new(algorithm);
+        if let Some(wide) = algorithm.presets().into_iter().find(|&preset| preset == "wide") {
+            scenario.preset = wide;
+            // The preset's timeouts assume this latency.
+            scenario.network.latency = (30 * MILLISECOND, 40 * MILLISECOND);
+        }
+        scenario
+    }
+
+    pub fn topology(&self) -> Topology {
+        Topology { nodes: self.nodes, servers: self.algorithm.servers(self) }
+    }
+
+    /// The initial value of a setting, ignoring per-node overrides.
+    pub fn setting(&self, key: u8) -> Option<Value> {
+        let changed = self.settings.iter().rev().find(|&&(changed, _)| changed == key).map(|&(_, value)| value);
+        changed.or_else(|| self.algorithm.preset_value(self.preset, key))
+    }
+
+    /// Bit mask of the rules that are disabled from the start.
+    pub fn disabled_rule_mask(&self) -> u64 {
+        let setting = self.settings.iter().rev().find(|&&(key, _)| key == DISABLED_RULES_KEY);
+        if let Some(&(_, Value::Count(mask))) = setting { mask } else { 0 }
+    }
+
+    /// Disables the rules in `mask` and enables all others.
+    pub fn set_disabled_rules(&mut self, mask: u64) {
+        self.settings.retain(|&(key, _)| key != DISABLED_RULES_KEY);
+        if mask != 0 {
+            self.settings.push((DISABLED_RULES_KEY, Value::Count(mask)));
+        }
+    }
+
+    /// Whether the algorithm gives its leaders fencing tokens.
+    pub fn has_tokens(&self) -> bool {
+        self.algorithm.has_tokens(self)
+    }
+
+    /// Text ID of a warning if the settings are valid but unlikely to work.
+    pub fn config_warning(&self) -> Option<&'static str> {
+        self.algorithm.config_warning(self)
+    }
+
+    /// Enables fencing as specified by F-1, F-2 and F-4, with monotonic tokens. The store issues the tokens if the
+    /// algorithm has none.
+    pub fn with_correct_fencing(mut self) -> Scenario {
+        self.store =
+            StoreConfig { fencing: FencingMode::On, grants_tokens: self.store.grants_tokens || !self.has_tokens() };
+        (self.workload.raise_fence, self.workload.clock_token) = (true, false);
+        self
+    }
+
+    /// Creates the simulation, without event history.
+    ///
+    /// # Errors
+    /// Fails if a value is out of range or refers to something that does not exist.
+    pub fn open(&self) -> Result<Box<dyn Simulation>, ScenarioError> {
+        self.check_ranges()?;
+        self.algorithm.open(self)
+    }
+
+    /// Creates the simulation and records its history from the first boot.
+    ///
+    /// # Errors
+    /// See `Scenario::open`.
+    pub fn open_with_history(&self, history_limit: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
+        let mut simulation = self.open()?;
+        simulation.enable_history(history_limit);
+        simulation.restart(self.seed);
+        Ok(simulation)
+    }
+
+    fn check_ranges(&self) -> Result<(), ScenarioError> {
+        if self.nodes == 0 || self.nodes > MAX_NODES {
+            return Err(ScenarioError::new("nodes", ValidationError::new("nodes", &[&MAX_NODES])));
+        }
+        check_fields(&self.network, "wires")?;
+        check_fields(&self.pauses, "pauses")?;
+        check_fields(&self.workload, "work")?;
+        check_fields(&self.store, "store")?;
+        let topology = self.topology();
+        for (index, &(from, to, link)) in self.links.iter().enumerate() {
+            let path = format!("links[{index}]");
+            if !topology.contains(from) || !topology.contains(to) || from == to {
+                return Err(ScenarioError::new(path, "two_places"));
+            }
+            check_fields(&link_config(link), &path)?;
+        }
+        Ok(())
+    }
+}
+
+/// Applies a link's overrides to the default network config, so that they can be validated the same way.
+fn link_config(link: LinkConfig) -> NetworkConfig {
+    let defaults = NetworkConfig::default();
+    NetworkConfig {
+        latency: link.latency.unwrap_or(defaults.latency),
+        loss: link.loss.unwrap_or(defaults.loss),
+        ..defaults
+    }
+}
+
+fn check_fields<S: Settings>(settings: &S, path: &str) -> Result<(), ScenarioError> {
+    match S::FIELDS.iter().find(|field| !field.kind.accepts(settings.value(field.key))) {
+        Some(field) => Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range")),
+        None => Ok(()),
+    }
+}

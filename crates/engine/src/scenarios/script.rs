@@ -1,0 +1,37 @@
+//! Scripts: actions that are scheduled before the run starts.
+
+use super::condition::Condition;
+use crate::sim::faults::Fault;
+use crate::sim::time::Micros;
+
+/// When a script entry runs. Times are drawn uniformly from an inclusive range, using the entry's own random stream.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Trigger {
+    /// At an absolute time, independently of other entries.
+    At(Micros, Micros),
+    /// This long after the previous entry, or after the start for the first entry.
+    After(Micros, Micros),
+    /// As soon as the previous entry has run and the condition holds.
+    When(Condition),
+}
+
+/// One action in a script, with its trigger.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Entry {
+    pub trigger: Trigger,
+    pub action: Fault,
+}
+
+impl Entry {
+    pub fn at(at: Micros, action: Fault) -> Entry {
+        Entry { trigger: Trigger::At(at, at), action }
+    }
+
+    pub fn after(delay: Micros, action: Fault) -> Entry {
+        Entry { trigger: Trigger::After(delay, delay), action }
+    }
+
+    pub fn when(condition: Condition, action: Fault) -> Entry {
+        Entry { trigger: Trigger::When(condition), action }
+    }
+}

@@ -1,0 +1,164 @@
+//! Executes a script during a run, tracking which entries are due and which are waiting for a condition.
+
+use super::condition::Condition;
+use super::script::{Entry, Trigger};
+use crate::sim::changes::Changes;
+use crate::sim::faults::Initiator;
+use crate::sim::rng::{StreamKind, process_stream};
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+use std::sync::Arc;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum EntryState {
+    /// The previous entry has not run yet.
+    Blocked,
+    Due(Micros),
+    /// Waiting for its condition.
+    Armed {
+        since: Micros,
+    },
+    /// Has run. `tenures` is the number of tenures that had started by then.
+    Ran {
+        tenures: usize,
+    },
+}
+
+const NEVER: Micros = Micros::MAX;
+
+#[derive(Clone, Debug)]
+pub struct ScriptRunner {
+    script: Arc<[Entry]>,
+    seed: u64,
+    states: Vec<EntryState>,
+    /// The earliest time at which an entry is due, or `NEVER`.
+    next_due: Micros,
+    /// Number of entries waiting for a condition.
+    armed: usize,
+    /// When a role state or process status last changed. Receiving a fencing token does not count.
+    last_change: Micros,
+}
+
+impl ScriptRunner {
+    pub fn new(script: &[Entry], seed: u64) -> ScriptRunner {
+        let mut runner = ScriptRunner {
+            script: script.into(),
+            seed,
+            states: vec![EntryState::Blocked; script.len()],
+            next_due: NEVER,
+            armed: 0,
+            last_change: 0,
+        };
+        runner.restart(seed);
+        runner
+    }
+
+    /// Restarts the script with a new seed.
+    pub fn restart(&mut self, seed: u64) {
+        (self.seed, self.armed, self.last_change) = (seed, 0, 0);
+        for index in 0..self.states.len() {
+            self.states[index] = match self.script[index].trigger {
+                Trigger::At(low, high) => EntryState::Due(self.sample_time(index, low, high)),
+                _ => EntryState::Blocked,
+            };
+        }
+        self.schedule(0, 0);
+        self.update_next_due();
+    }
+
+    /// The first waiting entry whose condition holds. It must run immediately.
+    pub fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
+        if self.armed == 0 {
+            return None;
+        }
+        (0..self.states.len()).find(|&index| match (self.states[index], self.script[index].trigger) {
+            (EntryState::Armed { .. }, Trigger::When(condition)) => {
+                condition.holds(simulation, self.tenures_at_anchor(index))
+            }
+            _ => false,
+        })
+    }
+
+    /// The earliest known time at which an entry is due.
+    pub fn next_due(&self) -> Option<Micros> {
+        (self.next_due != NEVER).then_some(self.next_due)
+    }
+
+    /// The first entry due at or before `now`.
+    pub fn due_entry(&self, now: Micros) -> Option<usize> {
+        (0..self.states.len()).find(|&index| self.due_at(index) <= now)
+    }
+
+    /// Whether no entry is waiting for a condition, so that none can run before `next_due`.
+    pub fn is_time_driven(&self) -> bool {
+        self.armed == 0
+    }
+
+    /// Runs an entry and schedules the one after it.
+    pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
+        let script = Arc::clone(&self.script);
+        let tenures = simulation.kernel().metrics.tenures.len();
+        let changes = simulation.inject(Initiator::Script, &script[index].action);
+        if let EntryState::Armed { .. } = self.states[index] {
+            self.armed -= 1;
+        }
+        self.states[index] = EntryState::Ran { tenures };
+        self.observe(&changes, simulation.now());
+        self.schedule(index + 1, simulation.now());
+        self.update_next_due();
+        changes
+    }
+
+    /// Tracks the last change for `Condition::Quiet`. Call this after every step and action.
+    pub fn observe(&mut self, changes: &Changes, now: Micros) {
+        if changes.leadership {
+            self.last_change = now;
+            if self.armed > 0 {
+                self.update_next_due();
+            }
+        }
+    }
+
+    /// Schedules or arms an entry whose predecessor has just run.
+    fn schedule(&mut self, index: usize, now: Micros) {
+        let Some(entry) = self.script.get(index) else { return };
+        match entry.trigger {
+            Trigger::At(..) => {}
+            Trigger::After(low, high) => {
+                self.states[index] = EntryState::Due(now.saturating_add(self.sample_time(index, low, high)));
+            }
+            Trigger::When(_) => {
+                self.states[index] = EntryState::Armed { since: now };
+                self.armed += 1;
+            }
+        }
+    }
+
+    /// Each entry has its own random stream, so adding an entry does not change the times of earlier ones.
+    fn sample_time(&self, index: usize, low: Micros, high: Micros) -> Micros {
+        process_stream(self.seed, StreamKind::Script, index as u16).between(low, high)
+    }
+
+    fn due_at(&self, index: usize) -> Micros {
+        match (self.states[index], self.script[index].trigger) {
+            (EntryState::Due(at), _) => at,
+            (EntryState::Armed { since }, Trigger::When(Condition::Quiet(duration))) => {
+                since.max(self.last_change).saturating_add(duration)
+            }
+            _ => NEVER,
+        }
+    }
+
+    fn update_next_due(&mut self) {
+        self.next_due = (0..self.states.len()).map(|index| self.due_at(index)).min().unwrap_or(NEVER);
+    }
+
+    /// Tenure count when the closest earlier `at` or `when` entry ran, or 0.
+    fn tenures_at_anchor(&self, index: usize) -> usize {
+        let anchor = (0..index).rev().find(|&earlier| !matches!(self.script[earlier].trigger, Trigger::After(..)));
+        match anchor.map(|anchor| self.states[anchor]) {
+            Some(EntryState::Ran { tenures }) => tenures,
+            _ => 0,
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! Search goals, and the monitor that detects when a run reaches one.
+
+use crate::scenarios::condition::Condition;
+use crate::sim::changes::Changes;
+use crate::sim::checks::client_history::{ClientRequest, RequestOutcome as ClientOutcome};
+use crate::sim::checks::invariants::Verdict;
+use crate::sim::checks::leadership_metrics::{Status, Tenure};
+use crate::sim::checks::linearizability::check_linearizability;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::fencing::store::WriteOutcome;
+use crate::sim::kernel::Kernel;
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Goal {
+    /// A script condition holds.
+    Condition(Condition),
+    /// An invariant is violated while its assumptions hold.
+    Violation,
+    /// An acknowledged write is lost.
+    LostWrite,
+    /// A read violates linearizability.
+    StaleRead,
+    /// The store accepts writes from two leaders while their tenures overlap.
+    TwoWriters,
+    /// There is no leader for this long, although a majority is running and no links are cut or dropping messages.
+    LeaderlessFor(Micros),
+    /// This many terms have a split vote.
+    SplitVotes(u32),
+}
+
+impl Goal {
+    /// Whether the goal requires leaders to write to the store.
+    pub fn needs_workload(self) -> bool {
+        matches!(self, Goal::TwoWriters | Goal::Condition(Condition::Working(_)))
+    }
+}
+
+/// Checks a run against a goal after each step.
+#[derive(Clone, Debug)]
+pub struct GoalMonitor {
+    goal: Goal,
+    last_change: Micros,
+    /// Since when there has been no leader although an election was possible.
+    leaderless_since: Option<Micros>,
+    /// The last term with a split vote, and the number of such terms.
+    split_votes: (Option<Term>, u32),
+    /// Number of answered reads at the last linearizability check.
+    answered_reads: usize,
+}
+
+impl GoalMonitor {
+    pub fn new(goal: Goal) -> GoalMonitor {
+        GoalMonitor { goal, last_change: 0, leaderless_since: None, split_votes: (None, 0), answered_reads: 0 }
+    }
+
+    /// Returns true if the goal is reached. Call this after every step.
+    pub fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
+        let kernel = simulation.kernel();
+        match self.goal {
+            Goal::Violation => changes.verdicts && has_violation(simulation),
+            Goal::LostWrite => changes.leadership && kernel.clients.write_counts().lost > 0,
+            Goal::StaleRead => {
+                let is_answered = |request: &ClientRequest| matches!(request.outcome, ClientOutcome::Read { .. });
+                let reads = kernel.clients.all().filter(|(_, request)| is_answered(request)).count();
+                std::mem::replace(&mut self.answered_reads, reads) < reads
+                    && !check_linearizability(&kernel.clients).stale_reads.is_empty()
+            }
+            Goal::TwoWriters => kernel.metrics.has_multiple_leaders() && has_two_writers(kernel),
+            Goal::Condition(Condition::Quiet(duration)) => {
+                let was_quiet = kernel.now - self.last_change >= duration;
+                if changes.leadership {
+                    self.last_change = kernel.now;
+                }
+                was_quiet
+            }
+            Goal::Condition(condition) => condition.holds(simulation, 0),
+            Goal::LeaderlessFor(duration) => {
+                let lasted = self.leaderless_since.is_some_and(|since| kernel.now - since >= duration);
+                let is_leaderless = Condition::Leaderless.holds(simulation, 0) && could_elect(kernel);
+                self.leaderless_since = is_leaderless.then(|| self.leaderless_since.unwrap_or(kernel.now));
+                lasted
+            }
+            Goal::SplitVotes(count) => {
+                if Condition::SplitVote.holds(simulation, 0) {
+                    let term = kernel.role_states.iter().map(|role_state| role_state.term).max().flatten();
+                    if self.split_votes.1 == 0 || self.split_votes.0 != term {
+                        self.split_votes = (term, self.split_votes.1 + 1);
+                    }
+                }
+                self.split_votes.1 >= count
+            }
+        }
+    }
+}
+
+/// Ignores violations that occurred while the invariant's assumptions did not hold.
+fn has_violation(simulation: &dyn Simulation) -> bool {
+    simulation.invariants().iter().any(|status| matches!(status.verdict, Verdict::Violated(_)))
+}
+
+fn could_elect(kernel: &Kernel) -> bool {
+    let is_up = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == Status::Up;
+    kernel.members.is_majority(kernel.topology.nodes().filter(is_up).collect())
+        && kernel.network.cut_count == 0
+        && kernel.drop_filters.is_empty()
+}
+
+fn has_two_writers(kernel: &Kernel) -> bool {
+    let open_tenures: Vec<&Tenure> = kernel.metrics.tenures.iter().filter(|tenure| tenure.until.is_none()).collect();
+    let wrote = |tenure: &Tenure, since: Micros| {
+        let rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= since);
+        rows.filter(|row| row.outcome != WriteOutcome::Rejected).any(|row| row.writer == tenure.process)
+    };
+    open_tenures.iter().enumerate().any(|(index, one)| {
+        open_tenures[..index].iter().any(|other| {
+            let since = one.from.max(other.from);
+            wrote(one, since) && wrote(other, since)
+        })
+    })
+}

@@ -1,0 +1,82 @@
+//! A run that stops when it reaches a search goal.
+
+use super::goal::{Goal, GoalMonitor};
+use crate::playback::recording::Recording;
+use crate::playback::scheduler::Scheduler;
+use crate::scenarios::scenario::{Scenario, ScenarioError};
+use crate::sim::changes::Changes;
+use crate::sim::faults::{Fault, Initiator};
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+pub struct MonitoredRun {
+    pub simulation: Box<dyn Simulation>,
+    scheduler: Scheduler,
+    monitor: GoalMonitor,
+    /// When the goal was reached. The run does not continue after that.
+    pub reached_at: Option<Micros>,
+}
+
+impl MonitoredRun {
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn new(scenario: &Scenario, goal: Goal) -> Result<MonitoredRun, ScenarioError> {
+        let simulation = scenario.open()?;
+        let scheduler = Scheduler::new(&Recording::new(scenario.clone()));
+        Ok(MonitoredRun { simulation, scheduler, monitor: GoalMonitor::new(goal), reached_at: None })
+    }
+
+    /// An independent copy of the run in its current state.
+    pub fn fork(&mut self) -> MonitoredRun {
+        MonitoredRun {
+            simulation: self.simulation.checkpoint(),
+            scheduler: self.scheduler.clone(),
+            monitor: self.monitor.clone(),
+            reached_at: self.reached_at,
+        }
+    }
+
+    /// Forks the run with a new seed and a different scheduler.
+    pub fn fork_with(&mut self, scheduler: &Scheduler, seed: u64) -> MonitoredRun {
+        let mut run = MonitoredRun { scheduler: scheduler.clone(), ..self.fork() };
+        run.simulation.reseed(seed);
+        run
+    }
+
+    pub fn now(&self) -> Micros {
+        self.simulation.now()
+    }
+
+    /// Executes the next step if it is due by `until`.
+    pub fn step(&mut self, until: Micros) -> Option<Changes> {
+        let next = self.scheduler.peek(self.simulation.as_ref(), &[]).filter(|&(at, _)| at <= until)?;
+        let changes = self.scheduler.execute(self.simulation.as_mut(), &[], next);
+        self.check_goal(&changes);
+        Some(changes)
+    }
+
+    /// Runs to time `until`, or until the goal is reached.
+    pub fn run_until(&mut self, until: Micros) {
+        while self.reached_at.is_none() {
+            if self.step(until).is_none() {
+                return self.simulation.advance_to(until.max(self.now()));
+            }
+        }
+    }
+
+    /// Injects `fault` as a script entry would, after all events due at the current time.
+    pub fn inject(&mut self, fault: &Fault) {
+        self.run_until(self.now());
+        if self.reached_at.is_none() {
+            let changes = self.simulation.inject(Initiator::Script, fault);
+            self.scheduler.record_action(&changes, self.simulation.now());
+            self.check_goal(&changes);
+        }
+    }
+
+    fn check_goal(&mut self, changes: &Changes) {
+        if self.monitor.observe(self.simulation.as_ref(), changes) {
+            self.reached_at = Some(self.simulation.now());
+        }
+    }
+}

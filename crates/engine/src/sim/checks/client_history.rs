@@ -1,0 +1,241 @@
+//! The history of client requests and their outcomes, including acknowledged writes that were later lost.
+
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::event::EventId;
+use crate::sim::request::{RequestId, Response};
+use crate::sim::time::Micros;
+
+/// Distinguishes writes at the same log index: the write's term or request ID, and its value.
+pub type WriteDigest = (u64, u64);
+
+/// The outcome of a request from the client's point of view.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RequestOutcome {
+    Pending,
+    /// Acknowledged. `index` and `digest` identify the write in the log.
+    Written {
+        index: u64,
+        digest: Option<WriteDigest>,
+        is_lost: bool,
+    },
+    /// `found` is the value read, 0 if there was none, or `None` if the protocol doesn't record it.
+    Read {
+        found: Option<u64>,
+    },
+    Rejected,
+    Unknown,
+    Unanswered,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ClientRequest {
+    pub process: ProcessId,
+    pub is_read: bool,
+    /// The value to write or the key to read, as an encoded `ShortText`.
+    pub value: u64,
+    pub outcome: RequestOutcome,
+    /// Time and event of the request.
+    pub invoked: (Micros, EventId),
+    /// Time and event of the response.
+    pub completed: Option<(Micros, EventId)>,
+}
+
+/// Number of client writes by outcome. Pending writes count as unanswered.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct WriteCounts {
+    pub written: u64,
+    pub rejected: u64,
+    pub unknown: u64,
+    pub unanswered: u64,
+    /// Acknowledged writes that were later lost.
+    pub lost: u64,
+}
+
+impl WriteCounts {
+    /// The increase since `before`. `unanswered` and `lost` can decrease, so they saturate at zero.
+    pub fn since(self, before: WriteCounts) -> WriteCounts {
+        WriteCounts {
+            written: self.written - before.written,
+            rejected: self.rejected - before.rejected,
+            unknown: self.unknown - before.unknown,
+            unanswered: self.unanswered.saturating_sub(before.unanswered),
+            lost: self.lost.saturating_sub(before.lost),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ClientHistory {
+    /// Indexed by request ID minus 1.
+    requests: Vec<ClientRequest>,
+    /// Writes whose target was not a running process.
+    unroutable_writes: u64,
+    /// Total length of the write stalls that have ended.
+    stall_time: Micros,
+    /// Start of the current stall, in which a write is waiting and nothing commits.
+    stalled_since: Option<Micros>,
+    /// Writes that reached a node and are waiting for its response.
+    pending_writes: u32,
+    /// Whether a client is waiting for a response that will never come.
+    has_abandoned_write: bool,
+    acknowledged_writes: u64,
+}
+
+impl ClientHistory {
+    pub fn reset(&mut self) {
+        self.requests.clear();
+        *self = ClientHistory { requests: std::mem::take(&mut self.requests), ..ClientHistory::default() };
+    }
+
+    /// Number of requests that have reached a node, which is also the latest request ID.
+    pub fn count(&self) -> RequestId {
+        self.requests.len() as RequestId
+    }
+
+    /// Looks up a request. IDs start at 1.
+    pub fn request(&self, id: RequestId) -> Option<&ClientRequest> {
+        self.requests.get((id as usize).checked_sub(1)?)
+    }
+
+    pub fn all(&self) -> impl Iterator<Item = (RequestId, &ClientRequest)> {
+        (1..).zip(&self.requests)
+    }
+
+    pub fn record_request(
+        &mut self,
+        invoked: (Micros, EventId),
+        process: ProcessId,
+        is_read: bool,
+        value: u64,
+    ) -> RequestId {
+        self.requests.push(ClientRequest {
+            process,
+            is_read,
+            value,
+            outcome: RequestOutcome::Pending,
+            invoked,
+            completed: None,
+        });
+        if !is_read {
+            self.pending_writes += 1;
+            self.stalled_since.get_or_insert(invoked.0);
+        }
+        self.count()
+    }
+
+    /// Records a write that found no running node.
+    pub fn record_unroutable_write(&mut self, now: Micros) {
+        self.unroutable_writes += 1;
+        self.has_abandoned_write = true;
+        self.stalled_since.get_or_insert(now);
+    }
+
+    /// Records a response and the digest of the value written or read. Returns true if it acknowledges a write.
+    pub fn record_response(
+        &mut self,
+        completed: (Micros, EventId),
+        id: RequestId,
+        response: Response,
+        digest: Option<WriteDigest>,
+    ) -> bool {
+        let now = completed.0;
+        let Some(request) = self.requests.get_mut((id as usize).wrapping_sub(1)) else { return false };
+        let was_pending = request.outcome == RequestOutcome::Pending;
+        request.completed = Some(completed);
+        request.outcome = match response {
+            Response::Written { index } => RequestOutcome::Written { index, digest, is_lost: false },
+            Response::Read { .. } => RequestOutcome::Read { found: digest.map(|(_, text)| text) },
+            Response::Rejected(_) => RequestOutcome::Rejected,
+            Response::Unknown(_) => RequestOutcome::Unknown,
+        };
+        if request.is_read {
+            return false;
+        }
+        self.pending_writes -= u32::from(was_pending);
+        if matches!(response, Response::Written { .. }) {
+            self.has_abandoned_write = false;
+            self.end_stall(now);
+            self.stalled_since = (self.pending_writes > 0).then_some(now);
+            self.acknowledged_writes += 1;
+            return true;
+        }
+        if !self.has_abandoned_write && self.pending_writes == 0 {
+            self.end_stall(now);
+        }
+        false
+    }
+
+    /// Marks all requests pending at a crashed process as unanswered.
+    pub fn record_crash(&mut self, process: ProcessId) {
+        let pending = self
+            .requests
+            .iter_mut()
+            .filter(|request| request.process == process && request.outcome == RequestOutcome::Pending);
+        for request in pending {
+            request.outcome = RequestOutcome::Unanswered;
+            self.pending_writes -= u32::from(!request.is_read);
+            self.has_abandoned_write |= !request.is_read;
+        }
+    }
+
+    fn end_stall(&mut self, now: Micros) {
+        if let Some(since) = self.stalled_since.take() {
+            self.stall_time += now - since;
+        }
+    }
+
+    /// Total time during which a write was waiting and nothing was committed.
+    pub fn stall_time(&self, now: Micros) -> Micros {
+        self.stall_time + self.stalled_since.map_or(0, |since| now - since)
+    }
+
+    pub fn write_counts(&self) -> WriteCounts {
+        let mut counts = WriteCounts { unanswered: self.unroutable_writes, ..WriteCounts::default() };
+        for request in self.requests.iter().filter(|request| !request.is_read) {
+            match request.outcome {
+                RequestOutcome::Written { is_lost, .. } => {
+                    counts.written += 1;
+                    counts.lost += u64::from(is_lost);
+                }
+                RequestOutcome::Rejected => counts.rejected += 1,
+                RequestOutcome::Unknown => counts.unknown += 1,
+                RequestOutcome::Pending | RequestOutcome::Unanswered => counts.unanswered += 1,
+                RequestOutcome::Read { .. } => {}
+            }
+        }
+        counts
+    }
+
+    /// The request ID, log index and digest of each lost write.
+    pub fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
+        (1..).zip(&self.requests).filter_map(|(id, request)| match request.outcome {
+            RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
+            _ => None,
+        })
+    }
+
+    pub fn has_acknowledged_writes(&self) -> bool {
+        self.acknowledged_writes > 0
+    }
+
+    /// Rechecks all acknowledged writes, or just `only`. `is_present` returns `None` if it can't tell.
+    /// Returns `(id, value, is_lost)` for each write that was newly lost or recovered.
+    pub fn update_lost_writes(
+        &mut self,
+        only: Option<RequestId>,
+        is_present: impl Fn(u64, WriteDigest) -> Option<bool>,
+    ) -> Vec<(RequestId, u64, bool)> {
+        let mut changed = Vec::new();
+        let first = only.map_or(0, |id| id as usize - 1);
+        let end = only.map_or(self.requests.len(), |id| id as usize);
+        for (position, request) in (first..).zip(&mut self.requests[first..end]) {
+            if let RequestOutcome::Written { index, digest: Some(digest), is_lost } = &mut request.outcome
+                && is_present(*index, *digest) == Some(*is_lost)
+            {
+                *is_lost = !*is_lost;
+                changed.push((position as RequestId + 1, request.value, *is_lost));
+            }
+        }
+        changed
+    }
+}

@@ -1,0 +1,240 @@
+//! Safety invariants, checked after every event against the true global state rather than any node's view.
+
+use super::leadership_metrics::Status;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::kernel::Kernel;
+use crate::sim::protocol::{Disk, Protocol};
+use crate::sim::request::{Request, RequestId, Response};
+use crate::sim::time::Micros;
+
+/// A safety property of a protocol.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Invariant {
+    /// Stable ID, used in catalog keys, such as `"one_leader_per_term"`.
+    pub id: &'static str,
+    /// False for a property that the protocol is often wrongly assumed to have. It is displayed but never reported as
+    /// violated.
+    pub guaranteed: bool,
+    /// Whether losing a disk voids the guarantee.
+    pub needs_durable_disks: bool,
+}
+
+/// The invariant added when leaders write to the store with fencing tokens.
+static STORE_INVARIANT: Invariant =
+    Invariant { id: "store_tokens_never_go_back", guaranteed: true, needs_durable_disks: false };
+
+/// The details of an invariant violation. Each invariant defines the meaning of `numbers` in its catalog text.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Violation {
+    pub at: Micros,
+    /// The event that caused the violation.
+    pub event: u64,
+    pub processes: [Option<ProcessId>; 2],
+    pub numbers: [u64; 3],
+}
+
+/// Whether an invariant holds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Verdict {
+    Holds,
+    Violated(Violation),
+    /// No longer guaranteed because `process` lost its disk. Includes the first violation since then, if any.
+    Voided {
+        at: Micros,
+        process: ProcessId,
+        violation: Option<Violation>,
+    },
+    /// Not guaranteed while an assumption of the protocol fails, as named by the catalog ID `reason`. Includes the
+    /// first violation since then, if any.
+    Suspended {
+        at: Micros,
+        reason: &'static str,
+        violation: Option<Violation>,
+    },
+    NotGuaranteed,
+}
+
+/// An invariant and its verdict. `checks` counts the occasions on which it could have been violated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct InvariantStatus {
+    pub invariant: &'static Invariant,
+    pub verdict: Verdict,
+    pub checks: u64,
+}
+
+/// The verdicts for all invariants in a run, updated by an `InvariantChecker`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Verdicts {
+    pub statuses: Vec<InvariantStatus>,
+    pub now: Micros,
+    pub event: u64,
+    /// Set when a verdict changes and cleared by the world.
+    pub changed: bool,
+}
+
+impl Verdicts {
+    /// `with_store` appends the store's invariant to the protocol's.
+    pub fn new(invariants: &'static [Invariant], with_store: bool) -> Verdicts {
+        let mut verdicts = Verdicts { statuses: Vec::new(), now: 0, event: 0, changed: false };
+        verdicts.reset(invariants, with_store);
+        verdicts
+    }
+
+    /// Resets all verdicts, reusing the allocation.
+    pub fn reset(&mut self, invariants: &'static [Invariant], with_store: bool) {
+        let initial_status = |invariant: &'static Invariant| InvariantStatus {
+            invariant,
+            verdict: if invariant.guaranteed { Verdict::Holds } else { Verdict::NotGuaranteed },
+            checks: 0,
+        };
+        (self.now, self.event, self.changed) = (0, 0, false);
+        self.statuses.clear();
+        self.statuses.extend(invariants.iter().map(initial_status));
+        if with_store {
+            self.statuses.push(initial_status(&STORE_INVARIANT));
+        }
+    }
+
+    /// Counts one check of the invariant at `index`.
+    pub fn record_check(&mut self, index: usize) {
+        self.statuses[index].checks += 1;
+    }
+
+    /// Records a violation. Only the first is retained, because later ones are usually its consequences.
+    pub fn record_violation(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
+        let found = Violation { at: self.now, event: self.event, processes, numbers };
+        let verdict = &mut self.statuses[index].verdict;
+        match verdict {
+            Verdict::Holds => *verdict = Verdict::Violated(found),
+            Verdict::Voided { violation: violation @ None, .. }
+            | Verdict::Suspended { violation: violation @ None, .. } => *violation = Some(found),
+            _ => return,
+        }
+        self.changed = true;
+    }
+
+    /// Records a violation only if a lost disk has already voided the invariant.
+    pub fn record_violation_if_voided(&mut self, index: usize, processes: [Option<ProcessId>; 2], numbers: [u64; 3]) {
+        if matches!(self.statuses[index].verdict, Verdict::Voided { .. }) {
+            self.record_violation(index, processes, numbers);
+        }
+    }
+
+    /// Suspends an invariant because an assumption of the protocol no longer holds.
+    pub fn suspend(&mut self, index: usize, reason: &'static str) {
+        let verdict = &mut self.statuses[index].verdict;
+        if *verdict == Verdict::Holds {
+            *verdict = Verdict::Suspended { at: self.now, reason, violation: None };
+            self.changed = true;
+        }
+    }
+
+    /// Reinstates a suspended invariant once its assumptions hold again and the system has recovered.
+    pub fn resume(&mut self, index: usize) {
+        let verdict = &mut self.statuses[index].verdict;
+        if matches!(verdict, Verdict::Suspended { .. }) {
+            *verdict = Verdict::Holds;
+            self.changed = true;
+        }
+    }
+
+    pub fn void_after_disk_loss(&mut self, process: ProcessId) {
+        for status in &mut self.statuses {
+            let can_be_voided = matches!(status.verdict, Verdict::Holds | Verdict::Suspended { .. });
+            if status.invariant.needs_durable_disks && can_be_voided {
+                status.verdict = Verdict::Voided { at: self.now, process, violation: None };
+                self.changed = true;
+            }
+        }
+    }
+}
+
+/// Read-only access to the global state, for invariant checkers.
+pub struct WorldView<'a, P: Protocol> {
+    pub now: Micros,
+    pub topology: Topology,
+    /// Protocol state by slot, or `None` for a crashed process.
+    pub processes: &'a [Option<P>],
+    /// Durable state by slot.
+    pub disks: &'a [P::Disk],
+    /// Number of times each slot's process has started.
+    pub incarnations: &'a [u32],
+    pub settings: &'a [P::Settings],
+    /// Process status and network state.
+    pub kernel: &'a Kernel,
+}
+
+impl<P: Protocol> WorldView<'_, P> {
+    pub fn process(&self, process: ProcessId) -> Option<&P> {
+        self.processes[self.topology.slot(process)].as_ref()
+    }
+
+    pub fn disk(&self, process: ProcessId) -> &P::Disk {
+        &self.disks[self.topology.slot(process)]
+    }
+
+    /// The catalog ID of the reason, if any, why `timeout` expiring would not prove a crash. A round trip must finish
+    /// within the timeout, so one-way latency must be less than half of it.
+    pub fn why_not_synchronous(&self, timeout: Micros) -> Option<&'static str> {
+        let kernel = self.kernel;
+        if kernel.disruption.message_lost {
+            return Some("message_lost");
+        }
+        if kernel.disruption.max_latency * 2 >= timeout {
+            return Some("message_late");
+        }
+        if kernel.statuses.contains(&Status::Paused) {
+            return Some("node_pauses");
+        }
+        (0..self.settings.len()).any(|slot| kernel.drift(slot) != 0).then_some("clock_drifts")
+    }
+}
+
+/// Checks a protocol's invariants incrementally, looking only at the state that each event changed.
+pub trait InvariantChecker<P: Protocol>: Clone + Default {
+    const INVARIANTS: &'static [Invariant];
+
+    /// Called after every event that affects `process`, including a crash, wipe or start.
+    fn check(&mut self, view: &WorldView<'_, P>, process: ProcessId, verdicts: &mut Verdicts);
+    /// Called when a disk record becomes durable.
+    fn on_persisted(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _record: &<P::Disk as Disk>::Record,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called after every injected action.
+    fn on_action(&mut self, _view: &WorldView<'_, P>, _verdicts: &mut Verdicts) {}
+    /// Called when a process receives a client request.
+    fn on_client_request(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _id: RequestId,
+        _request: Request,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called when a new leader lacks a lost write that was acknowledged at the given log index.
+    fn on_leader_missing_write(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _leader: ProcessId,
+        _id: RequestId,
+        _index: u64,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+    /// Called when a process responds to a client.
+    fn on_client_response(
+        &mut self,
+        _view: &WorldView<'_, P>,
+        _process: ProcessId,
+        _id: RequestId,
+        _response: Response,
+        _verdicts: &mut Verdicts,
+    ) {
+    }
+}

@@ -1,0 +1,51 @@
+//! Untyped data from a scenario file, which each protocol parses into a node's initial state.
+
+use super::validation_error::ValidationError;
+
+/// A JSON or YAML value.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum DataValue {
+    Null,
+    Bool(bool),
+    Number(u64),
+    Text(String),
+    List(Vec<DataValue>),
+    /// Entries in file order.
+    Map(Vec<(String, DataValue)>),
+}
+
+/// Larger numbers are rejected so that terms, ballots and epochs can't overflow during a run.
+const MAX_NUMBER: u64 = 2_000_000_000;
+
+impl DataValue {
+    pub fn as_number(&self) -> Result<u64, ValidationError> {
+        match self {
+            DataValue::Number(number) if *number > MAX_NUMBER => Err(ValidationError::new("at_most", &[&MAX_NUMBER])),
+            DataValue::Number(number) => Ok(*number),
+            // Spreadsheets export numbers as strings.
+            DataValue::Text(digits) => match digits.parse() {
+                Ok(number) => DataValue::Number(number).as_number(),
+                Err(_) => Err("whole_number".into()),
+            },
+            _ => Err("whole_number".into()),
+        }
+    }
+
+    pub fn as_list(&self) -> Result<&[DataValue], ValidationError> {
+        match self {
+            DataValue::List(items) => Ok(items),
+            _ => Err("list".into()),
+        }
+    }
+
+    pub fn as_numbers(&self) -> Result<Vec<u64>, ValidationError> {
+        self.as_list()?.iter().map(DataValue::as_number).collect()
+    }
+
+    pub fn as_bool(&self) -> Result<bool, ValidationError> {
+        match self {
+            DataValue::Bool(flag) => Ok(*flag),
+            _ => Err("flag".into()),
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Self-describing settings, shared by scenario files, links, sliders and `Fault::ChangeSetting`.
+
+use crate::sim::rule::Rule;
+use crate::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Value {
+    Bool(bool),
+    Duration(Micros),
+    /// Inclusive bounds of a uniformly distributed duration.
+    Range(Micros, Micros),
+    Count(u64),
+    /// In parts per million.
+    Probability(u32),
+    /// Index into the options of `FieldKind::Choice`.
+    Choice(u8),
+}
+
+/// A setting's type and valid range.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FieldKind {
+    Bool,
+    Duration { low: Micros, high: Micros },
+    Range { low: Micros, high: Micros },
+    Count { low: u64, high: u64 },
+    Probability,
+    Choice(&'static [&'static str]),
+}
+
+impl FieldKind {
+    /// Whether a value has this type and is within bounds. A range must not be empty.
+    pub fn accepts(self, value: Value) -> bool {
+        match (self, value) {
+            (FieldKind::Bool, Value::Bool(_)) => true,
+            (FieldKind::Duration { low, high }, Value::Duration(duration)) => (low..=high).contains(&duration),
+            (FieldKind::Range { low, high }, Value::Range(from, to)) => low <= from && from <= to && to <= high,
+            (FieldKind::Count { low, high }, Value::Count(count)) => (low..=high).contains(&count),
+            (FieldKind::Probability, Value::Probability(probability)) => probability <= 1_000_000,
+            (FieldKind::Choice(choices), Value::Choice(choice)) => usize::from(choice) < choices.len(),
+            _ => false,
+        }
+    }
+}
+
+/// Describes one setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Field {
+    /// Stable number, used in links. Never reuse a number.
+    pub key: u8,
+    /// Stable ID, used in scenario files and catalog keys.
+    pub id: &'static str,
+    pub kind: FieldKind,
+}
+
+/// The setting key for the disabled rules. Its value has one bit per entry of `Settings::SWITCHES`.
+pub const DISABLED_RULES_KEY: u8 = 255;
+
+/// A protocol rule that can be disabled to show why it is needed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DisableableRule {
+    /// Stable ID that names the behavior without the rule. Used in scenario files and catalog keys.
+    pub id: &'static str,
+    pub rule: Rule,
+    pub relevance: Relevance,
+}
+
+/// The conditions under which disabling a rule can affect a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Relevance {
+    Always,
+    WithMembershipChanges,
+    /// Requires the setting with this key to have this value or a similar one.
+    WithSetting(u8, Value),
+}
+
+/// A group of settings that can be read and written by numeric key.
+pub trait Settings: Clone + PartialEq + Eq + std::fmt::Debug + Default + 'static {
+    /// The rules that can be disabled. Links refer to them by index.
+    const SWITCHES: &'static [DisableableRule] = &[];
+    const FIELDS: &'static [Field];
+    /// Named presets. The first is the default.
+    const PRESETS: &'static [(&'static str, fn() -> Self)];
+
+    fn value(&self, key: u8) -> Value;
+    /// Sets a value that has already been validated against its `FieldKind`. Unknown keys are ignored.
+    fn set(&mut self, key: u8, value: Value);
+
+    /// Whether `value` is a bitmask that refers only to entries of `SWITCHES`.
+    fn is_valid_rule_mask(value: Value) -> bool {
+        matches!(value, Value::Count(bits) if bits >> Self::SWITCHES.len() == 0)
+    }
+
+    /// Overrides a setting for a single node.
+    fn set_for_node(&mut self, key: u8, value: Value) {
+        self.set(key, value);
+    }
+}
+
+/// The IDs of the rules whose bits are set.
+pub fn disabled_rule_ids(switches: &'static [DisableableRule], bits: u64) -> impl Iterator<Item = &'static str> {
+    switches.iter().enumerate().filter(move |(index, _)| bits >> index & 1 == 1).map(|(_, switch)| switch.id)
+}
+
+pub fn field_by_id(fields: &'static [Field], id: &str) -> Option<&'static Field> {
+    fields.iter().find(|field| field.id == id)
+}

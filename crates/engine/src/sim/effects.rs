@@ -1,0 +1,169 @@
+//! The side effects that a process can request while it handles an event.
+
+use super::cluster::process_id::{ProcessId, Topology};
+use super::protocol::{Disk, Protocol, Timer, WriteId};
+use super::request::{RequestId, Response};
+use super::rng::Pcg;
+use super::rule::{Reason, Rule};
+use super::time::Micros;
+
+/// A notable protocol event other than a message or role change, such as `("committed", [index, term, 0])`. `id`
+/// selects its text in the catalog.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Note {
+    pub id: &'static str,
+    pub numbers: [u64; 3],
+}
+
+/// A side effect requested by a process. The world applies effects in order.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Effect<M, R> {
+    Send {
+        to: ProcessId,
+        message: M,
+        after: Option<WriteId>,
+    },
+    SetTimer {
+        timer: u8,
+        duration: Micros,
+    },
+    CancelTimer {
+        timer: u8,
+    },
+    Persist {
+        record: R,
+        write_id: WriteId,
+    },
+    Because(Rule),
+    Ignore(Reason),
+    Note(Note),
+    Respond(RequestId, Response),
+    /// Closes the connection to a peer, which sees it break. Later messages open a new connection.
+    Close(ProcessId),
+}
+
+pub type EffectOf<P> = Effect<<P as Protocol>::Message, <<P as Protocol>::Disk as Disk>::Record>;
+
+/// A process's interface to the world while it handles one event.
+pub struct Effects<'a, P: Protocol> {
+    pub me: ProcessId,
+    pub topology: Topology,
+    pub settings: &'a P::Settings,
+    /// The local clock, which may drift. Don't compare it with other processes' clocks.
+    pub now: Micros,
+    pub(super) rng: &'a mut Pcg,
+    /// Bit `t` is set while timer `t` is running.
+    pub(super) running_timers: &'a mut u32,
+    pub(super) write_count: &'a mut u32,
+    pub(super) out: &'a mut Vec<EffectOf<P>>,
+}
+
+impl<'a, P: Protocol> Effects<'a, P> {
+    /// Creates a context for harnesses that don't use `World`, such as model checkers. `running_timers` has one bit per
+    /// timer, and `write_count` counts this incarnation's disk writes.
+    #[allow(clippy::too_many_arguments)]
+    pub fn new(
+        me: ProcessId,
+        topology: Topology,
+        settings: &'a P::Settings,
+        now: Micros,
+        rng: &'a mut Pcg,
+        running_timers: &'a mut u32,
+        write_count: &'a mut u32,
+        out: &'a mut Vec<EffectOf<P>>,
+    ) -> Self {
+        Effects { me, topology, settings, now, rng, running_timers, write_count, out }
+    }
+
+    /// Takes a closure so that the effect is built in place, because copying a freshly written value is slow.
+    #[inline]
+    fn push(&mut self, effect: impl FnOnce() -> EffectOf<P>) {
+        self.out.extend(std::iter::once_with(effect));
+    }
+
+    /// All other nodes, in ascending order.
+    pub fn peers(&self) -> impl Iterator<Item = ProcessId> + use<P> {
+        let me = self.me;
+        self.topology.nodes().filter(move |&node| node != me)
+    }
+
+    /// Samples uniformly from `low..=high`.
+    pub fn random_between(&mut self, low: Micros, high: Micros) -> Micros {
+        self.rng.between(low, high)
+    }
+
+    pub fn send(&mut self, to: ProcessId, message: P::Message) {
+        self.push(|| Effect::Send { to, message, after: None });
+    }
+
+    /// Sends a message once the given write is durable. If the process crashes first, it is never sent.
+    pub fn send_after(&mut self, write_id: WriteId, to: ProcessId, message: P::Message) {
+        self.push(|| Effect::Send { to, message, after: Some(write_id) });
+    }
+
+    /// Sends a message to all other nodes.
+    pub fn broadcast(&mut self, message: &P::Message) {
+        for peer in self.peers() {
+            self.send(peer, message.clone());
+        }
+    }
+
+    /// Starts or restarts a timer. `duration` is measured on the local clock.
+    pub fn set_timer(&mut self, timer: P::Timer, duration: Micros) {
+        *self.running_timers |= 1 << timer.number();
+        self.push(|| Effect::SetTimer { timer: timer.number(), duration });
+    }
+
+    pub fn cancel_timer(&mut self, timer: P::Timer) {
+        if self.is_running(timer) {
+            *self.running_timers &= !(1 << timer.number());
+            self.push(|| Effect::CancelTimer { timer: timer.number() });
+        }
+    }
+
+    pub fn is_running(&self, timer: P::Timer) -> bool {
+        *self.running_timers & 1 << timer.number() != 0
+    }
+
+    /// Starts a disk write. `Protocol::on_persisted` is called with the returned ID once the write is durable.
+    pub fn persist(&mut self, record: <P::Disk as Disk>::Record) -> WriteId {
+        *self.write_count += 1;
+        let write_id = WriteId(*self.write_count);
+        self.push(|| Effect::Persist { record, write_id });
+        write_id
+    }
+
+    /// Attributes the current event and its subsequent effects to a protocol rule.
+    pub fn because(&mut self, rule: Rule) {
+        self.push(|| Effect::Because(rule));
+    }
+
+    /// Records why the process takes no further action on this event.
+    pub fn ignore(&mut self, reason: Reason) {
+        self.push(|| Effect::Ignore(reason));
+    }
+
+    /// The latest disk write of this incarnation. Pass it to `send_after` to wait for all writes so far.
+    pub fn last_write(&self) -> WriteId {
+        WriteId(*self.write_count)
+    }
+
+    /// The latest disk write of this incarnation that was started before the current event.
+    pub fn last_write_before(&self) -> WriteId {
+        let new_writes = self.out.iter().filter(|effect| matches!(effect, Effect::Persist { .. })).count();
+        WriteId(*self.write_count - new_writes as u32)
+    }
+
+    pub fn note(&mut self, id: &'static str, numbers: [u64; 3]) {
+        self.push(|| Effect::Note(Note { id, numbers }));
+    }
+
+    pub fn respond(&mut self, id: RequestId, response: Response) {
+        self.push(|| Effect::Respond(id, response));
+    }
+
+    /// Closes the connection to a peer. Messages in flight are lost, and both ends see the connection break.
+    pub fn close(&mut self, peer: ProcessId) {
+        self.push(|| Effect::Close(peer));
+    }
+}

@@ -1,0 +1,135 @@
+//! The events that a run records in its history.
+
+use super::cluster::process_id::ProcessId;
+use super::cluster::term_and_role::RoleState;
+use super::effects::Note;
+use super::network::message::FieldValues;
+use super::request::{RequestId, Response};
+use super::rule::{Reason, Rule};
+use super::time::Micros;
+
+/// An event's position in the run, starting at 0. Events are numbered even if history is disabled.
+pub type EventId = u64;
+
+/// Why a message did not arrive.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum LossReason {
+    /// The link was cut when the message was sent.
+    LinkCut,
+    /// Random packet loss.
+    Random,
+    /// Dropped by an injected fault.
+    Dropped,
+    /// The receiver was down on arrival, or crashed with the message in its inbox.
+    ReceiverDown,
+    /// The connection carrying the message broke.
+    ConnectionReset,
+}
+
+/// Identifies and summarizes a message in an event.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct MessageRef {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    /// Sequence number on this directed link, starting at 1.
+    pub nth: u32,
+    pub kind: u8,
+    pub values: FieldValues,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EventKind {
+    /// A process started. `incarnation` starts at 1.
+    Started {
+        incarnation: u32,
+    },
+    Crashed,
+    /// The process lost its disk.
+    Wiped,
+    /// `random` distinguishes a random pause from an injected one.
+    Paused {
+        random: bool,
+    },
+    Resumed {
+        timers_first: bool,
+    },
+    /// `arrives_at` is `None` if the message is lost or stalled on a cut connection.
+    Sent {
+        message: MessageRef,
+        arrives_at: Option<Micros>,
+        loss: Option<LossReason>,
+    },
+    Delivered {
+        message: MessageRef,
+    },
+    /// A message reached a paused process and is waiting in its inbox.
+    Queued {
+        message: MessageRef,
+    },
+    Lost {
+        message: MessageRef,
+        reason: LossReason,
+    },
+    TimerFired {
+        timer: u8,
+    },
+    Persisted {
+        write_id: u32,
+    },
+    LinkChanged {
+        peer: ProcessId,
+        up: bool,
+    },
+    RoleChanged(RoleState),
+    Note(Note),
+    /// The store applied a write whose token it had checked earlier (`check_then_apply`).
+    StoreApplied,
+    /// A leader finished a workload `stage`. `number` is the latest version, job or offset that it knew of.
+    WorkloadStep {
+        number: u64,
+        stage: super::fencing::workload::WorkerStage,
+    },
+    ClientRequest {
+        id: RequestId,
+        is_read: bool,
+        value: u64,
+    },
+    ClientResponse {
+        id: RequestId,
+        response: Response,
+    },
+    /// An acknowledged write was lost: this process is a leader without the write, or held the last copy.
+    WriteLost {
+        id: RequestId,
+        value: u64,
+        is_leader: bool,
+    },
+    /// The current leader has a write that was previously considered lost.
+    WriteRecovered {
+        id: RequestId,
+        value: u64,
+    },
+    /// An action was injected. `index` points into `History::actions`.
+    Action {
+        index: u32,
+    },
+    /// An action could not be applied. `Event::reason` says why.
+    ActionFailed,
+}
+
+/// One entry in the history.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Event {
+    pub id: EventId,
+    pub at: Micros,
+    pub process: ProcessId,
+    pub kind: EventKind,
+    /// The event that triggered this one, such as the send for a delivery or the event that set a timer.
+    pub cause: Option<EventId>,
+    /// True for the first event of a step. The events up to the next such event belong to the same step.
+    pub starts_step: bool,
+    /// The protocol rule responsible for this event.
+    pub rule: Option<Rule>,
+    /// Why the event had no further effect.
+    pub reason: Option<Reason>,
+}

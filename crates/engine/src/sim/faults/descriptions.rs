@@ -1,0 +1,333 @@
+//! Describes each action's ID and fields once, for scenario files, links, text and buttons.
+//!
+//! To add an action, add a `Fault` variant, an arm in `Fault::describe` and an entry in `ACTIONS`. Then implement it in
+//! `world::actions` and add its text to the catalog.
+
+use super::slow_disk::DiskConfig;
+use super::{Fault, LinkConfig, MessageSelector, ResumeOrder, SettingScope, Target};
+use crate::sim::cluster::membership::MembershipChange;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::config::settings::Value;
+use crate::sim::request::ShortText;
+use crate::sim::time::{MILLISECOND, Micros};
+
+/// An action's identifiers and mutable references to its fields.
+#[derive(PartialEq, Eq, Debug)]
+pub struct ActionDescription<'a> {
+    /// Stable number, used in links. Never reuse a number.
+    pub number: u8,
+    /// Stable ID, used in scenario files and catalog keys.
+    pub id: &'static str,
+    /// The fields, in the order in which links encode them.
+    pub fields: Vec<ActionField<'a>>,
+}
+
+#[derive(PartialEq, Eq, Debug)]
+pub struct ActionField<'a> {
+    pub location: FieldLocation,
+    pub value: FieldRef<'a>,
+}
+
+/// Where a field appears in a scenario file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FieldLocation {
+    /// The value of the action's key: `"crash": 1`.
+    Primary,
+    /// In a nested object: `"cut": { "from": 1, "to": 3 }`.
+    Nested,
+    /// Next to the action's key: `"drift": 1, "rate": "+20%"`. All names are accepted, and the first is written.
+    Sibling(&'static [&'static str]),
+    /// Several keys next to the action's key: `"slow_disk": 1, "time": "9ms"`.
+    Flattened,
+    /// Next to the action's key, and omitted if it equals the default in `ACTIONS`.
+    Optional(&'static str),
+}
+
+/// Limit on the number of writes in one `Fault::ConcurrentWrites`.
+pub const MAX_CONCURRENT_WRITES: u16 = 1_000;
+
+/// A typed, mutable reference to an action's field.
+#[derive(PartialEq, Eq, Debug)]
+pub enum FieldRef<'a> {
+    Target(&'a mut Target),
+    /// The next leader, or `None` to let the protocol choose.
+    Successor(&'a mut Option<Target>),
+    /// The two ends of a link, and whether both directions are affected.
+    Endpoints(&'a mut Target, &'a mut Target, &'a mut bool),
+    LinkConfig(&'a mut LinkConfig),
+    Groups(&'a mut Vec<Vec<Target>>),
+    /// A message selector, and whether the action may stay in effect until the next heal.
+    Messages(&'a mut MessageSelector, bool),
+    Delay(&'a mut Micros),
+    /// Clock drift in parts per million.
+    DriftRate(&'a mut i32),
+    Disk(&'a mut DiskConfig),
+    Text(&'a mut ShortText),
+    /// From 1 to `MAX_CONCURRENT_WRITES`.
+    Count(&'a mut u16),
+    ResumeOrder(&'a mut ResumeOrder),
+    Nodes(&'a mut NodeSet),
+    /// A flag that is true if the first membership change equals the second.
+    Alternative(&'a mut MembershipChange, MembershipChange),
+    Setting(&'a mut SettingScope, &'a mut u8, &'a mut Value),
+}
+
+impl Fault {
+    pub fn describe(&mut self) -> ActionDescription<'_> {
+        let description = |number, id, fields| ActionDescription { number, id, fields };
+        match self {
+            Fault::Crash(target) => description(0, "crash", vec![primary(FieldRef::Target(target))]),
+            Fault::Restart(target) => description(1, "restart", vec![primary(FieldRef::Target(target))]),
+            Fault::Wipe(target) => description(2, "wipe", vec![primary(FieldRef::Target(target))]),
+            Fault::Pause(target) => description(3, "pause", vec![primary(FieldRef::Target(target))]),
+            Fault::Resume(target, order) => description(
+                4,
+                "resume",
+                vec![primary(FieldRef::Target(target)), optional("order", FieldRef::ResumeOrder(order))],
+            ),
+            Fault::CutLink { from, to, both } => {
+                description(5, "cut", vec![nested(FieldRef::Endpoints(from, to, both))])
+            }
+            Fault::HealLink { from, to, both } => {
+                description(6, "mend", vec![nested(FieldRef::Endpoints(from, to, both))])
+            }
+            Fault::Isolate(target) => description(7, "isolate", vec![primary(FieldRef::Target(target))]),
+            Fault::Rejoin(target) => description(8, "rejoin", vec![primary(FieldRef::Target(target))]),
+            Fault::Partition(groups) => description(9, "partition", vec![primary(FieldRef::Groups(groups))]),
+            Fault::Heal => description(10, "heal", vec![]),
+            Fault::ConfigureLink { from, to, both, config } => description(
+                11,
+                "link",
+                vec![nested(FieldRef::Endpoints(from, to, both)), nested(FieldRef::LinkConfig(config))],
+            ),
+            Fault::Drop(selector) => description(12, "drop", vec![nested(FieldRef::Messages(selector, true))]),
+            Fault::Duplicate(selector) => {
+                description(13, "duplicate", vec![nested(FieldRef::Messages(selector, false))])
+            }
+            Fault::Delay(selector, delay) => description(
+                14,
+                "delay",
+                vec![nested(FieldRef::Messages(selector, true)), nested(FieldRef::Delay(delay))],
+            ),
+            Fault::Deliver(selector) => description(15, "deliver", vec![nested(FieldRef::Messages(selector, false))]),
+            Fault::Drift(target, rate) => description(
+                16,
+                "drift",
+                vec![primary(FieldRef::Target(target)), sibling(&["rate"], FieldRef::DriftRate(rate))],
+            ),
+            Fault::Write(text, target) => description(
+                17,
+                "request",
+                vec![primary(FieldRef::Text(text)), sibling(&["to", "of"], FieldRef::Target(target))],
+            ),
+            Fault::ConcurrentWrites(count, target) => description(
+                29,
+                "requests",
+                vec![primary(FieldRef::Count(count)), sibling(&["to", "of"], FieldRef::Target(target))],
+            ),
+            Fault::Read(text, target) => description(
+                18,
+                "read",
+                vec![primary(FieldRef::Text(text)), sibling(&["of", "to"], FieldRef::Target(target))],
+            ),
+            Fault::SlowDisk(target, disk) => description(
+                24,
+                "slow_disk",
+                vec![
+                    primary(FieldRef::Target(target)),
+                    ActionField { location: FieldLocation::Flattened, value: FieldRef::Disk(disk) },
+                ],
+            ),
+            Fault::TimeoutNow(target) => description(19, "timeout_now", vec![primary(FieldRef::Target(target))]),
+            Fault::Transfer { from, to } => description(
+                20,
+                "transfer",
+                vec![optional("from", FieldRef::Target(from)), primary(FieldRef::Successor(to))],
+            ),
+            Fault::Resign(target) => description(21, "resign", vec![primary(FieldRef::Target(target))]),
+            Fault::ForgetLeader(target) => description(22, "forget_leader", vec![primary(FieldRef::Target(target))]),
+            Fault::ChangeMember(change, target, via) => {
+                let (number, id) = match change {
+                    MembershipChange::Promote => (26, "promote"),
+                    MembershipChange::Remove => (27, "remove"),
+                    _ => (25, "add"),
+                };
+                let mut fields = vec![primary(FieldRef::Target(target)), optional("by", FieldRef::Target(via))];
+                if number == 25 {
+                    fields.push(optional("learner", FieldRef::Alternative(change, MembershipChange::AddLearner)));
+                }
+                description(number, id, fields)
+            }
+            Fault::SetVoters(change, nodes, via) => {
+                let force = optional("force", FieldRef::Alternative(change, MembershipChange::ForceReplace));
+                description(
+                    28,
+                    "voters",
+                    vec![primary(FieldRef::Nodes(nodes)), optional("by", FieldRef::Target(via)), force],
+                )
+            }
+            Fault::ChangeSetting(scope, key, value) => {
+                description(23, "tune", vec![nested(FieldRef::Setting(scope, key, value))])
+            }
+        }
+    }
+
+    /// The action's ID in scenario files and catalog keys.
+    pub fn id(&self) -> &'static str {
+        self.clone().describe().id
+    }
+
+    /// Whether this is a client read or write rather than a fault.
+    pub fn is_client_request(&self) -> bool {
+        self.is_write() || matches!(self, Fault::Read(..))
+    }
+
+    /// Whether this is a client write to the cluster.
+    pub fn is_write(&self) -> bool {
+        matches!(self, Fault::Write(..) | Fault::ConcurrentWrites(..))
+    }
+
+    /// Whether this is a command that the target node may decline.
+    pub fn is_admin_command(&self) -> bool {
+        matches!(self, Fault::Transfer { .. } | Fault::Resign(_) | Fault::ForgetLeader(_) | Fault::TimeoutNow(_))
+    }
+
+    /// Whether this is a membership change, which most protocols don't support.
+    pub fn changes_members(&self) -> bool {
+        matches!(self, Fault::ChangeMember(..) | Fault::SetVoters(..))
+    }
+
+    /// The action's first target, or the source of its link.
+    pub fn target(&self) -> Option<Target> {
+        let mut action = self.clone();
+        let mut values = action.describe().fields.into_iter().map(|field| field.value);
+        values.find_map(|value| match value {
+            FieldRef::Target(target) | FieldRef::Endpoints(target, ..) => Some(*target),
+            _ => None,
+        })
+    }
+
+    /// Returns a copy of this action with every target field set to `target`.
+    #[must_use]
+    pub fn with_target(&self, target: Target) -> Fault {
+        let mut action = self.clone();
+        for field in action.describe().fields {
+            if let FieldRef::Target(current) = field.value {
+                *current = target;
+            }
+        }
+        action
+    }
+}
+
+fn primary(value: FieldRef<'_>) -> ActionField<'_> {
+    ActionField { location: FieldLocation::Primary, value }
+}
+
+fn nested(value: FieldRef<'_>) -> ActionField<'_> {
+    ActionField { location: FieldLocation::Nested, value }
+}
+
+fn sibling<'a>(names: &'static [&'static str], value: FieldRef<'a>) -> ActionField<'a> {
+    ActionField { location: FieldLocation::Sibling(names), value }
+}
+
+fn optional<'a>(name: &'static str, value: FieldRef<'a>) -> ActionField<'a> {
+    ActionField { location: FieldLocation::Optional(name), value }
+}
+
+/// An action with default field values, and the node button that triggers it, if any.
+#[derive(Debug)]
+pub struct ActionTemplate {
+    pub fault: Fault,
+    pub button: Option<Button>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Button {
+    /// Actions with the same name share a button, which runs the first one whose condition holds.
+    pub name: &'static str,
+    /// Identifies the button's label in the catalog.
+    pub label_id: &'static str,
+    pub condition: ButtonCondition,
+}
+
+/// The state a node must be in for a button's action to apply.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ButtonCondition {
+    Always,
+    Up,
+    Paused,
+    Down,
+    /// Up or paused.
+    Alive,
+    /// All of the node's links are cut in both directions.
+    Isolated,
+    /// The node's disk latency is overridden.
+    CustomDisk,
+}
+
+const fn button(
+    fault: Fault,
+    name: &'static str,
+    label_id: &'static str,
+    condition: ButtonCondition,
+) -> ActionTemplate {
+    ActionTemplate { fault, button: Some(Button { name, label_id, condition }) }
+}
+
+const fn script_only(fault: Fault) -> ActionTemplate {
+    ActionTemplate { fault, button: None }
+}
+
+const LEADER: Target = Target::Leader;
+const DEFAULT_DISK: DiskConfig = DiskConfig { latency: None, stall_probability: 0, stall_latency: None };
+const SLOW_DISK: DiskConfig = DiskConfig { latency: Some((100 * MILLISECOND, 100 * MILLISECOND)), ..DEFAULT_DISK };
+const ANY_MESSAGE: MessageSelector = MessageSelector::Matching { kind: None, from: None, to: None };
+
+/// Every action, in menu order.
+pub static ACTIONS: &[ActionTemplate] = &[
+    button(Fault::Crash(LEADER), "CrashOrRestart", "crash", ButtonCondition::Alive),
+    button(Fault::Restart(LEADER), "CrashOrRestart", "restart", ButtonCondition::Down),
+    button(Fault::Pause(LEADER), "PauseOrResume", "pause", ButtonCondition::Up),
+    button(Fault::Resume(LEADER, ResumeOrder::Random), "PauseOrResume", "resume", ButtonCondition::Paused),
+    button(Fault::Rejoin(LEADER), "CutOffOrRejoin", "rejoin", ButtonCondition::Isolated),
+    button(Fault::Isolate(LEADER), "CutOffOrRejoin", "isolate", ButtonCondition::Always),
+    button(Fault::TimeoutNow(LEADER), "TimeOutNow", "timeout_now", ButtonCondition::Up),
+    button(Fault::Write(ShortText::EMPTY, LEADER), "Write", "request", ButtonCondition::Up),
+    button(Fault::Heal, "Heal", "heal", ButtonCondition::Always),
+    button(Fault::Read(ShortText::EMPTY, LEADER), "Read", "read", ButtonCondition::Up),
+    button(Fault::Transfer { from: LEADER, to: None }, "HandOver", "transfer", ButtonCondition::Up),
+    button(Fault::Resign(LEADER), "Resign", "resign", ButtonCondition::Up),
+    button(Fault::ForgetLeader(LEADER), "ForgetLeader", "forget_leader", ButtonCondition::Up),
+    button(Fault::Drift(LEADER, 200_000), "ClockFast", "clock_fast", ButtonCondition::Always),
+    button(Fault::Drift(LEADER, -200_000), "ClockSlow", "clock_slow", ButtonCondition::Always),
+    button(Fault::Drift(LEADER, 0), "ClockRight", "clock_right", ButtonCondition::Always),
+    button(Fault::SlowDisk(LEADER, DEFAULT_DISK), "SlowDisk", "disk_right", ButtonCondition::CustomDisk),
+    button(Fault::SlowDisk(LEADER, SLOW_DISK), "SlowDisk", "slow_disk", ButtonCondition::Always),
+    button(Fault::Wipe(LEADER), "Wipe", "wipe", ButtonCondition::Always),
+    script_only(Fault::CutLink { from: LEADER, to: LEADER, both: true }),
+    script_only(Fault::HealLink { from: LEADER, to: LEADER, both: true }),
+    script_only(Fault::Partition(Vec::new())),
+    script_only(Fault::ConfigureLink {
+        from: LEADER,
+        to: LEADER,
+        both: true,
+        config: LinkConfig { latency: None, loss: None },
+    }),
+    script_only(Fault::Drop(ANY_MESSAGE)),
+    script_only(Fault::Duplicate(ANY_MESSAGE)),
+    script_only(Fault::Delay(ANY_MESSAGE, 0)),
+    script_only(Fault::Deliver(ANY_MESSAGE)),
+    script_only(Fault::ConcurrentWrites(1, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Add, LEADER, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Promote, LEADER, LEADER)),
+    script_only(Fault::ChangeMember(MembershipChange::Remove, LEADER, LEADER)),
+    script_only(Fault::SetVoters(MembershipChange::Replace, NodeSet::up_to(0), LEADER)),
+    script_only(Fault::ChangeSetting(SettingScope::Protocol, 0, Value::Bool(false))),
+];
+
+/// Returns the first entry of `ACTIONS` that matches, for the caller to fill in.
+pub fn find_template(predicate: impl Fn(&ActionDescription<'_>) -> bool) -> Option<Fault> {
+    ACTIONS.iter().map(|template| template.fault.clone()).find(|fault| predicate(&fault.clone().describe()))
+}

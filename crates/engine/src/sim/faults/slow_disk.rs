@@ -1,0 +1,30 @@
+//! Per-process disk latency and write stalls.
+
+use crate::sim::config::settings::FieldKind;
+use crate::sim::rng::Pcg;
+use crate::sim::time::{MILLISECOND, Micros, SECOND};
+
+/// The valid range for disk write latency.
+pub const DISK_LATENCY_RANGE: FieldKind = FieldKind::Range { low: 0, high: 60 * SECOND };
+
+const DEFAULT_STALL: (Micros, Micros) = (500 * MILLISECOND, 2 * SECOND);
+
+/// Latency overrides for one process's disk. `None` uses the default.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct DiskConfig {
+    pub latency: Option<(Micros, Micros)>,
+    /// Probability, in parts per million, that a write takes `stall_latency` instead of `latency`.
+    pub stall_probability: u32,
+    pub stall_latency: Option<(Micros, Micros)>,
+}
+
+impl DiskConfig {
+    /// Decides whether the next write stalls and returns its latency range.
+    pub fn next_latency_range(self, default: (Micros, Micros), rng: &mut Pcg) -> (Micros, Micros) {
+        if rng.bernoulli(self.stall_probability) {
+            self.stall_latency.unwrap_or(DEFAULT_STALL)
+        } else {
+            self.latency.unwrap_or(default)
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! Runs the leader workload: starts and stops it as leadership changes, and exchanges messages with the store. It
+//! involves no election logic, so it is part of `Kernel`.
+
+use super::store::{FencingMode, Job, StoreMessage};
+use super::workload::{LeaderWorker, WorkerStage};
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::{FencingToken, Role, Term};
+use crate::sim::event::EventKind;
+use crate::sim::event_queue::QueueItem;
+use crate::sim::kernel::Kernel;
+use crate::sim::network::message::{ABSENT, FieldValues, MessageKind, Shape};
+use crate::sim::protocol::Transport;
+use crate::sim::time::{MILLISECOND, Micros, SECOND};
+
+/// Store message kinds are numbered from this value.
+pub const FIRST_STORE_KIND: u8 = 200;
+
+/// How long a leader waits to request a new token after its store-issued token is rejected.
+const NEW_TOKEN_DELAY: Micros = SECOND;
+
+/// How long a leader waits for the store before resending a request.
+const RETRY_TIMEOUT: Micros = 500 * MILLISECOND;
+
+pub const STORE_KINDS: &[MessageKind] = &[
+    MessageKind { id: "store_read", fields: &["request", "token", "by"], purposes: &[] },
+    MessageKind { id: "raise_fence", fields: &["request", "token", "by"], purposes: &[] },
+    MessageKind { id: "store_write", fields: &["request", "token", "number", "finishes", "by"], purposes: &[] },
+    MessageKind { id: "store_state", fields: &["request", "newest"], purposes: &[] },
+    MessageKind { id: "store_accepted", fields: &["request", "newest"], purposes: &[] },
+    MessageKind { id: "store_fenced", fields: &["request", "seen", "by"], purposes: &[] },
+];
+
+/// A store message's kind, shape, term and field values. The `by` field is the node ID of a ballot.
+fn describe(message: &StoreMessage) -> (u8, Shape, Option<Term>, FieldValues) {
+    let token_number = |token: Option<FencingToken>| token.map_or(ABSENT, |token| token.number);
+    let token_node =
+        |token: Option<FencingToken>| token.filter(|token| token.node > 0).map_or(ABSENT, |token| token.node.into());
+    let values = |a, b, c| [a, b, c, ABSENT, ABSENT];
+    match *message {
+        StoreMessage::Read { request, token } => {
+            (0, Shape::Request, token, values(request, token_number(token), token_node(token)))
+        }
+        StoreMessage::RaiseFence { request, token } => {
+            (1, Shape::Write, token, values(request, token_number(token), token_node(token)))
+        }
+        StoreMessage::Write { request, token, number: position, finishes } => {
+            (2, Shape::Write, token, [request, token_number(token), position, u64::from(finishes), token_node(token)])
+        }
+        StoreMessage::State { request, latest, granted } => (3, Shape::Reply, granted, values(request, latest, ABSENT)),
+        StoreMessage::Accepted { request, latest } => (4, Shape::Reply, None, values(request, latest, ABSENT)),
+        StoreMessage::Fenced { request, seen } => {
+            (5, Shape::Reject, Some(seen), values(request, seen.number, token_node(Some(seen))))
+        }
+    }
+}
+
+impl Kernel {
+    /// Returns `None` if the process may not write as leader, and `Some(None)` if it writes without a token.
+    fn leader_token(&self, slot: usize) -> Option<Option<FencingToken>> {
+        let role_state = &self.role_states[slot];
+        let is_leader = self.statuses[slot] != Status::Down && role_state.role == Role::Leader;
+        let may_write = role_state.token.is_some() || !self.has_fencing_tokens;
+        (is_leader && may_write).then_some(role_state.token)
+    }
+
+    /// Starts or stops a node's workload after its role state may have changed.
+    pub fn sync_worker(&mut self, slot: usize) {
+        let process = self.topology.process_at(slot);
+        if let Some(token) = self.role_states[slot].token.filter(|_| process.is_node()) {
+            self.metrics.record_token(self.now, process, token);
+        }
+        if self.workload.job == Job::None || !process.is_node() {
+            return;
+        }
+        let worker = &self.workers[slot];
+        match self.leader_token(slot) {
+            Some(token) if worker.stage == WorkerStage::Idle || worker.protocol_token != token => {
+                self.start_worker(slot, token)
+            }
+            // A node in the middle of a task doesn't notice that it lost leadership.
+            None if !matches!(worker.stage, WorkerStage::Processing { .. }) => {
+                self.workers[slot].stage = WorkerStage::Idle
+            }
+            _ => {}
+        }
+    }
+
+    /// Restarts each leader's workload if the job changed. A paused leader restarts when it resumes.
+    pub fn change_job(&mut self) {
+        if self.store.job == self.workload.job {
+            return;
+        }
+        self.store.change_job(self.workload.job);
+        for slot in 0..usize::from(self.topology.nodes) {
+            self.workers[slot].stage = WorkerStage::Idle;
+            if self.statuses[slot] == Status::Up {
+                self.sync_worker(slot);
+            }
+        }
+    }
+
+    fn start_worker(&mut self, slot: usize, protocol_token: Option<FencingToken>) {
+        let token =
+            if self.workload.clock_token { Some(FencingToken::new(self.local_now(slot))) } else { protocol_token };
+        let raises_fence = self.workload.raise_fence && token.is_some();
+        let worker = &mut self.workers[slot];
+        worker.protocol_token = protocol_token;
+        worker.token = token;
+        self.begin_store_request(slot, if raises_fence { WorkerStage::RaisingFence } else { WorkerStage::Reading });
+    }
+
+    /// Enters `stage` and sends its request under a new request number.
+    fn begin_store_request(&mut self, slot: usize, stage: WorkerStage) {
+        let worker = &mut self.workers[slot];
+        worker.stage = stage;
+        worker.request += 1;
+        self.send_store_request(slot);
+    }
+
+    fn send_store_request(&mut self, slot: usize) {
+        if let Some(message) = self.workers[slot].message() {
+            self.send_store_message(self.topology.process_at(slot), ProcessId::Store, message);
+        }
+        self.schedule_worker(slot, self.now + RETRY_TIMEOUT);
+    }
+
+    fn schedule_worker(&mut self, slot: usize, due: Micros) {
+        let worker = &mut self.workers[slot];
+        worker.generation += 1;
+        worker.due = due;
+        self.queue.push(due, QueueItem::Workload { slot: slot as u8, generation: worker.generation });
+    }
+
+    /// Reschedules the workload after a pause. A stage that came due during the pause ends immediately.
+    pub fn resume_worker(&mut self, slot: usize) {
+        match self.workers.get(slot) {
+            Some(worker) if worker.stage != WorkerStage::Idle => self.schedule_worker(slot, worker.due.max(self.now)),
+            Some(_) => self.sync_worker(slot),
+            None => {}
+        }
+    }
+
+    pub fn is_worker_item_live(&self, slot: usize, generation: u32) -> bool {
+        let worker = &self.workers[slot];
+        worker.generation == generation && self.statuses[slot] == Status::Up && worker.stage != WorkerStage::Idle
+    }
+
+    /// Handles the end or timeout of a worker's current stage.
+    pub fn advance_worker(&mut self, slot: usize) {
+        let process = self.topology.process_at(slot);
+        let worker = self.workers[slot];
+        self.begin_step(process, EventKind::WorkloadStep { number: worker.latest_known, stage: worker.stage }, None);
+        match worker.stage {
+            WorkerStage::Fenced => match self.leader_token(slot) {
+                Some(token) => self.start_worker(slot, token),
+                None => self.workers[slot].stage = WorkerStage::Idle,
+            },
+            WorkerStage::Ready if self.leader_token(slot).is_none() => self.workers[slot].stage = WorkerStage::Idle,
+            WorkerStage::Ready => {
+                let (number, finishes) = worker.next_write(self.workload.job);
+                self.workers[slot].started_at = self.now;
+                self.begin_task(slot, number, finishes);
+            }
+            WorkerStage::Processing { number, finishes } => {
+                self.begin_store_request(slot, WorkerStage::AwaitingAck { number, finishes });
+                if self.leader_token(slot).is_none() {
+                    self.workers[slot].stage = WorkerStage::Idle;
+                }
+            }
+            _ => self.send_store_request(slot),
+        }
+    }
+
+    fn begin_task(&mut self, slot: usize, number: u64, finishes: bool) {
+        self.workers[slot].stage = WorkerStage::Processing { number, finishes };
+        self.schedule_worker(slot, self.now + self.workload.duration);
+    }
+
+    /// Handles a response from the store. Returns the higher token if the leader was fenced off.
+    pub fn on_store_response(&mut self, slot: usize, response: StoreMessage) -> Option<FencingToken> {
+        let worker = self.workers[slot];
+        match response {
+            StoreMessage::Fenced { request, seen } if request == worker.request => {
+                self.workers[slot].stage = WorkerStage::Fenced;
+                if worker.protocol_token.is_none() && self.store.config.grants_tokens {
+                    // The store issued the token, so the node can request a new one if it is still the leader.
+                    self.schedule_worker(slot, self.now + NEW_TOKEN_DELAY);
+                }
+                Some(seen)
+            }
+            StoreMessage::State { request, latest, granted }
+                if request == worker.request && worker.stage == WorkerStage::Reading =>
+            {
+                let worker = &mut self.workers[slot];
+                worker.latest_known = latest;
+                worker.token = granted.or(worker.token);
+                worker.stage = WorkerStage::Ready;
+                if let Some(token) = granted {
+                    self.metrics.record_token(self.now, self.topology.process_at(slot), token);
+                }
+                self.schedule_worker(slot, self.now + 1);
+                None
+            }
+            StoreMessage::Accepted { request, .. } if request == worker.request => {
+                self.on_store_accepted(slot, worker);
+                None
+            }
+            _ => None,
+        }
+    }
+
+    fn on_store_accepted(&mut self, slot: usize, worker: LeaderWorker) {
+        match worker.stage {
+            WorkerStage::RaisingFence => self.begin_store_request(slot, WorkerStage::Reading),
+            WorkerStage::AwaitingAck { number, finishes: false } if self.workload.job == Job::Scheduler => {
+                self.begin_task(slot, number, true)
+            }
+            WorkerStage::AwaitingAck { number, .. } => {
+                let updated = &mut self.workers[slot];
+                // The leader assumes that it is the only writer.
+                updated.latest_known =
+                    if self.workload.job == Job::Database { worker.latest_known + 1 } else { number };
+                updated.stage = WorkerStage::Ready;
+                self.schedule_worker(slot, (worker.started_at + self.workload.interval).max(self.now + 1));
+            }
+            _ => {}
+        }
+    }
+
+    fn send_store_message(&mut self, from: ProcessId, to: ProcessId, message: StoreMessage) {
+        let (kind, shape, term, values) = describe(&message);
+        let flights = self.send(from, to, FIRST_STORE_KIND + kind, shape, term, values, Transport::Datagram);
+        for flight in flights.into_iter().flatten() {
+            self.put_store_payload(flight, message);
+        }
+    }
+
+    pub fn put_store_payload(&mut self, flight: u32, message: StoreMessage) {
+        let index = flight as usize;
+        if self.store_payloads.len() <= index {
+            self.store_payloads.resize(index + 1, None);
+        }
+        self.store_payloads[index] = Some(message);
+    }
+
+    pub fn take_store_payload(&mut self, flight: u32) -> Option<StoreMessage> {
+        self.store_payloads.get_mut(flight as usize)?.take()
+    }
+
+    /// Passes a request to the store and sends back its response.
+    pub fn deliver_to_store(&mut self, from: ProcessId, message: StoreMessage) {
+        let (pending_before, entries_before) = (self.store.pending_count(), self.store.entry_count);
+        let response = self.store.receive(self.now, from, message);
+        self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+        if let Some(due) = self.store.last_pending_due().filter(|_| self.store.pending_count() > pending_before) {
+            self.queue.push(due, QueueItem::StoreApply);
+        }
+        if let Some(response) = response {
+            if let StoreMessage::Fenced { .. } = response {
+                self.because(crate::sim::rule::Rule::new('F', 2));
+            } else if let StoreMessage::Write { token, .. } = message {
+                // F-1 applies only if the store compared the token.
+                if token.is_some() && self.store.config.fencing != FencingMode::Off {
+                    self.because(crate::sim::rule::Rule::new('F', 1));
+                }
+            } else if let StoreMessage::RaiseFence { .. } = message {
+                self.because(crate::sim::rule::Rule::new('F', 4));
+            }
+            self.send_store_message(ProcessId::Store, from, response);
+        }
+    }
+
+    /// Applies a write whose token the store checked earlier (`check_then_apply`).
+    pub fn apply_pending_store_write(&mut self) {
+        self.begin_step(ProcessId::Store, EventKind::StoreApplied, None);
+        let entries_before = self.store.entry_count;
+        if let Some((writer, response)) = self.store.apply_pending(self.now) {
+            self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+            self.send_store_message(ProcessId::Store, writer, response);
+        }
+    }
+
+    /// Clears the workload state after a crash, except for the request counter.
+    pub fn reset_worker(&mut self, slot: usize) {
+        let request = self.workers[slot].request;
+        let generation = self.workers[slot].generation + 1;
+        self.workers[slot] = LeaderWorker { request, generation, ..LeaderWorker::default() };
+    }
+}
+
+/// Whether `kind` is `StoreMessage::Fenced`.
+pub fn is_store_rejection(kind: u8) -> bool {
+    kind == FIRST_STORE_KIND + 5
+}

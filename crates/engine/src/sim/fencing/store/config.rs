@@ -1,0 +1,82 @@
+//! Store settings: the fencing mode and the kind of job that leaders run.
+
+use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
+
+/// How the store checks fencing tokens. The last four modes are deliberately buggy.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub enum FencingMode {
+    /// Every write is accepted.
+    Off,
+    /// F-1 and F-2: rejects a token lower than the highest seen.
+    #[default]
+    On,
+    /// Forgets the highest token in a crash.
+    InMemory,
+    /// Also rejects a token equal to the highest.
+    Strict,
+    /// Checks the token and applies the write in separate steps.
+    CheckThenApply,
+    /// The leader raises the fence on one resource but writes to another.
+    RaisedElsewhere,
+}
+
+pub const FENCING_MODE_IDS: &[&str] = &["off", "on", "in_memory", "strict", "check_then_apply", "raised_elsewhere"];
+const FENCING_MODES: &[FencingMode] = &[
+    FencingMode::Off,
+    FencingMode::On,
+    FencingMode::InMemory,
+    FencingMode::Strict,
+    FencingMode::CheckThenApply,
+    FencingMode::RaisedElsewhere,
+];
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct StoreConfig {
+    pub fencing: FencingMode,
+    /// The store issues tokens to new leaders, which makes it the real arbiter of leadership.
+    pub grants_tokens: bool,
+}
+
+impl Settings for StoreConfig {
+    const FIELDS: &'static [Field] = &[
+        Field { key: 0, id: "fencing", kind: FieldKind::Choice(FENCING_MODE_IDS) },
+        Field { key: 1, id: "grants_tokens", kind: FieldKind::Bool },
+    ];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("fenced", StoreConfig::default)];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            0 => Value::Choice(self.fencing as u8),
+            _ => Value::Bool(self.grants_tokens),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (0, Value::Choice(choice)) => self.fencing = FENCING_MODES[usize::from(choice) % FENCING_MODES.len()],
+            (1, Value::Bool(on)) => self.grants_tokens = on,
+            _ => {}
+        }
+    }
+}
+
+/// The kind of work that leaders do, which determines how the store detects conflicts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub enum Job {
+    /// Leaders don't write to the store.
+    #[default]
+    None,
+    /// A database primary that reads, modifies and writes back a row.
+    Database,
+    /// A singleton scheduler that should run each job exactly once.
+    Scheduler,
+    /// A log partition leader that appends at the next offset.
+    Partition,
+}
+
+impl Job {
+    /// In the same order as `JOB_IDS`.
+    pub const ALL: [Job; 4] = [Job::None, Job::Database, Job::Scheduler, Job::Partition];
+}
+
+pub const JOB_IDS: &[&str] = &["none", "database", "scheduler", "partition"];

@@ -1,0 +1,98 @@
+//! Applies writes and detects conflicts between leaders: lost updates, duplicate jobs and diverged logs.
+
+use super::{Conflict, Job, MAX_RETAINED, Store};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::time::Micros;
+
+/// A database update, job run or log record that the store has accepted.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct WorkItem {
+    number: u64,
+    writer: ProcessId,
+    at: Micros,
+    done: bool,
+}
+
+impl WorkItem {
+    fn to_conflict(self) -> Conflict {
+        Conflict { writer: self.writer, at: self.at, number: self.number }
+    }
+}
+
+impl Store {
+    /// Applies a write and returns the other leader's write that it overwrote or duplicated, if any.
+    pub(super) fn apply_write(
+        &mut self,
+        now: Micros,
+        from: ProcessId,
+        number: u64,
+        finishes: bool,
+    ) -> Option<Conflict> {
+        match self.job {
+            Job::None => None,
+            Job::Database => self.apply_update(now, from, number),
+            Job::Scheduler => self.apply_job(now, from, number, finishes),
+            Job::Partition => self.apply_record(now, from, number),
+        }
+    }
+
+    /// `number` is the version that the writer read. The update creates the next version.
+    fn apply_update(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
+        let lost = self.latest_by_other_writer(number, from);
+        self.latest = self.latest.max(number + 1);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        self.stats.lost_updates += u64::from(lost.is_some());
+        lost.map(WorkItem::to_conflict)
+    }
+
+    fn apply_job(&mut self, now: Micros, from: ProcessId, number: u64, finishes: bool) -> Option<Conflict> {
+        if finishes {
+            if let Some(item) = self.recent_work.iter_mut().find(|item| item.number == number && item.writer == from) {
+                item.done = true;
+            }
+            if let Some(index) = self.unfinished_jobs.iter().position(|&job| job == number) {
+                // The job finished after all.
+                self.unfinished_jobs.remove(index);
+                self.stats.unfinished_runs -= 1;
+            }
+            return None;
+        }
+        let duplicated = self.recent_work.iter().find(|item| item.number == number && item.writer != from).copied();
+        if number > self.latest + 1 {
+            self.stats.missed_runs += number - self.latest - 1;
+        }
+        if number > self.latest {
+            let abandoned = self.recent_work.iter().any(|item| item.number == self.latest && !item.done)
+                && !self.recent_work.iter().any(|item| item.number == self.latest && item.done);
+            if abandoned {
+                self.unfinished_jobs.push(self.latest);
+                self.stats.unfinished_runs += 1;
+            }
+        }
+        self.latest = self.latest.max(number);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: false });
+        self.stats.duplicate_runs += u64::from(duplicated.is_some());
+        duplicated.map(WorkItem::to_conflict)
+    }
+
+    /// `number` is the offset that the writer expects to be next.
+    fn apply_record(&mut self, now: Micros, from: ProcessId, number: u64) -> Option<Conflict> {
+        let diverged = self.latest_by_other_writer(number, from);
+        self.latest = self.latest.max(number);
+        self.remember_work(WorkItem { number, writer: from, at: now, done: true });
+        self.stats.diverged += u64::from(diverged.is_some());
+        diverged.map(WorkItem::to_conflict)
+    }
+
+    /// The latest work item with this number, if a different writer created it.
+    fn latest_by_other_writer(&self, number: u64, from: ProcessId) -> Option<WorkItem> {
+        self.recent_work.iter().rev().find(|item| item.number == number).filter(|item| item.writer != from).copied()
+    }
+
+    fn remember_work(&mut self, item: WorkItem) {
+        if self.recent_work.len() == MAX_RETAINED {
+            self.recent_work.pop_front();
+        }
+        self.recent_work.push_back(item);
+    }
+}

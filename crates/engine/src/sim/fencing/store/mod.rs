@@ -1,0 +1,354 @@
+//! The shared store and its fencing token check (docs/protocols/fencing.md). The store knows nothing about elections
+//! and sees only writes and their tokens.
+
+pub mod config;
+pub mod conflicts;
+
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::FencingToken;
+use crate::sim::event::EventId;
+use crate::sim::time::{MILLISECOND, Micros};
+pub use config::{FENCING_MODE_IDS, FencingMode, JOB_IDS, Job, StoreConfig};
+use conflicts::WorkItem;
+use std::collections::VecDeque;
+
+/// A message between a leader and the store. A retry reuses its `request` number.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum StoreMessage {
+    /// Requests the store's current state.
+    Read {
+        request: u64,
+        token: Option<FencingToken>,
+    },
+    /// Registers a token without writing data, so that lower tokens are rejected from now on (F-4).
+    RaiseFence {
+        request: u64,
+        token: Option<FencingToken>,
+    },
+    /// `number` is the row version that the writer read, the job number or the log offset.
+    Write {
+        request: u64,
+        token: Option<FencingToken>,
+        number: u64,
+        finishes: bool,
+    },
+    /// The response to `Read`, with the latest version, job number or offset.
+    State {
+        request: u64,
+        latest: u64,
+        granted: Option<FencingToken>,
+    },
+    Accepted {
+        request: u64,
+        latest: u64,
+    },
+    /// The request was rejected because the store has seen a higher token.
+    Fenced {
+        request: u64,
+        seen: FencingToken,
+    },
+}
+
+/// How the store handled a write.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum WriteOutcome {
+    Accepted,
+    /// A retry of an accepted write, which is not applied again.
+    Duplicate,
+    /// Rejected by the fencing token check.
+    Rejected,
+    /// Accepted even though a higher token had already been accepted.
+    Stale,
+    /// Accepted, overwriting or duplicating another leader's work.
+    Overwrote,
+}
+
+/// The store's record of one write.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LedgerEntry {
+    pub at: Micros,
+    pub writer: ProcessId,
+    pub token: Option<FencingToken>,
+    /// The row version, job number or log offset.
+    pub number: u64,
+    /// For scheduler jobs, false when the job starts and true when it finishes.
+    pub finishes: bool,
+    pub outcome: WriteOutcome,
+    /// The earlier write that this one overwrote or duplicated.
+    pub conflict: Option<Conflict>,
+    /// A higher token that the store had already seen, or that had been issued but had not reached the store yet
+    /// (allowed by F-5).
+    pub newer_token: Option<FencingToken>,
+    /// The event in which the store handled the write.
+    pub event: EventId,
+}
+
+/// An earlier write that another leader overwrote or duplicated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Conflict {
+    pub writer: ProcessId,
+    pub at: Micros,
+    pub number: u64,
+}
+
+/// Counts of the store's writes and the anomalies they caused.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct WriteStats {
+    pub accepted: u64,
+    pub rejected: u64,
+    /// Accepted writes that had a stale token or conflicted with another leader's work.
+    pub corrupted: u64,
+    /// The corrupted writes that had a stale token.
+    pub stale: u64,
+    /// Database updates based on a version that another leader had already updated.
+    pub lost_updates: u64,
+    /// Scheduler jobs started by two leaders.
+    pub duplicate_runs: u64,
+    /// Scheduler jobs that were skipped.
+    pub missed_runs: u64,
+    /// Scheduler jobs that were still unfinished when a later job started.
+    pub unfinished_runs: u64,
+    /// Log offsets at which two leaders wrote different records.
+    pub diverged: u64,
+}
+
+/// Number of ledger entries, requests and work items that the store retains.
+const MAX_RETAINED: usize = 256;
+
+/// In `check_then_apply` mode, the delay from check to apply alternates between these two values.
+const SLOW_APPLY_DELAY: Micros = 400 * MILLISECOND;
+const FAST_APPLY_DELAY: Micros = 5 * MILLISECOND;
+
+/// The shared resource that leaders write to, with a ledger of recent writes.
+#[derive(Clone, Debug, Default)]
+pub struct Store {
+    pub config: StoreConfig,
+    pub job: Job,
+    /// The highest token that the store remembers seeing.
+    pub highest_token: Option<FencingToken>,
+    pub ledger: VecDeque<LedgerEntry>,
+    /// Total number of ledger entries, including evicted ones.
+    pub entry_count: u64,
+    pub stats: WriteStats,
+    /// The latest corrupting write, preferring one with a known `conflict`.
+    pub last_corruption: Option<LedgerEntry>,
+    /// Each distinct token and when it was first seen. Grows by one entry per term.
+    pub tokens: Vec<(Micros, FencingToken)>,
+    /// The latest version, job number or offset.
+    latest: u64,
+    /// The highest token ever accepted, even if the store has forgotten it. Used only to detect stale writes.
+    highest_accepted: Option<FencingToken>,
+    recent_requests: VecDeque<(ProcessId, u64)>,
+    recent_work: VecDeque<WorkItem>,
+    /// Jobs counted as unfinished, which may still finish.
+    unfinished_jobs: Vec<u64>,
+    /// Writes that passed the token check but are not applied yet, as (due time, request, entry).
+    pending_writes: Vec<(Micros, u64, LedgerEntry)>,
+    deferred_count: u64,
+    /// Each writer's latest granted token and its request number, so that a retry gets the same token.
+    grants: Vec<(ProcessId, u64, FencingToken)>,
+    grant_count: u64,
+    /// The first stale write accepted with fencing on, as (writer, its token, highest accepted token).
+    pub token_regression: Option<(ProcessId, FencingToken, FencingToken)>,
+}
+
+impl Store {
+    pub fn new(config: StoreConfig, job: Job) -> Store {
+        Store { config, job, ..Store::default() }
+    }
+
+    /// Switches to another job and discards the work records, whose numbers no longer apply.
+    pub fn change_job(&mut self, job: Job) {
+        self.job = job;
+        self.recent_work.clear();
+        self.unfinished_jobs.clear();
+    }
+
+    /// Discards the store's in-memory state.
+    pub fn crash(&mut self) {
+        self.pending_writes.clear();
+        if self.config.fencing == FencingMode::InMemory {
+            self.highest_token = None;
+        }
+    }
+
+    /// Handles a request and returns the response. A deferred write gets its response from `apply_pending`.
+    pub fn receive(&mut self, now: Micros, from: ProcessId, message: StoreMessage) -> Option<StoreMessage> {
+        match message {
+            StoreMessage::Read { request, token } => {
+                let granted = self.grant_token(now, from, request, token);
+                Some(StoreMessage::State { request, latest: self.latest, granted })
+            }
+            StoreMessage::RaiseFence { request, token } => match self.check_token(token) {
+                Some(seen) => Some(StoreMessage::Fenced { request, seen }),
+                None => {
+                    if !self.raised_elsewhere() {
+                        self.observe_token(now, token);
+                    }
+                    Some(StoreMessage::Accepted { request, latest: self.latest })
+                }
+            },
+            StoreMessage::Write { request, token, number, finishes } => {
+                let entry = LedgerEntry {
+                    at: now,
+                    writer: from,
+                    token,
+                    number,
+                    finishes,
+                    outcome: WriteOutcome::Accepted,
+                    conflict: None,
+                    newer_token: None,
+                    event: 0,
+                };
+                self.write(entry, request)
+            }
+            _ => None,
+        }
+    }
+
+    /// Applies the earliest deferred write that is due, without checking its token again (`check_then_apply`).
+    pub fn apply_pending(&mut self, now: Micros) -> Option<(ProcessId, StoreMessage)> {
+        let due = self.pending_writes.iter().enumerate().filter(|(_, (due, ..))| *due <= now);
+        let (first, _) = due.min_by_key(|(_, (due, ..))| *due)?;
+        let (_, request, entry) = self.pending_writes.remove(first);
+        Some((entry.writer, self.accept(LedgerEntry { at: now, ..entry }, request)))
+    }
+
+    /// Number of deferred writes.
+    pub fn pending_count(&self) -> usize {
+        self.pending_writes.len()
+    }
+
+    /// When the most recently deferred write will be applied.
+    pub fn last_pending_due(&self) -> Option<Micros> {
+        self.pending_writes.last().map(|&(due, ..)| due)
+    }
+
+    /// Adds what only the simulator knows to the entries from `first_new` on: the event and the highest token issued.
+    pub fn annotate(&mut self, first_new: u64, event: EventId, issued: Option<FencingToken>) {
+        let new_count = (self.entry_count - first_new).min(self.ledger.len() as u64) as usize;
+        let old_count = self.ledger.len() - new_count;
+        for entry in self.ledger.iter_mut().skip(old_count) {
+            entry.event = event;
+            if entry.outcome == WriteOutcome::Accepted && entry.token.is_some() && issued > entry.token {
+                entry.newer_token = issued;
+            }
+            if matches!(entry.outcome, WriteOutcome::Stale | WriteOutcome::Overwrote) {
+                // Prefer an example with a known conflict.
+                if entry.conflict.is_some() || self.last_corruption.is_none_or(|last| last.conflict.is_none()) {
+                    self.last_corruption = Some(*entry);
+                }
+            }
+        }
+    }
+
+    /// If the store issues tokens, atomically grants the next one to a reader that has none.
+    fn grant_token(
+        &mut self,
+        now: Micros,
+        from: ProcessId,
+        request: u64,
+        token: Option<FencingToken>,
+    ) -> Option<FencingToken> {
+        if !self.config.grants_tokens || token.is_some() {
+            return None;
+        }
+        if let Some(&(_, _, known)) = self.grants.iter().find(|grant| (grant.0, grant.1) == (from, request)) {
+            return Some(known);
+        }
+        self.grant_count += 1;
+        let token = FencingToken::new(self.grant_count);
+        self.grants.retain(|grant| grant.0 != from);
+        self.grants.push((from, request, token));
+        self.observe_token(now, Some(token));
+        Some(token)
+    }
+
+    /// F-7: each resource tracks its own highest token, so the fence must be raised on each one.
+    const fn raised_elsewhere(&self) -> bool {
+        matches!(self.config.fencing, FencingMode::RaisedElsewhere)
+    }
+
+    /// The fencing token check. Returns the highest token seen if `token` must be rejected.
+    fn check_token(&self, token: Option<FencingToken>) -> Option<FencingToken> {
+        let (highest, token) = (self.highest_token?, token?);
+        let too_old = match self.config.fencing {
+            FencingMode::Off => false,
+            FencingMode::Strict => token <= highest,
+            _ => token < highest,
+        };
+        too_old.then_some(highest)
+    }
+
+    fn observe_token(&mut self, now: Micros, token: Option<FencingToken>) {
+        let Some(token) = token else { return };
+        if self.highest_token.is_none_or(|highest| token > highest) {
+            self.highest_token = Some(token);
+        }
+        if self.tokens.iter().all(|&(_, known)| known != token) {
+            self.tokens.push((now, token));
+        }
+    }
+
+    fn write(&mut self, entry: LedgerEntry, request: u64) -> Option<StoreMessage> {
+        // F-6: check the token before deduplicating, so that a stale leader's retry is rejected too.
+        if let Some(seen) = self.check_token(entry.token) {
+            self.stats.rejected += 1;
+            self.append_to_ledger(LedgerEntry { outcome: WriteOutcome::Rejected, newer_token: Some(seen), ..entry });
+            return Some(StoreMessage::Fenced { request, seen });
+        }
+        if self.recent_requests.contains(&(entry.writer, request)) {
+            self.append_to_ledger(LedgerEntry { outcome: WriteOutcome::Duplicate, ..entry });
+            return Some(StoreMessage::Accepted { request, latest: self.latest });
+        }
+        if self.config.fencing == FencingMode::CheckThenApply {
+            // Alternate between slow and fast applies so that writes get reordered.
+            let delay = if self.deferred_count.is_multiple_of(2) { SLOW_APPLY_DELAY } else { FAST_APPLY_DELAY };
+            self.deferred_count += 1;
+            self.pending_writes.push((entry.at + delay, request, entry));
+            return None;
+        }
+        Some(self.accept(entry, request))
+    }
+
+    fn accept(&mut self, entry: LedgerEntry, request: u64) -> StoreMessage {
+        let previous_highest = self.highest_accepted;
+        let stale = matches!((entry.token, previous_highest), (Some(token), Some(highest)) if token < highest);
+        let conflict = self.apply_write(entry.at, entry.writer, entry.number, entry.finishes);
+        let outcome = match (stale, conflict) {
+            (true, _) => WriteOutcome::Stale,
+            (false, Some(_)) => WriteOutcome::Overwrote,
+            (false, None) => WriteOutcome::Accepted,
+        };
+        self.stats.accepted += 1;
+        self.stats.corrupted += u64::from(outcome != WriteOutcome::Accepted);
+        self.stats.stale += u64::from(outcome == WriteOutcome::Stale);
+        if let (true, Some(token), Some(highest)) = (stale, entry.token, self.highest_accepted) {
+            // The invariant doesn't apply with fencing off.
+            if self.config.fencing != FencingMode::Off {
+                self.token_regression.get_or_insert((entry.writer, token, highest));
+            }
+        }
+        self.observe_token(entry.at, entry.token);
+        self.highest_accepted = self.highest_accepted.max(entry.token);
+        self.remember_request(entry.writer, request);
+        let newer_token = previous_highest.filter(|_| stale);
+        self.append_to_ledger(LedgerEntry { outcome, conflict, newer_token, ..entry });
+        StoreMessage::Accepted { request, latest: self.latest }
+    }
+
+    fn remember_request(&mut self, from: ProcessId, request: u64) {
+        if self.recent_requests.len() == MAX_RETAINED {
+            self.recent_requests.pop_front();
+        }
+        self.recent_requests.push_back((from, request));
+    }
+
+    fn append_to_ledger(&mut self, entry: LedgerEntry) {
+        self.entry_count += 1;
+        if self.ledger.len() == MAX_RETAINED {
+            self.ledger.pop_front();
+        }
+        self.ledger.push_back(entry);
+    }
+}

@@ -1,0 +1,138 @@
+//! The state that a process exposes for rendering and for the inspector. Text is referenced by catalog ID.
+
+use super::cluster::process_id::ProcessId;
+use super::cluster::term_and_role::{RoleState, Term};
+use super::time::Micros;
+
+/// A value shown in the inspector or the CLI summary.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum DisplayValue {
+    Number(u64),
+    Numbers(Vec<u64>),
+    Process(ProcessId),
+    Processes(Vec<ProcessId>),
+    Term(Term),
+    Bool(bool),
+    CatalogId(&'static str),
+    Text(String),
+    Empty,
+}
+
+/// One piece of a node's state. `durable` state is on disk and survives a crash.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct InspectorRow {
+    pub id: &'static str,
+    pub value: DisplayValue,
+    pub durable: bool,
+}
+
+/// One cell in the row drawn below a node: a log entry, a Paxos slot or part of a vote.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LogCell {
+    /// The cell's label.
+    pub number: u64,
+    /// Shown before the number (`'e'`, `'z'` or `'s'` in a Zab vote), or a space for none.
+    pub prefix: char,
+    /// Determines the cell's color.
+    pub term: Term,
+    /// Whether the entry is committed or chosen, or decided a vote comparison. Drawn solid instead of dashed.
+    pub settled: bool,
+}
+
+/// The vote that a node cast, drawn in the color of its term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CastVote {
+    pub candidate: ProcessId,
+    pub term: Term,
+    /// False for a pre-vote, which is drawn as an outline.
+    pub binding: bool,
+}
+
+/// One voter's contribution to a `QuorumCount`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum VoterStatus {
+    Counted,
+    Rejected,
+    Pending,
+}
+
+/// A node's progress toward a quorum.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct QuorumCount {
+    /// Catalog ID of the thing being counted, such as `"votes"`, `"pre_votes"`, `"heard"` or `"promises"`.
+    pub label_id: &'static str,
+    /// One entry per configured voter.
+    pub voters: Vec<(ProcessId, VoterStatus)>,
+    pub needed: u8,
+    /// False for pre-votes, which are drawn as outlines.
+    pub binding: bool,
+}
+
+/// An entry in the vote table of a Zab server in the LOOKING state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReceivedVote {
+    pub from: ProcessId,
+    /// Labeled components in comparison order (`e 4`, `z 12`, `s 3`), followed by the round (`r 2`).
+    pub parts: [(char, u64); 4],
+    /// Whether the vote counts toward the quorum that the server is collecting.
+    pub in_quorum: bool,
+}
+
+/// A running timer, drawn as a ring around its node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TimerProgress {
+    pub timer: u8,
+    pub set_at: Micros,
+    pub due_at: Micros,
+}
+
+/// A snapshot of one process for display.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Inspection {
+    pub role_state: RoleState,
+    /// The second line of text inside the node, as a catalog ID and a value: `("term", 8)`.
+    pub subtitle: Option<(&'static str, DisplayValue)>,
+    /// The timer to display. If it is running, the world fills in `timer_progress`.
+    pub displayed_timer: Option<u8>,
+    pub timer_progress: Option<TimerProgress>,
+    /// When the leader was last heard from and when its leadership expires. Filled in by the world.
+    pub leader_expiry: Option<(Micros, Micros)>,
+    pub vote: Option<CastVote>,
+    /// Oldest first. `log_start` is the index of the first cell.
+    pub log: Vec<LogCell>,
+    pub log_start: u64,
+    pub card: Vec<InspectorRow>,
+    pub quorum: Option<QuorumCount>,
+    /// The vote table in server order, including this server's own vote.
+    pub received_votes: Vec<ReceivedVote>,
+    /// The processes that this node is waiting for or watching, drawn as arrows.
+    pub waits_for: Vec<ProcessId>,
+    /// Cells of `log` that other processes are watching, as (watcher, cell number).
+    pub watched_cells: Vec<(ProcessId, u64)>,
+    /// The text below the node, as catalog IDs and values: `("round", 2)`.
+    pub caption: Vec<(&'static str, DisplayValue)>,
+    pub rows: Vec<InspectorRow>,
+}
+
+impl Inspection {
+    /// Adds a row for in-memory state.
+    pub fn add_row(&mut self, id: &'static str, value: DisplayValue) {
+        self.rows.push(InspectorRow { id, value, durable: false });
+    }
+
+    /// The old and new voters during joint consensus.
+    pub fn joint_voters(&self) -> Option<[&[ProcessId]; 2]> {
+        let processes_in_row = |id| {
+            self.rows.iter().find_map(|row| match &row.value {
+                DisplayValue::Processes(processes) if row.id == id => Some(processes.as_slice()),
+                _ => None,
+            })
+        };
+        Some([processes_in_row("members_before")?, processes_in_row("members")?])
+    }
+
+    /// Adds a row for state that is on disk.
+    pub fn add_durable_row(&mut self, id: &'static str, value: DisplayValue) {
+        self.rows.push(InspectorRow { id, value, durable: true });
+    }
+}

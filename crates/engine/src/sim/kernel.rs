@@ -1,0 +1,340 @@
+//! The protocol-independent state of a world: clock, event queue, RNGs, network, process status and history. It is not
+//! generic, so it is compiled once for all protocols.
+
+use super::changes::Changes;
+use super::checks::client_history::ClientHistory;
+use super::checks::leadership_metrics::{Metrics, Status};
+use super::cluster::membership::Members;
+use super::cluster::process_id::{ProcessId, Topology};
+use super::cluster::term_and_role::{Role, RoleState};
+use super::event::{Event, EventId, EventKind};
+use super::event_queue::EventQueue;
+use super::faults::random_pauses::PauseConfig;
+use super::faults::slow_disk::DiskConfig;
+use super::fencing::leader_writes::STORE_KINDS;
+use super::fencing::store::{Store, StoreMessage};
+use super::fencing::workload::{LeaderWorker, WorkloadConfig};
+use super::history::History;
+use super::network::delay_and_loss::{Network, NetworkConfig};
+use super::network::in_flight::{DelayFilter, Disruption, DropFilter, Flight, MessageCounts};
+use super::rng::{Pcg, StreamKind, process_stream};
+use super::rule::{Reason, Rule};
+use super::time::{END_OF_TIME, Micros};
+use super::timers::Timers;
+use std::collections::VecDeque;
+
+/// The simulator's bookkeeping for one process, apart from its protocol state.
+#[derive(Clone, Debug)]
+pub struct ProcessRuntime {
+    pub incarnation: u32,
+    pub write_count: u32,
+    pub protocol_rng: Pcg,
+    pub disk_rng: Pcg,
+    pub pause_rng: Pcg,
+    /// Indexes of the flights that arrived during a pause.
+    pub inbox: VecDeque<u32>,
+    /// Connection changes during a pause, as (inbox length at the time, peer slot, is up).
+    pub pending_link_changes: VecDeque<(usize, u8, bool)>,
+    /// When the most recent disk write will be durable.
+    pub disk_free_at: Micros,
+    pub disk: DiskConfig,
+    pub wiped: bool,
+    pub pause_generation: u32,
+    /// When the process last started, crashed, paused or resumed.
+    pub status_since: Micros,
+    /// The role at the time of the last crash or pause.
+    pub role_when_stopped: Role,
+    drift_ppm: i32,
+    drift_since: Micros,
+    clock_at_drift: Micros,
+}
+
+#[derive(Clone, Debug)]
+pub struct Kernel {
+    pub topology: Topology,
+    /// The membership according to the latest leader or, before the first election, to the nodes that have started.
+    pub members: Members,
+    pub seed: u64,
+    pub now: Micros,
+    pub steps: u64,
+    /// Number of steps and scripted actions at the current simulated time.
+    pub steps_this_instant: u32,
+    pub event_count: EventId,
+    pub queue: EventQueue,
+    pub timers: Timers,
+    pub network: Network,
+    pub pauses: PauseConfig,
+    pub runtimes: Vec<ProcessRuntime>,
+    pub statuses: Vec<Status>,
+    pub role_states: Vec<RoleState>,
+    pub metrics: Metrics,
+    pub history: History,
+    pub flights: Vec<Flight>,
+    pub recently_lost: VecDeque<Flight>,
+    pub counts_by_kind: Vec<MessageCounts>,
+    pub drop_filters: Vec<DropFilter>,
+    pub delay_filters: Vec<DelayFilter>,
+    pub clients: ClientHistory,
+    pub changes: Changes,
+    pub disruption: Disruption,
+    pub workload: WorkloadConfig,
+    pub store: Store,
+    /// Indexed by slot.
+    pub workers: Vec<LeaderWorker>,
+    /// Payloads of messages to and from the store, by flight index.
+    pub(super) store_payloads: Vec<Option<StoreMessage>>,
+    /// Bitmask over `Settings::SWITCHES` of the rules that were disabled at any point in this run.
+    pub disabled_rules: u64,
+    /// False if the protocol's leaders write without a fencing token.
+    pub has_fencing_tokens: bool,
+    /// Indexes of reusable entries in `flights`.
+    pub(super) free_flights: Vec<u32>,
+    cause: Option<EventId>,
+    step_event: EventId,
+    /// Time of the latest step or action.
+    pub last_step_at: Micros,
+    rule: Option<Rule>,
+}
+
+impl Kernel {
+    pub fn new(
+        topology: Topology,
+        network: NetworkConfig,
+        pauses: PauseConfig,
+        seed: u64,
+        kind_count: usize,
+    ) -> Kernel {
+        let mut kernel = Kernel {
+            topology,
+            members: Members::all_voters(topology),
+            seed,
+            now: 0,
+            steps: 0,
+            steps_this_instant: 0,
+            event_count: 0,
+            queue: EventQueue::default(),
+            timers: Timers::default(),
+            network: Network::new(topology, network, seed),
+            pauses,
+            runtimes: Vec::new(),
+            statuses: Vec::new(),
+            role_states: Vec::new(),
+            metrics: Metrics::default(),
+            history: History::new(0),
+            flights: Vec::new(),
+            recently_lost: VecDeque::new(),
+            counts_by_kind: vec![MessageCounts::default(); kind_count + STORE_KINDS.len()],
+            drop_filters: Vec::new(),
+            delay_filters: Vec::new(),
+            clients: ClientHistory::default(),
+            changes: Changes::default(),
+            disruption: Disruption::default(),
+            workload: WorkloadConfig::default(),
+            store: Store::default(),
+            workers: Vec::new(),
+            store_payloads: Vec::new(),
+            disabled_rules: 0,
+            has_fencing_tokens: true,
+            free_flights: Vec::new(),
+            cause: None,
+            step_event: 0,
+            last_step_at: 0,
+            rule: None,
+        };
+        kernel.reset(seed);
+        kernel
+    }
+
+    /// Returns to the initial state with a new seed, reusing allocations.
+    pub fn reset(&mut self, seed: u64) {
+        let topology = self.topology;
+        self.seed = seed;
+        self.members = Members::all_voters(topology);
+        (self.now, self.steps, self.steps_this_instant, self.event_count) = (0, 0, 0, 0);
+        self.queue.clear();
+        self.timers.reset(topology.process_count());
+        self.network.reset(seed);
+        self.runtimes.clear();
+        self.runtimes.extend(topology.all().map(|process| {
+            let stream = |kind| process_stream(seed, kind, process.code());
+            ProcessRuntime {
+                incarnation: 0,
+                write_count: 0,
+                protocol_rng: stream(StreamKind::Protocol),
+                disk_rng: stream(StreamKind::Disk),
+                pause_rng: stream(StreamKind::Pause),
+                inbox: VecDeque::new(),
+                pending_link_changes: VecDeque::new(),
+                disk_free_at: 0,
+                disk: DiskConfig::default(),
+                wiped: false,
+                pause_generation: 0,
+                status_since: 0,
+                role_when_stopped: Role::Follower,
+                drift_ppm: 0,
+                drift_since: 0,
+                clock_at_drift: 0,
+            }
+        }));
+        self.statuses.clear();
+        self.statuses.resize(topology.slot_count(), Status::Down);
+        self.statuses[topology.process_count()] = Status::Up;
+        self.workers.clear();
+        self.workers.resize(topology.process_count(), LeaderWorker::default());
+        self.store_payloads.clear();
+        self.role_states.clear();
+        self.role_states.resize(topology.slot_count(), RoleState::default());
+        self.metrics.reset();
+        self.history = History::new(self.history.capacity());
+        self.flights.clear();
+        self.recently_lost.clear();
+        self.counts_by_kind.fill(MessageCounts::default());
+        self.drop_filters.clear();
+        self.delay_filters.clear();
+        self.free_flights.clear();
+        self.clients.reset();
+        self.changes = Changes::default();
+        self.disruption = Disruption::default();
+        (self.cause, self.step_event, self.last_step_at, self.rule) = (None, 0, 0, None);
+    }
+
+    /// Reseeds the process and link RNGs without changing any other state.
+    pub fn reseed(&mut self, seed: u64) {
+        for (process, runtime) in self.topology.all().zip(&mut self.runtimes) {
+            runtime.protocol_rng = process_stream(seed, StreamKind::Protocol, process.code());
+            runtime.disk_rng = process_stream(seed, StreamKind::Disk, process.code());
+            runtime.pause_rng = process_stream(seed, StreamKind::Pause, process.code());
+        }
+        self.network.reseed(seed);
+    }
+
+    pub fn advance_to(&mut self, now: Micros) {
+        debug_assert!(now >= self.now, "time runs backwards");
+        if now > self.now {
+            self.now = now;
+            self.steps_this_instant = 0;
+        }
+    }
+
+    /// A process's local time, including clock drift.
+    pub fn local_now(&self, slot: usize) -> Micros {
+        let runtime = &self.runtimes[slot];
+        if runtime.drift_ppm == 0 {
+            return runtime.clock_at_drift + (self.now - runtime.drift_since);
+        }
+        runtime.clock_at_drift
+            + scale(self.now - runtime.drift_since, 1_000_000 + i64::from(runtime.drift_ppm), 1_000_000)
+    }
+
+    /// Converts a process's local time to simulated time, assuming its current drift.
+    pub fn world_time(&self, slot: usize, local: Micros) -> Micros {
+        let clock = self.local_now(slot);
+        let to_world = |local: Micros| scale(local, 1_000_000, 1_000_000 + i64::from(self.runtimes[slot].drift_ppm));
+        if local < clock {
+            self.now.saturating_sub(to_world(clock - local))
+        } else {
+            self.now + to_world(local - clock)
+        }
+    }
+
+    pub fn set_drift(&mut self, slot: usize, drift_ppm: i32) {
+        let clock = self.local_now(slot);
+        let runtime = &mut self.runtimes[slot];
+        runtime.clock_at_drift = clock;
+        runtime.drift_since = self.now;
+        runtime.drift_ppm = drift_ppm.clamp(-900_000, 9_000_000);
+    }
+
+    pub fn drift(&self, slot: usize) -> i32 {
+        self.runtimes[slot].drift_ppm
+    }
+
+    /// Starts a timer. `duration` is measured on the process's local clock.
+    pub fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {
+        let drift = self.runtimes[slot].drift_ppm;
+        // Don't round down to zero, or a process could keep setting the same timer without time advancing.
+        let min_duration = duration.min(1);
+        let duration = if drift == 0 {
+            duration
+        } else {
+            scale(duration, 1_000_000, 1_000_000 + i64::from(drift)).max(min_duration)
+        };
+        let due = self.now.saturating_add(duration).min(END_OF_TIME);
+        self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
+    }
+
+    /// Records the first event of a step.
+    pub fn begin_step(&mut self, process: ProcessId, kind: EventKind, cause: Option<EventId>) {
+        self.disruption = Disruption::default();
+        self.rule = None;
+        self.cause = cause;
+        self.step_event = self.event_count;
+        self.push(process, kind, true);
+        self.cause = Some(self.step_event);
+    }
+
+    /// Records the first event of an action, which doesn't count as a step.
+    pub fn begin_action(&mut self, process: ProcessId, kind: EventKind) {
+        self.disruption = Disruption { from_action: true, ..Disruption::default() };
+        self.rule = None;
+        self.cause = None;
+        self.step_event = self.event_count;
+        self.push(process, kind, true);
+        self.cause = Some(self.step_event);
+    }
+
+    /// Records a further event in the current step.
+    pub fn record(&mut self, process: ProcessId, kind: EventKind) -> EventId {
+        let id = self.event_count;
+        self.push(process, kind, false);
+        id
+    }
+
+    #[inline]
+    fn push(&mut self, process: ProcessId, kind: EventKind, starts_step: bool) {
+        if self.history.is_enabled() {
+            self.history.push(Event {
+                id: self.event_count,
+                at: self.now,
+                process,
+                kind,
+                cause: self.cause,
+                starts_step,
+                rule: self.rule,
+                reason: None,
+            });
+        }
+        self.event_count += 1;
+    }
+
+    pub fn because(&mut self, rule: Rule) {
+        self.rule = Some(rule);
+        if self.history.is_enabled() {
+            self.history.set_rule(self.step_event, rule);
+        }
+    }
+
+    /// The rule most recently cited in this step.
+    pub fn rule(&self) -> Option<Rule> {
+        self.rule
+    }
+
+    pub fn set_rule(&mut self, rule: Option<Rule>) {
+        self.rule = rule;
+    }
+
+    pub fn ignore(&mut self, reason: Reason) {
+        if self.history.is_enabled() {
+            self.history.set_reason(self.step_event, reason);
+        }
+    }
+
+    /// The first event of the current step.
+    pub fn step_event(&self) -> EventId {
+        self.step_event
+    }
+}
+
+fn scale(duration: Micros, numerator: i64, denominator: i64) -> Micros {
+    (u128::from(duration) * numerator.max(1) as u128 / denominator.max(1) as u128) as Micros
+}

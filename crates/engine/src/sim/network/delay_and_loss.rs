@@ -1,0 +1,258 @@
+//! The network model: decides the latency, loss and duplication of each message on each link.
+
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::term_and_role::Role;
+use crate::sim::config::settings::{Field, FieldKind, Settings, Value};
+use crate::sim::event::LossReason;
+use crate::sim::faults::LinkConfig;
+use crate::sim::faults::slow_disk::DISK_LATENCY_RANGE;
+use crate::sim::protocol::Transport;
+use crate::sim::rng::{Pcg, link_stream};
+use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+
+/// The delay that a lost packet adds on a connection. This is TCP's usual minimum.
+pub const RETRANSMISSION_TIMEOUT: Micros = 200 * MILLISECOND;
+
+/// Default latency and failure rates for all links and disks.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct NetworkConfig {
+    /// Inclusive bounds of the uniformly distributed one-way latency, which is at least 1 µs.
+    pub latency: (Micros, Micros),
+    /// Probability, in parts per million, that a message takes `tail_latency` instead of `latency`.
+    pub tail_probability: u32,
+    pub tail_latency: (Micros, Micros),
+    pub loss: u32,
+    pub duplicate: u32,
+    /// Bounds of the disk write latency. `(0, 0)` makes writes instant.
+    pub disk_latency: (Micros, Micros),
+}
+
+impl Default for NetworkConfig {
+    fn default() -> NetworkConfig {
+        NetworkConfig {
+            latency: (10 * MILLISECOND, 20 * MILLISECOND),
+            tail_probability: 0,
+            tail_latency: (200 * MILLISECOND, 400 * MILLISECOND),
+            loss: 0,
+            duplicate: 0,
+            disk_latency: (0, 0),
+        }
+    }
+}
+
+impl Settings for NetworkConfig {
+    const FIELDS: &'static [Field] = &[
+        Field { key: 0, id: "latency", kind: FieldKind::Range { low: 1, high: 60 * SECOND } },
+        Field { key: 1, id: "tail_chance", kind: FieldKind::Probability },
+        Field { key: 2, id: "tail_latency", kind: FieldKind::Range { low: 1, high: HOUR } },
+        Field { key: 3, id: "loss", kind: FieldKind::Probability },
+        Field { key: 4, id: "duplicate", kind: FieldKind::Probability },
+        Field { key: 5, id: "disk", kind: DISK_LATENCY_RANGE },
+    ];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] = &[("near", NetworkConfig::default)];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            0 => Value::Range(self.latency.0, self.latency.1),
+            1 => Value::Probability(self.tail_probability),
+            2 => Value::Range(self.tail_latency.0, self.tail_latency.1),
+            3 => Value::Probability(self.loss),
+            4 => Value::Probability(self.duplicate),
+            _ => Value::Range(self.disk_latency.0, self.disk_latency.1),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (0, Value::Range(low, high)) => self.latency = (low, high),
+            (1, Value::Probability(probability)) => self.tail_probability = probability,
+            (2, Value::Range(low, high)) => self.tail_latency = (low, high),
+            (3, Value::Probability(probability)) => self.loss = probability,
+            (4, Value::Probability(probability)) => self.duplicate = probability,
+            (5, Value::Range(low, high)) => self.disk_latency = (low, high),
+            _ => {}
+        }
+    }
+}
+
+/// A directed link between two processes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Link {
+    rng: Pcg,
+    /// Number of messages sent on this link.
+    pub sent: u32,
+    pub cut: bool,
+    pub overrides: LinkConfig,
+    /// The latest arrival scheduled on the connection. Later messages can't arrive before it.
+    last_arrival: Micros,
+    /// Whether messages on the connection are waiting for the link to heal.
+    stalled: bool,
+}
+
+/// The network's decision for one message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Delivery {
+    Arrives(Micros),
+    /// The message arrives twice, at these times.
+    Duplicated(Micros, Micros),
+    Lost(LossReason),
+    /// The message waits for a cut connection to heal.
+    Stalled,
+}
+
+impl Link {
+    /// `now` includes any injected delay.
+    fn plan_delivery(&mut self, config: &NetworkConfig, transport: Transport, now: Micros) -> Delivery {
+        let latency = self.overrides.latency.unwrap_or(config.latency);
+        let loss = self.overrides.loss.unwrap_or(config.loss);
+        match transport {
+            Transport::Datagram => {
+                if self.cut {
+                    return Delivery::Lost(LossReason::LinkCut);
+                }
+                if self.rng.bernoulli(loss) {
+                    return Delivery::Lost(LossReason::Random);
+                }
+                let first = now + sample_latency(&mut self.rng, latency, config);
+                if self.rng.bernoulli(config.duplicate) {
+                    return Delivery::Duplicated(first, now + sample_latency(&mut self.rng, latency, config));
+                }
+                Delivery::Arrives(first)
+            }
+            Transport::Connection => {
+                if self.cut || self.stalled {
+                    self.stalled = true;
+                    return Delivery::Stalled;
+                }
+                let mut arrives_at = now + sample_latency(&mut self.rng, latency, config);
+                if self.rng.bernoulli(loss) {
+                    arrives_at += RETRANSMISSION_TIMEOUT;
+                }
+                self.last_arrival = arrives_at.max(self.last_arrival);
+                Delivery::Arrives(self.last_arrival)
+            }
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Network {
+    pub topology: Topology,
+    pub config: NetworkConfig,
+    links: Vec<Link>,
+    /// The groups of the latest partition, for rendering. Empty once all links are healed.
+    pub groups: Vec<Vec<ProcessId>>,
+    /// Isolated processes and their roles at the time, in the order in which they were isolated.
+    pub isolated: Vec<(ProcessId, Role)>,
+    /// Number of directed links that are cut.
+    pub cut_count: u32,
+}
+
+impl Network {
+    pub fn new(topology: Topology, config: NetworkConfig, seed: u64) -> Network {
+        let mut network =
+            Network { topology, config, links: Vec::new(), groups: Vec::new(), isolated: Vec::new(), cut_count: 0 };
+        network.reset(seed);
+        network
+    }
+
+    pub fn reset(&mut self, seed: u64) {
+        let topology = self.topology;
+        self.links.clear();
+        for from in topology.all() {
+            self.links.extend(topology.all().map(|to| Link {
+                rng: link_stream(seed, from.code(), to.code()),
+                sent: 0,
+                cut: false,
+                overrides: LinkConfig::default(),
+                last_arrival: 0,
+                stalled: false,
+            }));
+        }
+        self.groups.clear();
+        self.isolated.clear();
+        self.cut_count = 0;
+    }
+
+    pub fn reseed(&mut self, seed: u64) {
+        let topology = self.topology;
+        let endpoints = topology.all().flat_map(|from| topology.all().map(move |to| (from, to)));
+        for ((from, to), link) in endpoints.zip(&mut self.links) {
+            link.rng = link_stream(seed, from.code(), to.code());
+        }
+    }
+
+    fn index(&self, from: ProcessId, to: ProcessId) -> usize {
+        self.topology.slot(from) * self.topology.slot_count() + self.topology.slot(to)
+    }
+
+    pub fn link(&self, from: ProcessId, to: ProcessId) -> &Link {
+        &self.links[self.index(from, to)]
+    }
+
+    pub fn link_mut(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {
+        let index = self.index(from, to);
+        &mut self.links[index]
+    }
+
+    pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.link(from, to).cut
+    }
+
+    /// Cuts or restores a directed link. Returns true if its state changed.
+    pub fn set_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) -> bool {
+        let link = self.link_mut(from, to);
+        if link.cut == cut {
+            return false;
+        }
+        link.cut = cut;
+        link.stalled = false;
+        if cut {
+            self.cut_count += 1;
+        } else {
+            self.cut_count -= 1;
+        }
+        true
+    }
+
+    /// Decides the delivery of a message sent now, and returns it with the message's sequence number on the link.
+    pub fn plan_delivery(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        transport: Transport,
+        now: Micros,
+        extra_delay: Micros,
+    ) -> (Delivery, u32) {
+        let index = self.index(from, to);
+        let link = &mut self.links[index];
+        link.sent += 1;
+        (link.plan_delivery(&self.config, transport, now.saturating_add(extra_delay)), link.sent)
+    }
+
+    /// Picks the arrival time of the next message on a connection, preserving FIFO order.
+    pub fn reserve_arrival(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
+        let config = self.config;
+        let link = self.link_mut(from, to);
+        let latency = link.overrides.latency.unwrap_or(config.latency);
+        let arrives_at = now + sample_latency(&mut link.rng, latency, &config);
+        link.last_arrival = arrives_at.max(link.last_arrival);
+        link.last_arrival
+    }
+
+    /// Prevents later messages on a connection from arriving before `at`.
+    pub fn hold_until(&mut self, from: ProcessId, to: ProcessId, at: Micros) {
+        let link = self.link_mut(from, to);
+        link.last_arrival = link.last_arrival.max(at);
+    }
+
+    /// When `to` learns that `from` opened or closed their connection.
+    pub fn notification_time(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
+        self.reserve_arrival(from, to, now)
+    }
+}
+
+fn sample_latency(rng: &mut Pcg, latency: (Micros, Micros), config: &NetworkConfig) -> Micros {
+    let (low, high) = if rng.bernoulli(config.tail_probability) { config.tail_latency } else { latency };
+    rng.between(low, high).max(1)
+}

@@ -1,0 +1,259 @@
+//! Sends messages and tracks them until they are delivered or lost.
+
+use super::delay_and_loss::Delivery;
+use super::message::{FieldValues, Shape};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::Term;
+use crate::sim::event::{EventId, EventKind, LossReason, MessageRef};
+use crate::sim::event_queue::QueueItem;
+use crate::sim::faults::{MessageId, Target};
+use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use crate::sim::insertion_sort::insertion_sort_by_key;
+use crate::sim::kernel::Kernel;
+use crate::sim::protocol::Transport;
+use crate::sim::time::{END_OF_TIME, Micros};
+
+/// A message in flight. The payload is stored separately under the same index.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Flight {
+    pub message: MessageRef,
+    pub shape: Shape,
+    pub term: Option<Term>,
+    pub sent_at: Micros,
+    /// The scheduled arrival time, even if the message is lost. `END_OF_TIME` while it is stalled.
+    pub arrives_at: Micros,
+    pub sent_event: EventId,
+    /// When the message was lost, which may be before `arrives_at`. Equals `sent_at` until then.
+    pub lost_at: Micros,
+    pub state: FlightState,
+    pub transport: Transport,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FlightState {
+    InFlight,
+    /// Waiting for a cut connection to heal.
+    Stalled,
+    /// Waiting in a paused process's inbox.
+    InInbox,
+    Lost(LossReason),
+    /// An unused entry in `Kernel::flights`.
+    Free,
+}
+
+/// Counters for one kind of message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct MessageCounts {
+    pub sent: u64,
+    pub delivered: u64,
+    pub lost: u64,
+}
+
+/// Delay and loss between nodes during the current step or action. Used to check the assumptions of protocols that need
+/// bounded delays.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Disruption {
+    /// Whether an injected action, rather than the protocol, started the step.
+    pub from_action: bool,
+    /// The highest latency of any message scheduled or delivered.
+    pub max_latency: Micros,
+    /// Whether a message was lost for a reason other than its receiver being down.
+    pub message_lost: bool,
+}
+
+/// Drops matching messages as they are sent.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DropFilter {
+    pub kind: Option<u8>,
+    pub from: Option<Target>,
+    pub to: Option<Target>,
+    /// Drop only the next match.
+    pub once: bool,
+}
+
+/// Delays matching messages as they are sent.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DelayFilter {
+    pub kind: Option<u8>,
+    pub from: Option<Target>,
+    pub to: Option<Target>,
+    pub delay: Micros,
+}
+
+/// Number of lost messages retained for rendering.
+const MAX_RECENTLY_LOST: usize = 32;
+
+impl Kernel {
+    /// Sends a message and returns the flight indexes for its payload: none if it is lost, two if it is duplicated.
+    #[allow(clippy::too_many_arguments)]
+    pub fn send(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        kind: u8,
+        shape: Shape,
+        term: Option<Term>,
+        values: FieldValues,
+        transport: Transport,
+    ) -> [Option<u32>; 2] {
+        let extra_delay = self.injected_delay(&MessageRef { from, to, nth: 0, kind, values });
+        let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now, extra_delay);
+        let message = MessageRef { from, to, nth, kind, values };
+        // A stalled message keeps being retransmitted, so it can't be dropped.
+        let delivery = if delivery != Delivery::Stalled && self.should_drop(&message) {
+            Delivery::Lost(LossReason::Dropped)
+        } else {
+            delivery
+        };
+        self.message_counts_mut(kind).sent += 1;
+        self.changes.network = true;
+        let (arrives_at, loss) = match delivery {
+            Delivery::Arrives(at) | Delivery::Duplicated(at, _) => (Some(at), None),
+            Delivery::Lost(reason) => (None, Some(reason)),
+            Delivery::Stalled => (None, None),
+        };
+        if let Delivery::Duplicated(_, duplicate_at) = delivery {
+            self.note_latency(&message, duplicate_at - self.now);
+        }
+        match arrives_at {
+            Some(at) => self.note_latency(&message, at - self.now),
+            None => self.note_loss(&message),
+        }
+        let sent_event = self.record(from, EventKind::Sent { message, arrives_at, loss });
+        let flight = Flight {
+            message,
+            shape,
+            term,
+            sent_at: self.now,
+            arrives_at: arrives_at.unwrap_or(END_OF_TIME),
+            sent_event,
+            lost_at: self.now,
+            state: FlightState::InFlight,
+            transport,
+        };
+        match delivery {
+            Delivery::Arrives(_) => [Some(self.schedule_flight(flight)), None],
+            Delivery::Duplicated(_, duplicate_at) => [
+                Some(self.schedule_flight(flight)),
+                Some(self.schedule_flight(Flight { arrives_at: duplicate_at, ..flight })),
+            ],
+            Delivery::Stalled => [Some(self.allocate_flight(Flight { state: FlightState::Stalled, ..flight })), None],
+            Delivery::Lost(reason) => {
+                self.message_counts_mut(kind).lost += 1;
+                let latency = self.network.link(from, to).overrides.latency.unwrap_or(self.network.config.latency);
+                let would_arrive = self.now + latency.0.midpoint(latency.1);
+                self.record_lost(Flight { arrives_at: would_arrive, ..flight }, reason);
+                [None, None]
+            }
+        }
+    }
+
+    /// Records a message's latency in `disruption`.
+    pub fn note_latency(&mut self, message: &MessageRef, latency: Micros) {
+        if message.from.is_node() && message.to.is_node() {
+            self.disruption.max_latency = self.disruption.max_latency.max(latency);
+        }
+    }
+
+    /// Records in `disruption` that a message is lost or delayed indefinitely.
+    pub fn note_loss(&mut self, message: &MessageRef) {
+        self.disruption.message_lost |= message.from.is_node() && message.to.is_node();
+    }
+
+    /// The longest delay among the filters that match a message.
+    fn injected_delay(&self, message: &MessageRef) -> Micros {
+        let matching =
+            self.delay_filters.iter().filter(|filter| self.matches(message, filter.kind, filter.from, filter.to));
+        matching.map(|filter| filter.delay).max().unwrap_or(0)
+    }
+
+    fn should_drop(&mut self, message: &MessageRef) -> bool {
+        if self.drop_filters.is_empty() {
+            return false;
+        }
+        let hit =
+            self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to));
+        let Some(index) = hit else { return false };
+        if self.drop_filters[index].once {
+            self.drop_filters.remove(index);
+        }
+        true
+    }
+
+    /// Whether a message has the given kind, sender and receiver. `None` matches anything.
+    pub fn matches(&self, message: &MessageRef, kind: Option<u8>, from: Option<Target>, to: Option<Target>) -> bool {
+        kind.is_none_or(|kind| kind == message.kind)
+            && from.is_none_or(|target| self.resolve(target) == Some(message.from))
+            && to.is_none_or(|target| self.resolve(target) == Some(message.to))
+    }
+
+    pub fn record_lost(&mut self, flight: Flight, reason: LossReason) {
+        if self.recently_lost.len() == MAX_RECENTLY_LOST {
+            self.recently_lost.pop_front();
+        }
+        self.recently_lost.push_back(Flight { state: FlightState::Lost(reason), lost_at: self.now, ..flight });
+        self.changes.network = true;
+    }
+
+    /// The counters for a message kind. The store's kinds follow the protocol's.
+    pub fn message_counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
+        let index = self.counts_index(kind);
+        &mut self.counts_by_kind[index]
+    }
+
+    pub fn message_counts(&self, kind: u8) -> MessageCounts {
+        self.counts_by_kind.get(self.counts_index(kind)).copied().unwrap_or_default()
+    }
+
+    fn counts_index(&self, kind: u8) -> usize {
+        match kind.checked_sub(FIRST_STORE_KIND) {
+            Some(offset) => self.counts_by_kind.len() - STORE_KINDS.len() + usize::from(offset),
+            None => usize::from(kind),
+        }
+    }
+
+    /// Stores a flight, schedules its arrival and returns its index.
+    #[inline]
+    pub fn schedule_flight(&mut self, flight: Flight) -> u32 {
+        let index = self.allocate_flight(flight);
+        self.queue.push(flight.arrives_at, QueueItem::Arrival { flight: index });
+        index
+    }
+
+    #[inline]
+    fn allocate_flight(&mut self, flight: Flight) -> u32 {
+        if let Some(index) = self.free_flights.pop() {
+            self.flights[index as usize] = flight;
+            return index;
+        }
+        self.flights.push(flight);
+        self.flights.len() as u32 - 1
+    }
+
+    /// Releases a flight's entry. The caller must remove the payload.
+    pub fn free_flight(&mut self, index: u32) {
+        self.flights[index as usize].state = FlightState::Free;
+        self.free_flights.push(index);
+        self.changes.network = true;
+    }
+
+    /// The index of a message that is still in flight or stalled.
+    pub fn find_flight(&self, id: MessageId) -> Option<u32> {
+        let has_id = |flight: &Flight| {
+            matches!(flight.state, FlightState::InFlight | FlightState::Stalled)
+                && flight.message.from == id.from
+                && flight.message.to == id.to
+                && flight.message.nth == id.nth
+        };
+        self.flights.iter().position(has_id).map(|index| index as u32)
+    }
+
+    /// The indexes of a directed link's flights in the given state, sorted by send order.
+    pub fn flights_on_link(&self, from: ProcessId, to: ProcessId, state: FlightState) -> Vec<u32> {
+        let on_link = |flight: &Flight| flight.state == state && flight.message.from == from && flight.message.to == to;
+        let flights = self.flights.iter().enumerate().filter(|(_, flight)| on_link(flight));
+        let mut found: Vec<(u32, u32)> = flights.map(|(index, flight)| (flight.message.nth, index as u32)).collect();
+        insertion_sort_by_key(&mut found, |&(nth, _)| nth);
+        found.into_iter().map(|(_, index)| index).collect()
+    }
+}

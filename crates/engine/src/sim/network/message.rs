@@ -1,0 +1,78 @@
+//! Protocol-independent metadata about messages.
+
+/// The symbol used to draw a message.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Shape {
+    /// Outlined ballot: a request for a vote, a promise or an election.
+    Request,
+    /// Filled ballot: a request was granted.
+    Grant,
+    /// Crossed ballot: a request was rejected.
+    Reject,
+    /// Disc: a heartbeat or other keepalive.
+    Heartbeat,
+    Reply,
+    /// Disc with a page: log entries.
+    Entries,
+    /// Page with a seal: a write with a fencing token.
+    Write,
+    /// A command or an announcement.
+    Command,
+}
+
+/// The function of a message kind. Protocol-independent code uses this instead of message IDs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Purpose {
+    /// Helps choose a leader, so it counts toward the cost of an election.
+    Election,
+    /// Asks for the sender to become leader. A receiver that ignores it with a reason has rejected it.
+    Candidacy,
+    /// Any other request that can be rejected or ignored.
+    Request,
+    /// Always a rejection. A response that can go either way has a `granted` or `success` field instead.
+    Rejection,
+    /// Names the sender's choice of leader, which is drawn as a ballot.
+    Vote,
+    /// A binding vote or promise, which the sender persists before sending.
+    DurableVote,
+    /// Only shows that the sender is alive. Omitted from sequence diagrams and the condensed event log.
+    Heartbeat,
+    /// Sent regularly in normal operation. Omitted from the condensed event log unless it carries entries.
+    Routine,
+    /// Carries log entries.
+    Replication,
+}
+
+/// Describes one of a protocol's message types. Its number is its index in `Message::KINDS`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct MessageKind {
+    /// Stable ID, used in scenario files and catalog keys, such as `"vote_request"`.
+    pub id: &'static str,
+    /// The names of the entries in `FieldValues`, in order.
+    pub fields: &'static [&'static str],
+    pub purposes: &'static [Purpose],
+}
+
+impl MessageKind {
+    pub fn has_purpose(&self, purpose: Purpose) -> bool {
+        self.purposes.contains(&purpose)
+    }
+}
+
+/// A message's numeric fields, in the order of `MessageKind::fields`. Unused entries are `ABSENT`.
+pub type FieldValues = [u64; 5];
+
+/// Marks an entry of `FieldValues` that has no value.
+pub const ABSENT: u64 = u64::MAX;
+
+/// Implemented by each protocol's message type.
+pub trait Message: Clone + Eq + std::hash::Hash + std::fmt::Debug {
+    const KINDS: &'static [MessageKind];
+
+    /// Index into `KINDS`.
+    fn kind(&self) -> u8;
+    fn shape(&self) -> Shape;
+    /// The term that the message is sent for, which determines its color.
+    fn term(&self) -> Option<crate::sim::cluster::term_and_role::Term>;
+    fn field_values(&self) -> FieldValues;
+}

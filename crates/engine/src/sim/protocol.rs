@@ -1,0 +1,156 @@
+//! The `Protocol` trait that every election algorithm implements, and its supporting types.
+
+use super::checks::client_history::WriteDigest;
+use super::checks::invariants::InvariantChecker;
+use super::cluster::membership::{Members, MembershipChange};
+use super::cluster::node_set::NodeSet;
+use super::cluster::process_id::{ProcessId, Topology};
+use super::cluster::term_and_role::RoleState;
+use super::config::data_value::DataValue;
+use super::config::settings::Settings;
+use super::config::validation_error::ValidationError;
+use super::effects::Effects;
+use super::inspection::Inspection;
+use super::network::message::Message;
+use super::request::{AdminCommand, Request, RequestId};
+use super::time::Micros;
+use std::fmt::Debug;
+use std::hash::Hash;
+
+/// The delivery semantics between two processes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Transport {
+    /// Like UDP: messages may be lost, duplicated or reordered.
+    Datagram,
+    /// Like TCP: messages arrive in order, loss causes delay, a cut link stalls, and peers detect a crash.
+    Connection,
+}
+
+/// A protocol's timers, numbered from 0.
+pub trait Timer: Copy + Eq + Hash + Debug {
+    /// Stable IDs, indexed by timer number.
+    const NAMES: &'static [&'static str];
+    /// IDs of the timers that fire regularly in normal operation.
+    const ROUTINE: &'static [&'static str];
+    fn number(self) -> u8;
+    /// Only called with values returned by `number`.
+    fn from_number(number: u8) -> Self;
+}
+
+/// A process's durable state, which survives crashes and is updated one record at a time.
+pub trait Disk: Clone + Default + Eq + Hash + Debug {
+    /// One incremental update, never a copy of the whole disk.
+    type Record: Clone + Eq + Hash + Debug;
+    fn apply(&mut self, record: &Self::Record);
+}
+
+/// A change in the state of a connection.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum LinkChange {
+    Up,
+    Down,
+}
+
+/// Sequence number of a disk write within one incarnation of a process.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct WriteId(pub u32);
+
+/// The state machine that one process runs for an election algorithm.
+///
+/// Implementations must be deterministic and get time, randomness and settings only from `fx`. Model checking relies on
+/// equal states behaving identically. State that must survive a crash belongs in `Disk` and is written with
+/// `fx.persist`.
+pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
+    type Settings: Settings;
+    type Message: Message;
+    type Timer: Timer;
+    type Disk: Disk;
+    type Checker: InvariantChecker<Self>;
+
+    /// Whether the client history records the values that reads return. The web app's initial chunk omits this.
+    const RECORDS_READ_VALUES: bool = true;
+    /// Whether the membership can change during a run.
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = false;
+    /// Whether nodes can be removed entirely and a change can be forced without a quorum. If false, non-voters remain
+    /// learners.
+    const SUPPORTS_MEMBER_REMOVAL: bool = false;
+
+    /// Whether leaders get a fencing token. If not, a node writes as soon as it believes it is the leader.
+    fn has_fencing_tokens(_settings: &Self::Settings) -> bool {
+        true
+    }
+
+    /// Number of coordination service servers to run in addition to the nodes.
+    fn server_count(_settings: &Self::Settings) -> u8 {
+        0
+    }
+    /// The catalog ID of a warning if the nodes' settings are unlikely to work.
+    fn settings_warning(_nodes: &[Self::Settings]) -> Option<&'static str> {
+        None
+    }
+    /// The longest time a candidate waits for votes, or `None` if it never gives up.
+    fn vote_timeout(_settings: &Self::Settings) -> Option<Micros> {
+        None
+    }
+    fn transport(_settings: &Self::Settings, _from: ProcessId, _to: ProcessId) -> Transport {
+        Transport::Datagram
+    }
+    /// Applies one field of a scenario file's `initial` entry to a disk.
+    ///
+    /// # Errors
+    /// Returns an error if the field is unknown or its value is invalid.
+    fn init_disk_field(
+        disk: &mut Self::Disk,
+        topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError>;
+
+    /// Fills in disk state that is implied by the initial state of other disks.
+    fn reconcile_disks(_disks: &mut Vec<(ProcessId, Self::Disk)>) {}
+
+    /// Creates the process's state on first start and after every restart.
+    fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;
+    fn on_message(&mut self, from: ProcessId, message: Self::Message, fx: &mut Effects<'_, Self>);
+    fn on_timer(&mut self, timer: Self::Timer, fx: &mut Effects<'_, Self>);
+    /// Called when a disk write is durable. A node may count its own vote or acknowledgment only from then on.
+    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Effects<'_, Self>);
+    /// Called when a `Transport::Connection` to a peer comes up or breaks.
+    fn on_link_change(&mut self, _peer: ProcessId, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Effects<'_, Self>);
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Self>);
+    /// Handles an operator's membership change. Only called if `SUPPORTS_MEMBERSHIP_CHANGES` is true.
+    fn on_membership_change(&mut self, _change: MembershipChange, _nodes: NodeSet, _fx: &mut Effects<'_, Self>) {}
+
+    /// This process's view of the membership, or `None` if the membership is fixed.
+    fn members(&self) -> Option<Members> {
+        None
+    }
+
+    /// The local times at which this process last heard from the leader and at which its lease or session expires, if
+    /// it tracks them.
+    fn leader_expiry(&self, _settings: &Self::Settings) -> Option<(Micros, Micros)> {
+        None
+    }
+
+    /// The digest of the write at `index`, as in `Response::Written`. `None` if the protocol stores no writes.
+    fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
+        None
+    }
+    /// The digest of the `nth` committed write known to this process, starting at 1.
+    fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
+        self.digest_at(nth)
+    }
+    /// The digest of the write at `index` on a crashed process's disk.
+    fn digest_on_disk(_disk: &Self::Disk, _index: u64) -> Option<WriteDigest> {
+        None
+    }
+
+    /// The current role, term and leader. Called after every event at this process, so it must be cheap.
+    fn role_state(&self) -> RoleState;
+    /// Describes the process for rendering and the inspector. Called only on demand.
+    fn inspect(&self, disk: &Self::Disk, inspection: &mut Inspection);
+    /// Describes the durable state of a crashed process.
+    fn inspect_disk(disk: &Self::Disk, inspection: &mut Inspection);
+}

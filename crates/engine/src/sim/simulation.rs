@@ -1,0 +1,62 @@
+//! The protocol-independent interface to a running simulation.
+
+use super::changes::Changes;
+use super::checks::invariants::InvariantStatus;
+use super::cluster::process_id::ProcessId;
+use super::config::settings::{DisableableRule, Field, Value};
+use super::event::EventId;
+use super::faults::{Fault, Initiator};
+use super::history::History;
+use super::inspection::Inspection;
+use super::kernel::Kernel;
+use super::network::message::MessageKind;
+use super::time::Micros;
+
+/// An object-safe interface to `World`, used by the player, the web app, the lab and the CLI.
+pub trait Simulation {
+    /// The protocol-independent state, such as the clock, network, roles and metrics.
+    fn kernel(&self) -> &Kernel;
+    fn next_event_at(&self) -> Option<Micros>;
+    /// Processes the next scheduled event, if there is one.
+    fn step(&mut self) -> Changes;
+    /// Processes all events up to and including `until`, then advances the clock to `until`.
+    fn run_until(&mut self, until: Micros) -> Changes;
+    /// Advances the clock without processing events. No event may be due before `until`.
+    fn advance_to(&mut self, until: Micros);
+    /// Applies an action at the current time.
+    fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
+    /// A snapshot of one process for display.
+    fn inspect(&self, process: ProcessId) -> Inspection;
+    fn invariants(&self) -> &[InvariantStatus];
+    fn message_kinds(&self) -> &'static [MessageKind];
+    fn timer_names(&self) -> &'static [&'static str];
+    /// IDs of the timers that fire regularly in normal operation.
+    fn routine_timers(&self) -> &'static [&'static str];
+    fn setting_fields(&self) -> &'static [Field];
+    /// The rules that can be disabled.
+    fn switches(&self) -> &'static [DisableableRule];
+    /// The current value of a protocol setting on one process.
+    fn setting(&self, process: ProcessId, key: u8) -> Value;
+    /// Starts a new history that retains up to `capacity` events. History is off by default.
+    fn enable_history(&mut self, capacity: usize);
+    /// Turns invariant checking on or off. It is on by default.
+    fn set_invariant_checks(&mut self, enabled: bool);
+    fn history_mut(&mut self) -> &mut History;
+    /// Clones the world without its history.
+    fn checkpoint(&mut self) -> Box<dyn Simulation>;
+    /// Continues the run with a new seed. Does nothing if the protocol has no disableable rules, since no caller needs
+    /// it then.
+    fn reseed(&mut self, seed: u64);
+    /// Restarts the run with a new seed, reusing allocations.
+    fn restart(&mut self, seed: u64);
+
+    fn history(&self) -> &History {
+        &self.kernel().history
+    }
+    fn now(&self) -> Micros {
+        self.kernel().now
+    }
+    fn event_count(&self) -> EventId {
+        self.kernel().event_count
+    }
+}

@@ -1,0 +1,161 @@
+//! Drops, duplicates, delays or immediately delivers messages in flight.
+
+use super::ActionResult;
+use crate::sim::event::{EventKind, LossReason};
+use crate::sim::event_queue::QueueItem;
+use crate::sim::faults::MessageSelector;
+use crate::sim::insertion_sort::insertion_sort_by_key;
+use crate::sim::network::in_flight::{DelayFilter, DropFilter, Flight, FlightState};
+use crate::sim::protocol::{Protocol, Transport};
+use crate::sim::rule::Reason;
+use crate::sim::time::{END_OF_TIME, Micros};
+use crate::sim::world::World;
+
+const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
+
+/// Messages are not duplicated beyond this many flights, because repeated duplication would exhaust memory.
+const MAX_FLIGHTS_FOR_DUPLICATION: usize = 50_000;
+
+impl<P: Protocol> World<P> {
+    fn select_flights(&self, selector: MessageSelector) -> Vec<u32> {
+        let is_in_flight = |index: &u32| {
+            matches!(self.kernel.flights[*index as usize].state, FlightState::InFlight | FlightState::Stalled)
+        };
+        match selector {
+            MessageSelector::One(id) => self.kernel.find_flight(id).into_iter().collect(),
+            MessageSelector::Matching { kind, from, to } | MessageSelector::All { kind, from, to } => {
+                (0..self.kernel.flights.len() as u32)
+                    .filter(is_in_flight)
+                    .filter(|&index| self.kernel.matches(&self.kernel.flights[index as usize].message, kind, from, to))
+                    .collect()
+            }
+        }
+    }
+
+    pub(super) fn with_messages(&mut self, selector: MessageSelector, action: impl Fn(&mut Self, u32)) -> ActionResult {
+        let flights = self.select_flights(selector);
+        if flights.is_empty() {
+            return Err(NO_SUCH_MESSAGE);
+        }
+        for index in flights {
+            action(self, index);
+        }
+        Ok(())
+    }
+
+    pub(super) fn drop_messages(&mut self, selector: MessageSelector) -> ActionResult {
+        let flights = self.select_flights(selector);
+        for &index in &flights {
+            let flight = self.kernel.flights[index as usize];
+            let message = flight.message;
+            if flight.transport == Transport::Connection && flight.state != FlightState::InFlight {
+                // The message is stalled on a cut connection, or was already lost along with an earlier one.
+                continue;
+            }
+            self.kernel.record(message.from, EventKind::Lost { message, reason: LossReason::Dropped });
+            self.kernel.note_loss(&message);
+            self.drop_flight(index, LossReason::Dropped);
+            self.reset_connection_after(&flight);
+        }
+        match selector {
+            MessageSelector::One(_) if flights.is_empty() => return Err(NO_SUCH_MESSAGE),
+            MessageSelector::Matching { kind, from, to } if flights.is_empty() => {
+                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: true });
+            }
+            MessageSelector::All { kind, from, to } => {
+                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: false })
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn delay_messages(&mut self, selector: MessageSelector, delay: Micros) -> ActionResult {
+        let flights = self.select_flights(selector);
+        if let MessageSelector::All { kind, from, to } = selector {
+            self.kernel.delay_filters.push(DelayFilter { kind, from, to, delay });
+        } else if flights.is_empty() {
+            return Err(NO_SUCH_MESSAGE);
+        }
+        // Compute all arrival times first and apply them in send order, because a delay on a connection also moves
+        // later messages.
+        let new_arrival = |index: u32| {
+            let flight = &self.kernel.flights[index as usize];
+            (flight.message.nth, index, flight.arrives_at.saturating_add(delay))
+        };
+        let mut delayed: Vec<(u32, u32, Micros)> = flights.into_iter().map(new_arrival).collect();
+        insertion_sort_by_key(&mut delayed, |&(nth, ..)| nth);
+        delayed.into_iter().for_each(|(_, index, at)| self.move_arrival(index, at));
+        Ok(())
+    }
+
+    /// Drops the later messages on a dropped message's connection and resets it, since a connection can't have gaps.
+    fn reset_connection_after(&mut self, flight: &Flight) {
+        let (from, to, nth) = (flight.message.from, flight.message.to, flight.message.nth);
+        if flight.transport != Transport::Connection {
+            return;
+        }
+        for later in self.kernel.flights_on_link(from, to, FlightState::InFlight) {
+            let message = self.kernel.flights[later as usize].message;
+            if message.nth > nth {
+                self.kernel.record(to, EventKind::Lost { message, reason: LossReason::ConnectionReset });
+                self.drop_flight(later, LossReason::ConnectionReset);
+            }
+        }
+        self.reset_connection(from, to, flight.transport);
+    }
+
+    pub(super) fn duplicate(&mut self, index: u32) {
+        let flight = self.kernel.flights[index as usize];
+        if self.kernel.flights.len() >= MAX_FLIGHTS_FOR_DUPLICATION {
+            return;
+        }
+        if flight.transport == Transport::Connection {
+            // A connection discards duplicates.
+            return;
+        }
+        if flight.state != FlightState::InFlight {
+            return;
+        }
+        // Store payloads and protocol payloads are stored separately.
+        let store_message = self.kernel.store_payloads.get(index as usize).copied().flatten();
+        let payload = self.payloads.get(index as usize).cloned().flatten();
+        let copy = self.kernel.schedule_flight(Flight { arrives_at: flight.arrives_at + 1, ..flight });
+        if let Some(store_message) = store_message {
+            self.kernel.put_store_payload(copy, store_message);
+        } else if let Some(payload) = payload {
+            self.put_payload(copy, payload);
+        }
+        self.kernel.changes.network = true;
+    }
+
+    pub(super) fn move_arrival(&mut self, index: u32, at: Micros) {
+        let flight = self.kernel.flights[index as usize];
+        if flight.state != FlightState::InFlight {
+            return;
+        }
+        let at = at.min(END_OF_TIME);
+        self.kernel.note_latency(&flight.message, at - flight.sent_at);
+        if flight.transport == Transport::Datagram {
+            return self.reschedule(index, at);
+        }
+        // Preserve FIFO order: earlier messages can't arrive after this one, and later ones can't arrive before it.
+        let (from, to, nth) = (flight.message.from, flight.message.to, flight.message.nth);
+        for other in self.kernel.flights_on_link(from, to, FlightState::InFlight) {
+            let entry = &self.kernel.flights[other as usize];
+            let (sent_earlier, arrives_at) = (entry.message.nth <= nth, entry.arrives_at);
+            if sent_earlier && arrives_at > at || !sent_earlier && arrives_at <= at || other == index {
+                self.reschedule(other, at);
+            }
+        }
+        self.kernel.network.hold_until(from, to, at);
+    }
+
+    pub(super) fn reschedule(&mut self, index: u32, at: u64) {
+        let flight = &mut self.kernel.flights[index as usize];
+        flight.arrives_at = at;
+        flight.state = FlightState::InFlight;
+        self.kernel.queue.push(at, QueueItem::Arrival { flight: index });
+        self.kernel.changes.network = true;
+    }
+}

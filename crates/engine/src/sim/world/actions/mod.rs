@@ -1,0 +1,255 @@
+//! Applies each kind of `Fault` to the world.
+
+pub mod message_faults;
+pub mod partitions;
+pub mod settings;
+
+use super::World;
+use crate::sim::checks::invariants::InvariantChecker;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::membership::MembershipChange;
+use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::event::EventKind;
+use crate::sim::faults::{Fault, Initiator, Target};
+use crate::sim::history::Action;
+use crate::sim::protocol::Protocol;
+use crate::sim::request::{AdminCommand, Request, ShortText};
+use crate::sim::rule::Reason;
+
+const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
+const ALREADY_DOWN: Reason = Reason("already_down");
+const ALREADY_UP: Reason = Reason("already_up");
+const NOT_RUNNING: Reason = Reason("not_running");
+const NOT_PAUSED: Reason = Reason("not_paused");
+const FIXED_MEMBERSHIP: Reason = Reason("members_stay");
+
+type ActionResult = Result<(), Reason>;
+
+impl<P: Protocol> World<P> {
+    pub(super) fn apply_action(&mut self, initiator: Initiator, fault: &Fault) {
+        let resolved = match *fault {
+            Fault::Restart(target) => self.kernel.resolve_stopped(target, Status::Down),
+            Fault::Resume(target, _) => self.kernel.resolve_stopped(target, Status::Paused),
+            Fault::Rejoin(target) => self.kernel.resolve_isolated(target),
+            _ => fault.target().and_then(|target| self.kernel.resolve(target)),
+        };
+        let index = self.kernel.history.actions.len() as u32;
+        if self.kernel.history.is_enabled() {
+            self.kernel.history.actions.push(Action {
+                at: self.kernel.now,
+                initiator,
+                fault: fault.clone(),
+                target: resolved,
+            });
+        }
+        self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
+        if let Err(reason) = self.execute_action(fault, resolved) {
+            self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
+            self.kernel.ignore(reason);
+        }
+        if self.checks_enabled {
+            self.with_view(|checker, view, verdicts, _| checker.on_action(view, verdicts));
+        }
+    }
+
+    fn execute_action(&mut self, fault: &Fault, resolved: Option<ProcessId>) -> ActionResult {
+        // For a restart, resume or rejoin, the role was resolved among the stopped or isolated processes.
+        let recovery_target = resolved.map(Target::Process).ok_or(NO_SUCH_TARGET);
+        match *fault {
+            Fault::Crash(target) if self.resolve(target)? == ProcessId::Store => self.crash_store(),
+            Fault::Restart(_) if recovery_target? == Target::Process(ProcessId::Store) => self.restart_store(),
+            Fault::Crash(target) => self.with_live(target, |world, slot| world.crash(slot)),
+            Fault::Wipe(target) => {
+                let slot = self.process_slot(target)?;
+                if self.kernel.statuses[slot] != Status::Down {
+                    self.crash(slot);
+                }
+                self.wipe(slot);
+                self.after_event(slot);
+                Ok(())
+            }
+            Fault::Restart(_) => self.restart_process(recovery_target?),
+            Fault::Pause(target) => self.with_running(target, |world, slot| world.pause(slot, false)),
+            Fault::Resume(_, order) => {
+                let slot = self.process_slot(recovery_target?)?;
+                if self.kernel.statuses[slot] != Status::Paused {
+                    return Err(NOT_PAUSED);
+                }
+                self.resume(slot, order);
+                self.schedule_pause(slot);
+                self.after_event(slot);
+                Ok(())
+            }
+            Fault::CutLink { from, to, both } => self.set_cut(from, to, both, true),
+            Fault::HealLink { from, to, both } => self.set_cut(from, to, both, false),
+            Fault::Isolate(target) => self.set_isolated(target, true),
+            Fault::Rejoin(_) => self.set_isolated(recovery_target?, false),
+            Fault::Partition(ref groups) => self.partition(groups),
+            Fault::Heal => self.heal(),
+            Fault::ConfigureLink { from, to, both, config } => {
+                let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+                self.kernel.network.link_mut(from, to).overrides = config;
+                if both {
+                    self.kernel.network.link_mut(to, from).overrides = config;
+                }
+                self.kernel.changes.network = true;
+                Ok(())
+            }
+            Fault::Drop(selector) => self.drop_messages(selector),
+            Fault::Duplicate(selector) => self.with_messages(selector, |world, index| world.duplicate(index)),
+            Fault::Delay(selector, duration) => self.delay_messages(selector, duration),
+            Fault::Deliver(selector) => {
+                self.with_messages(selector, |world, index| world.move_arrival(index, world.kernel.now))
+            }
+            Fault::Drift(target, drift_ppm) => {
+                let slot = self.process_slot(target)?;
+                self.kernel.set_drift(slot, drift_ppm);
+                self.kernel.changes.slots |= 1 << slot;
+                Ok(())
+            }
+            Fault::SlowDisk(target, disk) => {
+                let slot = self.process_slot(target)?;
+                self.kernel.runtimes[slot].disk = disk;
+                self.kernel.changes.slots |= 1 << slot;
+                Ok(())
+            }
+            Fault::Write(text, target) => self.send_client_request(target, Request::Write(text)),
+            Fault::ConcurrentWrites(count, target) => {
+                let mut result = Ok(());
+                for _ in 0..count {
+                    result = self.write_unique_value(target);
+                }
+                result
+            }
+            Fault::Read(text, target) => self.send_client_request(target, Request::Read(text)),
+            Fault::TimeoutNow(target) => self.send_admin_command(target, AdminCommand::TimeoutNow),
+            Fault::Transfer { from, to } => {
+                let to = to.map(|to| self.resolve(to)).transpose()?;
+                self.send_admin_command(from, AdminCommand::Transfer(to))
+            }
+            Fault::Resign(target) => self.send_admin_command(target, AdminCommand::Resign),
+            Fault::ForgetLeader(target) => self.send_admin_command(target, AdminCommand::ForgetLeader),
+            Fault::ChangeMember(change, target, via) => {
+                let node = self.resolve(target)?;
+                self.change_members(change, node.into(), via)
+            }
+            Fault::SetVoters(change, nodes, via) => self.change_members(change, nodes, via),
+            Fault::ChangeSetting(scope, key, value) => self.change_setting(scope, key, value),
+        }
+    }
+
+    fn resolve(&self, target: Target) -> Result<ProcessId, Reason> {
+        self.kernel.resolve(target).ok_or(NO_SUCH_TARGET)
+    }
+
+    fn process_slot(&self, target: Target) -> Result<usize, Reason> {
+        match self.resolve(target)? {
+            ProcessId::Store => Err(NO_SUCH_TARGET),
+            process => Ok(self.kernel.topology.slot(process)),
+        }
+    }
+
+    /// Runs `action` on a target that is running or paused.
+    fn with_live(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
+        let slot = self.process_slot(target)?;
+        if self.kernel.statuses[slot] == Status::Down {
+            return Err(ALREADY_DOWN);
+        }
+        action(self, slot);
+        self.after_event(slot);
+        Ok(())
+    }
+
+    /// Runs `action` on a target that is running.
+    fn with_running(&mut self, target: Target, action: impl FnOnce(&mut Self, usize)) -> ActionResult {
+        let slot = self.process_slot(target)?;
+        if self.kernel.statuses[slot] != Status::Up {
+            return Err(NOT_RUNNING);
+        }
+        action(self, slot);
+        self.after_event(slot);
+        Ok(())
+    }
+
+    fn crash_store(&mut self) -> ActionResult {
+        let slot = self.kernel.topology.process_count();
+        if self.kernel.statuses[slot] == Status::Down {
+            return Err(ALREADY_DOWN);
+        }
+        self.kernel.record(ProcessId::Store, EventKind::Crashed);
+        self.kernel.statuses[slot] = Status::Down;
+        self.kernel.store.crash();
+        Ok(())
+    }
+
+    fn restart_store(&mut self) -> ActionResult {
+        let slot = self.kernel.topology.process_count();
+        if self.kernel.statuses[slot] != Status::Down {
+            return Err(ALREADY_UP);
+        }
+        self.kernel.runtimes[slot].incarnation += 1;
+        self.kernel
+            .record(ProcessId::Store, EventKind::Started { incarnation: self.kernel.runtimes[slot].incarnation });
+        self.kernel.statuses[slot] = Status::Up;
+        Ok(())
+    }
+
+    fn restart_process(&mut self, target: Target) -> ActionResult {
+        let slot = self.process_slot(target)?;
+        if self.kernel.statuses[slot] != Status::Down {
+            return Err(ALREADY_UP);
+        }
+        self.boot(slot);
+        self.after_event(slot);
+        Ok(())
+    }
+
+    fn send_admin_command(&mut self, target: Target, command: AdminCommand) -> ActionResult {
+        self.with_running(target, |world, slot| {
+            world.dispatch(slot, |instance, fx| instance.on_admin_command(command, fx))
+        })
+    }
+
+    fn change_members(&mut self, change: MembershipChange, nodes: NodeSet, via: Target) -> ActionResult {
+        if !P::SUPPORTS_MEMBERSHIP_CHANGES {
+            return Err(FIXED_MEMBERSHIP);
+        }
+        // The cluster size may have been reduced since the action was created.
+        if nodes.is_empty() || !(nodes - NodeSet::up_to(self.kernel.topology.nodes)).is_empty() {
+            return Err(NO_SUCH_TARGET);
+        }
+        self.with_running(via, |world, slot| {
+            world.dispatch(slot, |instance, fx| instance.on_membership_change(change, nodes, fx))
+        })
+    }
+
+    /// Sends a client write whose value is derived from its request ID.
+    fn write_unique_value(&mut self, target: Target) -> ActionResult {
+        let text = ShortText::new(&format!("w{}", self.kernel.clients.count() + 1)).unwrap_or_default();
+        self.send_client_request(target, Request::Write(text))
+    }
+
+    fn send_client_request(&mut self, target: Target, request: Request) -> ActionResult {
+        let (is_read, value) = match request {
+            Request::Write(text) => (false, text.to_u64()),
+            Request::Read(text) => (true, text.to_u64()),
+        };
+        let running = self.process_slot(target).and_then(|slot| match self.kernel.statuses[slot] {
+            Status::Up => Ok(slot),
+            Status::Paused | Status::Down => Err(NOT_RUNNING),
+        });
+        if running.is_err() && !is_read {
+            self.kernel.clients.record_unroutable_write(self.kernel.now);
+        }
+        let slot = running?;
+        let process = self.kernel.topology.process_at(slot);
+        let id =
+            self.kernel.clients.record_request((self.kernel.now, self.kernel.event_count), process, is_read, value);
+        self.kernel.record(process, EventKind::ClientRequest { id, is_read, value });
+        self.with_view(|checker, view, verdicts, _| checker.on_client_request(view, process, id, request, verdicts));
+        self.dispatch(slot, |instance, fx| instance.on_client_request(id, request, fx));
+        self.after_event(slot);
+        Ok(())
+    }
+}

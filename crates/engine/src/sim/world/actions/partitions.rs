@@ -1,0 +1,110 @@
+//! Network partitions: cuts and heals links, isolates processes and splits the cluster into groups.
+
+use super::{ActionResult, NO_SUCH_TARGET};
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::faults::Target;
+use crate::sim::insertion_sort::insertion_sort_by_key;
+use crate::sim::network::in_flight::FlightState;
+use crate::sim::protocol::Protocol;
+use crate::sim::rule::Reason;
+use crate::sim::world::World;
+
+const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
+
+impl<P: Protocol> World<P> {
+    fn set_link_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) {
+        if from == to || !self.kernel.network.set_cut(from, to, cut) {
+            return;
+        }
+        self.kernel.changes.network = true;
+        if cut {
+            return;
+        }
+        for index in self.kernel.flights_on_link(from, to, FlightState::Stalled) {
+            let at = self.kernel.network.reserve_arrival(from, to, self.kernel.now);
+            self.reschedule(index, at);
+        }
+    }
+
+    pub(super) fn set_cut(&mut self, from: Target, to: Target, both: bool, cut: bool) -> ActionResult {
+        let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+        self.set_link_cut(from, to, cut);
+        if both {
+            self.set_link_cut(to, from, cut);
+        }
+        self.clear_groups_if_healed();
+        Ok(())
+    }
+
+    pub(super) fn set_isolated(&mut self, target: Target, cut: bool) -> ActionResult {
+        let process = self.resolve(target)?;
+        for other in self.kernel.topology.all() {
+            self.set_link_cut(process, other, cut);
+            self.set_link_cut(other, process, cut);
+        }
+        let isolated = &mut self.kernel.network.isolated;
+        isolated.retain(|&(other, _)| other != process);
+        if cut {
+            isolated.push((process, self.kernel.role_states[self.kernel.topology.slot(process)].role));
+        }
+        self.clear_groups_if_healed();
+        Ok(())
+    }
+
+    /// Cuts all links between the groups. Links that are already cut stay cut.
+    pub(super) fn partition(&mut self, groups: &[Vec<Target>]) -> ActionResult {
+        let topology = self.kernel.topology;
+        let mut sides: Vec<Vec<ProcessId>> = Vec::new();
+        for group in groups {
+            let mut side = group.iter().map(|&target| self.resolve(target)).collect::<Result<Vec<_>, _>>()?;
+            // A role may resolve to a process that is already in an earlier group.
+            side.retain(|process| !sides.iter().flatten().any(|other| other == process));
+            sides.push(side);
+        }
+        if sides.is_empty() {
+            return Err(NO_SUCH_TARGET);
+        }
+        for process in topology.all() {
+            // Unlisted processes join the first group. An unlisted store keeps its links.
+            if process != ProcessId::Store && !sides.iter().any(|side| side.contains(&process)) {
+                sides[0].push(process);
+            }
+        }
+        if sides.iter().filter(|side| !side.is_empty()).count() < 2 {
+            return Err(ALL_ON_ONE_SIDE);
+        }
+        for side in 0..sides.len() {
+            for other in (0..sides.len()).filter(|&other| other != side) {
+                for from in 0..sides[side].len() {
+                    for to in 0..sides[other].len() {
+                        self.set_link_cut(sides[side][from], sides[other][to], true);
+                    }
+                }
+            }
+        }
+        for side in &mut sides {
+            insertion_sort_by_key(side, |&process| process);
+        }
+        self.kernel.network.groups = sides;
+        Ok(())
+    }
+
+    pub(super) fn heal(&mut self) -> ActionResult {
+        for from in self.kernel.topology.all() {
+            for to in self.kernel.topology.all() {
+                self.set_link_cut(from, to, false);
+            }
+        }
+        self.kernel.drop_filters.clear();
+        self.kernel.delay_filters.clear();
+        self.kernel.network.isolated.clear();
+        self.clear_groups_if_healed();
+        Ok(())
+    }
+
+    fn clear_groups_if_healed(&mut self) {
+        if self.kernel.network.cut_count == 0 {
+            self.kernel.network.groups.clear();
+        }
+    }
+}

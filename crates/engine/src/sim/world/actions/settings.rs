@@ -1,0 +1,70 @@
+//! Changes settings during a run.
+
+use super::ActionResult;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::config::settings::{DISABLED_RULES_KEY, Settings, Value};
+use crate::sim::faults::random_pauses::PauseConfig;
+use crate::sim::faults::{SettingScope, Target};
+use crate::sim::fencing::store::StoreConfig;
+use crate::sim::fencing::workload::WorkloadConfig;
+use crate::sim::network::delay_and_loss::NetworkConfig;
+use crate::sim::protocol::Protocol;
+use crate::sim::request::AdminCommand;
+use crate::sim::rule::Reason;
+use crate::sim::world::World;
+
+const BAD_VALUE: Reason = Reason("bad_value");
+
+impl<P: Protocol> World<P> {
+    pub(super) fn change_setting(&mut self, scope: SettingScope, key: u8, value: Value) -> ActionResult {
+        let fields = match scope {
+            SettingScope::Protocol | SettingScope::Node(_) => P::Settings::FIELDS,
+            SettingScope::Network => NetworkConfig::FIELDS,
+            SettingScope::Pauses => PauseConfig::FIELDS,
+            SettingScope::Workload => WorkloadConfig::FIELDS,
+            SettingScope::Store => StoreConfig::FIELDS,
+        };
+        let field = fields.iter().find(|field| field.key == key);
+        let is_rule_mask = key == DISABLED_RULES_KEY && matches!(scope, SettingScope::Protocol | SettingScope::Node(_));
+        if !is_rule_mask && field.is_none_or(|field| !field.kind.accepts(value))
+            || is_rule_mask && !P::Settings::is_valid_rule_mask(value)
+        {
+            return Err(BAD_VALUE);
+        }
+        match scope {
+            SettingScope::Network => self.kernel.network.config.set(key, value),
+            SettingScope::Pauses => {
+                self.kernel.pauses.set(key, value);
+                self.schedule_pauses();
+            }
+            SettingScope::Workload => {
+                self.kernel.workload.set(key, value);
+                self.kernel.change_job();
+            }
+            SettingScope::Store => {
+                self.kernel.store.config.set(key, value);
+                self.kernel.changes.slots |= 1 << self.kernel.topology.process_count();
+            }
+            SettingScope::Protocol => {
+                for slot in 0..self.settings.len() {
+                    self.change_process_setting(slot, key, value, P::Settings::set);
+                }
+                self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.settings[0]);
+            }
+            SettingScope::Node(process) => {
+                let slot = self.process_slot(Target::Process(process))?;
+                self.change_process_setting(slot, key, value, P::Settings::set_for_node);
+            }
+        }
+        Ok(())
+    }
+
+    fn change_process_setting(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
+        set(&mut self.settings[slot], key, value);
+        self.record_disabled_rules(slot);
+        if self.kernel.statuses[slot] == Status::Up {
+            self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::SettingsChanged, fx));
+            self.after_event(slot);
+        }
+    }
+}

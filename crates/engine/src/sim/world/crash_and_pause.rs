@@ -1,0 +1,281 @@
+//! Starts, crashes, wipes, pauses and resumes processes, and updates their connections.
+
+use super::World;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::event::{EventKind, LossReason};
+use crate::sim::event_queue::QueueItem;
+use crate::sim::faults::ResumeOrder;
+use crate::sim::network::in_flight::FlightState;
+use crate::sim::protocol::{Protocol, Transport};
+use crate::sim::time::Micros;
+
+impl<P: Protocol> World<P> {
+    pub(super) fn boot(&mut self, slot: usize) {
+        let process = self.kernel.topology.process_at(slot);
+        let now = self.kernel.now;
+        self.incarnations[slot] += 1;
+        let runtime = &mut self.kernel.runtimes[slot];
+        runtime.incarnation += 1;
+        runtime.write_count = 0;
+        runtime.disk_free_at = now;
+        runtime.status_since = now;
+        let incarnation = runtime.incarnation;
+        // A process that has just started is not leading or following, so the metrics need no update.
+        self.kernel.statuses[slot] = Status::Up;
+        self.kernel.changes.role_states = true;
+        self.kernel.changes.leadership = true;
+        if incarnation == 1 && now == 0 {
+            self.kernel.begin_action(process, EventKind::Started { incarnation });
+        } else {
+            self.kernel.record(process, EventKind::Started { incarnation });
+        }
+        let local_now = self.kernel.local_now(slot);
+        let runtime = &mut self.kernel.runtimes[slot];
+        let mut fx = crate::sim::effects::Effects {
+            me: process,
+            topology: self.kernel.topology,
+            settings: &self.settings[slot],
+            now: local_now,
+            rng: &mut runtime.protocol_rng,
+            running_timers: self.kernel.timers.running_mask_mut(slot),
+            write_count: &mut runtime.write_count,
+            out: &mut self.effects,
+        };
+        let instance = P::on_start(&self.disks[slot], &mut fx);
+        self.processes[slot] = Some(instance);
+        self.apply_effects(slot);
+        self.schedule_pause(slot);
+        if incarnation > 1 || now > 0 {
+            self.notify_links_up(slot);
+        }
+    }
+
+    pub(super) fn crash(&mut self, slot: usize) {
+        let process = self.kernel.topology.process_at(slot);
+        self.kernel.record(process, EventKind::Crashed);
+        self.processes[slot] = None;
+        self.pending_io[slot].clear();
+        self.kernel.timers.cancel_all(slot);
+        self.kernel.reset_worker(slot);
+        let inbox = std::mem::take(&mut self.kernel.runtimes[slot].inbox);
+        for flight in inbox {
+            let message = self.kernel.flights[flight as usize].message;
+            self.kernel.record(process, EventKind::Lost { message, reason: LossReason::ReceiverDown });
+            self.drop_flight(flight, LossReason::ReceiverDown);
+        }
+        self.kernel.runtimes[slot].pending_link_changes.clear();
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
+        self.set_status(slot, Status::Down);
+        self.break_all_connections(slot);
+        self.kernel.clients.record_crash(process);
+        self.detect_lost_writes(process, None);
+    }
+
+    pub(super) fn wipe(&mut self, slot: usize) {
+        let process = self.kernel.topology.process_at(slot);
+        let old_disk = std::mem::take(&mut self.disks[slot]);
+        self.kernel.runtimes[slot].wiped = true;
+        self.kernel.record(process, EventKind::Wiped);
+        // Wiping an empty disk loses nothing. Clients of a coordination service always have empty disks.
+        if old_disk != P::Disk::default() {
+            self.with_view(|_, _, verdicts, _| verdicts.void_after_disk_loss(process));
+        }
+        self.detect_lost_writes(process, None);
+    }
+
+    pub(super) fn pause(&mut self, slot: usize, random: bool) {
+        self.kernel.runtimes[slot].pause_generation += 1;
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
+        self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Paused { random });
+        self.set_status(slot, Status::Paused);
+    }
+
+    /// Resumes a paused process in response to an action.
+    pub(super) fn resume(&mut self, slot: usize, order: ResumeOrder) {
+        let timers_first = self.resumes_timers_first(slot, order);
+        self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Resumed { timers_first });
+        self.wake(slot, timers_first);
+    }
+
+    fn resumes_timers_first(&mut self, slot: usize, order: ResumeOrder) -> bool {
+        match order {
+            ResumeOrder::TimersFirst => true,
+            ResumeOrder::InboxFirst => false,
+            ResumeOrder::Random => self.kernel.runtimes[slot].pause_rng.bernoulli(500_000),
+        }
+    }
+
+    /// Schedules the timers and messages that came due during a pause, in the chosen order.
+    fn wake(&mut self, slot: usize, timers_first: bool) {
+        self.kernel.runtimes[slot].status_since = self.kernel.now;
+        self.set_status(slot, Status::Up);
+        while let Some(write_id) = self.pending_io[slot].completed_while_paused.pop_front() {
+            self.notify_persisted(slot, write_id);
+        }
+        let now = self.kernel.now;
+        if timers_first {
+            self.kernel.resume_worker(slot);
+            self.kernel.timers.resume(slot, now, &mut self.kernel.queue);
+        }
+        // Keep the arrival order, so that a peer's new messages come after the close of its previous connection.
+        let inbox = std::mem::take(&mut self.kernel.runtimes[slot].inbox);
+        for (index, flight) in inbox.into_iter().enumerate() {
+            self.flush_link_changes(slot, index);
+            let entry = &mut self.kernel.flights[flight as usize];
+            entry.state = FlightState::InFlight;
+            entry.arrives_at = now;
+            self.kernel.queue.push(now, QueueItem::Arrival { flight });
+        }
+        self.flush_link_changes(slot, usize::MAX);
+        if !timers_first {
+            self.kernel.resume_worker(slot);
+            self.kernel.timers.resume(slot, now, &mut self.kernel.queue);
+        }
+    }
+
+    /// Schedules the connection changes that occurred before the message at `inbox_index`.
+    fn flush_link_changes(&mut self, slot: usize, inbox_index: usize) {
+        let now = self.kernel.now;
+        while let Some(&(after, peer, up)) = self.kernel.runtimes[slot].pending_link_changes.front()
+            && after <= inbox_index
+        {
+            self.kernel.runtimes[slot].pending_link_changes.pop_front();
+            self.kernel.queue.push(now, QueueItem::LinkChanged { slot: slot as u8, peer, up });
+        }
+    }
+
+    fn set_status(&mut self, slot: usize, status: Status) {
+        self.kernel.statuses[slot] = status;
+        if status != Status::Up {
+            self.kernel.runtimes[slot].role_when_stopped = self.kernel.role_states[slot].role;
+        }
+        self.kernel.changes.slots |= 1 << slot;
+        self.update_metrics(slot);
+    }
+
+    pub(super) fn schedule_pauses(&mut self) {
+        for slot in 0..usize::from(self.kernel.topology.nodes) {
+            self.schedule_pause(slot);
+        }
+    }
+
+    /// Schedules a running node's next random pause, replacing any scheduled earlier. A crashed or paused node gets one
+    /// when it runs again.
+    pub(super) fn schedule_pause(&mut self, slot: usize) {
+        let interval = self.kernel.pauses.interval;
+        let is_running_node =
+            self.kernel.topology.process_at(slot).is_node() && self.kernel.statuses[slot] == Status::Up;
+        if interval > 0 && is_running_node {
+            let runtime = &mut self.kernel.runtimes[slot];
+            runtime.pause_generation += 1;
+            let at: Micros = self.kernel.now + runtime.pause_rng.between(1, 2 * interval);
+            self.kernel
+                .queue
+                .push(at, QueueItem::PauseStart { slot: slot as u8, generation: runtime.pause_generation });
+        }
+    }
+
+    pub(super) fn start_random_pause(&mut self, slot: usize) {
+        self.kernel.begin_step(self.kernel.topology.process_at(slot), EventKind::Paused { random: true }, None);
+        let (low, high) = self.kernel.pauses.duration;
+        let runtime = &mut self.kernel.runtimes[slot];
+        runtime.pause_generation += 1;
+        runtime.status_since = self.kernel.now;
+        let until = self.kernel.now + runtime.pause_rng.between(low, high);
+        self.kernel.queue.push(until, QueueItem::PauseEnd { slot: slot as u8, generation: runtime.pause_generation });
+        self.set_status(slot, Status::Paused);
+        self.after_event(slot);
+    }
+
+    pub(super) fn end_random_pause(&mut self, slot: usize) {
+        let process = self.kernel.topology.process_at(slot);
+        let timers_first = self.resumes_timers_first(slot, ResumeOrder::Random);
+        self.kernel.begin_step(process, EventKind::Resumed { timers_first }, None);
+        self.wake(slot, timers_first);
+        self.schedule_pause(slot);
+        self.after_event(slot);
+    }
+
+    fn connected_peers(&self, slot: usize) -> impl Iterator<Item = usize> + use<P> {
+        let topology = self.kernel.topology;
+        let process = topology.process_at(slot);
+        let connected: Vec<usize> = (0..topology.process_count())
+            .filter(|&peer| {
+                peer != slot
+                    && P::transport(&self.settings[slot], process, topology.process_at(peer)) == Transport::Connection
+            })
+            .collect();
+        connected.into_iter()
+    }
+
+    /// Breaks all of a crashed process's connections.
+    fn break_all_connections(&mut self, slot: usize) {
+        for peer in self.connected_peers(slot) {
+            self.break_connection(slot, peer, false);
+        }
+    }
+
+    /// Closes a connection from the `slot` end, dropping incoming and stalled messages. Unless the link is cut, the
+    /// peer is notified after the messages already sent to it.
+    pub(super) fn break_connection(&mut self, slot: usize, peer: usize, notify_self: bool) {
+        let topology = self.kernel.topology;
+        let (me, other) = (topology.process_at(slot), topology.process_at(peer));
+        for index in 0..self.kernel.flights.len() as u32 {
+            let flight = self.kernel.flights[index as usize];
+            let (from, to) = (flight.message.from, flight.message.to);
+            let is_incoming = flight.state == FlightState::InFlight && from == other && to == me;
+            let is_stalled =
+                flight.state == FlightState::Stalled && (from == me && to == other || from == other && to == me);
+            if flight.transport == Transport::Connection && (is_incoming || is_stalled) {
+                self.kernel
+                    .record(to, EventKind::Lost { message: flight.message, reason: LossReason::ConnectionReset });
+                self.drop_flight(index, LossReason::ConnectionReset);
+            }
+        }
+        if !self.kernel.network.is_cut(me, other) {
+            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: false });
+        }
+        if notify_self {
+            self.kernel
+                .queue
+                .push(self.kernel.now, QueueItem::LinkChanged { slot: slot as u8, peer: peer as u8, up: false });
+        }
+    }
+
+    /// Notifies both ends that a connection broke because one of its messages was dropped.
+    pub(super) fn reset_connection(&mut self, from: ProcessId, to: ProcessId, transport: Transport) {
+        let (sender, receiver) = (self.kernel.topology.slot(from), self.kernel.topology.slot(to));
+        if transport == Transport::Connection {
+            self.notify_link_down(sender, receiver);
+            self.notify_link_down(receiver, sender);
+        }
+    }
+
+    /// Tells `sender` that its connection to `slot` is down, unless the link is cut.
+    pub(super) fn notify_link_down(&mut self, slot: usize, sender: usize) {
+        let topology = self.kernel.topology;
+        let (me, other) = (topology.process_at(slot), topology.process_at(sender));
+        if !self.kernel.network.is_cut(me, other) {
+            let at = self.kernel.network.notification_time(me, other, self.kernel.now);
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: sender as u8, peer: slot as u8, up: false });
+        }
+    }
+
+    /// Tells the reachable peers of a restarted process that they can reconnect.
+    fn notify_links_up(&mut self, slot: usize) {
+        let topology = self.kernel.topology;
+        for peer in self.connected_peers(slot) {
+            if self.kernel.network.is_cut(topology.process_at(slot), topology.process_at(peer)) {
+                continue;
+            }
+            let at = self.kernel.network.notification_time(
+                topology.process_at(slot),
+                topology.process_at(peer),
+                self.kernel.now,
+            );
+            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up: true });
+        }
+    }
+}

@@ -1,0 +1,345 @@
+//! `World` runs a protocol on every process, handling events and injected faults. It is the only part of the simulator
+//! whose state depends on the protocol.
+
+pub mod actions;
+pub mod crash_and_pause;
+pub mod lost_writes;
+pub mod simulation;
+pub mod step;
+
+use super::changes::Changes;
+use super::checks::invariants::{InvariantChecker, Verdicts, WorldView};
+use super::checks::leadership_metrics::Status;
+use super::cluster::process_id::{ProcessId, Topology};
+use super::config::settings::{DISABLED_RULES_KEY, Settings, Value};
+use super::effects::{EffectOf, Effects};
+use super::event::EventId;
+use super::event_queue::QueueItem;
+use super::faults::LinkConfig;
+use super::faults::random_pauses::PauseConfig;
+use super::faults::slow_disk::DiskConfig;
+use super::fencing::store::{Job, Store, StoreConfig};
+use super::fencing::workload::WorkloadConfig;
+use super::kernel::Kernel;
+use super::network::delay_and_loss::NetworkConfig;
+use super::network::message::Message;
+use super::protocol::{Disk, Protocol, WriteId};
+use super::rule::Rule;
+use super::time::Micros;
+use std::collections::VecDeque;
+
+/// A message that is held until a disk write is durable.
+#[derive(Clone, Debug)]
+struct HeldMessage<M> {
+    write_id: WriteId,
+    to: ProcessId,
+    message: M,
+    rule: Option<Rule>,
+}
+
+/// A process's unfinished disk writes and the messages waiting on them. Lost in a crash.
+#[derive(Clone, Debug)]
+struct PendingIo<P: Protocol> {
+    /// Pending writes, oldest first, each with the event that started it.
+    writes: VecDeque<(WriteId, <P::Disk as Disk>::Record, EventId)>,
+    held: Vec<HeldMessage<P::Message>>,
+    /// Writes that are durable but have not been reported to the paused process.
+    completed_while_paused: VecDeque<WriteId>,
+}
+
+impl<P: Protocol> PendingIo<P> {
+    fn new() -> PendingIo<P> {
+        PendingIo { writes: VecDeque::new(), held: Vec::new(), completed_while_paused: VecDeque::new() }
+    }
+
+    fn clear(&mut self) {
+        self.writes.clear();
+        self.held.clear();
+        self.completed_while_paused.clear();
+    }
+}
+
+/// The initial configuration of a world.
+#[derive(Clone, Debug)]
+pub struct WorldConfig<P: Protocol> {
+    pub nodes: u8,
+    pub seed: u64,
+    pub network: NetworkConfig,
+    pub pauses: PauseConfig,
+    pub workload: WorkloadConfig,
+    pub store: StoreConfig,
+    pub settings: P::Settings,
+    /// Per-process replacements for `settings`.
+    pub setting_overrides: Vec<(ProcessId, P::Settings)>,
+    /// Initial disk contents. Unlisted disks start empty.
+    pub disks: Vec<(ProcessId, P::Disk)>,
+    /// Per-process disk latency overrides.
+    pub disk_configs: Vec<(ProcessId, DiskConfig)>,
+    /// Processes that start out crashed.
+    pub down: Vec<ProcessId>,
+    /// Overrides for directed links, as (from, to, config).
+    pub links: Vec<(ProcessId, ProcessId, LinkConfig)>,
+}
+
+impl<P: Protocol> WorldConfig<P> {
+    pub fn new(nodes: u8, seed: u64, settings: P::Settings) -> WorldConfig<P> {
+        WorldConfig {
+            nodes,
+            seed,
+            network: NetworkConfig::default(),
+            pauses: PauseConfig::default(),
+            workload: WorkloadConfig::default(),
+            store: StoreConfig::default(),
+            settings,
+            setting_overrides: Vec::new(),
+            disks: Vec::new(),
+            disk_configs: Vec::new(),
+            down: Vec::new(),
+            links: Vec::new(),
+        }
+    }
+}
+
+/// A simulated cluster running protocol `P`.
+#[derive(Clone, Debug)]
+pub struct World<P: Protocol> {
+    kernel: Kernel,
+    config: WorldConfig<P>,
+    settings: Vec<P::Settings>,
+    processes: Vec<Option<P>>,
+    disks: Vec<P::Disk>,
+    incarnations: Vec<u32>,
+    pending_io: Vec<PendingIo<P>>,
+    /// Message payloads, by flight index.
+    payloads: Vec<Option<P::Message>>,
+    checker: P::Checker,
+    verdicts: Verdicts,
+    checks_enabled: bool,
+    effects: Vec<EffectOf<P>>,
+    instant_writes: VecDeque<WriteId>,
+}
+
+impl<P: Protocol> World<P> {
+    pub fn new(config: WorldConfig<P>) -> World<P> {
+        let topology = Topology { nodes: config.nodes, servers: P::server_count(&config.settings) };
+        let kind_count = P::Message::KINDS.len();
+        let mut world = World {
+            kernel: Kernel::new(topology, config.network, config.pauses, config.seed, kind_count),
+            settings: Vec::new(),
+            processes: Vec::new(),
+            disks: Vec::new(),
+            incarnations: Vec::new(),
+            pending_io: Vec::new(),
+            payloads: Vec::new(),
+            checker: P::Checker::default(),
+            verdicts: Verdicts::new(P::Checker::INVARIANTS, false),
+            checks_enabled: true,
+            effects: Vec::new(),
+            instant_writes: VecDeque::new(),
+            config,
+        };
+        world.initialize();
+        world
+    }
+
+    /// Applies the initial configuration and starts the processes.
+    fn initialize(&mut self) {
+        let topology = self.kernel.topology;
+        self.kernel.network.config = self.config.network;
+        self.kernel.pauses = self.config.pauses;
+        for &(from, to, link) in &self.config.links {
+            self.kernel.network.link_mut(from, to).overrides = link;
+        }
+        for &(process, disk) in &self.config.disk_configs {
+            self.kernel.runtimes[topology.slot(process)].disk = disk;
+        }
+        self.settings.clear();
+        self.settings.resize(topology.process_count(), self.config.settings.clone());
+        for (process, settings) in &self.config.setting_overrides {
+            self.settings[topology.slot(*process)] = settings.clone();
+        }
+        self.kernel.disabled_rules = 0;
+        (0..self.settings.len()).for_each(|slot| self.record_disabled_rules(slot));
+        self.disks.clear();
+        self.disks.resize(topology.process_count(), P::Disk::default());
+        for (process, disk) in &self.config.disks {
+            self.disks[topology.slot(*process)] = disk.clone();
+        }
+        self.processes.clear();
+        self.processes.resize(topology.process_count(), None);
+        self.incarnations.clear();
+        self.incarnations.resize(topology.process_count(), 0);
+        for io in &mut self.pending_io {
+            io.clear();
+        }
+        self.pending_io.resize_with(topology.process_count(), PendingIo::new);
+        self.payloads.clear();
+        self.checker = P::Checker::default();
+        self.kernel.workload = self.config.workload;
+        self.kernel.store = Store::new(self.config.store, self.config.workload.job);
+        self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.config.settings);
+        let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
+        self.verdicts.reset(P::Checker::INVARIANTS, self.config.workload.job != Job::None && compares_tokens);
+        for slot in 0..topology.process_count() {
+            let process = topology.process_at(slot);
+            if !self.config.down.contains(&process) {
+                self.boot(slot);
+                self.kernel.changes.steps += 1;
+                self.after_event(slot);
+            }
+        }
+        self.drop_stale_entries();
+    }
+
+    /// Records a process's disabled rules. They stay recorded for the run even if they are enabled again.
+    fn record_disabled_rules(&mut self, slot: usize) {
+        if !P::Settings::SWITCHES.is_empty()
+            && let Value::Count(bits) = self.settings[slot].value(DISABLED_RULES_KEY)
+        {
+            self.kernel.disabled_rules |= bits;
+        }
+    }
+
+    /// A process's protocol state, or `None` if it is down.
+    pub fn process(&self, process: ProcessId) -> Option<&P> {
+        self.processes[self.kernel.topology.slot(process)].as_ref()
+    }
+
+    pub fn disk(&self, process: ProcessId) -> &P::Disk {
+        &self.disks[self.kernel.topology.slot(process)]
+    }
+
+    /// Calls a protocol handler and applies the effects that it requests.
+    fn dispatch(&mut self, slot: usize, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
+        self.call_handler(slot, handler);
+        self.apply_effects(slot);
+    }
+
+    fn call_handler(&mut self, slot: usize, handler: impl FnOnce(&mut P, &mut Effects<'_, P>)) {
+        let Some(instance) = self.processes[slot].as_mut() else { return };
+        let now = self.kernel.local_now(slot);
+        let runtime = &mut self.kernel.runtimes[slot];
+        let mut fx = Effects {
+            me: self.kernel.topology.process_at(slot),
+            topology: self.kernel.topology,
+            settings: &self.settings[slot],
+            now,
+            rng: &mut runtime.protocol_rng,
+            running_timers: self.kernel.timers.running_mask_mut(slot),
+            write_count: &mut runtime.write_count,
+            out: &mut self.effects,
+        };
+        handler(instance, &mut fx);
+    }
+
+    /// Updates the role state and membership and checks the invariants after an event at this process.
+    fn after_event(&mut self, slot: usize) {
+        self.kernel.changes.slots |= 1 << slot;
+        self.update_role_state(slot);
+        self.update_members(slot);
+        if self.checks_enabled {
+            self.with_view(|checker, view, verdicts, topology| {
+                checker.check(view, topology.process_at(slot), verdicts)
+            });
+        }
+    }
+
+    /// Checks that the store has not accepted a stale fencing token.
+    fn check_store_invariant(&mut self) {
+        if self.checks_enabled && self.verdicts.statuses.len() > P::Checker::INVARIANTS.len() {
+            self.verdicts.now = self.kernel.now;
+            self.verdicts.event = self.kernel.event_count.saturating_sub(1);
+            let index = P::Checker::INVARIANTS.len();
+            if self.kernel.store.config.fencing == super::fencing::store::FencingMode::Off {
+                self.verdicts.suspend(index, "fencing_is_off");
+            } else if self.kernel.store.token_regression.is_none() {
+                self.verdicts.resume(index);
+            }
+            self.verdicts.record_check(index);
+            if let Some((writer, token, highest)) = self.kernel.store.token_regression {
+                self.verdicts.record_violation(index, [Some(writer), None], [token.number, highest.number, 0]);
+            }
+            self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
+        }
+    }
+
+    fn with_view(&mut self, check: impl FnOnce(&mut P::Checker, &WorldView<'_, P>, &mut Verdicts, Topology)) {
+        self.verdicts.now = self.kernel.now;
+        self.verdicts.event = self.kernel.event_count.saturating_sub(1);
+        let topology = self.kernel.topology;
+        let view = WorldView {
+            now: self.kernel.now,
+            topology,
+            processes: &self.processes,
+            disks: &self.disks,
+            incarnations: &self.incarnations,
+            settings: &self.settings,
+            kernel: &self.kernel,
+        };
+        check(&mut self.checker, &view, &mut self.verdicts, topology);
+        self.kernel.changes.verdicts |= std::mem::take(&mut self.verdicts.changed);
+    }
+
+    /// Pops obsolete entries from the front of the queue, so that the next entry is a real event.
+    fn drop_stale_entries(&mut self) {
+        while let Some(entry) = self.kernel.queue.peek() {
+            let (at, item) = (entry.at, entry.item);
+            if self.is_live(at, item) {
+                return;
+            }
+            self.kernel.queue.pop();
+        }
+    }
+
+    fn is_live(&mut self, at: Micros, item: QueueItem) -> bool {
+        match item {
+            QueueItem::Arrival { flight } => {
+                let flight = &self.kernel.flights[flight as usize];
+                flight.state == super::network::in_flight::FlightState::InFlight && flight.arrives_at == at
+            }
+            QueueItem::Timer { slot, timer } => {
+                let slot = usize::from(slot);
+                if !self.kernel.timers.is_due(slot, timer, at, &mut self.kernel.queue) {
+                    return false;
+                }
+                if self.kernel.statuses[slot] == Status::Paused {
+                    self.kernel.timers.defer_while_paused(slot, timer);
+                    return false;
+                }
+                true
+            }
+            QueueItem::DiskWrite { slot, incarnation } => {
+                self.kernel.runtimes[usize::from(slot)].incarnation == incarnation
+                    && self.processes[usize::from(slot)].is_some()
+            }
+            QueueItem::PauseStart { slot, generation } => {
+                let slot = usize::from(slot);
+                let is_up = self.kernel.statuses[slot] == Status::Up;
+                self.kernel.runtimes[slot].pause_generation == generation && is_up && self.kernel.pauses.interval > 0
+            }
+            QueueItem::PauseEnd { slot, generation } => {
+                let slot = usize::from(slot);
+                self.kernel.runtimes[slot].pause_generation == generation
+                    && self.kernel.statuses[slot] == Status::Paused
+            }
+            QueueItem::StoreApply => self.kernel.store.pending_count() > 0,
+            QueueItem::Workload { slot, generation } => self.kernel.is_worker_item_live(usize::from(slot), generation),
+            QueueItem::LinkChanged { slot, peer, up } => {
+                let slot = usize::from(slot);
+                if self.kernel.statuses[slot] == Status::Paused {
+                    let runtime = &mut self.kernel.runtimes[slot];
+                    runtime.pending_link_changes.push_back((runtime.inbox.len(), peer, up));
+                    return false;
+                }
+                self.processes[slot].is_some()
+            }
+        }
+    }
+
+    fn finish_step(&mut self) -> Changes {
+        self.drop_stale_entries();
+        let mut changes = std::mem::take(&mut self.kernel.changes);
+        changes.steps = 1;
+        changes
+    }
+}

@@ -1,0 +1,143 @@
+//! Implements `Simulation` for `World`.
+
+use super::World;
+use crate::sim::changes::Changes;
+use crate::sim::checks::invariants::InvariantStatus;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::config::settings::{DisableableRule, Field, Settings, Value};
+use crate::sim::faults::{Fault, Initiator};
+use crate::sim::history::History;
+use crate::sim::inspection::{Inspection, TimerProgress};
+use crate::sim::kernel::Kernel;
+use crate::sim::network::message::{Message, MessageKind};
+use crate::sim::protocol::{Protocol, Timer};
+use crate::sim::simulation::Simulation;
+use crate::sim::time::Micros;
+
+impl<P: Protocol> Simulation for World<P> {
+    fn kernel(&self) -> &Kernel {
+        &self.kernel
+    }
+
+    fn next_event_at(&self) -> Option<Micros> {
+        self.kernel.queue.peek().map(|entry| entry.at)
+    }
+
+    fn step(&mut self) -> Changes {
+        let Some(entry) = self.kernel.queue.pop() else { return Changes::default() };
+        self.kernel.advance_to(entry.at);
+        self.kernel.steps += 1;
+        self.kernel.steps_this_instant += 1;
+        self.kernel.last_step_at = entry.at;
+        self.handle_item(entry.item);
+        self.finish_step()
+    }
+
+    fn run_until(&mut self, until: Micros) -> Changes {
+        let mut changes = Changes::default();
+        while self.next_event_at().is_some_and(|at| at <= until) {
+            changes.merge(self.step());
+        }
+        self.advance_to(until);
+        changes
+    }
+
+    fn advance_to(&mut self, until: Micros) {
+        debug_assert!(self.next_event_at().is_none_or(|at| at >= until), "an event would be passed over");
+        self.kernel.advance_to(until.max(self.kernel.now));
+        self.kernel.metrics.advance(self.kernel.now);
+    }
+
+    fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes {
+        self.kernel.last_step_at = self.kernel.now;
+        if initiator == Initiator::Script {
+            // Count it like a step, so that a replay orders it correctly against a user action at the same instant.
+            self.kernel.steps_this_instant += 1;
+        }
+        self.apply_action(initiator, fault);
+        self.finish_step()
+    }
+
+    fn inspect(&self, process: ProcessId) -> Inspection {
+        let mut inspection = Inspection::default();
+        if process == ProcessId::Store {
+            return inspection;
+        }
+        let slot = self.kernel.topology.slot(process);
+        inspection.role_state = self.kernel.role_states[slot];
+        match &self.processes[slot] {
+            None => P::inspect_disk(&self.disks[slot], &mut inspection),
+            Some(instance) => {
+                instance.inspect(&self.disks[slot], &mut inspection);
+                let timer =
+                    inspection.displayed_timer.and_then(|timer| Some((timer, self.kernel.timers.state(slot, timer)?)));
+                inspection.timer_progress =
+                    timer.map(|(timer, state)| TimerProgress { timer, set_at: state.set_at, due_at: state.due });
+                let expiry = instance.leader_expiry(&self.settings[slot.min(self.settings.len() - 1)]);
+                inspection.leader_expiry =
+                    expiry.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
+            }
+        }
+        inspection
+    }
+
+    fn invariants(&self) -> &[InvariantStatus] {
+        &self.verdicts.statuses
+    }
+
+    fn message_kinds(&self) -> &'static [MessageKind] {
+        P::Message::KINDS
+    }
+
+    fn timer_names(&self) -> &'static [&'static str] {
+        P::Timer::NAMES
+    }
+
+    fn routine_timers(&self) -> &'static [&'static str] {
+        P::Timer::ROUTINE
+    }
+
+    fn setting_fields(&self) -> &'static [Field] {
+        P::Settings::FIELDS
+    }
+
+    fn switches(&self) -> &'static [DisableableRule] {
+        P::Settings::SWITCHES
+    }
+
+    fn setting(&self, process: ProcessId, key: u8) -> Value {
+        let slot = self.kernel.topology.slot(process).min(self.settings.len() - 1);
+        self.settings[slot].value(key)
+    }
+
+    fn enable_history(&mut self, capacity: usize) {
+        self.kernel.history = History::new(capacity);
+    }
+
+    fn set_invariant_checks(&mut self, enabled: bool) {
+        self.checks_enabled = enabled;
+    }
+
+    fn history_mut(&mut self) -> &mut History {
+        &mut self.kernel.history
+    }
+
+    fn checkpoint(&mut self) -> Box<dyn Simulation> {
+        let history = std::mem::take(&mut self.kernel.history);
+        let copy = self.clone();
+        self.kernel.history = history;
+        Box::new(copy)
+    }
+
+    fn reseed(&mut self, seed: u64) {
+        if !P::Settings::SWITCHES.is_empty() {
+            self.kernel.reseed(seed);
+        }
+    }
+
+    fn restart(&mut self, seed: u64) {
+        self.config.seed = seed;
+        self.kernel.reset(seed);
+        self.initialize();
+    }
+}

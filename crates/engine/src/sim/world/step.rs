@@ -1,0 +1,302 @@
+//! Runs one simulation step: dispatches the next event and applies the effects that the process requests.
+
+use super::{HeldMessage, World};
+use crate::sim::checks::invariants::InvariantChecker;
+use crate::sim::checks::leadership_metrics::Status;
+use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::term_and_role::{Role, RoleState};
+use crate::sim::effects::Effect;
+use crate::sim::event::{EventKind, LossReason};
+use crate::sim::event_queue::QueueItem;
+use crate::sim::fencing::store::StoreMessage;
+use crate::sim::network::in_flight::FlightState;
+use crate::sim::network::message::Message;
+use crate::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use crate::sim::request::AdminCommand;
+
+impl<P: Protocol> World<P> {
+    /// Handles a queue item that has passed `is_live`.
+    pub(super) fn handle_item(&mut self, item: QueueItem) {
+        match item {
+            QueueItem::Arrival { flight } => self.handle_arrival(flight),
+            QueueItem::Timer { slot, timer } => self.fire_timer(usize::from(slot), timer),
+            QueueItem::DiskWrite { slot, .. } => self.complete_disk_write(usize::from(slot)),
+            QueueItem::PauseStart { slot, .. } => self.start_random_pause(usize::from(slot)),
+            QueueItem::PauseEnd { slot, .. } => self.end_random_pause(usize::from(slot)),
+            QueueItem::StoreApply => {
+                self.kernel.apply_pending_store_write();
+                self.check_store_invariant();
+            }
+            QueueItem::Workload { slot, .. } => {
+                self.kernel.advance_worker(usize::from(slot));
+                self.kernel.changes.slots |= 1 << slot;
+            }
+            QueueItem::LinkChanged { slot, peer, up } => {
+                self.handle_link_change(usize::from(slot), usize::from(peer), up)
+            }
+        }
+    }
+
+    fn handle_arrival(&mut self, index: u32) {
+        let flight = self.kernel.flights[index as usize];
+        let (process, message) = (flight.message.to, flight.message);
+        let cause = Some(flight.sent_event);
+        let slot = self.kernel.topology.slot(process);
+        match self.kernel.statuses[slot] {
+            Status::Down => {
+                self.kernel.begin_step(process, EventKind::Lost { message, reason: LossReason::ReceiverDown }, cause);
+                self.drop_flight(index, LossReason::ReceiverDown);
+                if flight.transport == Transport::Connection {
+                    self.notify_link_down(slot, self.kernel.topology.slot(message.from));
+                }
+            }
+            Status::Paused => {
+                self.kernel.begin_step(process, EventKind::Queued { message }, cause);
+                self.kernel.flights[index as usize].state = FlightState::InInbox;
+                self.kernel.runtimes[slot].inbox.push_back(index);
+                self.kernel.changes.network = true;
+            }
+            Status::Up => {
+                self.kernel.begin_step(process, EventKind::Delivered { message }, cause);
+                // An action may have delayed the message long ago, but the delay only affects the receiver now.
+                self.kernel.note_latency(&message, self.kernel.now - flight.sent_at);
+                self.kernel.message_counts_mut(message.kind).delivered += 1;
+                self.kernel.free_flight(index);
+                if let Some(store_message) = self.kernel.take_store_payload(index) {
+                    self.deliver_store_message(slot, message.from, store_message);
+                    return;
+                }
+                if let Some(payload) = self.payloads[index as usize].take() {
+                    self.dispatch(slot, |instance, fx| instance.on_message(message.from, payload, fx));
+                }
+                self.after_event(slot);
+            }
+        }
+    }
+
+    /// Records a message as lost and frees its flight.
+    pub(super) fn drop_flight(&mut self, index: u32, reason: LossReason) {
+        let flight = self.kernel.flights[index as usize];
+        self.kernel.message_counts_mut(flight.message.kind).lost += 1;
+        self.kernel.record_lost(flight, reason);
+        self.kernel.free_flight(index);
+        if self.kernel.take_store_payload(index).is_none() {
+            self.payloads[index as usize] = None;
+        }
+    }
+
+    /// Delivers a request to the store or a response to a leader.
+    fn deliver_store_message(&mut self, slot: usize, from: ProcessId, store_message: StoreMessage) {
+        if self.kernel.topology.process_at(slot) == ProcessId::Store {
+            self.kernel.deliver_to_store(from, store_message);
+            self.kernel.changes.slots |= 1 << slot;
+            self.check_store_invariant();
+            return;
+        }
+        if let Some(token) = self.kernel.on_store_response(slot, store_message) {
+            self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::Fenced(token), fx));
+        }
+        self.after_event(slot);
+    }
+
+    fn fire_timer(&mut self, slot: usize, timer: u8) {
+        let process = self.kernel.topology.process_at(slot);
+        let cause = self.kernel.timers.state(slot, timer).map(|state| state.set_by);
+        self.kernel.begin_step(process, EventKind::TimerFired { timer }, cause);
+        self.kernel.timers.mark_fired(slot, timer);
+        self.dispatch(slot, |instance, fx| instance.on_timer(P::Timer::from_number(timer), fx));
+        self.after_event(slot);
+    }
+
+    /// Makes a process's oldest pending write durable.
+    fn complete_disk_write(&mut self, slot: usize) {
+        let Some((write_id, record, cause)) = self.pending_io[slot].writes.pop_front() else { return };
+        let process = self.kernel.topology.process_at(slot);
+        self.kernel.begin_step(process, EventKind::Persisted { write_id: write_id.0 }, Some(cause));
+        self.apply_record(slot, &record);
+        self.notify_persisted(slot, write_id);
+        self.after_event(slot);
+    }
+
+    /// Sends the messages that were waiting for a write, then calls `Protocol::on_persisted`.
+    pub(super) fn notify_persisted(&mut self, slot: usize, write_id: WriteId) {
+        if self.kernel.statuses[slot] == Status::Paused {
+            // A paused process learns of the completed write only when it resumes.
+            self.pending_io[slot].completed_while_paused.push_back(write_id);
+            return;
+        }
+        while let Some(index) = self.pending_io[slot].held.iter().position(|held| held.write_id <= write_id) {
+            let held = self.pending_io[slot].held.remove(index);
+            self.kernel.set_rule(held.rule);
+            self.send(slot, held.to, held.message);
+        }
+        self.kernel.set_rule(None);
+        self.dispatch(slot, |instance, fx| instance.on_persisted(write_id, fx));
+    }
+
+    fn send(&mut self, slot: usize, to: ProcessId, message: P::Message) {
+        let from = self.kernel.topology.process_at(slot);
+        let transport = P::transport(&self.settings[slot], from, to);
+        let (kind, values) = (message.kind(), message.field_values());
+        let flights = self.kernel.send(from, to, kind, message.shape(), message.term(), values, transport);
+        if let Some(second) = flights[1] {
+            self.put_payload(second, message.clone());
+        }
+        match flights[0] {
+            Some(first) => self.put_payload(first, message),
+            None => self.reset_connection(from, to, transport),
+        }
+    }
+
+    pub(super) fn put_payload(&mut self, flight: u32, message: P::Message) {
+        let index = flight as usize;
+        if self.payloads.len() <= index {
+            self.payloads.resize(index + 1, None);
+        }
+        self.payloads[index] = Some(message);
+    }
+
+    /// Applies the requested effects in order, then reports the disk writes that completed instantly.
+    pub(super) fn apply_effects(&mut self, slot: usize) {
+        self.drain_effects(slot);
+        // Loop instead of recursing, because there may be thousands of writes.
+        while let Some(write_id) = self.instant_writes.pop_front() {
+            self.call_handler(slot, |instance, fx| instance.on_persisted(write_id, fx));
+            self.drain_effects(slot);
+        }
+    }
+
+    fn drain_effects(&mut self, slot: usize) {
+        if self.effects.is_empty() {
+            return;
+        }
+        let mut effects = std::mem::take(&mut self.effects);
+        for effect in effects.drain(..) {
+            match effect {
+                Effect::Send { to, message, after: None } => self.send(slot, to, message),
+                Effect::Send { to, message, after: Some(write_id) } => {
+                    self.send_once_durable(slot, write_id, to, message)
+                }
+                Effect::SetTimer { timer, duration } => self.kernel.set_timer(slot, timer, duration),
+                Effect::CancelTimer { timer } => self.kernel.timers.cancel(slot, timer),
+                Effect::Persist { record, write_id } => self.start_disk_write(slot, write_id, record),
+                Effect::Because(rule) => self.kernel.because(rule),
+                Effect::Ignore(reason) => self.kernel.ignore(reason),
+                Effect::Note(note) => {
+                    self.kernel.record(self.kernel.topology.process_at(slot), EventKind::Note(note));
+                }
+                Effect::Respond(id, response) => {
+                    self.record_response(slot, id, response);
+                    if self.checks_enabled {
+                        let process = self.kernel.topology.process_at(slot);
+                        self.with_view(|checker, view, verdicts, _| {
+                            checker.on_client_response(view, process, id, response, verdicts)
+                        });
+                    }
+                }
+                Effect::Close(peer) => self.break_connection(slot, self.kernel.topology.slot(peer), true),
+            }
+        }
+        self.effects = effects;
+    }
+
+    fn send_once_durable(&mut self, slot: usize, write_id: WriteId, to: ProcessId, message: P::Message) {
+        let is_pending = self.pending_io[slot].writes.back().is_some_and(|(newest, ..)| *newest >= write_id)
+            && self.pending_io[slot].writes.iter().any(|(pending, ..)| *pending == write_id);
+        if is_pending {
+            let rule = self.kernel.rule();
+            self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
+        } else {
+            self.send(slot, to, message);
+        }
+    }
+
+    fn start_disk_write(&mut self, slot: usize, write_id: WriteId, record: <P::Disk as Disk>::Record) {
+        let default_latency = self.kernel.network.config.disk_latency;
+        let runtime = &mut self.kernel.runtimes[slot];
+        let (low, high) = runtime.disk.next_latency_range(default_latency, &mut runtime.disk_rng);
+        let idle = self.pending_io[slot].writes.is_empty() && self.pending_io[slot].completed_while_paused.is_empty();
+        if high == 0 && idle {
+            self.apply_record(slot, &record);
+            self.instant_writes.push_back(write_id);
+            return;
+        }
+        let now = self.kernel.now;
+        let runtime = &mut self.kernel.runtimes[slot];
+        let latency = runtime.disk_rng.between(low, high);
+        runtime.disk_free_at = runtime.disk_free_at.max(now + latency);
+        self.kernel
+            .queue
+            .push(runtime.disk_free_at, QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation });
+        let cause = self.kernel.step_event();
+        self.pending_io[slot].writes.push_back((write_id, record, cause));
+    }
+
+    /// Applies a record to the disk and notifies the invariant checker.
+    fn apply_record(&mut self, slot: usize, record: &<P::Disk as Disk>::Record) {
+        self.disks[slot].apply(record);
+        if self.checks_enabled {
+            let process = self.kernel.topology.process_at(slot);
+            self.with_view(|checker, view, verdicts, _| checker.on_persisted(view, process, record, verdicts));
+        }
+    }
+
+    fn handle_link_change(&mut self, slot: usize, peer: usize, up: bool) {
+        let (process, peer) = (self.kernel.topology.process_at(slot), self.kernel.topology.process_at(peer));
+        self.kernel.begin_step(process, EventKind::LinkChanged { peer, up }, None);
+        let change = if up { LinkChange::Up } else { LinkChange::Down };
+        self.dispatch(slot, |instance, fx| instance.on_link_change(peer, change, fx));
+        self.after_event(slot);
+    }
+
+    /// Refreshes a process's cached role state and records any change.
+    pub(super) fn update_role_state(&mut self, slot: usize) {
+        let role_state = match &self.processes[slot] {
+            Some(instance) => instance.role_state(),
+            None => RoleState::default(),
+        };
+        if self.kernel.role_states[slot] == role_state {
+            return;
+        }
+        let previous = std::mem::replace(&mut self.kernel.role_states[slot], role_state);
+        self.kernel.sync_worker(slot);
+        self.kernel.changes.role_states = true;
+        let process = self.kernel.topology.process_at(slot);
+        if previous.role != role_state.role
+            || previous.label_id != role_state.label_id
+            || previous.term != role_state.term
+            || previous.leader != role_state.leader
+        {
+            if self.processes[slot].is_some() {
+                self.kernel.record(process, EventKind::RoleChanged(role_state));
+            }
+            self.update_metrics(slot);
+            if role_state.role == Role::Leader {
+                self.detect_lost_writes(process, None);
+                self.check_leader_for_lost_writes(slot);
+            }
+        }
+    }
+
+    pub(super) fn update_metrics(&mut self, slot: usize) {
+        let kernel = &mut self.kernel;
+        let (topology, members) = (kernel.topology, kernel.members);
+        kernel.metrics.update(kernel.now, slot, topology, members, &kernel.role_states, &kernel.statuses);
+        kernel.changes.role_states = true;
+        kernel.changes.leadership = true;
+    }
+
+    /// Adopts the membership of the latest leader or, before the first election, of any process.
+    pub(super) fn update_members(&mut self, slot: usize) {
+        let Some(members) = self.processes[slot].as_ref().and_then(P::members) else { return };
+        let role_state = self.kernel.role_states[slot];
+        let kernel = &mut self.kernel;
+        let highest_term = kernel.metrics.highest_term;
+        let is_authoritative =
+            highest_term.is_none() || role_state.role == Role::Leader && role_state.term >= highest_term;
+        if is_authoritative && kernel.members != members {
+            kernel.members = members;
+            self.update_metrics(slot);
+        }
+    }
+}

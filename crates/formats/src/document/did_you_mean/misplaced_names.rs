@@ -1,0 +1,136 @@
+//! Hints for names that are valid somewhere else: in a real system's config, at another nesting level or in another
+//! algorithm.
+
+use super::synonyms;
+use crate::document::aliases;
+use crate::document::scenario::tune_action::setting_scopes;
+use conclave_engine::protocols::aliases::{SETTING_ALIASES, SETTING_PREFIXES, SYSTEMS, UNSUPPORTED_SYSTEMS};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::faults::SettingScope;
+use conclave_text::t;
+
+/// Keeps only letters and digits, in lowercase: `--Heartbeat-Interval` becomes `heartbeatinterval`.
+pub fn to_lookup_key(name: &str) -> String {
+    name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// The normalized name, plus variants without a unit suffix, a system or group prefix, and `min` or `max`.
+fn name_variants(name: &str) -> Vec<String> {
+    const UNITS: [&str; 7] = ["milliseconds", "millis", "seconds", "secs", "ticks", "ms", "s"];
+    let mut variants = vec![to_lookup_key(name)];
+    // Try the last segment of `raftstore.raft-base-tick-interval`, unless it is a single word, which is too ambiguous.
+    let last = name.rsplit_once('.').map(|(_, last)| last);
+    variants.extend(last.filter(|last| last.contains(|c: char| !c.is_lowercase())).map(to_lookup_key));
+    let mut add_stripped = |affixes: &[&str], strip: fn(&str, &str) -> Option<String>| {
+        let stripped: Vec<String> =
+            variants.iter().filter_map(|name| affixes.iter().find_map(|affix| strip(name, affix))).collect();
+        variants.extend(stripped.into_iter().filter(|name| !name.is_empty()));
+    };
+    add_stripped(&UNITS, |name, unit| name.strip_suffix(unit).map(str::to_owned));
+    add_stripped(SETTING_PREFIXES, |name, owner| name.strip_prefix(owner).map(str::to_owned));
+    add_stripped(&["min", "max"], |name, affix| {
+        name.strip_prefix(affix).or(name.strip_suffix(affix)).map(str::to_owned)
+    });
+    variants
+}
+
+/// A hint for an unknown top-level field of a scenario file.
+pub fn top_level_field_hint(name: &str, algorithm: Option<Algorithm>) -> Option<String> {
+    match to_lookup_key(name).as_str() {
+        "preset" => return Some(t!("error-field-renamed", name, field = "settings.preset")),
+        "duration" | "until" | "length" | "runtime" => return Some(t!("error-run-length").into()),
+        _ => {}
+    }
+    if let Some(named) = Algorithm::by_id(&name.to_ascii_lowercase()) {
+        return Some(t!("error-algorithm-as-field", algorithm = named.id()));
+    }
+    let in_settings = || find_hint(name, algorithm.or_else(|| algorithm_with_setting(name))?, "settings.");
+    synonyms::suggest_top_level_field(name).map(|field| t!("error-field-renamed", name, field)).or_else(in_settings)
+}
+
+/// Whether `name` matches a setting of any algorithm, by its id or by its name in a real system.
+pub fn is_known_setting(name: &str) -> bool {
+    algorithm_with_setting(name).is_some()
+}
+
+/// A hint for an unknown field under `settings`.
+pub fn setting_hint(name: &str, algorithm: Algorithm) -> Option<String> {
+    find_hint(name, algorithm, "")
+}
+
+fn find_hint(name: &str, algorithm: Algorithm, settings_prefix: &str) -> Option<String> {
+    let spellings = name_variants(name);
+    if let Some(setting) = find_setting(&spellings, algorithm) {
+        return Some(t!("error-field-renamed", name, field = format!("{settings_prefix}{setting}")));
+    }
+    if let Some(field) =
+        synonyms::suggest_top_level_field(name).filter(|field| settings_prefix.is_empty() && *field == "nodes")
+    {
+        return Some(t!("error-field-outside-settings", name, field));
+    }
+    for (scope, prefix, fields) in setting_scopes(algorithm) {
+        if scope != SettingScope::Protocol
+            && let Some(field) = fields.iter().find(|field| spellings.contains(&to_lookup_key(field.id)))
+        {
+            return Some(t!(
+                "error-field-renamed",
+                name,
+                field = aliases::standard_path(&format!("{prefix}{}", field.id))
+            ));
+        }
+    }
+    let others = Algorithm::all().filter(|&other| other != algorithm);
+    let mut known = others.filter_map(|other| Some((other, find_setting(&spellings, other)?)));
+    known.next().map(|(other, setting)| t!("error-setting-of-other-algorithm", name, setting, algorithm = other.id()))
+}
+
+fn find_setting(spellings: &[String], algorithm: Algorithm) -> Option<&'static str> {
+    spellings.iter().find_map(|spelling| {
+        let own = algorithm.fields().iter().find(|field| to_lookup_key(field.id) == *spelling).map(|field| field.id);
+        let is_match =
+            |(name, algorithm_id, _): &&(&str, &str, &str)| *algorithm_id == algorithm.id() && name == spelling;
+        own.or_else(|| SETTING_ALIASES.iter().find(is_match).map(|&(_, _, setting)| setting))
+    })
+}
+
+fn algorithm_with_setting(name: &str) -> Option<Algorithm> {
+    let spellings = name_variants(name);
+    Algorithm::all().find(|&algorithm| find_setting(&spellings, algorithm).is_some())
+}
+
+/// A hint that maps the name of a real system to the closest algorithm and preset.
+pub fn system_hint(name: &str) -> Option<String> {
+    let normalized = to_lookup_key(name);
+    if UNSUPPORTED_SYSTEMS.contains(&normalized.as_str()) {
+        return Some(t!("error-system-not-simulated", system = name));
+    }
+    let listed = SYSTEMS
+        .iter()
+        .find(|(system, ..)| *system == normalized)
+        .map(|&(_, algorithm_id, preset)| (algorithm_id, preset));
+    let matching_preset = |algorithm: Algorithm| {
+        algorithm
+            .presets()
+            .into_iter()
+            .find(|preset| to_lookup_key(preset) == normalized)
+            .map(|preset| (algorithm.id(), preset))
+    };
+    let mut presets = Algorithm::all().filter_map(matching_preset);
+    let (algorithm_id, preset) = match (listed, presets.next(), presets.next()) {
+        (Some(listed), ..) => listed,
+        (None, Some(only), None) => only,
+        // A preset that several algorithms share isn't a system. Look for an algorithm name instead, as in `ring
+        // election`.
+        _ => {
+            let mut words = name.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() < name.len());
+            let algorithm = words.find_map(|word| Algorithm::by_id(&word.to_ascii_lowercase()))?;
+            return Some(t!(
+                "error-unknown-name-suggestion",
+                kind = t!("error-kind-algorithm"),
+                name,
+                suggestion = algorithm.id()
+            ));
+        }
+    };
+    Some(t!("error-system-is-preset", name, algorithm = algorithm_id, preset))
+}

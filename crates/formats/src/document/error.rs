@@ -1,0 +1,123 @@
+//! Errors in a document, each with its line and field path.
+
+use super::aliases;
+use crate::syntax::parser::{Json, Value};
+use std::fmt;
+
+/// Errors beyond this limit are dropped.
+pub const MAX_ERRORS: usize = 50;
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct DocumentError {
+    /// Starts at 1.
+    pub line: u32,
+    /// A field path such as `script[3].cut.from`, or empty for the whole document.
+    pub path: String,
+    pub message: String,
+}
+
+impl fmt::Display for DocumentError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.path.is_empty() {
+            write!(f, "{}: ", self.path)?;
+        }
+        write!(f, "{} (line {})", self.message, self.line)
+    }
+}
+
+impl std::error::Error for DocumentError {}
+
+/// A value in a document, with the field path that leads to it.
+#[derive(Clone, Debug)]
+pub struct Located<'a> {
+    pub json: &'a Json,
+    pub path: String,
+}
+
+impl<'a> Located<'a> {
+    /// The field with this name or its alias. The path uses the spelling found in the file.
+    pub fn child(&self, name: &str) -> Option<Located<'a>> {
+        let member = aliases::member(self.json, name)?;
+        Some(Located { json: &member.json, path: self.path_to(&member.name) })
+    }
+
+    /// Like `child`, but treats a null field such as a bare `settings:` as absent.
+    pub fn non_null_child(&self, name: &str) -> Option<Located<'a>> {
+        self.child(name).filter(|input| !matches!(input.json.value, Value::Null))
+    }
+
+    /// Attaches the path of the field `name` to a value that was deserialized separately. `None` if the value is null.
+    pub fn with_child<'b>(&self, name: &str, json: &'b Json) -> Option<Located<'b>> {
+        (json.value != Value::Null).then(|| Located { json, path: self.path_to(name) })
+    }
+
+    /// Where to report that `name` is missing: at the field if it is present but null, or else at this object.
+    pub fn child_or_self(&self, name: &str) -> Located<'a> {
+        self.child(name).unwrap_or_else(|| self.clone())
+    }
+
+    /// Whether this value is `ancestor` or is nested inside it.
+    pub fn is_within(&self, ancestor: &Located<'_>) -> bool {
+        let rest = self.path.strip_prefix(&ancestor.path);
+        rest.is_some_and(|rest| ancestor.path.is_empty() || rest.is_empty() || rest.starts_with(['.', '[']))
+    }
+
+    pub fn path_to(&self, name: &str) -> String {
+        if self.path.is_empty() { name.into() } else { format!("{}.{name}", self.path) }
+    }
+
+    pub fn item(&self, index: usize, json: &'a Json) -> Located<'a> {
+        Located { json, path: format!("{}[{index}]", self.path) }
+    }
+}
+
+/// Collects the errors in a document, so that the user can fix them all at once.
+#[derive(Default)]
+pub struct ErrorList {
+    list: Vec<DocumentError>,
+}
+
+impl ErrorList {
+    /// Records an error at `input`. Always returns `None`, so that a parser can return the result directly.
+    pub fn report<T>(&mut self, input: &Located<'_>, message: impl Into<String>) -> Option<T> {
+        self.report_at_line(input.json.line, input.path.clone(), message)
+    }
+
+    /// Returns the `Ok` value, or records the error at `input`.
+    pub fn capture<T>(&mut self, input: &Located<'_>, result: Result<T, String>) -> Option<T> {
+        result.map_or_else(|message| self.report(input, message), Some)
+    }
+
+    pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl Into<String>) -> Option<T> {
+        let error =
+            DocumentError { line, path: replace_control_chars(&path), message: replace_control_chars(&message.into()) };
+        if self.list.len() < MAX_ERRORS && !self.list.contains(&error) {
+            self.list.push(error);
+        }
+        None
+    }
+
+    /// Whether the list has reached `MAX_ERRORS`, so that parsing can stop.
+    pub fn is_full(&self) -> bool {
+        self.list.len() >= MAX_ERRORS
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.list.is_empty()
+    }
+
+    pub fn len(&self) -> usize {
+        self.list.len()
+    }
+
+    /// Returns the errors in line order.
+    pub fn into_sorted(mut self) -> Vec<DocumentError> {
+        self.list.sort_by_key(|error| error.line);
+        self.list
+    }
+}
+
+/// Keeps a message on one line, since it may quote arbitrary text from the document.
+fn replace_control_chars(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
+}

@@ -1,0 +1,336 @@
+//! The Lab's custom experiment: the user's choices in the form, and the experiment file generated from them.
+
+use crate::document::aliases::{original_path, standard};
+use crate::document::{
+    BoundedInt, ExperimentDocument, Overrides, VariantDocument, duration_to_string, parse_duration, parse_probability,
+    written_value,
+};
+use crate::syntax::json_compact::to_json_line;
+use crate::syntax::parser::{Json, Member};
+use crate::url::parser::percent_encode;
+use conclave_engine::lab::metric::Metric;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
+use conclave_engine::sim::faults::random_pauses::PauseConfig;
+use conclave_engine::sim::fencing::workload::WorkloadConfig;
+use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_text::lookup::{Words, fallback_name, sentence_case};
+use conclave_text::messages::lab_page;
+use conclave_text::t;
+
+/// An algorithm id and a preset id.
+pub type AlgorithmPreset = (String, String);
+
+/// Four writes per second, from one second before the fault until about the end of the run.
+const CLIENT_WRITES: u64 = 60;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CustomExperiment {
+    pub a: AlgorithmPreset,
+    /// An optional second series to compare with `a`.
+    pub b: Option<AlgorithmPreset>,
+    pub nodes: u8,
+    pub fault: String,
+    /// The parameter to vary: `nothing`, `nodes`, `fault` or the path of a setting.
+    pub vary: String,
+    pub from: String,
+    pub to: String,
+    pub steps: u64,
+    pub metric: Metric,
+}
+
+impl Default for CustomExperiment {
+    fn default() -> CustomExperiment {
+        CustomExperiment {
+            a: (Algorithm::first().id().into(), "paper".into()),
+            b: None,
+            nodes: 5,
+            fault: "crash".into(),
+            vary: "nodes".into(),
+            from: "3".into(),
+            to: "9".into(),
+            steps: 4,
+            metric: Metric::NewLeader,
+        }
+    }
+}
+
+impl CustomExperiment {
+    /// Applies one URL parameter. Most invalid values leave the field unchanged.
+    pub fn apply_parameter(&mut self, key: &str, value: &str) {
+        match key {
+            "a" => self.a = parse_algorithm_preset(value).unwrap_or_else(|| self.a.clone()),
+            "b" => self.b = parse_algorithm_preset(value),
+            "n" => self.nodes = value.parse().unwrap_or(self.nodes).clamp(1, 25),
+            "fault" if lab_page::fault_options().iter().any(|&(known, _)| known == value) => self.fault = value.into(),
+            "vary" => self.vary = original_path(value),
+            "from" => self.from = value.into(),
+            "to" => self.to = value.into(),
+            "steps" => self.steps = value.parse().unwrap_or(self.steps).clamp(1, 20),
+            "metric" => self.metric = Metric::by_id(value).unwrap_or(self.metric),
+            _ => {}
+        }
+    }
+
+    pub fn parameters(&self) -> Vec<String> {
+        let mut parameters = vec![format!("a={}.{}", self.a.0, self.a.1)];
+        if let Some((algorithm, preset)) = &self.b {
+            parameters.push(format!("b={algorithm}.{preset}"));
+        }
+        parameters.push(format!("n={}&fault={}&vary={}", self.nodes, self.fault, percent_encode(&self.vary)));
+        parameters.push(format!(
+            "from={}&to={}&steps={}",
+            percent_encode(&self.from),
+            percent_encode(&self.to),
+            self.steps
+        ));
+        parameters.push(format!("metric={}", self.metric.id()));
+        parameters
+    }
+
+    /// The parameters that can be varied, each with its path, label and type.
+    pub fn variable_parameters(&self) -> Vec<(String, String, FieldKind)> {
+        let mut parameters = vec![
+            ("nodes".into(), t!("lab-custom-nodes").into(), FieldKind::Count { low: 1, high: 25 }),
+            (
+                "fault".into(),
+                t!("lab-custom-fault-time").into(),
+                FieldKind::Duration { low: 0, high: 60_000 * MILLISECOND },
+            ),
+        ];
+        let words = Words::for_algorithm(&self.a.0);
+        let mut add = |prefix: &str, fields: &'static [Field]| {
+            for field in fields {
+                let name = match prefix {
+                    "settings" => sentence_case(&words.name("setting", field.id)),
+                    _ => sentence_case(&format!(
+                        "{}: {}",
+                        fallback_name(standard(prefix)),
+                        fallback_name(standard(field.id))
+                    )),
+                };
+                parameters.push((setting_path(prefix, field.id), name, field.kind));
+            }
+        };
+        let protocol_fields = Algorithm::by_id(&self.a.0).map_or(&[][..], |algorithm| algorithm.fields());
+        add("settings", protocol_fields);
+        add("wires", NetworkConfig::FIELDS);
+        add("pauses", PauseConfig::FIELDS);
+        add("work", WorkloadConfig::FIELDS);
+        if let Some(other) = self.b.as_ref().and_then(|(algorithm, _)| Algorithm::by_id(algorithm)) {
+            // Keep only the settings that both algorithms have.
+            let has = |path: &str| match path.strip_prefix("settings.") {
+                Some(id) => other.fields().iter().any(|field| field.id == id),
+                None => true,
+            };
+            parameters.retain(|(path, ..)| has(path));
+        }
+        parameters
+    }
+
+    pub fn varied_kind(&self) -> Option<FieldKind> {
+        self.variable_parameters().into_iter().find(|(path, ..)| *path == self.vary).map(|(.., kind)| kind)
+    }
+
+    /// Sets `from` and `to` to a sensible range for the varied parameter.
+    pub fn reset_range(&mut self) {
+        let owned = |text: &str| text.to_owned();
+        let (from, to) = match self.varied_kind() {
+            Some(FieldKind::Count { .. }) if self.vary == "nodes" => (owned("3"), owned("9")),
+            Some(FieldKind::Count { low, .. }) => (low.to_string(), (low + 6).to_string()),
+            Some(FieldKind::Probability) => (owned("0%"), owned("10%")),
+            Some(FieldKind::Duration { .. }) if self.vary == "fault" => (owned("5s"), owned("8s")),
+            Some(FieldKind::Duration { low, .. } | FieldKind::Range { low, .. }) => match self.base_value() {
+                Some(Value::Duration(base) | Value::Range(base, _)) if base > 0 => {
+                    (duration_to_string((base / 2).max(low)), duration_to_string(base * 2))
+                }
+                _ => (owned("10ms"), owned("100ms")),
+            },
+            _ => (String::new(), String::new()),
+        };
+        (self.from, self.to) = (from, to);
+    }
+
+    /// The value that the varied setting has in the preset or by default.
+    fn base_value(&self) -> Option<Value> {
+        let (prefix, id) = self.vary.split_once('.')?;
+        match prefix {
+            "settings" => {
+                let algorithm = Algorithm::by_id(&self.a.0)?;
+                let field = algorithm.fields().iter().find(|field| field.id == id)?;
+                algorithm.preset_value(&self.a.1, field.key)
+            }
+            "wires" => field_value(&NetworkConfig::default(), &id.replace("tail.", "tail_")),
+            "pauses" => field_value(&PauseConfig::default(), id),
+            "work" => field_value(&WorkloadConfig::default(), id),
+            _ => None,
+        }
+    }
+
+    /// Generates the experiment file as JSON.
+    ///
+    /// # Errors
+    /// Returns a message for the user if `from` or `to` is invalid.
+    pub fn to_document(&self) -> Result<String, String> {
+        let needs_workload = matches!(
+            self.metric,
+            Metric::FirstWrite | Metric::AcceptedWrites | Metric::RejectedWrites | Metric::CorruptedWrites
+        );
+        let mut base = vec![Member::new("algorithm", self.a.0.as_str()), Member::new("nodes", u64::from(self.nodes))];
+        base.extend(needs_workload.then(|| Member::new("work", vec![Member::new("job", "database")])));
+        base.push(Member::new("script", self.script()));
+        let (vary, is_curve) = self.points()?;
+        let end = if self.fault == "none" { "end" } else { self.stop_condition() };
+        let settle = if end == "elected" && self.metric == Metric::Messages { "100ms" } else { "0ms" };
+        Ok(to_json_line(&ExperimentDocument {
+            title: t!("lab-custom").into(),
+            about: t!("lab-custom-about").into(),
+            base: base.into(),
+            series: Some(std::iter::once(&self.a).chain(&self.b).map(series).collect()),
+            vary,
+            since: 0.into(),
+            until: end.into(),
+            settle: settle.into(),
+            limit: if end == "end" { "20s" } else { "60s" }.into(),
+            metrics: Json::list([self.metric.id()]),
+            trials: Some(BoundedInt(500)),
+            show: self.plot_options(is_curve).into(),
+            ..ExperimentDocument::default()
+        }))
+    }
+
+    fn plot_options(&self, is_curve: bool) -> Vec<Member> {
+        let is_distribution = !is_curve && self.metric.can_be_censored();
+        let plot = match is_curve {
+            true => "curve",
+            false if is_distribution => "share",
+            false => "table",
+        };
+        let x_label =
+            self.variable_parameters().into_iter().find(|(x_label, ..)| *x_label == self.vary).map(|(_, name, _)| name);
+        vec![
+            Member::new("plot", plot),
+            Member::new("ours", series_name(&self.a.0, &self.a.1)),
+            Member::new("x", if is_distribution { "time".to_owned() } else { x_label.unwrap_or_default() }),
+            Member::new("y", conclave_text::messages::lab_metrics::metric_name(self.metric)),
+        ]
+    }
+
+    fn stop_condition(&self) -> &'static str {
+        match self.metric {
+            Metric::Detected | Metric::NewLeader | Metric::Terms | Metric::SplitVote | Metric::Messages => "elected",
+            Metric::QuorumFollows => "followed",
+            Metric::FirstWrite => "written",
+            _ => "end",
+        }
+    }
+
+    fn script(&self) -> Json {
+        let entries: &[(&str, &str, Option<&str>)] = match self.fault.as_str() {
+            "pause" => &[("at", "pause", Some("leader")), ("after", "resume", Some("old leader"))],
+            "cut" => &[("at", "isolate", Some("leader")), ("after", "heal", None)],
+            "none" => &[("at", "heal", None)],
+            _ => &[("at", "crash", Some("leader"))],
+        };
+        let faults = entries.iter().map(|&(when, action, target)| {
+            let duration = Json::list(["5s", if when == "at" { "6s" } else { "5s" }]);
+            vec![Member::new(when, duration), Member::new(action, target.map_or_else(|| true.into(), Json::from))]
+        });
+        let writes = if self.metric.is_client_metric() { CLIENT_WRITES } else { 0 };
+        let write = |nth| vec![Member::new("at", format!("{}ms", 4_000 + 250 * nth)), Member::new("request", "x")];
+        Json::list(faults.chain((0..writes).map(write)))
+    }
+
+    /// The `vary` section, and whether its values are numeric and can be plotted as a curve.
+    fn points(&self) -> Result<(Json, bool), String> {
+        let Some(kind) = self.varied_kind() else { return Ok((Json::default(), false)) };
+        let path = if self.vary == "fault" { "script[0].at" } else { &self.vary };
+        let values = self.values(kind)?.into_iter().map(|value| written_value(value, kind));
+        let vary = vec![Member::new(path, Json::list(values))];
+        Ok((vary.into(), !matches!(kind, FieldKind::Bool | FieldKind::Choice(_))))
+    }
+
+    fn values(&self, kind: FieldKind) -> Result<Vec<Value>, String> {
+        let durations = || {
+            Ok::<_, String>((
+                label_error("from", parse_duration(&self.from))?,
+                label_error("to", parse_duration(&self.to))?,
+            ))
+        };
+        let integer = |text: &str| text.trim().parse::<u64>().map_err(|_| t!("lab-error-not-integer", text));
+        Ok(match kind {
+            FieldKind::Bool => vec![Value::Bool(false), Value::Bool(true)],
+            FieldKind::Choice(choices) => (0..choices.len() as u8).map(Value::Choice).collect(),
+            FieldKind::Count { .. } => {
+                self.spaced_values((integer(&self.from)?, integer(&self.to)?), 1).map(Value::Count).collect()
+            }
+            FieldKind::Duration { .. } => self.spaced_values(durations()?, MILLISECOND).map(Value::Duration).collect(),
+            FieldKind::Range { .. } => {
+                // Scale the upper bound in proportion to the lower one.
+                let (low, high) = match self.base_value() {
+                    Some(Value::Range(low, high)) if low > 0 => (low, high),
+                    _ => (1, 1),
+                };
+                self.spaced_values(durations()?, MILLISECOND)
+                    .map(|from| Value::Range(from, from * high / low))
+                    .collect()
+            }
+            FieldKind::Probability => {
+                let bounds = (
+                    label_error("from", parse_probability(&self.from))?,
+                    label_error("to", parse_probability(&self.to))?,
+                );
+                let bounds = (u64::from(bounds.0), u64::from(bounds.1));
+                self.spaced_values(bounds, 100).map(|ppm| Value::Probability(ppm as u32)).collect()
+            }
+        })
+    }
+
+    /// Up to `steps` evenly spaced values. Those between the bounds are rounded down to a multiple of `granularity`.
+    fn spaced_values(&self, (from, to): (u64, u64), granularity: u64) -> impl Iterator<Item = u64> {
+        let steps = self.steps.max(1);
+        let mut values: Vec<u64> = (0..steps)
+            .map(|step| {
+                let offset = u128::from(to.max(from) - from) * u128::from(step) / u128::from((steps - 1).max(1));
+                let exact = from + offset as u64;
+                if step == 0 || step == steps - 1 { exact } else { (exact / granularity * granularity).max(from) }
+            })
+            .collect();
+        values.dedup();
+        values.into_iter()
+    }
+}
+
+fn label_error<T>(label: &str, result: Result<T, String>) -> Result<T, String> {
+    result.map_err(|message| format!("{}: {message}", sentence_case(label)))
+}
+
+fn parse_algorithm_preset(text: &str) -> Option<AlgorithmPreset> {
+    let (algorithm, preset) = text.split_once('.')?;
+    let known = Algorithm::by_id(algorithm)?;
+    known.presets().contains(&preset).then(|| (algorithm.into(), preset.into()))
+}
+
+/// A series label such as `Raft, paper`.
+pub fn series_name(algorithm_id: &str, preset: &str) -> String {
+    let words = Words::for_algorithm(algorithm_id);
+    format!("{}, {}", words.algorithm_name(algorithm_id), words.name("preset", preset))
+}
+
+fn series((algorithm, preset): &AlgorithmPreset) -> VariantDocument {
+    let set = vec![Member::new("algorithm", algorithm.as_str()), Member::new("settings.preset", preset.as_str())];
+    VariantDocument { name: series_name(algorithm, preset), formerly: None, x: None, set: Overrides(set) }
+}
+
+fn field_value<S: Settings>(settings: &S, id: &str) -> Option<Value> {
+    S::FIELDS.iter().find(|field| field.id == id).map(|field| settings.value(field.key))
+}
+
+/// The field path of a setting. Scenario files nest the tail latency settings under `wires.tail`.
+fn setting_path(prefix: &str, id: &str) -> String {
+    match id.strip_prefix("tail_") {
+        Some(rest) if prefix == "wires" => format!("wires.tail.{rest}"),
+        _ => format!("{prefix}.{id}"),
+    }
+}

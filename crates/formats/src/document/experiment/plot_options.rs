@@ -1,0 +1,147 @@
+//! Parses the `show` section of an experiment file, which affects the plot but not the results.
+
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::unknown_name_message;
+use crate::document::units::{parse_duration, parse_probability};
+use crate::syntax::parser::{Json, Value};
+use conclave_engine::lab::display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
+use conclave_engine::lab::formulas;
+use conclave_text::t;
+use serde::Deserialize;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ShowDocument {
+    plot: Plot,
+    x: String,
+    y: String,
+    log_x: bool,
+    log_y: bool,
+    ours: String,
+    references: Vec<ParsedReference>,
+    knobs: Vec<KnobDocument>,
+    notes: Vec<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct KnobDocument {
+    path: String,
+    name: String,
+    #[serde(rename = "most")]
+    max: Option<Amount>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ReferenceDocument {
+    name: String,
+    source: String,
+    beside: String,
+    /// Pairs such as `["287ms", "50%"]`: an x value, and a y value or a fraction of the runs.
+    points: Option<Vec<(Amount, Amount)>>,
+    formula: Option<FormulaId>,
+    measured: Option<MeasuredDocument>,
+}
+
+#[derive(Deserialize)]
+struct MeasuredDocument {
+    file: FileName,
+    #[serde(default)]
+    run: String,
+    #[serde(default)]
+    column: String,
+}
+
+pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> DisplayConfig {
+    let raw: ShowDocument = input.deserialize(errors).unwrap_or_default();
+    let knob = |knob: KnobDocument| AdjustableSetting {
+        path: knob.path,
+        name: knob.name,
+        max: knob.max.map(|Amount(max)| max),
+    };
+    DisplayConfig {
+        plot: raw.plot,
+        x_label: raw.x,
+        y_label: raw.y,
+        log_x: raw.log_x,
+        log_y: raw.log_y,
+        highlighted: raw.ours,
+        references: raw.references.into_iter().map(|ParsedReference(reference)| reference).collect(),
+        adjustable: raw.knobs.into_iter().map(knob).collect(),
+        notes: raw.notes,
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(try_from = "ReferenceDocument")]
+struct ParsedReference(Reference);
+
+impl TryFrom<ReferenceDocument> for ParsedReference {
+    type Error = &'static str;
+
+    fn try_from(raw: ReferenceDocument) -> Result<ParsedReference, &'static str> {
+        let points = match raw {
+            ReferenceDocument { points: Some(points), .. } => {
+                ReferencePoints::Inline(points.into_iter().map(|(Amount(x), Amount(y))| (x, y)).collect())
+            }
+            ReferenceDocument { formula: Some(FormulaId(id)), .. } => ReferencePoints::Formula(id),
+            ReferenceDocument { measured: Some(MeasuredDocument { file: FileName(file), run, column }), .. } => {
+                ReferencePoints::Measured { file, run, column }
+            }
+            _ => return Err(t!("error-reference-missing")),
+        };
+        Ok(ParsedReference(Reference { name: raw.name, source: raw.source, compared_to: raw.beside, points }))
+    }
+}
+
+/// An integer, a duration in microseconds or a percentage in parts per million.
+#[derive(Deserialize)]
+#[serde(try_from = "Json")]
+struct Amount(u64);
+
+impl TryFrom<Json> for Amount {
+    type Error = String;
+
+    fn try_from(json: Json) -> Result<Amount, String> {
+        let Value::String(text) = &json.value else { return json.as_integer(0, u64::MAX).map(Amount) };
+        match (parse_duration(text), parse_probability(text)) {
+            (Ok(duration), _) => Ok(Amount(duration)),
+            (_, Ok(probability)) => Ok(Amount(probability.into())),
+            (Err(message), _) => Err(message),
+        }
+    }
+}
+
+/// The id of a known analytical formula.
+#[derive(Deserialize)]
+#[serde(try_from = "String")]
+struct FormulaId(String);
+
+impl TryFrom<String> for FormulaId {
+    type Error = String;
+
+    fn try_from(id: String) -> Result<FormulaId, String> {
+        let known = formulas::MESSAGE_COUNTS.iter().map(|&(known, _)| known).chain(["split"]);
+        match known.clone().any(|known| known == id) {
+            true => Ok(FormulaId(id)),
+            false => Err(unknown_name_message(t!("error-kind-formula"), &id, known)),
+        }
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(try_from = "String")]
+struct FileName(String);
+
+impl TryFrom<String> for FileName {
+    type Error = &'static str;
+
+    fn try_from(file: String) -> Result<FileName, &'static str> {
+        if file.is_empty() || file.contains(['/', '\\']) {
+            Err(t!("error-measurement-file-missing"))
+        } else {
+            Ok(FileName(file))
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! Typed access to fields, and errors for unknown fields that suggest the closest known name.
+
+use super::aliases;
+use super::did_you_mean::synonyms;
+use super::error::{ErrorList, Located};
+use super::from_json::FieldHint;
+use crate::syntax::parser::{Json, Member, Value};
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_text::t;
+use serde::{Deserialize, Serialize};
+
+/// Reports any field that isn't in `known`. Returns false only if the value isn't an object.
+pub fn expect_fields(input: &Located<'_>, known: &[&str], errors: &mut ErrorList) -> bool {
+    expect_fields_with_hint(input, known, |_| None, errors)
+}
+
+/// Like `expect_fields`, but `hint` can supply a better message for an unknown field.
+pub fn expect_fields_with_hint(
+    input: &Located<'_>,
+    known: &[&str],
+    hint: impl Fn(&str) -> Option<String>,
+    errors: &mut ErrorList,
+) -> bool {
+    let Value::Map(members) = &input.json.value else {
+        errors.report::<()>(input, t!("error-expected-object-found", found = input.json.type_name()));
+        return false;
+    };
+    report_unknown_fields(input, members, known, &hint, errors);
+    true
+}
+
+pub fn report_unknown_fields(
+    input: &Located<'_>,
+    members: &[Member],
+    known: &[&str],
+    hint: FieldHint<'_>,
+    errors: &mut ErrorList,
+) {
+    aliases::report_conflicts(input, members, errors);
+    for member in members {
+        if errors.is_full() {
+            break;
+        }
+        if !aliases::is_among(&member.name, known) {
+            let known_names = known.iter().copied().map(aliases::standard);
+            let spellings = known_names.clone().chain(known.iter().copied());
+            let suggestion =
+                closest_name(&member.name, spellings).or_else(|| synonyms::suggest_field(&member.name, known));
+            let default_message = || format_unknown_name(t!("error-kind-field"), &member.name, suggestion, known_names);
+            let message = hint(&member.name).unwrap_or_else(default_message);
+            errors.report_at_line::<()>(member.line, input.path_to(&member.name), message);
+        }
+    }
+}
+
+/// The error message for an unknown name, with a "did you mean" suggestion if it looks like a typo.
+pub fn unknown_name_message<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
+    format_unknown_name(kind, name, closest_name(name, known.clone()), known)
+}
+
+/// The known name that `name` is probably a typo of. The first letter must match, or "time" would suggest "wipe".
+pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    let name: String = name.chars().take(40).collect::<String>().to_ascii_lowercase();
+    let first = |name: &str| name.chars().next().map(|c| c.to_ascii_lowercase());
+    let closest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| edit_distance(&name, known));
+    closest.filter(|closest| edit_distance(&name, closest) <= 1 + name.len() / 5)
+}
+
+/// The error message for an unknown name. It offers `suggestion` if there is one, and lists the known names otherwise.
+pub fn format_unknown_name<'a>(
+    kind: &str,
+    name: &str,
+    suggestion: Option<&str>,
+    known: impl Iterator<Item = &'a str>,
+) -> String {
+    let name: String = name.chars().take(40).collect();
+    match suggestion {
+        Some(closest) => t!("error-unknown-name-suggestion", kind, name, suggestion = closest),
+        None => {
+            let all: Vec<&str> = known.filter(|known| !known.is_empty()).collect();
+            t!("error-unknown-name", kind, name, known = all.join(", "))
+        }
+    }
+}
+
+/// The Levenshtein distance between two strings.
+fn edit_distance(a: &str, b: &str) -> usize {
+    let b: Vec<char> = b.chars().collect();
+    let mut row: Vec<usize> = (0..=b.len()).collect();
+    for (i, c) in a.chars().enumerate() {
+        let mut diagonal = row[0];
+        row[0] = i + 1;
+        for (j, &other) in b.iter().enumerate() {
+            let substitution = diagonal + usize::from(c != other);
+            diagonal = row[j + 1];
+            row[j + 1] = substitution.min(row[j] + 1).min(diagonal + 1);
+        }
+    }
+    row[b.len()]
+}
+
+pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Vec<Located<'a>>> {
+    match &input.json.value {
+        Value::List(items) => Some(items.iter().enumerate().map(|(index, json)| input.item(index, json)).collect()),
+        _ => errors.report(input, t!("error-expected-list-found", found = input.json.type_name())),
+    }
+}
+
+impl Json {
+    /// # Errors
+    /// Returns a message for the user if the value isn't a string.
+    pub fn as_str(&self) -> Result<&str, String> {
+        match &self.value {
+            Value::String(text) => Ok(text),
+            Value::Number(number) => Err(t!("error-quote-number", number)),
+            _ => Err(t!("error-expected-string-found", found = self.type_name())),
+        }
+    }
+
+    pub fn as_bool(&self) -> Result<bool, String> {
+        match &self.value {
+            Value::Bool(flag) => Ok(*flag),
+            Value::String(text) => match normalize_name(text).as_str() {
+                "true" => Ok(true),
+                "false" => Ok(false),
+                "on" | "yes" | "y" | "enabled" => Err(t!("error-boolean-spelling", written = text, expected = "true")),
+                "off" | "no" | "n" | "disabled" => {
+                    Err(t!("error-boolean-spelling", written = text, expected = "false"))
+                }
+                _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
+            },
+            _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
+        }
+    }
+
+    /// An integer in `min..=max`. Numeric strings are accepted too, because spreadsheets export them.
+    pub fn as_integer(&self, min: u64, max: u64) -> Result<u64, String> {
+        let parsed = match &self.value {
+            Value::Number(text) | Value::String(text) => strip_zero_fraction(text.trim()).parse::<u64>().ok(),
+            _ => None,
+        };
+        parsed.filter(|number| (min..=max).contains(number)).ok_or_else(|| {
+            let bounds = if max == u64::MAX {
+                t!("error-range-minimum", min)
+            } else {
+                t!("error-range-between", min, max = max)
+            };
+            t!("error-expected-integer", range = bounds)
+        })
+    }
+}
+
+pub fn expect_str<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<&'a str> {
+    errors.capture(input, input.json.as_str())
+}
+
+pub fn expect_bool(input: &Located<'_>, errors: &mut ErrorList) -> Option<bool> {
+    errors.capture(input, input.json.as_bool())
+}
+
+/// Turns `5.0` into `5`.
+pub fn strip_zero_fraction(number: &str) -> &str {
+    match number.split_once('.') {
+        Some((integer, zeros)) if !zeros.is_empty() && zeros.bytes().all(|byte| byte == b'0') => integer,
+        _ => number,
+    }
+}
+
+/// Reads the boolean field `name`, which defaults to false.
+pub fn expect_optional_bool(input: &Located<'_>, name: &str, errors: &mut ErrorList) -> Option<bool> {
+    input.child(name).map_or(Some(false), |input| expect_bool(&input, errors))
+}
+
+pub fn expect_integer(input: &Located<'_>, min: u64, max: u64, errors: &mut ErrorList) -> Option<u64> {
+    errors.capture(input, input.json.as_integer(min, max))
+}
+
+/// An integer field that must be in `MIN..=MAX`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize, Serialize)]
+#[serde(try_from = "Json")]
+pub struct BoundedInt<const MIN: u64, const MAX: u64>(pub u64);
+
+impl<const MIN: u64, const MAX: u64> TryFrom<Json> for BoundedInt<MIN, MAX> {
+    type Error = String;
+
+    fn try_from(json: Json) -> Result<Self, String> {
+        json.as_integer(MIN, MAX).map(BoundedInt)
+    }
+}

@@ -1,0 +1,87 @@
+//! Detects the kind of a document from its fields, so that a file opened in the wrong place gets a helpful error.
+
+use crate::syntax::parser::{Json, Value};
+use conclave_text::t;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DocumentKind {
+    Scenario,
+    Experiment,
+    Exercise,
+    Scenes,
+}
+
+/// Fields that only exercises have.
+const EXERCISE_FIELDS: [&str; 6] = ["goal", "allow", "par", "level", "hints", "solution"];
+/// Fields that only experiments have.
+const EXPERIMENT_FIELDS: [&str; 6] = ["metrics", "vary", "points", "series", "trials", "show"];
+/// The field sets that identify the web app's own content files, such as lessons and their indexes.
+const CONTENT_FILE_FIELDS: [&[&str]; 9] = [
+    &["steps", "run"],
+    &["stories", "defaults"],
+    &["lessons"],
+    &["situations"],
+    &["exercises"],
+    &["incidents"],
+    &["systems"],
+    &["questions", "mocks"],
+    &["rows"],
+];
+
+impl DocumentKind {
+    /// `None` if the fields don't identify a kind.
+    pub fn detect(json: &Json) -> Option<DocumentKind> {
+        let has = |name: &str| json.member(name).is_some();
+        if has("scenes") {
+            return Some(DocumentKind::Scenes);
+        }
+        if has("algorithm") && !has("base") {
+            return Some(DocumentKind::Scenario);
+        }
+        if has("base") {
+            return Some(if EXERCISE_FIELDS.iter().any(|name| has(name)) {
+                DocumentKind::Exercise
+            } else {
+                DocumentKind::Experiment
+            });
+        }
+        None
+    }
+
+    /// An error message if `json` is clearly another kind of document than `self`.
+    pub fn mismatch_message(self, json: &Json) -> Option<String> {
+        let found = DocumentKind::detect(json).filter(|&found| found != self)?;
+        Some(match (found, self) {
+            (DocumentKind::Scenario, DocumentKind::Experiment) => t!("files-scenario-not-experiment").into(),
+            (DocumentKind::Scenario, DocumentKind::Exercise) => t!("files-scenario-not-exercise").into(),
+            // With only `base`, the file could be an unfinished exercise.
+            (DocumentKind::Experiment, DocumentKind::Exercise)
+                if !EXPERIMENT_FIELDS.iter().any(|name| json.member(name).is_some()) =>
+            {
+                return None;
+            }
+            (found, _) => found.explanation().into(),
+        })
+    }
+
+    /// A message that names this kind of document and says where to open it.
+    pub fn explanation(self) -> &'static str {
+        match self {
+            DocumentKind::Scenario => t!("files-is-scenario"),
+            DocumentKind::Experiment => t!("files-is-experiment"),
+            DocumentKind::Exercise => t!("files-is-exercise"),
+            DocumentKind::Scenes => t!("files-is-scene-list"),
+        }
+    }
+}
+
+/// An error message for a Conclave file that isn't a document, such as a lesson or saved trainer progress.
+pub fn describe_other_file(json: &Json) -> Option<&'static str> {
+    let has = |name: &&str| json.member(name).is_some();
+    match json.member("kind").map(|member| &member.json.value) {
+        Some(Value::String(kind)) if kind == "conclave-trainer" => return Some(t!("files-is-trainer-progress")),
+        _ => {}
+    }
+    let is_content_file = CONTENT_FILE_FIELDS.iter().any(|fields| fields.iter().all(has));
+    (is_content_file && DocumentKind::detect(json).is_none()).then_some(t!("files-is-lesson"))
+}

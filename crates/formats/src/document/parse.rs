@@ -1,0 +1,83 @@
+//! The first step in loading any document: parse the text, and reject files that are something else.
+
+use super::did_you_mean::{misplaced_names, synonyms};
+use super::error::{DocumentError, MAX_ERRORS};
+use super::fields::closest_name;
+use super::from_json::field_names;
+use super::kind;
+use super::schema::{ExerciseDocument, ExperimentDocument, ScenarioDocument};
+use crate::syntax::encoding_and_file_type::detect_text_format;
+use crate::syntax::parser::{self, Json, ParseOutput, Value};
+use crate::syntax::pasted_text::extract_fenced_block;
+use conclave_text::t;
+
+/// Parses `text` and passes the tree to `convert`. Syntax errors and conversion errors are reported together.
+pub fn parse_document_with<T>(
+    text: &str,
+    convert: impl Fn(&Json) -> Result<T, Vec<DocumentError>>,
+) -> Result<T, Vec<DocumentError>> {
+    let ParseOutput { json, errors: syntax_errors } = parser::parse_with_recovery(text);
+    let is_map = json.as_ref().is_some_and(|json| matches!(json.value, Value::Map(_)));
+    // The document may be a code block in a pasted email or web page.
+    if !is_map && let Some(inside) = extract_fenced_block(text) {
+        return parse_document_with(&inside, convert);
+    }
+    let mut errors: Vec<DocumentError> =
+        syntax_errors.into_iter().map(|error| error_without_path(error.line, error.message)).collect();
+    match json.map(|json| expect_document(&json).and_then(|()| convert(&json))) {
+        Some(Ok(value)) if errors.is_empty() => return Ok(value),
+        Some(Err(more)) => errors.extend(more),
+        _ => {}
+    }
+    if let Some(description) = detect_text_format(text) {
+        return Err(vec![error_without_path(1, t!("files-not-a-scenario", format = description))]);
+    }
+    errors.sort_by_key(|error| error.line);
+    errors.dedup();
+    errors.truncate(MAX_ERRORS);
+    Err(errors)
+}
+
+fn error_without_path(line: u32, message: String) -> DocumentError {
+    DocumentError { line, path: String::new(), message }
+}
+
+/// Rejects unrelated files with a single error instead of one per field.
+fn expect_document(json: &Json) -> Result<(), Vec<DocumentError>> {
+    let fail = |message: String| Err(vec![error_without_path(json.line, message)]);
+    if let Some(description) = kind::describe_other_file(json) {
+        return fail(description.into());
+    }
+    match &json.value {
+        Value::Null => fail(t!("error-input-empty").into()),
+        Value::String(text) if text.split_once(':').is_some_and(|(name, _)| is_document_field(name.trim())) => {
+            fail(t!("error-yaml-colon-space").into())
+        }
+        Value::String(_) => fail(t!("files-not-a-scenario", format = t!("files-format-plain-text"))),
+        Value::Map(members) if members.len() > 1 => {
+            let mut names = members.iter().map(|member| member.name.as_str());
+            // Let a config copied from a real system through, so that each setting gets its own hint.
+            match names.clone().any(is_document_field) || names.all(misplaced_names::is_known_setting) {
+                true => Ok(()),
+                false => fail(t!("files-not-a-scenario", format = t!("files-format-other-config"))),
+            }
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Whether `name` is a top-level field of some document, or a typo or synonym of `algorithm`.
+fn is_document_field(name: &str) -> bool {
+    let is_algorithm = || {
+        closest_name(name, ["algorithm"].into_iter()).is_some()
+            || synonyms::suggest_top_level_field(name) == Some("algorithm")
+    };
+    let known = [
+        field_names::<ScenarioDocument>(),
+        field_names::<ExperimentDocument>(),
+        field_names::<ExerciseDocument>(),
+        &["scenes"],
+    ];
+    // Many other file formats have a `version` field too.
+    name != "version" && known.iter().any(|known| known.contains(&name)) || is_algorithm()
+}

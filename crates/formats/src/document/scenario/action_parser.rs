@@ -1,0 +1,366 @@
+//! Parses actions such as `{ "crash": "leader" }` and `{ "cut": { "from": 1, "to": 3 } }`.
+
+use super::targets::{expect_process, expect_target};
+use super::tune_action::parse_tune;
+use super::{disk_timing, message_selector, network_links};
+use crate::document::aliases;
+use crate::document::did_you_mean::synonyms;
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::{
+    closest_name, expect_bool, expect_fields, expect_integer, expect_list, expect_str, format_unknown_name,
+};
+use crate::document::setting_values::expect_duration;
+use crate::document::units::parse_drift_rate;
+use crate::syntax::parser::{Member, Value};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::sim::faults::descriptions::{
+    self, ACTIONS, ActionDescription, FieldLocation, FieldRef, MAX_CONCURRENT_WRITES, find_template,
+};
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::request::ShortText;
+use conclave_text::messages::file_errors;
+use conclave_text::t;
+
+/// Whether a resumed process handles its messages or its timers first.
+pub const RESUME_ORDERS: [(&str, ResumeOrder); 3] = [
+    ("either", ResumeOrder::Random),
+    ("inbox first", ResumeOrder::InboxFirst),
+    ("timers first", ResumeOrder::TimersFirst),
+];
+
+/// The algorithm and topology that actions are validated against.
+#[derive(Clone, Copy)]
+pub struct ActionContext {
+    pub algorithm: Algorithm,
+    pub topology: Topology,
+}
+
+/// Parses the action of a script entry, skipping the `triggers` fields. `tune` yields one fault per setting.
+pub fn parse_action(
+    input: &Located<'_>,
+    context: ActionContext,
+    triggers: &[&str],
+    errors: &mut ErrorList,
+) -> Option<Vec<Fault>> {
+    let Value::Map(members) = &input.json.value else {
+        let example = r#""at": "2s", "crash": "leader""#;
+        return errors.report(input, t!("error-expected-object-example", example, found = input.json.type_name()));
+    };
+    let mut candidates = members.iter().filter_map(|member| blank_action(member, context).map(|fault| (member, fault)));
+    let Some((member, mut fault)) = candidates.next() else {
+        return report_missing_action(input, members, context, triggers, errors);
+    };
+    if let Some((second, _)) = candidates.next() {
+        let message = t!("error-entry-multiple-actions", first = member.name, second = second.name);
+        return errors.report_at_line(second.line, input.path_to(&second.name), message);
+    }
+    let action = fault.describe();
+    let siblings: Vec<&str> = sibling_fields(&action);
+    aliases::report_conflicts(input, members, errors);
+    let mut is_valid = true;
+    for other in members.iter().filter(|other| other.name != member.name) {
+        if !triggers.contains(&other.name.as_str()) && !aliases::is_among(&other.name, &siblings) {
+            let fields = triggers.iter().chain(&siblings).copied().map(aliases::standard);
+            let names = fields.chain(action_names(context).map(|id| -> &str { id }));
+            let message = match reverse_action(action.id).filter(|_| synonyms::is_duration_field(&other.name)) {
+                Some(reverse) => t!("error-action-duration", action = reverse),
+                // YAML parses the `2` in `{ crash: 1, 2 }` as a field without a value.
+                None if is_stray_value(other) => t!("error-stray-value").into(),
+                None if synonyms::is_repeat_field(&other.name) => t!("error-no-repetition").into(),
+                None if synonyms::is_comment_field(&other.name) => t!("error-comment-field").into(),
+                None if names.clone().any(|known| known == other.name) => {
+                    t!("error-option-not-for-action", action = member.name.as_str())
+                }
+                None => format_unknown_name(
+                    t!("error-kind-field"),
+                    &other.name,
+                    synonyms::suggest_field(&other.name, triggers).or_else(|| closest_name(&other.name, names.clone())),
+                    names,
+                ),
+            };
+            errors.report_at_line::<()>(other.line, input.path_to(&other.name), message);
+            is_valid = false;
+        }
+    }
+    let argument = Located { json: &member.json, path: input.path_to(&member.name) };
+    if action.fields.iter().any(|field| matches!(field.value, FieldRef::Setting(..))) {
+        return parse_tune(input, &argument, context, errors).filter(|_| is_valid);
+    }
+    is_valid &= fill_fields(action, input, &argument, context, errors).is_some();
+    is_valid.then(|| vec![fault])
+}
+
+fn is_stray_value(member: &Member) -> bool {
+    member.json.value == Value::Null && member.name.starts_with(|first: char| first.is_ascii_digit())
+}
+
+/// The action that undoes `action`, such as `restart` for `crash`.
+fn reverse_action(action: &str) -> Option<&'static str> {
+    const REVERSE_ACTIONS: [(&str, &str); 5] =
+        [("crash", "restart"), ("pause", "resume"), ("isolate", "rejoin"), ("cut", "heal_link"), ("partition", "heal")];
+    REVERSE_ACTIONS.iter().find(|(forward, _)| *forward == action).map(|&(_, reverse)| reverse)
+}
+
+/// Whether the algorithm supports the action. Most algorithms have no membership changes.
+fn is_supported(fault: &Fault, context: ActionContext) -> bool {
+    !fault.changes_members() || context.algorithm.supports_membership_changes()
+}
+
+fn action_names(context: ActionContext) -> impl Iterator<Item = &'static str> + Clone {
+    let supported = ACTIONS.iter().filter(|action| is_supported(&action.fault, context));
+    let mut ids: Vec<&'static str> = supported.map(|action| aliases::standard(action.fault.id())).collect();
+    ids.dedup();
+    ids.into_iter()
+}
+
+/// The action that `member` names, with placeholder fields.
+fn blank_action(member: &Member, context: ActionContext) -> Option<Fault> {
+    let id = match (member.name.as_str(), &member.json.value) {
+        ("rewire", _) => "link",
+        // `heal: true` heals the whole network, `heal: { from: 1, to: 2 }` one link.
+        ("heal", Value::Map(_)) => "mend",
+        (name, _) => aliases::original(name),
+    };
+    find_template(|action| action.id == id).filter(|fault| is_supported(fault, context))
+}
+
+/// The fields that a script entry may have next to the action's name.
+fn sibling_fields(action: &ActionDescription<'_>) -> Vec<&'static str> {
+    let names = |field: &descriptions::ActionField<'_>| match (field.location, &field.value) {
+        (FieldLocation::Sibling(names), _) => names.to_vec(),
+        (FieldLocation::Flattened, _) => disk_timing::SLOW_DISK_FIELDS.to_vec(),
+        (FieldLocation::Optional(name), _) => vec![name],
+        (_, FieldRef::Setting(..)) => vec!["of"],
+        _ => Vec::new(),
+    };
+    action.fields.iter().flat_map(names).collect()
+}
+
+fn report_missing_action(
+    input: &Located<'_>,
+    members: &[Member],
+    context: ActionContext,
+    triggers: &[&str],
+    errors: &mut ErrorList,
+) -> Option<Vec<Fault>> {
+    match members.iter().find(|member| !triggers.contains(&member.name.as_str())) {
+        Some(member) => {
+            let action_as_value = match &member.json.value {
+                Value::String(action) if synonyms::ACTION_KEYS.contains(&member.name.as_str()) => {
+                    let exact = action_names(context).find(|id| aliases::means_loosely(action, aliases::original(id)));
+                    exact.or_else(|| synonyms::suggest_action(action, &Value::Null, action_names(context)))
+                }
+                _ => None,
+            };
+            let value = &member.json.value;
+            let suggestion = synonyms::suggest_action(&member.name, value, action_names(context))
+                .or_else(|| closest_name(&member.name, action_names(context)));
+            let message = match action_as_value {
+                Some(action) => t!("error-action-as-value", action),
+                None if synonyms::is_repeat_field(&member.name) => t!("error-no-repetition").into(),
+                None if suggestion.is_none() && find_template(|action| action.id == member.name).is_some() => {
+                    t!(
+                        "error-membership-unsupported",
+                        algorithm = context.algorithm.id(),
+                        supported = reconfigurable_algorithms()
+                    )
+                }
+                None => format_unknown_name(t!("error-kind-action"), &member.name, suggestion, action_names(context)),
+            };
+            errors.report_at_line(member.line, input.path_to(&member.name), message)
+        }
+        None => errors.report(input, t!("error-entry-missing-action")),
+    }
+}
+
+/// A comma-separated list of the algorithms that support membership changes.
+fn reconfigurable_algorithms() -> String {
+    Algorithm::all()
+        .filter(|algorithm| algorithm.supports_membership_changes())
+        .map(Algorithm::id)
+        .collect::<Vec<_>>()
+        .join(", ")
+}
+
+/// Parses each field of an action from its location in the entry. `None` if any field is invalid.
+fn fill_fields(
+    action: ActionDescription<'_>,
+    entry: &Located<'_>,
+    argument: &Located<'_>,
+    context: ActionContext,
+    errors: &mut ErrorList,
+) -> Option<()> {
+    if action.fields.is_empty() {
+        return match argument.json.value {
+            Value::Bool(true) => Some(()),
+            Value::String(_) if expect_bool(argument, &mut ErrorList::default()) == Some(true) => Some(()),
+            _ => errors.report(argument, t!("error-action-takes-true", action = action.id)),
+        };
+    }
+    let nested: Vec<&str> = action.fields.iter().flat_map(|field| nested_fields(&field.value)).copied().collect();
+    if action.fields.iter().any(|field| field.location == FieldLocation::Nested) {
+        let Value::Map(_) = argument.json.value else {
+            let example: Vec<String> =
+                action.fields.iter().filter_map(|field| example_fields(&field.value, context)).collect();
+            return errors.report(
+                argument,
+                t!("error-expected-object-example", example = example.join(", "), found = argument.json.type_name()),
+            );
+        };
+        expect_fields(argument, &nested, errors);
+    }
+    let mut is_valid = true;
+    for field in action.fields {
+        let input = match field.location {
+            FieldLocation::Primary | FieldLocation::Nested => Some(argument.clone()),
+            FieldLocation::Sibling(names) => find_one_of(names, entry, errors)?,
+            FieldLocation::Flattened => Some(entry.clone()),
+            FieldLocation::Optional(name) => entry.child(name),
+        };
+        is_valid &= match (input, field.value) {
+            (Some(input), slot) => parse_slot(slot, &input, context, errors).is_some(),
+            (None, FieldRef::DriftRate(_)) => {
+                let message = t!("error-drift-rate-missing");
+                errors.report::<()>(entry, message).is_some()
+            }
+            (None, _) => true,
+        };
+    }
+    is_valid.then_some(())
+}
+
+/// Finds a field that has several accepted names. `Some(None)` if it is absent, `None` if it appears twice.
+fn find_one_of<'a>(names: &[&str], entry: &Located<'a>, errors: &mut ErrorList) -> Option<Option<Located<'a>>> {
+    let mut present = names.iter().filter_map(|name| entry.child(name));
+    match (present.next(), present.next()) {
+        (_, Some(second)) => errors.report(&second, file_errors::conflicting_fields(names)),
+        (first, None) => Some(first),
+    }
+}
+
+/// The fields of the nested object that holds a slot's value.
+fn nested_fields(slot: &FieldRef<'_>) -> &'static [&'static str] {
+    match slot {
+        FieldRef::Endpoints(..) => network_links::ENDPOINT_FIELDS,
+        FieldRef::LinkConfig(_) => network_links::LINK_CONFIG_FIELDS,
+        FieldRef::Messages(_, can_persist) => message_selector::selector_fields(*can_persist),
+        FieldRef::Delay(_) => &["by"],
+        _ => &[],
+    }
+}
+
+/// Example fields for a nested slot, for use in error messages.
+fn example_fields(slot: &FieldRef<'_>, context: ActionContext) -> Option<String> {
+    Some(match slot {
+        FieldRef::Endpoints(..) => r#""from": 1, "to": 2"#.into(),
+        FieldRef::LinkConfig(_) => r#""latency": "50ms""#.into(),
+        FieldRef::Messages(..) => format!(r#""kind": "{}""#, context.algorithm.message_kinds().first()?.id),
+        FieldRef::Delay(_) => r#""by": "100ms""#.into(),
+        _ => return None,
+    })
+}
+
+fn parse_slot(slot: FieldRef<'_>, input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<()> {
+    let topology = context.topology;
+    match slot {
+        FieldRef::Target(target) => *target = expect_target(input, topology, errors)?,
+        FieldRef::Successor(to) => {
+            *to = match &input.json.value {
+                Value::String(name) if normalize_name(name) == "best" => None,
+                _ => Some(expect_target(input, topology, errors)?),
+            }
+        }
+        FieldRef::Endpoints(from, to, both) => {
+            (*from, *to, *both) = network_links::parse_endpoints(input, topology, errors)?
+        }
+        FieldRef::LinkConfig(network) => *network = network_links::parse_link_config(input, errors)?,
+        FieldRef::Groups(lists) => *lists = parse_groups(input, topology, errors)?,
+        FieldRef::Messages(selector, _) => {
+            *selector = message_selector::parse_selector(input, context.algorithm.message_kinds(), topology, errors)?
+        }
+        FieldRef::Delay(delay) => {
+            *delay = match input.child("by") {
+                Some(by) => expect_duration(&by, errors)?,
+                None => errors.report(input, t!("error-delay-missing"))?,
+            }
+        }
+        FieldRef::DriftRate(rate) => {
+            let written: &str = match &input.json.value {
+                Value::Number(number) => number,
+                _ => expect_str(input, errors)?,
+            };
+            match parse_drift_rate(written) {
+                Ok(ppm) => *rate = ppm,
+                Err(message) => errors.report(input, message)?,
+            }
+        }
+        FieldRef::Disk(disk) => *disk = disk_timing::parse_disk_timing(input, disk_timing::SLOW_DISK_FIELDS, errors)?,
+        FieldRef::Text(word) => match ShortText::new(expect_str(input, errors)?) {
+            Some(parsed) => *word = parsed,
+            None => errors.report(input, t!("error-value-too-long"))?,
+        },
+        FieldRef::Count(times) => *times = expect_integer(input, 1, u64::from(MAX_CONCURRENT_WRITES), errors)? as u16,
+        FieldRef::ResumeOrder(resume_order) => {
+            let order = normalize_name(expect_str(input, errors)?);
+            match RESUME_ORDERS.iter().find(|&&(name, _)| name == order) {
+                Some(&(_, known)) => *resume_order = known,
+                None => errors.report(input, t!("error-expected-resume-order"))?,
+            }
+        }
+        FieldRef::Nodes(nodes) => {
+            let entries = expect_list(input, errors)?;
+            let parsed: Vec<_> = entries.iter().map(|node| expect_process(node, topology, errors)).collect();
+            *nodes = parsed
+                .into_iter()
+                .collect::<Option<Vec<_>>>()?
+                .into_iter()
+                .filter(|process| process.is_node())
+                .collect();
+            if nodes.len() < entries.len() || nodes.is_empty() {
+                return errors.report(input, t!("error-expected-distinct-nodes"));
+            }
+        }
+        FieldRef::Alternative(step, other) => {
+            if expect_bool(input, errors)? {
+                *step = other;
+            }
+        }
+        // Handled by `parse_tune`, because one entry may change several settings.
+        FieldRef::Setting(..) => {}
+    }
+    Some(())
+}
+
+fn parse_groups(argument: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Vec<Vec<Target>>> {
+    let lists = match &argument.json.value {
+        Value::List(lists) if lists.iter().all(|list| matches!(list.value, Value::List(_))) => {
+            expect_list(argument, errors)?
+        }
+        _ => Vec::new(),
+    };
+    if lists.len() < 2 {
+        return errors.report(argument, t!("error-partition-groups"));
+    }
+    let mut groups: Vec<Vec<Target>> = Vec::new();
+    let mut is_valid = true;
+    for list in &lists {
+        let mut group = Vec::new();
+        for input in expect_list(list, errors)? {
+            match expect_target(&input, topology, errors) {
+                Some(target)
+                    if matches!(target, Target::Process(_))
+                        && groups.iter().flatten().chain(&group).any(|&w| w == target) =>
+                {
+                    errors.report::<()>(&input, t!("error-partition-duplicate"));
+                    is_valid = false;
+                }
+                Some(target) => group.push(target),
+                None => is_valid = false,
+            }
+        }
+        groups.push(group);
+    }
+    is_valid.then_some(groups)
+}

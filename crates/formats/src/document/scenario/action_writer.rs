@@ -1,0 +1,93 @@
+//! Converts actions to the JSON of a scenario file.
+
+use super::action_parser::RESUME_ORDERS;
+use super::disabled_rules;
+use super::disk_timing::{SLOW_DISK_FIELDS, disk_timing_to_json};
+use super::message_selector::selector_to_json;
+use super::network_links::{endpoints_to_json, link_config_to_json};
+use super::tune_action::setting_scopes;
+use crate::document::setting_values;
+use crate::document::units::{drift_rate_to_string, duration_to_string};
+use crate::syntax::parser::{Json, Member, Value as Written};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Value};
+use conclave_engine::sim::faults::descriptions::{FieldLocation, FieldRef, find_template};
+use conclave_engine::sim::faults::{Fault, SettingScope};
+
+/// The fields that represent an action in a script entry.
+pub fn action_to_json(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {
+    let mut fault = fault.clone();
+    let action = fault.describe();
+    let values_at = |home| {
+        let fields = action.fields.iter().filter(move |field| field.location == home);
+        fields.map(|field| slot_to_json(&field.value, algorithm))
+    };
+    let is_nested = action.fields.iter().any(|field| field.location == FieldLocation::Nested);
+    let argument = match values_at(FieldLocation::Primary).next() {
+        Some(argument) => argument,
+        None if is_nested => values_at(FieldLocation::Nested).flat_map(into_members).collect::<Vec<Member>>().into(),
+        None => true.into(),
+    };
+    let mut output = vec![Member::new(action.id, argument)];
+    let mut default = find_template(|blank| blank.number == action.number).unwrap_or(Fault::Heal);
+    for (field, default) in action.fields.iter().zip(&default.describe().fields) {
+        let value = || slot_to_json(&field.value, algorithm);
+        match field.location {
+            FieldLocation::Flattened => output.extend(into_members(value())),
+            FieldLocation::Sibling(names) => output.push(Member::new(names[0], value())),
+            FieldLocation::Optional(name) if field != default => output.push(Member::new(name, value())),
+            _ => {}
+        }
+    }
+    if let Fault::ChangeSetting(SettingScope::Node(process), ..) = fault {
+        output.push(Member::new("of", process));
+    }
+    output
+}
+
+fn into_members(json: Json) -> Vec<Member> {
+    match json.value {
+        Written::Map(members) => members,
+        _ => Vec::new(),
+    }
+}
+
+/// The JSON value of a slot. The caller may merge an object's fields into the enclosing object.
+fn slot_to_json(slot: &FieldRef<'_>, algorithm: Algorithm) -> Json {
+    match slot {
+        FieldRef::Target(target) => (**target).into(),
+        FieldRef::Successor(to) => to.map_or_else(|| "best".into(), Json::from),
+        FieldRef::Endpoints(from, to, bidirectional) => endpoints_to_json((**from, **to, **bidirectional)).into(),
+        FieldRef::LinkConfig(network) => link_config_to_json(**network).into(),
+        FieldRef::Groups(groups) => Json::list(groups.iter().map(|group| Json::list(group.iter().copied()))),
+        FieldRef::Messages(selector, _) => selector_to_json(**selector, algorithm).into(),
+        FieldRef::Delay(by) => vec![Member::new("by", duration_to_string(**by))].into(),
+        FieldRef::DriftRate(rate) => drift_rate_to_string(**rate).into(),
+        FieldRef::Disk(disk) => disk_timing_to_json(**disk, SLOW_DISK_FIELDS).into(),
+        FieldRef::Text(word) => word.to_string().into(),
+        FieldRef::Count(times) => u64::from(**times).into(),
+        FieldRef::ResumeOrder(resume_order) => {
+            RESUME_ORDERS.iter().find(|&&(_, known)| known == **resume_order).map_or("", |&(name, _)| name).into()
+        }
+        FieldRef::Nodes(nodes) => Json::list(nodes.nodes()),
+        FieldRef::Alternative(step, other) => (**step == *other).into(),
+        FieldRef::Setting(scope, key, value) => tuned_setting_to_json(**scope, **key, **value, algorithm).into(),
+    }
+}
+
+fn tuned_setting_to_json(scope: SettingScope, key: u8, value: Value, algorithm: Algorithm) -> Vec<Member> {
+    if let (DISABLED_RULES_KEY, Value::Count(bits)) = (key, value) {
+        return vec![Member::new(
+            disabled_rules::DISABLED_RULES_FIELD,
+            disabled_rules::disabled_rules_to_json(bits, algorithm),
+        )];
+    }
+    let general = if let SettingScope::Node(_) = scope { SettingScope::Protocol } else { scope };
+    let scope_info = setting_scopes(algorithm).into_iter().find(|&(known, ..)| known == general);
+    let field =
+        scope_info.and_then(|(_, prefix, fields)| Some((prefix, fields.iter().find(|field| field.key == key)?)));
+    let setting = |(prefix, field): (&str, &Field)| {
+        Member::new(format!("{prefix}{}", field.id), setting_values::setting_to_json(value, field.kind))
+    };
+    field.map(setting).into_iter().collect()
+}

@@ -1,0 +1,48 @@
+//! Parses and writes the disk timing of one process: write time, stall probability and stall time.
+
+use crate::document::aliases;
+use crate::document::error::{ErrorList, Located};
+use crate::document::setting_values::{expect_probability, expect_setting_value, range_to_json};
+use crate::document::units::probability_to_string;
+use crate::syntax::parser::Member;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::slow_disk::{DISK_LATENCY_RANGE, DiskConfig};
+use conclave_engine::sim::time::Micros;
+use conclave_text::t;
+
+/// The field names next to a `slow_disk` action.
+pub const SLOW_DISK_FIELDS: &[&str] = &["time", "stall_chance", "stall_time"];
+/// The field names in a process's `initial` state.
+pub const INITIAL_DISK_FIELDS: &[&str] = &["disk_time", "disk_stall_chance", "disk_stall_time"];
+
+/// `names` is `SLOW_DISK_FIELDS` or `INITIAL_DISK_FIELDS`.
+pub fn parse_disk_timing(input: &Located<'_>, names: &[&str], errors: &mut ErrorList) -> Option<DiskConfig> {
+    let mut optional_time = |name| match input.child(name) {
+        Some(time) => expect_write_time(&time, errors).map(Some),
+        None => Some(None),
+    };
+    let (normal_time, stall_time) = (optional_time(names[0]), optional_time(names[2]));
+    let stall_probability = input.child(names[1]).map_or(Some(0), |input| expect_probability(&input, errors));
+    let disk = DiskConfig { latency: normal_time?, stall_probability: stall_probability?, stall_latency: stall_time? };
+    match input.child(names[2]) {
+        Some(time) if disk.stall_probability == 0 => {
+            errors.report(&time, t!("error-stall-probability-missing", field = aliases::standard(names[1])))
+        }
+        _ => Some(disk),
+    }
+}
+
+fn expect_write_time(input: &Located<'_>, errors: &mut ErrorList) -> Option<(Micros, Micros)> {
+    match expect_setting_value(DISK_LATENCY_RANGE, input, errors)? {
+        Value::Range(low, high) => Some((low, high)),
+        _ => None,
+    }
+}
+
+pub fn disk_timing_to_json(disk: DiskConfig, names: &[&str]) -> Vec<Member> {
+    let normal_time = disk.latency.map(|time| Member::new(names[0], range_to_json(time)));
+    let stalls =
+        (disk.stall_probability > 0).then(|| Member::new(names[1], probability_to_string(disk.stall_probability)));
+    let stall = disk.stall_latency.map(|time| Member::new(names[2], range_to_json(time)));
+    normal_time.into_iter().chain(stalls).chain(stall).collect()
+}

@@ -1,0 +1,105 @@
+//! Parses and writes the selector for the messages that an action affects: `{ "kind": "vote", "from": 2, "every": true
+//! }`.
+
+use super::targets::{expect_process, expect_target};
+use crate::document::did_you_mean::synonyms;
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::{closest_name, expect_integer, expect_optional_bool, expect_str, format_unknown_name};
+use crate::syntax::parser::Member;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::sim::faults::{MessageId, MessageSelector};
+use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use conclave_engine::sim::network::message::MessageKind;
+use conclave_text::t;
+
+/// The fields of a selector. `every` is allowed only for actions that can stay in effect until the next heal.
+pub fn selector_fields(can_persist: bool) -> &'static [&'static str] {
+    if can_persist { &["kind", "from", "to", "nth", "every"] } else { &["kind", "from", "to", "nth"] }
+}
+
+pub fn parse_selector(
+    input: &Located<'_>,
+    kinds: &'static [MessageKind],
+    topology: Topology,
+    errors: &mut ErrorList,
+) -> Option<MessageSelector> {
+    if let Some(nth) = input.child("nth") {
+        return parse_nth_message(input, &nth, topology, errors);
+    }
+    let kind = match input.child("kind") {
+        Some(kind) => Some(parse_message_kind(&kind, kinds, errors)?),
+        None => None,
+    };
+    let mut endpoint = |name| match input.child(name) {
+        Some(endpoint) => expect_target(&endpoint, topology, errors).map(Some),
+        None => Some(None),
+    };
+    let (from, to) = (endpoint("from"), endpoint("to"));
+    let (from, to) = (from?, to?);
+    Some(match expect_optional_bool(input, "every", errors)? {
+        true => MessageSelector::All { kind, from, to },
+        false => MessageSelector::Matching { kind, from, to },
+    })
+}
+
+/// Selects the nth message on a link, regardless of its type.
+fn parse_nth_message(
+    input: &Located<'_>,
+    nth: &Located<'_>,
+    topology: Topology,
+    errors: &mut ErrorList,
+) -> Option<MessageSelector> {
+    let nth = expect_integer(nth, 1, u64::from(u32::MAX), errors);
+    let mut endpoint = |name| match input.child(name) {
+        Some(endpoint) => expect_process(&endpoint, topology, errors),
+        None => errors.report(input, t!("error-nth-missing-field", field = name)),
+    };
+    let (from, to) = (endpoint("from"), endpoint("to"));
+    for other in ["kind", "every"] {
+        if let Some(other) = input.child(other) {
+            return errors.report(&other, t!("error-nth-extra-field"));
+        }
+    }
+    Some(MessageSelector::One(MessageId { from: from?, to: to?, nth: nth? as u32 }))
+}
+
+/// Accepts the id of a message type, a unique prefix of it, or the protocol's own name.
+fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors: &mut ErrorList) -> Option<u8> {
+    let name = normalize_name(expect_str(input, errors)?);
+    let protocol_kinds = kinds.iter().enumerate().map(|(index, kind)| (kind.id, index as u8));
+    let store_kinds = STORE_KINDS.iter().enumerate().map(|(index, kind)| (kind.id, FIRST_STORE_KIND + index as u8));
+    let all: Vec<(&str, u8)> = protocol_kinds.chain(store_kinds).collect();
+    if let Some(&(_, number)) = all.iter().find(|&&(id, _)| normalize_name(id) == name) {
+        return Some(number);
+    }
+    let mut prefix_matches = all.iter().filter(|&&(id, _)| !name.is_empty() && normalize_name(id).starts_with(&name));
+    match (prefix_matches.next(), prefix_matches.next()) {
+        (Some(&(_, number)), None) => Some(number),
+        _ => {
+            if let Some(&(_, number)) = all.iter().find(|&&(id, _)| synonyms::names_message_type(&name, id)) {
+                return Some(number);
+            }
+            let known = all.iter().map(|&(id, _)| id);
+            let suggestion = closest_name(&name, known.clone());
+            errors.report(input, format_unknown_name(t!("error-kind-message-type"), &name, suggestion, known))
+        }
+    }
+}
+
+pub fn selector_to_json(selector: MessageSelector, algorithm: Algorithm) -> Vec<Member> {
+    let (kind, from, to, every) = match selector {
+        MessageSelector::One(name) => {
+            let endpoints = [Member::new("from", name.from), Member::new("to", name.to)];
+            return endpoints.into_iter().chain([Member::new("nth", u64::from(name.nth))]).collect();
+        }
+        MessageSelector::Matching { kind, from, to } => (kind, from, to, false),
+        MessageSelector::All { kind, from, to } => (kind, from, to, true),
+    };
+    let kind = kind.and_then(|number| algorithm.message_kind(number)).map(|kind| Member::new("kind", kind.id));
+    let from = from.map(|from| Member::new("from", from));
+    let to = to.map(|to| Member::new("to", to));
+    let every = every.then(|| Member::new("every", true));
+    kind.into_iter().chain(from).chain(to).chain(every).collect()
+}

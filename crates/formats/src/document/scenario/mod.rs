@@ -1,0 +1,339 @@
+//! Scenario files: the algorithm, settings, network, initial state and script of a run. This module holds the top-level
+//! parser.
+
+pub mod action_parser;
+pub mod action_writer;
+pub mod disabled_rules;
+pub mod disk_timing;
+pub mod message_selector;
+pub mod network_links;
+pub mod script;
+pub mod targets;
+pub mod tune_action;
+pub mod writer;
+
+use super::aliases;
+use super::did_you_mean::misplaced_names;
+use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
+use super::fields::{
+    BoundedInt, expect_bool, expect_fields, expect_fields_with_hint, expect_integer, expect_list, expect_str,
+    unknown_name_message,
+};
+use super::kind::DocumentKind;
+use super::parse::parse_document_with;
+use super::schema::ScenarioDocument;
+use super::search_goal::{FAULTS_KEY, parse_fault_list};
+use super::setting_values::{self, expect_setting_value};
+use crate::syntax::parser::{Json, Value};
+use action_parser::ActionContext;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::protocols::aliases::ALGORITHM_ALIASES;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::{InitialState, MAX_NODES, Scenario, ScenarioError};
+use conclave_engine::scenarios::target_names::{normalize_name, process_key};
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::Settings;
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_text::messages::validation_errors::describe_validation_error;
+use conclave_text::t;
+use disabled_rules::{DISABLED_RULES_FIELD, parse_disabled_rules};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+
+const MAX_SCRIPT_ENTRIES: usize = 10_000;
+
+/// Parses a scenario file and checks that a simulation can start from it.
+///
+/// # Errors
+/// Returns at least one error, in line order.
+pub fn parse_scenario(text: &str) -> Result<Recording, Vec<DocumentError>> {
+    parse_document_with(text, scenario_from_json)
+}
+
+/// Builds a scenario from a parsed document, such as one embedded in a lesson.
+///
+/// # Errors
+/// Returns at least one error, in line order.
+pub fn scenario_from_json(json: &Json) -> Result<Recording, Vec<DocumentError>> {
+    let mut errors = ErrorList::default();
+    let document = Located { json, path: String::new() };
+    let recording = parse_recording(&document, &mut errors);
+    if let Some(recording) = &recording
+        && let Err(error) = recording.scenario.open()
+    {
+        report_scenario_errors(recording.scenario.clone(), error, json, &mut errors);
+    }
+    recording.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
+}
+
+/// Reports why the scenario can't start. Each attempt finds one error, so this removes the bad field and retries.
+fn report_scenario_errors(mut scenario: Scenario, first: ScenarioError, json: &Json, errors: &mut ErrorList) {
+    let mut next = Some(first);
+    for _ in 0..MAX_ERRORS {
+        let Some(error) = next else { break };
+        next = if remove_disk_field(&mut scenario, &error.path) { scenario.open().err() } else { None };
+        errors.report_at_line::<()>(
+            line_at_path(json, &error.path),
+            error.path,
+            describe_validation_error(&error.cause),
+        );
+    }
+}
+
+/// Removes the disk field at a path such as `initial.1.vote`. Returns false if there is no such field.
+fn remove_disk_field(scenario: &mut Scenario, path: &str) -> bool {
+    let Some((node, field)) = path.strip_prefix("initial.").and_then(|path| path.split_once('.')) else { return false };
+    let is_node = |initial: &&mut InitialState| process_key(initial.process) == node;
+    let Some(initial) = scenario.initial.iter_mut().find(is_node) else { return false };
+    let before = initial.disk.len();
+    initial.disk.retain(|(name, _)| name != field);
+    initial.disk.len() < before
+}
+
+pub fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option<Recording> {
+    if let Some(message) = DocumentKind::Scenario.mismatch_message(document.json) {
+        return errors.report(document, message);
+    }
+    let named = document.json.member("algorithm").and_then(|named| named.json.as_str().ok());
+    let hint_algorithm = named.and_then(algorithm_by_name);
+    let raw: ScenarioDocument =
+        document.deserialize_with_hint(&|name| misplaced_names::top_level_field_hint(name, hint_algorithm), errors)?;
+    let Some(algorithm) = parse_algorithm(document, &raw.algorithm, errors) else {
+        // Still check the fields that don't depend on the algorithm.
+        parse_environment(document, &raw, &mut Scenario::new(Algorithm::first()), errors);
+        return None;
+    };
+    let mut scenario = Scenario::new(algorithm);
+    (scenario.title, scenario.description) = (raw.title.clone(), raw.about.clone());
+    if document.non_null_child("nodes").is_some() {
+        // If the count is invalid, assume the maximum so that references to nodes don't cause more errors.
+        scenario.nodes = raw.nodes.map_or(MAX_NODES, |BoundedInt(nodes)| nodes as u8);
+    }
+    scenario.seed = raw.seed.unwrap_or(scenario.seed);
+    if let Some(settings) = document.with_child("settings", &raw.settings) {
+        parse_settings(&settings, &mut scenario, errors);
+    }
+    let disabled = document.with_child(DISABLED_RULES_FIELD, &raw.without);
+    if let Some(bits) = disabled.and_then(|disabled| parse_disabled_rules(&disabled, algorithm, errors)) {
+        scenario.set_disabled_rules(bits);
+    }
+    parse_environment(document, &raw, &mut scenario, errors);
+    let context = ActionContext { algorithm, topology: scenario.topology() };
+    if let Some(links) = document.with_child("links", &raw.links) {
+        parse_links(&links, context, &mut scenario, errors);
+    }
+    if let Some(initial) = document.with_child("initial", &raw.initial) {
+        parse_initial_state(&initial, context, &mut scenario, errors);
+    }
+    if let Some(script) = document.with_child("script", &raw.script) {
+        let is_too_long = matches!(&script.json.value, Value::List(entries) if entries.len() > MAX_SCRIPT_ENTRIES);
+        if !is_too_long {
+            scenario.script = script::parse_script(&script, context, errors);
+        }
+        // One `tune` entry can expand to several entries.
+        if is_too_long || scenario.script.len() > MAX_SCRIPT_ENTRIES {
+            errors.report::<()>(&script, t!("error-script-too-long", limit = MAX_SCRIPT_ENTRIES));
+        }
+    }
+    if let Some(allowed) = document.with_child(FAULTS_KEY, &raw.faults) {
+        // A run ignores this field, but its errors are still reported.
+        parse_fault_list(&allowed, errors);
+    }
+    let interventions = document.with_child("interventions", &raw.interventions);
+    let interventions =
+        interventions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
+    Some(Recording { scenario, actions: interventions })
+}
+
+fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -> Option<Algorithm> {
+    let Some(named) = document.with_child("algorithm", raw) else {
+        let known: Vec<&str> = Algorithm::all().map(standard_name).collect();
+        return errors.report(
+            &document.child_or_self("algorithm"),
+            t!("error-missing-algorithm", algorithms = known.join(", ")),
+        );
+    };
+    let name = expect_str(&named, errors)?;
+    let default_message =
+        || unknown_name_message(t!("error-kind-algorithm"), name, Algorithm::all().map(standard_name));
+    algorithm_by_name(name)
+        .or_else(|| errors.report(&named, misplaced_names::system_hint(name).unwrap_or_else(default_message)))
+}
+
+fn standard_name(algorithm: Algorithm) -> &'static str {
+    let id = algorithm.id();
+    ALGORITHM_ALIASES.iter().find(|(_, original)| *original == id).map_or(id, |&(standard, _)| standard)
+}
+
+fn algorithm_by_name(name: &str) -> Option<Algorithm> {
+    let name = name.trim().to_ascii_lowercase();
+    let original = ALGORITHM_ALIASES.iter().find(|(standard, _)| *standard == name).map(|&(_, original)| original);
+    Algorithm::by_id(original.unwrap_or(&name))
+}
+
+fn parse_settings(input: &Located<'_>, scenario: &mut Scenario, errors: &mut ErrorList) {
+    if let Value::String(name) = &input.json.value {
+        errors.report::<()>(input, t!("error-preset-needs-object", preset = name));
+        return;
+    }
+    let fields = scenario.algorithm.fields();
+    let known: Vec<&str> = ["preset"].into_iter().chain(fields.iter().map(|field| field.id)).collect();
+    let hint = |name: &str| misplaced_names::setting_hint(name, scenario.algorithm);
+    if !expect_fields_with_hint(input, &known, hint, errors) {
+        return;
+    }
+    if let Some(preset) = input.child("preset")
+        && let Some(name) = expect_str(&preset, errors)
+    {
+        let presets = scenario.algorithm.presets();
+        match presets.iter().find(|&&known| normalize_name(known) == normalize_name(name)) {
+            Some(&known) => scenario.preset = known,
+            None => {
+                let default_message = || unknown_name_message(t!("error-kind-preset"), name, presets.iter().copied());
+                errors.report::<()>(&preset, misplaced_names::system_hint(name).unwrap_or_else(default_message));
+            }
+        }
+    }
+    for field in fields {
+        if let Some(value) = input.child(field.id).and_then(|input| expect_setting_value(field.kind, &input, errors)) {
+            scenario.settings.push((field.key, value));
+        }
+    }
+}
+
+/// Parses the fields that don't depend on the algorithm: network, pauses, workload and store.
+fn parse_environment(document: &Located<'_>, raw: &ScenarioDocument, scenario: &mut Scenario, errors: &mut ErrorList) {
+    if let Some(network) = document.non_null_child("wires") {
+        setting_values::parse_setting_group(&mut scenario.network, &network, &["tail"], errors);
+        if let Some(tail) = network.child("tail") {
+            parse_tail_latency(&tail, &mut scenario.network, errors);
+        }
+    }
+    if let Some(pauses) = document.with_child("pauses", &raw.pauses) {
+        setting_values::parse_setting_group(&mut scenario.pauses, &pauses, &[], errors);
+    }
+    if let Some(work) = document.with_child("work", &raw.work) {
+        setting_values::parse_setting_group(&mut scenario.workload, &work, &[], errors);
+    }
+    if let Some(store) = document.with_child("store", &raw.store) {
+        setting_values::parse_setting_group(&mut scenario.store, &store, &[], errors);
+    }
+}
+
+/// Parses `"tail": { "chance": "0.1%", "latency": ["200ms", "400ms"] }`.
+fn parse_tail_latency(input: &Located<'_>, network: &mut NetworkConfig, errors: &mut ErrorList) {
+    if !expect_fields(input, &["chance", "latency"], errors) {
+        return;
+    }
+    for (name, id) in [("chance", "tail_chance"), ("latency", "tail_latency")] {
+        let field = NetworkConfig::FIELDS.iter().find(|field| field.id == id);
+        if let (Some(field), Some(input)) = (field, input.child(name))
+            && let Some(value) = expect_setting_value(field.kind, &input, errors)
+        {
+            network.set(field.key, value);
+        }
+    }
+}
+
+/// Parses the links that start with their own latency or packet loss.
+fn parse_links(input: &Located<'_>, context: ActionContext, scenario: &mut Scenario, errors: &mut ErrorList) {
+    for input in expect_list(input, errors).unwrap_or_default() {
+        if !expect_fields(&input, &[network_links::ENDPOINT_FIELDS, network_links::LINK_CONFIG_FIELDS].concat(), errors)
+        {
+            continue;
+        }
+        let endpoints = network_links::parse_endpoints(&input, context.topology, errors);
+        let network = network_links::parse_link_config(&input, errors);
+        let (Some((from, to, bidirectional)), Some(network)) = (endpoints, network) else { continue };
+        let (Target::Process(from), Target::Process(to)) = (from, to) else {
+            errors.report::<()>(&input, t!("error-role-before-start"));
+            continue;
+        };
+        scenario.links.push((from, to, network));
+        if bidirectional {
+            scenario.links.push((to, from, network));
+        }
+    }
+}
+
+fn parse_initial_state(input: &Located<'_>, context: ActionContext, scenario: &mut Scenario, errors: &mut ErrorList) {
+    let Value::Map(members) = &input.json.value else {
+        errors.report::<()>(input, t!("error-expected-initial-state"));
+        return;
+    };
+    for member in members {
+        let state = Located { json: &member.json, path: input.path_to(&member.name) };
+        let process = match targets::parse_process_key(&member.name, context.topology) {
+            Ok(process) => process,
+            Err(message) => {
+                errors.report_at_line::<()>(member.line, state.path, message);
+                continue;
+            }
+        };
+        if scenario.initial.iter().any(|known| known.process == process) {
+            errors.report_at_line::<()>(member.line, state.path, t!("error-specified-twice"));
+            continue;
+        }
+        let Value::Map(fields) = &state.json.value else {
+            errors.report::<()>(&state, t!("error-expected-object"));
+            continue;
+        };
+        aliases::report_conflicts(&state, fields, errors);
+        let mut initial = InitialState::new(process);
+        initial.disk_override =
+            disk_timing::parse_disk_timing(&state, disk_timing::INITIAL_DISK_FIELDS, errors).unwrap_or_default();
+        for field in fields.iter().filter(|field| !aliases::is_among(&field.name, disk_timing::INITIAL_DISK_FIELDS)) {
+            let input = Located { json: &field.json, path: state.path_to(&field.name) };
+            let setting = context.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
+            match setting {
+                _ if field.name == "down" => initial.down = expect_bool(&input, errors).unwrap_or(false),
+                Some(setting) => initial
+                    .settings
+                    .extend(expect_setting_value(setting.kind, &input, errors).map(|value| (setting.key, value))),
+                None => initial.disk.extend(parse_data_value(&input, errors).map(|data| (field.name.clone(), data))),
+            }
+        }
+        scenario.initial.push(initial);
+    }
+}
+
+/// Converts JSON to an untyped value that the protocol interprets.
+fn parse_data_value(input: &Located<'_>, errors: &mut ErrorList) -> Option<DataValue> {
+    Some(match &input.json.value {
+        Value::Null => DataValue::Null,
+        Value::Bool(flag) => DataValue::Bool(*flag),
+        Value::Number(_) => DataValue::Number(expect_integer(input, 0, u64::MAX, errors)?),
+        Value::String(text) => DataValue::Text(text.clone()),
+        Value::List(_) => DataValue::List(
+            expect_list(input, errors)?.iter().map(|item| parse_data_value(item, errors)).collect::<Option<_>>()?,
+        ),
+        Value::Map(members) => {
+            let mut pairs = Vec::new();
+            for member in members {
+                let input = Located { json: &member.json, path: input.path_to(&member.name) };
+                pairs.push((member.name.clone(), parse_data_value(&input, errors)?));
+            }
+            DataValue::Map(pairs)
+        }
+    })
+}
+
+/// Deserializes a scenario embedded in a content file, and reports only its first error.
+pub fn deserialize_recording<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Recording, D::Error> {
+    let json = Json::deserialize(deserializer)?;
+    let first = |errors: Vec<DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();
+    scenario_from_json(&json).map_err(|errors| D::Error::custom(first(errors)))
+}
+
+/// The line of the value at a path such as `initial.1.vote`, or of its nearest existing ancestor.
+pub fn line_at_path(json: &Json, path: &str) -> u32 {
+    let mut current = json;
+    for name in path.split('.') {
+        match aliases::member(current, name) {
+            Some(member) => current = &member.json,
+            None => break,
+        }
+    }
+    current.line
+}

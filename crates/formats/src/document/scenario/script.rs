@@ -1,0 +1,139 @@
+//! Parses the timed parts of a scenario file: script entries with their triggers, and recorded user actions.
+
+use super::action_parser::{ActionContext, parse_action};
+use crate::document::did_you_mean::synonyms;
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::{closest_name, expect_integer, expect_list, expect_str, format_unknown_name};
+use crate::document::setting_values::{expect_duration, expect_range};
+use crate::document::units::{duration_to_string, parse_duration};
+use crate::syntax::parser::Value;
+use conclave_engine::playback::recording::UserAction;
+use conclave_engine::scenarios::condition::{Condition, NAMED_CONDITIONS};
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::sim::faults::Fault;
+use conclave_text::t;
+
+/// The standard name of the condition that an invariant has been violated.
+const VIOLATION: &str = "violation";
+
+const TRIGGERS: [&str; 3] = ["at", "after", "when"];
+
+pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<Entry> {
+    let mut script = Vec::new();
+    if !matches!(input.json.value, Value::List(_)) {
+        errors.report::<()>(input, t!("error-expected-script", found = input.json.type_name()));
+        return script;
+    }
+    for input in expect_list(input, errors).unwrap_or_default() {
+        if errors.is_full() {
+            break;
+        }
+        let parsed = parse_action(&input, context, &TRIGGERS, errors);
+        // An entry that isn't an object has already been reported.
+        let trigger = parsed.is_some().then(|| parse_trigger(&input, errors)).flatten();
+        if let (Some(actions), Some(trigger)) = (parsed, trigger) {
+            script.extend(to_entries(trigger, actions));
+        }
+    }
+    script
+}
+
+/// Creates one entry per action. Each action after the first follows with no delay.
+fn to_entries(trigger: Trigger, actions: Vec<Fault>) -> impl Iterator<Item = Entry> {
+    let triggers = std::iter::once(trigger).chain(std::iter::repeat(Trigger::After(0, 0)));
+    triggers.zip(actions).map(|(trigger, action)| Entry { trigger, action })
+}
+
+fn parse_trigger(input: &Located<'_>, errors: &mut ErrorList) -> Option<Trigger> {
+    let mut present = TRIGGERS.iter().filter_map(|&name| input.child(name).map(|value| (name, value)));
+    let Some((name, value)) = present.next() else {
+        return errors.report(input, t!("error-entry-missing-time"));
+    };
+    if let Some((_, second)) = present.next() {
+        return errors.report(&second, t!("error-entry-multiple-times"));
+    }
+    if let ("at", Value::String(word)) = (name, &value.json.value)
+        && (parse_condition(word).is_ok() || synonyms::suggest_condition(word).is_some())
+    {
+        return errors
+            .report(&value, t!("error-trigger-as-time", trigger = synonyms::suggest_condition(word).unwrap_or(word)));
+    }
+    match name {
+        "at" => expect_range(&value, errors).map(|(low, high)| Trigger::At(low, high)),
+        "after" => expect_range(&value, errors).map(|(low, high)| Trigger::After(low, high)),
+        _ => expect_condition(&value, errors).map(Trigger::When),
+    }
+}
+
+fn expect_condition(input: &Located<'_>, errors: &mut ErrorList) -> Option<Condition> {
+    parse_condition(expect_str(input, errors)?).map_or_else(|message| errors.report(input, message), Some)
+}
+
+/// The standard names of the conditions that take no argument.
+pub fn condition_names() -> impl Iterator<Item = &'static str> + Clone {
+    NAMED_CONDITIONS.iter().map(|&(name, condition)| if condition == Condition::Violation { VIOLATION } else { name })
+}
+
+/// Parses the condition in a `when` trigger, such as `elected` or `quiet for 500ms`.
+///
+/// # Errors
+/// Returns a message for the user that says what was expected.
+pub fn parse_condition(text: &str) -> Result<Condition, String> {
+    let name = normalize_name(text);
+    if name == VIOLATION {
+        return Ok(Condition::Violation);
+    }
+    if let Some(&(_, condition)) = NAMED_CONDITIONS.iter().find(|&&(known, _)| known == name) {
+        return Ok(condition);
+    }
+    if let Some(rest) = name.strip_prefix("at work") {
+        let writes = rest.trim().strip_prefix("after").map(|rest| rest.trim().trim_end_matches("writes").trim());
+        let writes = if rest.is_empty() { Some(0) } else { writes.and_then(|writes| writes.parse().ok()) };
+        return writes.map(Condition::Working).ok_or_else(|| t!("error-at-work-syntax").into());
+    }
+    match name.strip_prefix("quiet").map(|rest| rest.trim_start().trim_start_matches("for").trim()) {
+        Some("") => Err(t!("error-quiet-duration-missing").into()),
+        Some(time) => parse_duration(time)
+            .map(Condition::Quiet)
+            .map_err(|message| t!("error-quiet-duration-invalid", reason = message)),
+        None => {
+            let known = condition_names().chain(["quiet for 500ms", "at work after 3 writes"]);
+            let suggestion = synonyms::suggest_condition(text).or_else(|| closest_name(text, known.clone()));
+            Err(format_unknown_name(t!("error-kind-trigger"), text, suggestion, known))
+        }
+    }
+}
+
+/// Formats a condition in the syntax that `parse_condition` accepts.
+pub fn condition_to_string(condition: Condition) -> String {
+    match condition {
+        Condition::Working(writes) => format!("at work after {writes} writes"),
+        Condition::Quiet(duration) => format!("quiet for {}", duration_to_string(duration)),
+        condition => {
+            NAMED_CONDITIONS.iter().find(|&&(_, known)| known == condition).map_or("", |&(name, _)| name).into()
+        }
+    }
+}
+
+/// Parses a list of user actions such as `{ "at": "1.5s", "after_steps": 2, "crash": 3 }`.
+pub fn parse_user_actions(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<UserAction> {
+    let mut user_actions: Vec<UserAction> = Vec::new();
+    for input in expect_list(input, errors).unwrap_or_default() {
+        let actions = parse_action(&input, context, &["at", "after_steps"], errors);
+        let Some(actions) = actions else { continue };
+        let at = match input.child("at") {
+            Some(at) => expect_duration(&at, errors),
+            None => errors.report(&input, t!("error-entry-missing-at")),
+        };
+        let after = input.child("after_steps").map_or(Some(0), |n| expect_integer(&n, 0, u64::from(u32::MAX), errors));
+        if let (Some(at), Some(after)) = (at, after) {
+            let after = after as u32;
+            if user_actions.last().is_some_and(|earlier| (earlier.at, earlier.after_steps) > (at, after)) {
+                errors.report::<()>(&input, t!("error-entry-out-of-order"));
+            }
+            user_actions.extend(actions.into_iter().map(|fault| UserAction { at, after_steps: after, fault }));
+        }
+    }
+    user_actions
+}

@@ -1,0 +1,91 @@
+//! Parses and writes the target of an action: a node number, a server such as `"S1"` or a role such as `"leader"`.
+
+use crate::document::did_you_mean::synonyms::{names_multiple_targets, suggest_role};
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::{closest_name, format_unknown_name as missing_name, strip_zero_fraction};
+use crate::syntax::parser::{Json, Value};
+use conclave_engine::scenarios::target_names::{ROLES, parse_process, parse_target, process_key};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::faults::Target;
+use conclave_text::messages::file_errors;
+use conclave_text::t;
+
+/// Parses a process or a role.
+pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Target> {
+    let parsed = match &input.json.value {
+        Value::Number(number) => node_target(number),
+        Value::String(text) => match parse_target(text) {
+            Some(target) => Some(target),
+            None if names_multiple_targets(text) => return errors.report(input, t!("error-single-target")),
+            None => {
+                let known = ROLES.iter().map(|&(role, _)| role).chain(["store"]);
+                let suggestion = suggest_role(text).or_else(|| closest_name(text, known.clone()));
+                return errors.report(input, missing_name(t!("error-kind-node-or-role"), text, suggestion, known));
+            }
+        },
+        Value::List(_) => return errors.report(input, t!("error-single-target")),
+        _ => None,
+    };
+    match parsed {
+        Some(Target::Process(process)) if !topology.contains(process) => {
+            errors.report(input, unavailable_message(process))
+        }
+        Some(target) => Some(target),
+        None => errors.report(input, invalid_target_message(input)),
+    }
+}
+
+/// Parses a specific process, and rejects roles.
+pub fn expect_process(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<ProcessId> {
+    match expect_target(input, topology, errors)? {
+        Target::Process(process) => Some(process),
+        _ => errors.report(input, t!("error-role-not-allowed")),
+    }
+}
+
+/// Parses a field name that identifies a node or server.
+pub fn parse_process_key(name: &str, topology: Topology) -> Result<ProcessId, String> {
+    let process = parse_process(name).ok_or_else(|| t!("error-expected-node-number", name))?;
+    if topology.contains(process) && process != ProcessId::Store {
+        Ok(process)
+    } else {
+        Err(unavailable_message(process))
+    }
+}
+
+fn unavailable_message(process: ProcessId) -> String {
+    t!("error-target-unavailable", target = file_errors::target_name(process))
+}
+
+fn node_target(number: &str) -> Option<Target> {
+    strip_zero_fraction(number)
+        .parse::<u8>()
+        .ok()
+        .filter(|&number| number > 0)
+        .map(|number| Target::Process(ProcessId::Node(number)))
+}
+
+fn invalid_target_message(input: &Located<'_>) -> String {
+    match &input.json.value {
+        Value::Number(number) => t!("error-no-such-node", number = number.chars().take(20).collect::<String>()),
+        _ => t!("error-expected-node-or-role", found = input.json.type_name()),
+    }
+}
+
+impl From<Target> for Json {
+    fn from(target: Target) -> Json {
+        match target {
+            Target::Process(process) => process.into(),
+            role => ROLES.iter().find(|&&(_, known)| known == role).map_or("", |&(name, _)| name).into(),
+        }
+    }
+}
+
+impl From<ProcessId> for Json {
+    fn from(process: ProcessId) -> Json {
+        match process {
+            ProcessId::Node(n) => u64::from(n).into(),
+            other => process_key(other).into(),
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Parses the `tune` action, which changes settings during a run: `"tune": { "pre_vote": true, "network.loss": "3%" }`.
+
+use super::action_parser::ActionContext;
+use super::disabled_rules;
+use super::targets::expect_process;
+use crate::document::aliases;
+use crate::document::did_you_mean::misplaced_names;
+use crate::document::error::{ErrorList, Located};
+use crate::document::fields::unknown_name_message;
+use crate::document::setting_values::{expect_setting_value, find_field};
+use crate::syntax::parser::Value;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Settings, Value as Setting};
+use conclave_engine::sim::faults::random_pauses::PauseConfig;
+use conclave_engine::sim::faults::{Fault, SettingScope};
+use conclave_engine::sim::fencing::store::StoreConfig;
+use conclave_engine::sim::fencing::workload::WorkloadConfig;
+use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
+use conclave_text::t;
+
+/// Each scope of settings, with its path prefix and its fields.
+pub fn setting_scopes(algorithm: Algorithm) -> [(SettingScope, &'static str, &'static [Field]); 5] {
+    [
+        (SettingScope::Protocol, "", algorithm.fields()),
+        (SettingScope::Network, "wires.", NetworkConfig::FIELDS),
+        (SettingScope::Pauses, "pauses.", PauseConfig::FIELDS),
+        (SettingScope::Workload, "work.", WorkloadConfig::FIELDS),
+        (SettingScope::Store, "store.", StoreConfig::FIELDS),
+    ]
+}
+
+pub fn parse_tune(
+    entry: &Located<'_>,
+    argument: &Located<'_>,
+    context: ActionContext,
+    errors: &mut ErrorList,
+) -> Option<Vec<Fault>> {
+    let Value::Map(members) = &argument.json.value else {
+        return errors.report(argument, t!("error-expected-settings"));
+    };
+    let target = match entry.child("of") {
+        Some(target) => Some(expect_process(&target, context.topology, errors)?),
+        None => None,
+    };
+    if members.is_empty() {
+        return errors.report(argument, t!("error-no-settings"));
+    }
+    aliases::report_conflicts(argument, members, errors);
+    let mut faults = Vec::new();
+    for member in members {
+        let input = Located { json: &member.json, path: argument.path_to(&member.name) };
+        if member.name == disabled_rules::DISABLED_RULES_FIELD {
+            let scope = target.map_or(SettingScope::Protocol, SettingScope::Node);
+            let bits = disabled_rules::parse_disabled_rules(&input, context.algorithm, errors);
+            faults.extend(bits.map(|bits| Fault::ChangeSetting(scope, DISABLED_RULES_KEY, Setting::Count(bits))));
+            continue;
+        }
+        let Some((scope, field)) = find_setting(&aliases::original_path(&member.name), context.algorithm) else {
+            let known: Vec<String> = setting_scopes(context.algorithm)
+                .iter()
+                .flat_map(|(_, prefix, fields)| fields.iter().map(move |field| format!("{prefix}{}", field.id)))
+                .map(|path| aliases::standard_path(&path))
+                .collect();
+            let default_message =
+                || unknown_name_message(t!("error-kind-setting"), &member.name, known.iter().map(String::as_str));
+            let message =
+                misplaced_names::setting_hint(&member.name, context.algorithm).unwrap_or_else(default_message);
+            errors.report_at_line::<()>(member.line, input.path, message);
+            continue;
+        };
+        let scope = match (target, scope) {
+            (Some(process), SettingScope::Protocol) => SettingScope::Node(process),
+            (Some(_), _) => {
+                errors.report::<()>(&input, t!("error-setting-not-per-node"));
+                continue;
+            }
+            (None, scope) => scope,
+        };
+        if let Some(value) = expect_setting_value(field.kind, &input, errors) {
+            faults.push(Fault::ChangeSetting(scope, field.key, value));
+        }
+    }
+    (faults.len() == members.len()).then_some(faults)
+}
+
+fn find_setting(name: &str, algorithm: Algorithm) -> Option<(SettingScope, &'static Field)> {
+    let (scope, prefix, fields) =
+        setting_scopes(algorithm).into_iter().rev().find(|&(_, prefix, _)| name.starts_with(prefix))?;
+    find_field(fields, &name[prefix.len()..]).map(|field| (scope, field))
+}

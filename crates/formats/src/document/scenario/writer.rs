@@ -1,0 +1,156 @@
+//! Writes a recording as a JSON or YAML scenario file, omitting default values.
+
+use super::action_writer::action_to_json;
+use super::disabled_rules;
+use super::disk_timing::{INITIAL_DISK_FIELDS, disk_timing_to_json};
+use super::network_links::{endpoints_to_json, link_config_to_json};
+use super::script::condition_to_string;
+use crate::document::fields::BoundedInt;
+use crate::document::schema::ScenarioDocument;
+use crate::document::setting_values::{self, range_to_json};
+use crate::document::units::duration_to_string;
+use crate::syntax::json_pretty;
+use crate::syntax::parser::{self, Json, Member};
+use crate::syntax::yaml_writer::to_yaml;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::{InitialState, Scenario};
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::scenarios::target_names::process_key;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::{Field, Settings, Value};
+use conclave_engine::sim::faults::Target;
+
+/// Formats a recording as a JSON scenario file, with a trailing newline.
+pub fn format_scenario_json(recording: &Recording) -> String {
+    json_pretty::format_document(&ScenarioDocument::from_recording(recording))
+}
+
+/// Converts a recording to a `Json` tree, for embedding in another document.
+pub fn scenario_to_json(recording: &Recording) -> Json {
+    parser::parse(&format_scenario_json(recording)).unwrap_or_default()
+}
+
+/// Formats a recording as a YAML scenario file. The output always starts with `title`, even if that is empty.
+pub fn format_scenario_yaml(recording: &Recording) -> String {
+    let yaml = to_yaml(&scenario_to_json(recording));
+    if yaml.starts_with("title:") { yaml } else { format!("title: \"\"\n{yaml}") }
+}
+
+impl ScenarioDocument {
+    pub fn from_recording(recording: &Recording) -> ScenarioDocument {
+        let Recording { scenario, actions: interventions } = recording;
+        let algorithm = scenario.algorithm;
+        let disabled = scenario.disabled_rule_mask();
+        ScenarioDocument {
+            title: scenario.title.to_string(),
+            about: scenario.description.to_string(),
+            algorithm: algorithm.id().into(),
+            nodes: Some(BoundedInt(scenario.nodes.into())),
+            seed: Some(scenario.seed),
+            settings: settings_to_json(scenario).into(),
+            without: if disabled == 0 {
+                Json::default()
+            } else {
+                disabled_rules::disabled_rules_to_json(disabled, algorithm)
+            },
+            network: changed_settings(&scenario.network),
+            pauses: changed_settings(&scenario.pauses),
+            work: changed_settings(&scenario.workload),
+            store: changed_settings(&scenario.store),
+            links: list_or_null(scenario.links.iter().map(|&(from, to, network)| {
+                let endpoints = endpoints_to_json((Target::Process(from), Target::Process(to), false));
+                [endpoints, link_config_to_json(network)].concat()
+            })),
+            initial: match scenario.initial.as_slice() {
+                [] => Json::default(),
+                initial => initial
+                    .iter()
+                    .map(|initial| initial_state_to_json(initial, algorithm.fields()))
+                    .collect::<Vec<_>>()
+                    .into(),
+            },
+            faults: Json::default(),
+            script: list_or_null(scenario.script.iter().map(|entry| entry_to_json(entry, algorithm))),
+            interventions: list_or_null(interventions.iter().map(|action| user_action_to_json(action, algorithm))),
+        }
+    }
+}
+
+fn list_or_null(entries: impl Iterator<Item = Vec<Member>>) -> Json {
+    let entries: Vec<Vec<Member>> = entries.collect();
+    if entries.is_empty() { Json::default() } else { Json::list(entries) }
+}
+
+fn settings_to_json(scenario: &Scenario) -> Vec<Member> {
+    let preset = Member::new("preset", scenario.preset);
+    [vec![preset], values_to_json(&scenario.settings, scenario.algorithm.fields())].concat()
+}
+
+fn values_to_json(values: &[(u8, Value)], fields: &'static [Field]) -> Vec<Member> {
+    let mut members = Vec::new();
+    for (index, &(key, value)) in values.iter().enumerate() {
+        let is_overridden = values[index + 1..].iter().any(|&(later, _)| later == key);
+        if let Some(field) = fields.iter().find(|field| field.key == key && !is_overridden) {
+            members.push(Member::new(field.id, setting_values::setting_to_json(value, field.kind)));
+        }
+    }
+    members
+}
+
+/// The settings that differ from their defaults, or null if none do.
+fn changed_settings<S: Settings>(settings: &S) -> Json {
+    let defaults = S::default();
+    if *settings == defaults {
+        return Json::default();
+    }
+    let changed = S::FIELDS.iter().filter(|field| settings.value(field.key) != defaults.value(field.key));
+    let member =
+        |field: &Field| Member::new(field.id, setting_values::setting_to_json(settings.value(field.key), field.kind));
+    changed.map(member).collect::<Vec<Member>>().into()
+}
+
+fn initial_state_to_json(initial: &InitialState, fields: &'static [Field]) -> Member {
+    let mut members: Vec<Member> = initial.down.then(|| Member::new("down", true)).into_iter().collect();
+    members.extend(disk_timing_to_json(initial.disk_override, INITIAL_DISK_FIELDS));
+    members.extend(initial.disk.iter().map(|(name, data)| Member::new(name, data)));
+    members.extend(values_to_json(&initial.settings, fields));
+    Member::new(process_key(initial.process), members)
+}
+
+impl From<&DataValue> for Json {
+    fn from(data: &DataValue) -> Json {
+        match data {
+            DataValue::Null => Json::default(),
+            DataValue::Bool(flag) => (*flag).into(),
+            DataValue::Number(number) => (*number).into(),
+            DataValue::Text(text) => text.as_str().into(),
+            DataValue::List(items) => Json::list(items),
+            DataValue::Map(pairs) => {
+                pairs.iter().map(|(name, value)| Member::new(name, value)).collect::<Vec<_>>().into()
+            }
+        }
+    }
+}
+
+fn entry_to_json(entry: &Entry, algorithm: Algorithm) -> Vec<Member> {
+    let trigger = match entry.trigger {
+        Trigger::At(low, high) => Member::new("at", duration_or_range((low, high))),
+        Trigger::After(low, high) => Member::new("after", duration_or_range((low, high))),
+        Trigger::When(condition) => Member::new("when", condition_to_string(condition)),
+    };
+    [vec![trigger], action_to_json(&entry.action, algorithm)].concat()
+}
+
+fn user_action_to_json(action: &UserAction, algorithm: Algorithm) -> Vec<Member> {
+    let mut members = vec![Member::new("at", duration_to_string(action.at))];
+    if action.after_steps > 0 {
+        members.push(Member::new("after_steps", u64::from(action.after_steps)));
+    }
+    members.extend(action_to_json(&action.fault, algorithm));
+    members
+}
+
+fn duration_or_range((low, high): (u64, u64)) -> Json {
+    if low == high { duration_to_string(low).into() } else { range_to_json((low, high)) }
+}

@@ -1,0 +1,98 @@
+//! Parses the inputs of a counterexample search: its goal, such as `leaderless for 5s` or any script condition, and the
+//! faults that it may inject.
+
+use super::aliases;
+use super::error::{DocumentError, ErrorList, Located};
+use super::fields::{expect_list, expect_str, unknown_name_message};
+use super::parse::parse_document_with;
+use super::scenario::script::{condition_names, parse_condition};
+use super::units::parse_duration;
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::search::goal::Goal;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
+use conclave_text::lookup::Words;
+use conclave_text::messages::search::impossible_goal;
+use conclave_text::t;
+
+/// The scenario file field that lists the faults a search may inject.
+pub const FAULTS_KEY: &str = "faults";
+
+/// Goals that error messages suggest in addition to the script conditions.
+const EXAMPLE_GOALS: [&str; 7] = [
+    "two writers",
+    "lost write",
+    "stale read",
+    "leaderless for 5s",
+    "split vote twice",
+    "quiet for 500ms",
+    "at work after 3 writes",
+];
+
+/// # Errors
+/// The text is not a valid goal.
+pub fn parse_search_goal(input: &str) -> Result<Goal, String> {
+    let name = normalize_name(input);
+    match name.as_str() {
+        "two writers" => return Ok(Goal::TwoWriters),
+        "lost write" | "lost writes" => return Ok(Goal::LostWrite),
+        "stale read" | "stale reads" => return Ok(Goal::StaleRead),
+        _ => {}
+    }
+    if let Some(time) = name.strip_prefix("leaderless for ") {
+        return parse_duration(time).map(Goal::LeaderlessFor);
+    }
+    if let Some(times) = name.strip_prefix("split vote ") {
+        let times = if times == "twice" { Some(2) } else { times.trim_end_matches(" times").parse().ok() };
+        return times
+            .filter(|&times| times > 0)
+            .map(Goal::SplitVotes)
+            .ok_or_else(|| t!("error-split-vote-count").into());
+    }
+    match parse_condition(input) {
+        Ok(Condition::Violation) => Ok(Goal::Violation),
+        Ok(condition) => Ok(Goal::Condition(condition)),
+        Err(message) if name.starts_with("quiet") || name.starts_with("at work") => Err(message),
+        Err(_) => Err(unknown_name_message(t!("error-kind-goal"), input, condition_names().chain(EXAMPLE_GOALS))),
+    }
+}
+
+/// Explains why a goal is impossible, if it is. An election-only protocol has no client writes or reads.
+pub fn why_unreachable(goal: Goal, words: &Words) -> Option<String> {
+    let needs_clients = matches!(goal, Goal::LostWrite | Goal::StaleRead);
+    words.election_only_reason().filter(|_| needs_clients).map(impossible_goal)
+}
+
+/// The action ids in a scenario file's `faults` field, or an empty list if the field is absent.
+///
+/// # Errors
+/// The file or the list is invalid.
+pub fn parse_search_faults(text: &str) -> Result<Vec<&'static str>, Vec<DocumentError>> {
+    parse_document_with(text, |json| {
+        let mut problems = ErrorList::default();
+        let document = Located { json, path: String::new() };
+        let ids = document.child(FAULTS_KEY).and_then(|node| parse_fault_list(&node, &mut problems));
+        if problems.is_empty() { Ok(ids.unwrap_or_default()) } else { Err(problems.into_sorted()) }
+    })
+}
+
+pub fn parse_fault_list(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<&'static str>> {
+    let nodes = expect_list(node, problems)?;
+    if nodes.is_empty() {
+        return problems.report(node, t!("error-empty"));
+    }
+    nodes.iter().map(|name| parse_fault_id(name, problems)).collect()
+}
+
+fn parse_fault_id(node: &Located<'_>, problems: &mut ErrorList) -> Option<&'static str> {
+    let name = expect_str(node, problems)?;
+    let mut known: Vec<&'static str> = ACTIONS.iter().map(|action| action.fault.id()).collect();
+    known.dedup();
+    let found = known.iter().copied().find(|known| aliases::means_loosely(name, known));
+    found.or_else(|| {
+        problems.report(
+            node,
+            unknown_name_message(t!("error-kind-action"), name, known.iter().copied().map(aliases::standard)),
+        )
+    })
+}

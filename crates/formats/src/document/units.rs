@@ -1,0 +1,219 @@
+//! Parses and formats durations, probabilities and clock drift rates: `"1.075s"`, `"0.1%"`, `"-300ppm"`. Nothing is
+//! rounded.
+
+use crate::syntax::parser::{Json, Value};
+use conclave_engine::sim::time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_text::t;
+use serde::{Deserialize, Serialize};
+
+/// Largest first, for formatting. The parser also accepts `µs`.
+const UNITS: &[(&str, Micros)] = &[("h", HOUR), ("min", MINUTE), ("s", SECOND), ("ms", MILLISECOND), ("us", 1)];
+
+/// A duration field in a document, such as `"150ms"`.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Deserialize, Serialize)]
+#[serde(try_from = "Json", into = "String")]
+pub struct DurationValue(pub Micros);
+
+impl TryFrom<Json> for DurationValue {
+    type Error = String;
+
+    fn try_from(json: Json) -> Result<DurationValue, String> {
+        json.as_duration().map(DurationValue)
+    }
+}
+
+impl From<DurationValue> for String {
+    fn from(DurationValue(duration): DurationValue) -> String {
+        duration_to_string(duration)
+    }
+}
+
+impl Json {
+    /// # Errors
+    /// Returns a message for the user if the value isn't a duration with a unit.
+    pub fn as_duration(&self) -> Result<Micros, String> {
+        match &self.value {
+            Value::String(text) => parse_duration(text),
+            Value::Number(number) => Err(t!("error-duration-unit-choice", number)),
+            _ => Err(t!("error-expected-duration-found", found = self.type_name())),
+        }
+    }
+}
+
+/// Parses a duration such as `150ms` or `1.5s`.
+///
+/// # Errors
+/// Returns a message for the user that says what was expected.
+pub fn parse_duration(text: &str) -> Result<Micros, String> {
+    let text = text.trim();
+    let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+    let (number, unit) = (&text[..split], text[split..].trim());
+    // Unicode has both a micro sign and a Greek mu.
+    let unit = if matches!(unit, "µs" | "μs") { "us" } else { unit };
+    let suggest_or = |message: &str| match parse_duration_leniently(text) {
+        Some(duration) => t!("error-value-spelling", written = text, expected = duration_to_string(duration)),
+        None => message.into(),
+    };
+    let Some(&(_, scale)) = UNITS.iter().find(|&&(name, _)| name == unit) else {
+        return Err(match unit {
+            "" => t!("error-duration-unit", number = if number.is_empty() { "150" } else { number }),
+            _ => suggest_or(t!("error-expected-duration")),
+        });
+    };
+    let duration = parse_scaled(number, scale).ok_or_else(|| suggest_or(t!("error-duration-precision")))?;
+    if duration > END_OF_TIME {
+        return Err(t!("error-duration-too-long", limit = duration_to_string(END_OF_TIME)));
+    }
+    Ok(duration)
+}
+
+/// Lowercase unit names that are recognized only to suggest the correct spelling.
+const UNIT_SPELLINGS: [(&str, Micros); 6] = [
+    ("us µs μs usec micros microsecond microseconds", 1),
+    ("ms msec msecs millis millisecond milliseconds", MILLISECOND),
+    ("s sec secs second seconds", SECOND),
+    ("m min mins minute minutes", MINUTE),
+    ("h hr hrs hour hours", HOUR),
+    ("d day days", 24 * HOUR),
+];
+
+/// Parses unsupported spellings so that an error can suggest a fix: `2 minutes`, `1m30s`, `1,5s`, `.5s`, `1_000ms`.
+fn parse_duration_leniently(text: &str) -> Option<Micros> {
+    let chars = text.trim_start_matches('+').chars().filter(|c| !c.is_whitespace() && *c != '_');
+    let normalized = chars.collect::<String>().to_lowercase().replace(',', ".");
+    let (mut rest, mut sum) = (normalized.as_str(), 0_u64);
+    while !rest.is_empty() {
+        let (number, tail) = rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && c != '.')?);
+        let (unit, next) = tail.split_at(tail.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(tail.len()));
+        let &(_, scale) = UNIT_SPELLINGS.iter().find(|(names, _)| names.split(' ').any(|name| name == unit))?;
+        let number = if number.starts_with('.') { format!("0{number}") } else { number.to_owned() };
+        sum = sum.checked_add(parse_scaled(&number, scale)?)?;
+        rest = next;
+    }
+    Some(sum).filter(|&sum| sum > 0 && sum <= END_OF_TIME)
+}
+
+/// Formats a duration in the largest unit that needs no fraction: `"150ms"`, `"2min"`.
+pub fn duration_to_string(duration: Micros) -> String {
+    let exact_unit = UNITS.iter().find(|&&(_, scale)| duration >= scale && duration.is_multiple_of(scale));
+    let &(unit, scale) = exact_unit.unwrap_or(&("ms", MILLISECOND));
+    format!("{}{unit}", duration / scale)
+}
+
+/// Parses a percentage into parts per million.
+///
+/// # Errors
+/// Returns a message for the user that says what was expected.
+pub fn parse_probability(text: &str) -> Result<u32, String> {
+    let to_ppm = |number: &str, scale| {
+        let ppm = u32::try_from(parse_scaled(number, scale)?).ok()?;
+        (ppm <= 1_000_000).then_some(ppm)
+    };
+    let text = text.trim();
+    if let Some(number) = text.strip_suffix('%') {
+        return to_ppm(number.trim(), 10_000).ok_or_else(|| t!("error-expected-probability").into());
+    }
+    // For the suggestion, treat `0.05` as a fraction and `5` as a percentage.
+    let suggestion = to_ppm(text, if text.starts_with("0.") { 1_000_000 } else { 10_000 });
+    Err(suggestion.map_or_else(
+        || t!("error-expected-probability").into(),
+        |ppm| t!("error-value-spelling", written = text, expected = probability_to_string(ppm)),
+    ))
+}
+
+/// Formats a probability as a percentage, such as `"0.1%"`.
+pub fn probability_to_string(parts_per_million: u32) -> String {
+    format!("{}%", format_decimal(parts_per_million, 10_000))
+}
+
+/// Parses a clock drift rate such as `"+20%"` or `"-300ppm"` into parts per million.
+pub fn parse_drift_rate(text: &str) -> Result<i32, String> {
+    let text = text.trim();
+    let (is_negative, rest) = match text.strip_prefix('-') {
+        Some(rest) => (true, rest),
+        None => (false, text.strip_prefix('+').unwrap_or(text)),
+    };
+    let percent = rest.strip_suffix('%').and_then(|number| parse_scaled(number.trim(), 10_000));
+    let ppm = percent.or_else(|| rest.strip_suffix("ppm").and_then(|number| parse_scaled(number.trim(), 1)));
+    let ppm = ppm.and_then(|ppm| i32::try_from(ppm).ok());
+    let signed = ppm.map(|ppm| if is_negative { -ppm } else { ppm });
+    signed.filter(|rate| (-900_000..=9_000_000).contains(rate)).ok_or_else(|| t!("error-expected-drift-rate").into())
+}
+
+pub fn drift_rate_to_string(parts_per_million: i32) -> String {
+    format!("{parts_per_million}ppm")
+}
+
+/// Formats `numerator / denominator` as a decimal. The denominator must be 10,000.
+fn format_decimal(numerator: u32, denominator: u32) -> String {
+    let fraction = format!("{:04}", numerator % denominator);
+    let fraction = fraction.trim_end_matches('0');
+    let number = numerator / denominator;
+    if fraction.is_empty() { number.to_string() } else { format!("{number}.{fraction}") }
+}
+
+/// Parses a decimal and multiplies it by `scale`. `None` unless the result is an integer.
+fn parse_scaled(number: &str, scale: u64) -> Option<u64> {
+    let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
+    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    if !is_digits(integer) || !is_digits(fraction) {
+        return None;
+    }
+    let fraction = fraction.trim_end_matches('0');
+    let denominator = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    let numerator: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
+    let scaled_fraction = numerator.checked_mul(scale)?;
+    if !scaled_fraction.is_multiple_of(denominator) {
+        return None;
+    }
+    integer.parse::<u64>().ok()?.checked_mul(scale)?.checked_add(scaled_fraction / denominator)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_parse_exactly() {
+        for (text, micros) in [
+            ("150ms", 150_000),
+            ("1.075s", 1_075_000),
+            ("500us", 500),
+            ("500µs", 500),
+            ("2min", 120_000_000),
+            ("1h", 3_600_000_000),
+            ("0.5 h", 1_800_000_000),
+            ("0ms", 0),
+            ("0.001ms", 1),
+        ] {
+            assert_eq!(parse_duration(text), Ok(micros), "{text}");
+        }
+        for text in ["", "150", "ms", "-1ms", "1.ms", ".5s", "0.0001ms", "1e3ms", "2d", "99999999999999999999s", "300h"]
+        {
+            assert!(parse_duration(text).is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn formatted_values_round_trip() {
+        for duration in [0, 1, 999, 1_000, 1_075_000, 60_000_000, 3_600_000_000, 123_456_789] {
+            assert_eq!(parse_duration(&duration_to_string(duration)), Ok(duration));
+        }
+        for probability in [0, 1, 1_000, 12_345, 500_000, 1_000_000] {
+            assert_eq!(parse_probability(&probability_to_string(probability)), Ok(probability));
+        }
+        for rate in [0, -300, 200_000, -900_000] {
+            assert_eq!(parse_drift_rate(&drift_rate_to_string(rate)), Ok(rate));
+        }
+    }
+
+    #[test]
+    fn probabilities_and_drift_rates_are_range_checked() {
+        assert_eq!((parse_probability("0.1%"), parse_probability("100%")), (Ok(1_000), Ok(1_000_000)));
+        assert_eq!((parse_drift_rate("+20%"), parse_drift_rate("-0.03%")), (Ok(200_000), Ok(-300)));
+        for text in ["0.1", "101%", "-1%", "%", "0.00001%"] {
+            assert!(parse_probability(text).is_err(), "{text}");
+        }
+        assert!(parse_drift_rate("-95%").is_err() && parse_drift_rate("fast").is_err());
+    }
+}

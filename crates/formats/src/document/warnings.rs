@@ -1,0 +1,82 @@
+//! Warns about valid scenarios that are probably mistakes, such as a cluster that never elects a leader.
+
+use super::error::DocumentError;
+use super::experiment::experiment_from_json;
+use super::kind::DocumentKind;
+use super::parse::parse_document_with;
+use super::scenario::{line_at_path, scenario_from_json};
+use super::units::duration_to_string;
+use crate::syntax::parser::{Json, Value};
+use conclave_engine::playback::headless::run;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::sim::time::{MINUTE, Micros, SECOND};
+use conclave_text::lookup::Words;
+use conclave_text::t;
+
+/// Parses a scenario file, and returns it with any warnings.
+///
+/// # Errors
+/// Fails if the document is invalid or isn't a scenario.
+pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), Vec<DocumentError>> {
+    parse_document_with(text, |json| {
+        if let Some(kind) = DocumentKind::detect(json).filter(|&kind| kind != DocumentKind::Scenario) {
+            if kind == DocumentKind::Experiment {
+                experiment_from_json(json)?;
+            }
+            return Err(vec![DocumentError { line: 1, path: String::new(), message: kind.explanation().into() }]);
+        }
+        let recording = scenario_from_json(json)?;
+        let warnings = collect_warnings(&recording, json);
+        Ok((recording, warnings))
+    })
+}
+
+/// The warnings for a scenario that was parsed from `json`.
+pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
+    let scenario = &recording.scenario;
+    let settings_warning = |message: String| {
+        let line = json.member("settings").map_or_else(|| line_at_path(json, "initial"), |settings| settings.line);
+        DocumentError { line, path: String::new(), message }
+    };
+    let known = scenario.config_warning().map(|warning| Words::for_algorithm(scenario.algorithm.id()).warning(warning));
+    let warning = known.or_else(|| {
+        leaderless_duration(recording)
+            .map(|duration| t!("error-no-leader-elected", time = duration_to_string(duration)))
+    });
+    warning.map(settings_warning).into_iter().chain(ineffective_partitions(json)).collect()
+}
+
+/// How long the run went without electing a first leader, if it hit the time or step limit.
+fn leaderless_duration(recording: &Recording) -> Option<Micros> {
+    const TIME_LIMIT: Micros = 10 * MINUTE;
+    const MAX_STEPS: u64 = 100_000;
+    let mut sim = recording.scenario.open().ok()?;
+    sim.set_invariant_checks(false);
+    run(sim.as_mut(), &mut Scheduler::new(recording), &recording.actions, TIME_LIMIT, |sim| {
+        sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS
+    });
+    // An idle simulation isn't stuck: single-decree Paxos can finish without a leader.
+    let is_stuck = sim.kernel().metrics.tenures.is_empty() && sim.next_event_at().is_some();
+    let waited = sim.now() / SECOND * SECOND;
+    (is_stuck && waited > 0).then_some(waited)
+}
+
+/// Warns about partitions that separate no nodes. Unlisted nodes stay in the first group.
+fn ineffective_partitions(json: &Json) -> Vec<DocumentError> {
+    let Some(Value::List(entries)) = json.member("script").map(|script| &script.json.value) else { return Vec::new() };
+    let is_empty = |group: &Json| matches!(&group.value, Value::List(members) if members.is_empty());
+    let ineffective_line =
+        |entry: &Json| match entry.member("partition").map(|member| (&member.json.value, member.line)) {
+            Some((Value::List(groups), line)) if groups.iter().skip(1).all(is_empty) => Some(line),
+            _ => None,
+        };
+    let found = entries.iter().enumerate().filter_map(|(index, entry)| Some((index, ineffective_line(entry)?)));
+    found
+        .map(|(index, line)| DocumentError {
+            line,
+            path: format!("script[{index}].partition"),
+            message: t!("error-partition-no-effect").into(),
+        })
+        .collect()
+}

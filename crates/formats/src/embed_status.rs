@@ -1,0 +1,73 @@
+//! The status that an embedded player reports to its host page, for a simulated run or for the logs of a real cluster.
+
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::fencing::store::{LedgerEntry, WriteOutcome};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+/// A read-only view of a run at the current playback position.
+pub trait RunStatus {
+    /// Time since the start of the run.
+    fn now(&self) -> Micros;
+
+    /// Every node that considers itself leader, including paused nodes. `None` if the logs don't say.
+    fn leaders(&self) -> Option<Vec<Leader>>;
+
+    /// False if several leaders are normal because each leads its own partition.
+    fn expects_single_leader(&self) -> bool {
+        true
+    }
+
+    /// The last write that the store rejected. `None` if there is none or the logs don't say.
+    fn last_rejected_write(&self) -> Option<RejectedWrite>;
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Leader {
+    pub name: String,
+    /// `None` if the protocol has no terms or the term is unknown.
+    pub term: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RejectedWrite {
+    /// The number of rejected writes so far, including this one.
+    pub count: u64,
+    pub writer: String,
+    pub token: Option<String>,
+    /// The highest fencing token that the store had seen.
+    pub highest_token: Option<String>,
+    pub at: Micros,
+}
+
+impl RunStatus for dyn Simulation + '_ {
+    fn now(&self) -> Micros {
+        Simulation::now(self)
+    }
+
+    fn leaders(&self) -> Option<Vec<Leader>> {
+        let kernel = self.kernel();
+        let is_leader =
+            |slot: usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
+        let nodes = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
+        let to_leader = |(node, slot): (ProcessId, usize)| Leader {
+            name: node.to_string(),
+            term: kernel.role_states[slot].term.map(|term| term.to_string()),
+        };
+        Some(nodes.filter(|&(_, slot)| is_leader(slot)).map(to_leader).collect())
+    }
+
+    fn last_rejected_write(&self) -> Option<RejectedWrite> {
+        let store = &self.kernel().store;
+        let is_rejected = |row: &&LedgerEntry| row.outcome == WriteOutcome::Rejected;
+        store.ledger.iter().rev().find(is_rejected).map(|row| RejectedWrite {
+            count: store.stats.rejected,
+            writer: row.writer.to_string(),
+            token: row.token.map(|token| token.to_string()),
+            highest_token: store.highest_token.map(|token| token.to_string()),
+            at: row.at,
+        })
+    }
+}

@@ -1,0 +1,301 @@
+//! Share links: a complete run, the playback position and a digest of the history, in a few hundred characters.
+//! `docs/links.md` specifies the binary format.
+//!
+//! Links from every past version must keep replaying the same run. Omitted settings take the values that their preset
+//! had when the link was created. The files in `tests/golden` guard against changes to keys and tags.
+
+pub mod actions;
+pub mod base64_checksum;
+pub mod codec;
+pub mod pair;
+pub mod scenario;
+pub mod values;
+
+pub use base64_checksum::{MAX_LINK_CHARS, VERSION};
+
+use crate::url::parser::Url;
+use codec::{Decoder, Encoder};
+use conclave_engine::playback::player::{Moment, Player};
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::playback::replay_digests::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, matches_until};
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::faults::MessageId;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{END_OF_TIME, Micros};
+use conclave_text::messages::links;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use std::fmt;
+use values::{read_process, write_process};
+
+/// Leaves room for a link of the maximum length that was percent-encoded three times.
+const MAX_URL_BYTES: usize = 4 * MAX_LINK_CHARS;
+
+/// Some chat apps truncate links that are longer than this.
+pub const LONG_LINK_CHARS: usize = 2_000;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
+pub enum SharedRun {
+    Single(Recording),
+    /// Two scenarios and the user actions applied to both. Roles are resolved separately on each side.
+    Pair(Box<[Scenario; 2]>, Vec<UserAction>),
+}
+
+/// The item that the user had selected when sharing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SharedSelection {
+    Process(ProcessId),
+    Link(ProcessId, ProcessId),
+    Message(MessageId),
+}
+
+/// A fingerprint of a run's history at the shared moment, used to detect a replay that diverges.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReplayCheck {
+    pub events: EventId,
+    pub digest: u32,
+    /// Digests at earlier points, used to find where a replay diverges.
+    pub marks: Vec<DigestSample>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ShareLink {
+    pub shared: SharedRun,
+    /// The playback position. `furthest` is the latest position that the user had reached.
+    pub moment: Moment,
+    pub furthest: Moment,
+    pub selection: Option<SharedSelection>,
+    /// The revision of the engine that created the link.
+    pub engine_revision: u32,
+    /// One per run, or empty if the run was never played.
+    pub replay_checks: Vec<ReplayCheck>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum LinkError {
+    /// The link was truncated or altered.
+    Corrupted,
+    /// The link has a newer format version than this build supports.
+    UnsupportedVersion(u32),
+    TooLong,
+    /// The checksum matches, but the link doesn't describe a valid run.
+    InvalidRun(String),
+}
+
+impl fmt::Display for LinkError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&match self {
+            LinkError::Corrupted => t!("url-checksum-mismatch").into(),
+            LinkError::UnsupportedVersion(version) => t!("url-newer-format", format = *version, supported = VERSION),
+            LinkError::TooLong => t!("url-too-long").into(),
+            LinkError::InvalidRun(reason) => t!("url-invalid-run", reason),
+        })
+    }
+}
+
+impl std::error::Error for LinkError {}
+
+impl ReplayCheck {
+    /// Fingerprints a simulation in its current state. Later `marks` are ignored.
+    pub fn new(simulation: &dyn Simulation, marks: &[DigestSample]) -> ReplayCheck {
+        let events = simulation.event_count();
+        let marks = marks.iter().filter(|mark| mark.events <= events).copied().collect();
+        ReplayCheck { events, digest: simulation.history().digest() as u32, marks }
+    }
+
+    fn matches(&self, simulation: &dyn Simulation) -> bool {
+        self.events == simulation.event_count() && self.digest == simulation.history().digest() as u32
+    }
+}
+
+impl ShareLink {
+    /// A link to the player's run at its current position.
+    pub fn from_player(player: &Player, selection: Option<SharedSelection>) -> ShareLink {
+        ShareLink {
+            shared: SharedRun::Single(player.recording().clone()),
+            moment: player.moment(),
+            furthest: player.furthest_moment(),
+            selection,
+            engine_revision: ENGINE_REVISION,
+            replay_checks: vec![ReplayCheck::new(player.sim(), player.digest_trail())],
+        }
+    }
+
+    /// A link that opens `recording` at time `at`.
+    pub fn from_recording(recording: Recording, at: Micros) -> ShareLink {
+        let moment = Moment { at, steps: u64::MAX };
+        let shared = SharedRun::Single(recording);
+        ShareLink {
+            shared,
+            moment,
+            furthest: moment,
+            selection: None,
+            engine_revision: ENGINE_REVISION,
+            replay_checks: Vec::new(),
+        }
+    }
+
+    /// A warning if `replayed`, which is at the link's moment, differs from the shared run. `index` selects the side of
+    /// a pair.
+    pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
+        let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;
+        Some(links::replay_diverges(self.engine_revision, ENGINE_REVISION, matches_until(recording, &check.marks)))
+    }
+
+    /// Encodes the link as `1.<base64url>.<checksum>`.
+    pub fn encode(&self) -> String {
+        let mut encoder = Encoder::default();
+        encoder.write_varint(u64::from(self.engine_revision));
+        match &self.shared {
+            SharedRun::Single(recording) => {
+                encoder.write_u8(0);
+                scenario::write_scenario(&recording.scenario, &mut encoder);
+                scenario::write_user_actions(&recording.actions, &mut encoder);
+            }
+            SharedRun::Pair(scenarios, user_actions) => {
+                encoder.write_u8(1);
+                scenarios.iter().for_each(|scenario| scenario::write_scenario(scenario, &mut encoder));
+                scenario::write_user_actions(user_actions, &mut encoder);
+            }
+        }
+        write_moment(self.moment, Moment::default(), &mut encoder);
+        write_moment(self.furthest, self.moment, &mut encoder);
+        write_selection(self.selection, &mut encoder);
+        encoder.write_len(self.replay_checks.len());
+        self.replay_checks.iter().for_each(|check| write_replay_check(check, &mut encoder));
+        base64_checksum::encode_envelope(&encoder.bytes)
+    }
+
+    /// Decodes and validates a bare payload, a fragment such as `#s=...` or a full URL.
+    ///
+    /// # Errors
+    /// Fails if the link is too long, corrupted or from a newer version, or if its run is invalid.
+    pub fn parse(text: &str) -> Result<ShareLink, LinkError> {
+        if text.len() > MAX_URL_BYTES {
+            return Err(LinkError::TooLong);
+        }
+        let payload = link_payload(&Url::parse(text));
+        let bytes = base64_checksum::decode_envelope(payload.as_deref().unwrap_or(text.trim()))?;
+        let mut decoder = Decoder::new(&bytes);
+        let link = read_link(&mut decoder).filter(|_| decoder.is_valid() && decoder.is_at_end());
+        let link = link.ok_or_else(|| LinkError::InvalidRun(t!("url-undecodable").into()))?;
+        for scenario in link.scenarios() {
+            scenario.open().map_err(|error| LinkError::InvalidRun(describe_scenario_error(&error)))?;
+        }
+        for recording in link.recordings() {
+            recording.validate().map_err(|error| LinkError::InvalidRun(describe_scenario_error(&error)))?;
+        }
+        Ok(link)
+    }
+
+    /// The link's recordings: one, or two for a pair.
+    pub fn recordings(&self) -> Vec<Recording> {
+        match &self.shared {
+            SharedRun::Single(recording) => vec![recording.clone()],
+            SharedRun::Pair(sides, actions) => {
+                let side = |side: &Scenario| Recording { scenario: side.clone(), actions: actions.clone() };
+                sides.iter().map(side).collect()
+            }
+        }
+    }
+
+    /// The link's scenarios: one, or two for a pair.
+    pub fn scenarios(&self) -> &[Scenario] {
+        match &self.shared {
+            SharedRun::Single(recording) => std::slice::from_ref(&recording.scenario),
+            SharedRun::Pair(scenarios, _) => scenarios.as_slice(),
+        }
+    }
+}
+
+/// The value of the `s` parameter, without any surrounding punctuation.
+pub fn link_payload(url: &Url) -> Option<String> {
+    let parameter = url.parameters.iter().find(|parameter| parameter.key == "s")?;
+    Some(base64_checksum::trim_envelope(&parameter.trimmed_value()))
+}
+
+fn read_link(decoder: &mut Decoder<'_>) -> Option<ShareLink> {
+    let engine_revision = decoder.read_varint_up_to(u64::from(u32::MAX)) as u32;
+    let shared = if decoder.read_bool() {
+        let scenarios = [scenario::read_scenario(decoder)?, scenario::read_scenario(decoder)?]
+            .map(|side| side.with_presets_of_revision(engine_revision));
+        SharedRun::Pair(Box::new(scenarios), scenario::read_user_actions(decoder))
+    } else {
+        let scenario = scenario::read_scenario(decoder)?.with_presets_of_revision(engine_revision);
+        SharedRun::Single(Recording { scenario, actions: scenario::read_user_actions(decoder) })
+    };
+    let moment = read_moment(Moment::default(), decoder);
+    let furthest = read_moment(moment, decoder);
+    let selection = read_selection(decoder);
+    let count = decoder.read_len(2);
+    let replay_checks = (0..count).map(|_| read_replay_check(decoder)).collect();
+    Some(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks })
+}
+
+/// Writes a moment as a delta from `base`. A step count of 0 means everything that is due by that time.
+fn write_moment(moment: Moment, base: Moment, encoder: &mut Encoder) {
+    encoder.write_varint(moment.at.saturating_sub(base.at));
+    let done = moment.steps.saturating_sub(base.steps);
+    encoder.write_varint(if moment.steps == u64::MAX { 0 } else { done.saturating_add(1) });
+}
+
+fn read_moment(base: Moment, decoder: &mut Decoder<'_>) -> Moment {
+    let at = base.at + decoder.read_varint_up_to(END_OF_TIME);
+    let done = decoder.read_varint().checked_sub(1).map_or(u64::MAX, |done| base.steps.saturating_add(done));
+    Moment { at: at.min(END_OF_TIME), steps: done }
+}
+
+fn write_selection(selection: Option<SharedSelection>, encoder: &mut Encoder) {
+    match selection {
+        None => encoder.write_u8(0),
+        Some(SharedSelection::Process(process)) => {
+            encoder.write_u8(1);
+            write_process(process, encoder);
+        }
+        Some(SharedSelection::Link(one, other)) => {
+            encoder.write_u8(2);
+            write_process(one, encoder);
+            write_process(other, encoder);
+        }
+        Some(SharedSelection::Message(name)) => {
+            encoder.write_u8(3);
+            actions::write_message_name(name, encoder);
+        }
+    }
+}
+
+fn read_selection(decoder: &mut Decoder<'_>) -> Option<SharedSelection> {
+    match decoder.read_varint_up_to(3) {
+        0 => None,
+        1 => Some(SharedSelection::Process(read_process(decoder))),
+        2 => Some(SharedSelection::Link(read_process(decoder), read_process(decoder))),
+        _ => Some(SharedSelection::Message(actions::read_message_name(decoder))),
+    }
+}
+
+fn write_replay_check(check: &ReplayCheck, encoder: &mut Encoder) {
+    encoder.write_varint(check.events);
+    encoder.bytes.extend_from_slice(&check.digest.to_le_bytes());
+    encoder.write_len(check.marks.len());
+    let mut previous = 0;
+    for mark in &check.marks {
+        encoder.write_varint(mark.events.saturating_sub(previous));
+        encoder.write_u8(mark.digest);
+        previous = mark.events;
+    }
+}
+
+fn read_replay_check(decoder: &mut Decoder<'_>) -> ReplayCheck {
+    let events = decoder.read_varint();
+    let digest = u32::from_le_bytes([decoder.read_u8(), decoder.read_u8(), decoder.read_u8(), decoder.read_u8()]);
+    let count = decoder.read_len(MAX_SAMPLES);
+    let mut previous = 0u64;
+    let mut read_mark = |decoder: &mut Decoder<'_>| {
+        previous = previous.saturating_add(decoder.read_varint());
+        DigestSample { events: previous, digest: decoder.read_u8() }
+    };
+    ReplayCheck { events, digest, marks: (0..count).map(|_| read_mark(decoder)).collect() }
+}

@@ -1,0 +1,103 @@
+//! Replays a recording to export its full event history, as JSON Lines or as a ShiViz log.
+
+use super::event_lines::{DisabledRulesLine, EventLine};
+use super::shiviz::ShivizWriter;
+use crate::syntax::json_compact::append_json_line;
+use conclave_engine::playback::headless::{run_fast, run_to};
+use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_engine::sim::event::Event;
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::simulation::Simulation;
+
+/// Limits an export to about 200 MB.
+pub const MAX_EXPORTED_EVENTS: u64 = 1_000_000;
+
+/// An exported event log, which may have been truncated.
+pub struct EventLog {
+    pub text: String,
+    pub is_complete: bool,
+}
+
+/// Replays a recording up to `until` and calls `on_event` for each event, until it returns false.
+///
+/// # Errors
+/// Fails if the scenario is invalid.
+pub fn replay_events(
+    recording: &Recording,
+    until: Moment,
+    on_event: &mut dyn FnMut(&Event, &dyn Simulation) -> bool,
+) -> Result<Box<dyn Simulation>, ScenarioError> {
+    let mut simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+    let mut scheduler = Scheduler::new(recording);
+    let mut next_id = 0;
+    let mut emit_new_events = |simulation: &dyn Simulation| {
+        while let Some(event) = simulation.history().event(next_id) {
+            next_id += 1;
+            if !on_event(event, simulation) {
+                return false;
+            }
+        }
+        true
+    };
+    if emit_new_events(simulation.as_ref()) {
+        run_to(simulation.as_mut(), &mut scheduler, &recording.actions, until, emit_new_events);
+    }
+    Ok(simulation)
+}
+
+/// Replays a recording up to `until`, faster than `replay_events`. The history keeps `history_len` events, and has no
+/// digest if that is 0.
+///
+/// # Errors
+/// Fails if the scenario is invalid.
+pub fn replay_to(
+    recording: &Recording,
+    until: Moment,
+    history_len: usize,
+) -> Result<Box<dyn Simulation>, ScenarioError> {
+    let mut simulation = recording.scenario.open_with_history(history_len)?;
+    let mut scheduler = Scheduler::new(recording);
+    let user_actions = &recording.actions;
+    match until.steps {
+        u64::MAX => run_fast(simulation.as_mut(), &mut scheduler, user_actions, until.at),
+        _ => run_to(simulation.as_mut(), &mut scheduler, user_actions, until, |_| true),
+    };
+    Ok(simulation)
+}
+
+/// Exports one JSON object per event, in the format of `conclave-cli run --events`.
+///
+/// # Errors
+/// Fails if the scenario is invalid.
+pub fn export_json_lines(recording: &Recording, until: Moment) -> Result<EventLog, ScenarioError> {
+    let (mut text, mut is_complete) = (Vec::new(), true);
+    if let Some(header) = DisabledRulesLine::from_recording(recording) {
+        append_json_line(&header, &mut text);
+    }
+    replay_events(recording, until, &mut |event, simulation| {
+        is_complete = event.id < MAX_EXPORTED_EVENTS;
+        if is_complete {
+            append_json_line(&EventLine::new(event, simulation, recording.scenario.algorithm), &mut text);
+        }
+        is_complete
+    })?;
+    Ok(EventLog { text: String::from_utf8(text).unwrap_or_default(), is_complete })
+}
+
+/// Exports the events with vector clocks, in the format that ShiViz reads.
+///
+/// # Errors
+/// Fails if the scenario is invalid.
+pub fn export_shiviz(recording: &Recording, until: Moment) -> Result<EventLog, ScenarioError> {
+    let mut writer = ShivizWriter::new(recording);
+    let mut text = ShivizWriter::header();
+    let mut is_complete = true;
+    replay_events(recording, until, &mut |event, simulation| {
+        is_complete = writer.write_event(event, simulation, &mut text);
+        is_complete
+    })?;
+    Ok(EventLog { text, is_complete })
+}

@@ -1,0 +1,123 @@
+//! Lab results as CSV, with one row per seed and case. Rows are ordered by seed, so files for consecutive seed ranges
+//! can be concatenated.
+
+use crate::document::DocumentError;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::metric::{CENSORED, NOT_STARTED, Unit};
+use conclave_engine::lab::samples::Samples;
+use conclave_text::t;
+use std::fmt::Write;
+
+/// The placeholder for a measurement that didn't finish within the time limit.
+const CENSORED_CELL: &str = "none";
+const NEVER_BEGAN_CELL: &str = "never_began";
+
+/// The header row without a newline, such as `seed,series,point,new_leader_us`.
+pub fn csv_header(experiment: &Experiment) -> String {
+    let mut line = String::from("seed,series,point");
+    for metric in &experiment.metrics {
+        let unit = if metric.unit() == Unit::Time { "_us" } else { "" };
+        let _ = write!(line, ",{}{unit}", metric.id());
+    }
+    line
+}
+
+/// Appends the rows for one seed, each ending in a newline.
+pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out: &mut String) {
+    let Some(index) = seed.checked_sub(samples.first_seed) else { return };
+    for (case_index, case) in experiment.cases.iter().enumerate() {
+        let (series, point) = (&experiment.series[case.series].name, &experiment.points[case.point].name);
+        let _ = write!(out, "{seed},{},{}", quote_csv_field(series), quote_csv_field(point));
+        for metric in 0..experiment.metrics.len() {
+            match samples.values(case_index, metric).get(index as usize) {
+                Some(&CENSORED) => {
+                    let _ = write!(out, ",{CENSORED_CELL}");
+                }
+                Some(&NOT_STARTED) => {
+                    let _ = write!(out, ",{NEVER_BEGAN_CELL}");
+                }
+                Some(reading) => {
+                    let _ = write!(out, ",{reading}");
+                }
+                None => out.push(','),
+            }
+        }
+        out.push('\n');
+    }
+}
+
+/// Quotes a CSV field if it contains a quote, a comma or a line break.
+pub fn quote_csv_field(text: &str) -> String {
+    let is_plain = !text.contains(['"', ',', '\n', '\r']);
+    if is_plain { text.to_owned() } else { format!("\"{}\"", text.replace('"', "\"\"")) }
+}
+
+/// Parses one CSV file or several concatenated ones. Repeated headers are skipped.
+///
+/// # Errors
+/// Fails if a row doesn't match the experiment, is out of order or is missing.
+pub fn parse_csv(experiment: &Experiment, text: &str) -> Result<Samples, DocumentError> {
+    let header = csv_header(experiment);
+    let cases = experiment.cases.len();
+    let mut samples: Option<Samples> = None;
+    let mut rows = 0;
+    for (index, line) in text.lines().enumerate() {
+        let error_here = |message: String| DocumentError { line: index as u32 + 1, path: String::new(), message };
+        let line = line.trim_end_matches('\r');
+        if line.is_empty() || line == header {
+            continue;
+        }
+        let fields = split_row(line);
+        let seed: Option<u64> = fields.first().and_then(|seed| seed.parse().ok());
+        let (Some(seed), true) = (seed, fields.len() == 3 + experiment.metrics.len()) else {
+            return Err(error_here(t!("error-results-columns", header)));
+        };
+        let samples = samples.get_or_insert_with(|| Samples::empty(experiment, seed));
+        let (case, expected_seed) = (rows % cases, samples.first_seed + (rows / cases) as u64);
+        let (series, point) =
+            (&experiment.series[experiment.cases[case].series], &experiment.points[experiment.cases[case].point]);
+        let is_series = fields[1] == series.name || series.alias.as_ref() == Some(&fields[1]);
+        let is_point = fields[2] == point.name || point.alias.as_ref() == Some(&fields[2]);
+        if seed != expected_seed || !is_series || !is_point {
+            return Err(error_here(t!("error-results-order", seed = expected_seed, case = experiment.case_name(case))));
+        }
+        let mut readings = Vec::with_capacity(experiment.metrics.len());
+        for field in &fields[3..] {
+            readings.push(match field.as_str() {
+                CENSORED_CELL => CENSORED,
+                NEVER_BEGAN_CELL => NOT_STARTED,
+                digits => digits.parse().map_err(|_| error_here(t!("error-results-value", value = digits)))?,
+            });
+        }
+        samples.push(case, &readings);
+        rows += 1;
+    }
+    let last = text.lines().count() as u32;
+    match samples {
+        Some(samples) if rows.is_multiple_of(cases) => Ok(samples),
+        Some(_) => {
+            Err(DocumentError { line: last, path: String::new(), message: t!("error-results-incomplete").into() })
+        }
+        None => Err(DocumentError { line: 1, path: String::new(), message: t!("error-results-empty").into() }),
+    }
+}
+
+/// Splits a row into fields. A quoted field may contain commas.
+fn split_row(line: &str) -> Vec<String> {
+    let mut fields = vec![String::new()];
+    let mut in_quotes = false;
+    let mut chars = line.chars().peekable();
+    while let Some(c) = chars.next() {
+        let last = fields.len() - 1;
+        match c {
+            '"' if in_quotes && chars.peek() == Some(&'"') => {
+                chars.next();
+                fields[last].push('"');
+            }
+            '"' => in_quotes = !in_quotes,
+            ',' if !in_quotes => fields.push(String::new()),
+            c => fields[last].push(c),
+        }
+    }
+    fields
+}

@@ -1,0 +1,382 @@
+//! Summarizes a run as one JSON object: leaders, availability, message counts, violations and the final state of each
+//! process.
+
+use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
+use crate::syntax::json_compact::OrderedMap;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::checks::client_history::{ClientHistory, RequestOutcome};
+use conclave_engine::sim::checks::invariants::{Verdict, Violation};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::checks::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::disabled_rule_ids;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use conclave_engine::sim::fencing::store::{Job, WriteStats};
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::kernel::Kernel;
+use conclave_engine::sim::request::{RequestId, ShortText};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_text::client_reads::describe_stale_read;
+use serde::{Serialize, Serializer};
+
+type Counts = OrderedMap<&'static str, u64>;
+
+#[derive(Serialize)]
+pub struct RunSummary {
+    kind: &'static str,
+    algorithm: &'static str,
+    seed: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    without: Option<Vec<&'static str>>,
+    at_us: Micros,
+    leaders: Vec<LeaderTenure>,
+    leaderless_us: Micros,
+    majority_leaderless_us: Micros,
+    multi_leader_us: Micros,
+    /// Client writes, counted by outcome.
+    requests: Counts,
+    /// How long client writes were pending while nothing was committed.
+    uncommitted_us: Micros,
+    lost_writes: u64,
+    reads: Counts,
+    linearizable: Option<bool>,
+    stale_reads: Vec<StaleReadJson>,
+    tokens: Vec<IssuedToken>,
+    /// The leaders' writes to the store, counted by outcome. All zero if there is no workload.
+    store: Counts,
+    messages: OrderedMap<&'static str, MessageCounts>,
+    #[serde(rename = "broken")]
+    violations: Vec<ViolatedInvariant>,
+    withdrawn: Vec<WithdrawnInvariant>,
+    suspended: Vec<SuspendedInvariant>,
+    nodes: Vec<ProcessSummary>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    servers: Vec<ProcessSummary>,
+    events: EventId,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wall_ms: Option<u64>,
+}
+
+impl RunSummary {
+    /// Summarizes a finished run, on which `wait_until` has been called. `wall_ms` is the real time that it took, if
+    /// measured.
+    pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
+        let kernel = simulation.kernel();
+        let (measures, clients) = (&kernel.metrics, &kernel.clients);
+        let tally = clients.write_counts();
+        let LinearizabilityReport { stale_reads: stale, incomplete: gave_up } = check_linearizability(clients);
+        let verdicts = || simulation.invariants().iter().map(|status| (status.invariant.id, status.verdict));
+        RunSummary {
+            kind: "summary",
+            algorithm: algorithm.id(),
+            seed: kernel.seed,
+            without: (kernel.disabled_rules != 0)
+                .then(|| disabled_rule_ids(simulation.switches(), kernel.disabled_rules).collect()),
+            at_us: kernel.now,
+            leaders: (0..measures.tenures.len()).map(|index| LeaderTenure::new(kernel, index)).collect(),
+            leaderless_us: measures.leaderless,
+            majority_leaderless_us: measures.majority_leaderless,
+            multi_leader_us: measures.multi_leader,
+            requests: OrderedMap(vec![
+                ("written", tally.written),
+                ("refused", tally.rejected),
+                ("unknown", tally.unknown),
+                ("unanswered", tally.unanswered),
+            ]),
+            uncommitted_us: clients.stall_time(kernel.now),
+            lost_writes: tally.lost,
+            reads: read_counts(clients),
+            linearizable: if gave_up && stale.is_empty() { None } else { Some(stale.is_empty()) },
+            stale_reads: stale.iter().filter_map(|read| StaleReadJson::new(clients, read)).collect(),
+            tokens: issued_tokens(kernel),
+            store: store_counts(kernel.store.stats),
+            messages: message_counts(kernel, algorithm),
+            violations: verdicts()
+                .filter_map(|(invariant, verdict)| ViolatedInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            withdrawn: verdicts()
+                .filter_map(|(invariant, verdict)| WithdrawnInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            suspended: verdicts()
+                .filter_map(|(invariant, verdict)| SuspendedInvariant::from_verdict(invariant, verdict))
+                .collect(),
+            nodes: kernel.topology.nodes().map(|process| ProcessSummary::new(simulation, process)).collect(),
+            servers: (1..=kernel.topology.servers)
+                .map(|n| ProcessSummary::new(simulation, ProcessId::Server(n)))
+                .collect(),
+            events: simulation.event_count(),
+            wall_ms,
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct LeaderTenure {
+    #[serde(flatten)]
+    process: ProcessField,
+    #[serde(rename = "reign")]
+    term: Option<TermJson>,
+    from_us: Micros,
+    until_us: Option<Micros>,
+    zombie_us: Micros,
+}
+
+impl LeaderTenure {
+    fn new(kernel: &Kernel, index: usize) -> LeaderTenure {
+        let tenure = &kernel.metrics.tenures[index];
+        LeaderTenure {
+            process: tenure.process.into(),
+            term: tenure.term.map(TermJson::from),
+            from_us: tenure.from,
+            until_us: tenure.until,
+            zombie_us: kernel.metrics.tenure_overlap(index, kernel.now),
+        }
+    }
+}
+
+fn read_counts(clients: &ClientHistory) -> Counts {
+    let count_reads = |predicate: fn(RequestOutcome) -> bool| {
+        clients.all().filter(|(_, request)| request.is_read && predicate(request.outcome)).count() as u64
+    };
+    OrderedMap(vec![
+        ("answered", count_reads(|outcome| matches!(outcome, RequestOutcome::Read { .. }))),
+        ("refused", count_reads(|outcome| matches!(outcome, RequestOutcome::Rejected | RequestOutcome::Unknown))),
+        ("unanswered", count_reads(|outcome| matches!(outcome, RequestOutcome::Pending | RequestOutcome::Unanswered))),
+    ])
+}
+
+/// A read whose result isn't linearizable.
+#[derive(Serialize)]
+struct StaleReadJson {
+    request: RequestId,
+    #[serde(flatten)]
+    process: ProcessField,
+    asked_us: Micros,
+    answered_us: Micros,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    found: Option<Option<AsString<ShortText>>>,
+    against: Option<RequestId>,
+    #[serde(rename = "why")]
+    reason: String,
+}
+
+impl StaleReadJson {
+    fn new(clients: &ClientHistory, read: &StaleRead) -> Option<StaleReadJson> {
+        let request = clients.request(read.read)?;
+        let found = if let RequestOutcome::Read { found } = request.outcome { found } else { None };
+        Some(StaleReadJson {
+            request: read.read,
+            process: request.process.into(),
+            asked_us: request.invoked.0,
+            answered_us: request.completed.map_or(0, |(at, _)| at),
+            found: found.map(read_result),
+            against: read.witness,
+            reason: describe_stale_read(clients, read),
+        })
+    }
+}
+
+/// A fencing token that was issued to a leader, and when the store first saw it.
+#[derive(Serialize)]
+struct IssuedToken {
+    #[serde(flatten)]
+    process: ProcessField,
+    token: TermJson,
+    from_us: Micros,
+    store_us: Option<Micros>,
+}
+
+fn issued_tokens(kernel: &Kernel) -> Vec<IssuedToken> {
+    let first_seen =
+        |issued_token| kernel.store.tokens.iter().find(|(_, token)| *token == issued_token).map(|&(at, _)| at);
+    let issued = kernel.metrics.tokens.iter().map(|issue| IssuedToken {
+        process: issue.process.into(),
+        token: issue.token.into(),
+        from_us: issue.at,
+        store_us: first_seen(issue.token),
+    });
+    issued.collect()
+}
+
+fn store_counts(damage: WriteStats) -> Counts {
+    OrderedMap(vec![
+        ("accepted", damage.accepted),
+        ("refused", damage.rejected),
+        ("corrupted", damage.corrupted),
+        ("lost_updates", damage.lost_updates),
+        ("double_runs", damage.duplicate_runs),
+        ("missed_runs", damage.missed_runs),
+        ("half_runs", damage.unfinished_runs),
+        ("diverged", damage.diverged),
+    ])
+}
+
+#[derive(Serialize)]
+struct MessageCounts {
+    sent: u64,
+    delivered: u64,
+    lost: u64,
+}
+
+/// Counts for every message type of the protocol, even unused ones. Store messages are included if there is a workload.
+fn message_counts(kernel: &Kernel, algorithm: Algorithm) -> OrderedMap<&'static str, MessageCounts> {
+    let has_workload = kernel.workload.job != Job::None;
+    let protocol = (0..algorithm.message_kinds().len()).map(|index| index as u8);
+    let store = (0..STORE_KINDS.len()).map(|index| FIRST_STORE_KIND + index as u8).filter(|_| has_workload);
+    let counts_of = |number| {
+        let counts = kernel.message_counts(number);
+        Some((
+            algorithm.message_kind(number)?.id,
+            MessageCounts { sent: counts.sent, delivered: counts.delivered, lost: counts.lost },
+        ))
+    };
+    OrderedMap(protocol.chain(store).filter_map(counts_of).collect())
+}
+
+#[derive(Serialize)]
+struct ViolationDetails {
+    at_us: Micros,
+    event: EventId,
+    #[serde(rename = "places")]
+    processes: Vec<ProcessJson>,
+    numbers: [u64; 3],
+}
+
+impl From<Violation> for ViolationDetails {
+    fn from(violation: Violation) -> ViolationDetails {
+        let processes = violation.processes.into_iter().flatten().map(ProcessJson).collect();
+        ViolationDetails { at_us: violation.at, event: violation.event, processes, numbers: violation.numbers }
+    }
+}
+
+#[derive(Serialize)]
+struct ViolatedInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
+    #[serde(flatten)]
+    violation: ViolationDetails,
+}
+
+impl ViolatedInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<ViolatedInvariant> {
+        if let Verdict::Violated(violation) = verdict {
+            Some(ViolatedInvariant { invariant, violation: violation.into() })
+        } else {
+            None
+        }
+    }
+}
+
+/// An invariant that is no longer guaranteed because a disk was lost. `then` is the violation that followed, if any.
+#[derive(Serialize)]
+struct WithdrawnInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
+    at_us: Micros,
+    #[serde(flatten)]
+    process: ProcessField,
+    then: Option<ViolationDetails>,
+}
+
+impl WithdrawnInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<WithdrawnInvariant> {
+        let Verdict::Voided { at, process, violation: then } = verdict else { return None };
+        Some(WithdrawnInvariant {
+            invariant,
+            at_us: at,
+            process: process.into(),
+            then: then.map(ViolationDetails::from),
+        })
+    }
+}
+
+/// An invariant that isn't guaranteed while one of the algorithm's assumptions doesn't hold.
+#[derive(Serialize)]
+struct SuspendedInvariant {
+    #[serde(rename = "promise")]
+    invariant: &'static str,
+    at_us: Micros,
+    #[serde(rename = "why")]
+    reason: &'static str,
+    then: Option<ViolationDetails>,
+}
+
+impl SuspendedInvariant {
+    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<SuspendedInvariant> {
+        let Verdict::Suspended { at, reason, violation: then } = verdict else { return None };
+        Some(SuspendedInvariant { invariant, at_us: at, reason, then: then.map(ViolationDetails::from) })
+    }
+}
+
+/// The final status, role and protocol state of a process.
+#[derive(Serialize)]
+struct ProcessSummary {
+    #[serde(flatten)]
+    process: ProcessField,
+    status: &'static str,
+    #[serde(flatten)]
+    role_state: RoleIfUp,
+    #[serde(flatten)]
+    state: OrderedMap<&'static str, StateValue>,
+}
+
+#[derive(Serialize)]
+#[serde(untagged)]
+enum RoleIfUp {
+    Down { role: () },
+    Up(RoleStateJson),
+}
+
+impl ProcessSummary {
+    fn new(simulation: &dyn Simulation, process: ProcessId) -> ProcessSummary {
+        let kernel = simulation.kernel();
+        let slot = kernel.topology.slot(process);
+        let status = kernel.statuses[slot];
+        // Reserve only the key that identifies this process, because a node's state may have a `server` field.
+        let process_key = if process.is_node() { "node" } else { "server" };
+        let mut used_keys = vec![process_key, "status", "role", "title", "reign", "follows"];
+        let mut state = Vec::new();
+        for row in simulation.inspect(process).rows {
+            if !used_keys.contains(&row.id) {
+                used_keys.push(row.id);
+                state.push((row.id, StateValue(row.value)));
+            }
+        }
+        ProcessSummary {
+            process: process.into(),
+            status: match status {
+                Status::Up => "up",
+                Status::Paused => "paused",
+                Status::Down => "down",
+            },
+            role_state: if status == Status::Down {
+                RoleIfUp::Down { role: () }
+            } else {
+                RoleIfUp::Up(kernel.role_states[slot].into())
+            },
+            state: OrderedMap(state),
+        }
+    }
+}
+
+struct StateValue(DisplayValue);
+
+impl Serialize for StateValue {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.0 {
+            DisplayValue::Number(number) => number.serialize(serializer),
+            DisplayValue::Numbers(numbers) => numbers.serialize(serializer),
+            DisplayValue::Process(process) => ProcessJson(*process).serialize(serializer),
+            DisplayValue::Processes(processes) => {
+                serializer.collect_seq(processes.iter().map(|&process| ProcessJson(process)))
+            }
+            DisplayValue::Term(term) => TermJson::from(*term).serialize(serializer),
+            DisplayValue::Bool(flag) => flag.serialize(serializer),
+            DisplayValue::CatalogId(text) => text.serialize(serializer),
+            DisplayValue::Text(text) => text.serialize(serializer),
+            DisplayValue::Empty => serializer.serialize_none(),
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Writes logs for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), in which every event has a vector clock. Each
+//! event merges the clock of the event that caused it.
+
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::event::Event;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::action_text::describe_disabled_rules;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
+use std::fmt::Write;
+
+/// This is already more than ShiViz can draw.
+const MAX_EVENTS: u64 = 100_000;
+
+/// ShiViz reads the first line as the parsing regex and the second, empty here, as the delimiter between executions.
+const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<at>\\S+ ms) (?<event>.*)\n\n";
+
+/// Tracks vector clocks and writes events in ShiViz format.
+pub struct ShivizWriter {
+    words: Words,
+    topology: Topology,
+    disabled_rule_ids: Vec<&'static str>,
+    /// The vector clock after each event, flattened into one row per event.
+    event_clocks: Vec<u32>,
+    /// The current vector clock of each process.
+    process_clocks: Vec<Vec<u32>>,
+}
+
+impl ShivizWriter {
+    pub fn new(recording: &Recording) -> ShivizWriter {
+        let topology = recording.scenario.topology();
+        let slot_count = topology.slot_count();
+        let words = Words::for_algorithm(recording.scenario.algorithm.id());
+        ShivizWriter {
+            words,
+            topology,
+            disabled_rule_ids: recording.disabled_rules(),
+            event_clocks: Vec::new(),
+            process_clocks: vec![vec![0; slot_count]; slot_count],
+        }
+    }
+
+    pub fn header() -> String {
+        HEADER.into()
+    }
+
+    /// Writes an event as two lines. Must be called for every event in order. Returns false at `MAX_EVENTS`.
+    pub fn write_event(&mut self, event: &Event, simulation: &dyn Simulation, out: &mut String) -> bool {
+        if event.id >= MAX_EVENTS {
+            return false;
+        }
+        let slot_count = self.topology.slot_count();
+        let slot = self.topology.slot(event.process);
+        let clock = &mut self.process_clocks[slot];
+        let cause = event.cause.and_then(|cause| usize::try_from(cause).ok());
+        if let Some(cause_clock) =
+            cause.and_then(|cause| self.event_clocks.get(cause * slot_count..(cause + 1) * slot_count))
+        {
+            clock.iter_mut().zip(cause_clock).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
+        }
+        clock[slot] += 1;
+        let _ = write!(out, "{} {{", event.process);
+        let mut comma = "";
+        for (other, &count) in clock.iter().enumerate().filter(|&(_, &count)| count > 0) {
+            let process: ProcessId = self.topology.process_at(other);
+            let _ = write!(out, "{comma}\"{process}\":{count}");
+            comma = ",";
+        }
+        self.event_clocks.extend_from_slice(clock);
+        let mut text = describe_event(&self.words, simulation, event).text;
+        if event.id == 0 && !self.disabled_rule_ids.is_empty() {
+            text += &format!(" ({})", describe_disabled_rules(&self.words, &self.disabled_rule_ids));
+        }
+        let _ = writeln!(out, "}}\n{}.{:03} ms {text}", event.at / 1_000, event.at % 1_000);
+        true
+    }
+}

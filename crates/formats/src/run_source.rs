@@ -1,0 +1,141 @@
+//! Loads a run from any supported input: a scenario file, a share link, a URL or the id of a built-in scenario.
+
+use crate::document::DocumentError;
+use crate::document::warnings::validate_scenario;
+use crate::link::ShareLink;
+use crate::url::parser::Url;
+use crate::url::{AppRoute, Page, RunSpec, ViewOptions};
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::{Moment, Player};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::sim::time::{Micros, SECOND};
+use conclave_render::export::span::default_time;
+use conclave_render::export::svg_document::safe_link;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+
+/// Scenario files don't specify how long to run.
+const DEFAULT_RUN_DURATION: Micros = 10 * SECOND;
+
+#[derive(Clone, Debug)]
+pub struct RunSource {
+    /// One recording, or two for a comparison.
+    pub recordings: Vec<Recording>,
+    /// The view options in the URL.
+    pub view: ViewOptions,
+    /// The share link, if the input contained one.
+    pub link: Option<ShareLink>,
+    /// A URL or fragment that opens the run in the web app.
+    pub url: String,
+    /// Warnings about a scenario file that is valid but probably a mistake.
+    pub warnings: Vec<DocumentError>,
+}
+
+impl RunSource {
+    /// Whether `text` is a URL, a link or a built-in scenario id, as opposed to a file name.
+    pub fn is_reference(text: &str) -> bool {
+        Url::looks_like_url(text) || BuiltinScenario::by_id(text).is_some()
+    }
+
+    /// # Errors
+    /// Returns at least one message for the user.
+    pub fn parse(text: &str) -> Result<RunSource, Vec<String>> {
+        if let Some(builtin) = BuiltinScenario::by_id(text.trim()) {
+            let scenario = builtin.scenario();
+            let url = format!("#/play/{}?scene={}", scenario.algorithm.id(), builtin.id);
+            return Ok(RunSource { url, ..RunSource::new(vec![Recording::new(scenario)]) });
+        }
+        if Url::looks_like_url(text) {
+            return parse_url(text);
+        }
+        match validate_scenario(text) {
+            Ok((recording, warnings)) => Ok(RunSource { warnings, ..RunSource::from_recording(recording) }),
+            Err(errors) => Err(errors.iter().map(ToString::to_string).collect()),
+        }
+    }
+
+    pub fn from_recording(recording: Recording) -> RunSource {
+        RunSource { url: share_url(&recording), ..RunSource::new(vec![recording]) }
+    }
+
+    /// The run's URL in a web app that is hosted at `base`.
+    pub fn absolute_url(&self, base: &str) -> String {
+        RunSource::resolve_url(&self.url, base)
+    }
+
+    /// Appends a bare fragment to `base`, replacing any fragment that `base` has. A full URL is returned unchanged.
+    pub fn resolve_url(url: &str, base: &str) -> String {
+        let page = base.trim().split('#').next().unwrap_or_default();
+        if url.starts_with('#') { format!("{page}{url}") } else { url.to_owned() }
+    }
+
+    fn new(recordings: Vec<Recording>) -> RunSource {
+        RunSource { recordings, view: ViewOptions::default(), link: None, url: String::new(), warnings: Vec::new() }
+    }
+
+    /// The moment at which to stop a run if the caller doesn't specify one.
+    pub fn end_moment(&self, recording: &Recording) -> Moment {
+        let at = |at| Moment { at, steps: u64::MAX };
+        match (self.view.stop, &self.link, self.view.start) {
+            (Some(stop), ..) => at(stop),
+            // A link that was generated from a scenario file has no meaningful position.
+            (None, Some(link), _) if link.moment.at > 0 || !link.replay_checks.is_empty() => link.moment,
+            // Stopping at the very start would produce no output.
+            (None, None, Some(position)) if position != SeekTarget::START => {
+                self.seek(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
+            }
+            _ => at(DEFAULT_RUN_DURATION),
+        }
+    }
+
+    /// A player positioned at `requested`, or else at the URL's start, the link's moment or a default preview time.
+    ///
+    /// # Errors
+    /// Fails if the position takes too long to reach.
+    pub fn player_at(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, String> {
+        let link_position = self.link.as_ref().map(|link| SeekTarget::Moment(link.moment));
+        let position = match requested.map(SeekTarget::At).or(self.view.start).or(link_position) {
+            Some(position) => position,
+            None => SeekTarget::At(default_time(recording)?),
+        };
+        self.seek(recording, position)
+    }
+
+    /// Seeks the way the web app does, so that both show the same state.
+    fn seek(&self, recording: &Recording, position: SeekTarget) -> Result<Player, String> {
+        let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
+        if player.seek_bounded(position) { Ok(player) } else { Err(t!("url-seek-too-far").to_owned()) }
+    }
+}
+
+fn parse_url(text: &str) -> Result<RunSource, Vec<String>> {
+    let AppRoute { page, view, errors } = AppRoute::parse(text);
+    let errors: Vec<String> = errors.iter().filter(|error| error.affects_run()).map(ToString::to_string).collect();
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    let (recordings, link) = match page {
+        Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => (vec![setup.recording()], None),
+        Page::Play(RunSpec::Shared(link)) | Page::Embed(RunSpec::Shared(link)) | Page::Compare(_, Some(link)) => {
+            (link.recordings(), Some(link))
+        }
+        Page::Compare(comparison, None) => ([0, 1].map(|side| comparison.setup(side).recording()).into(), None),
+        Page::Play(RunSpec::Trial(..))
+        | Page::Embed(RunSpec::Trial(..))
+        | Page::Learn { .. }
+        | Page::Lab(_)
+        | Page::Logs => {
+            return Err(vec![t!("url-web-app-only").to_owned()]);
+        }
+    };
+    let is_usable_url = text.contains('#') && safe_link(text).is_some();
+    let url = if is_usable_url { text.trim().to_owned() } else { share_url(&recordings[0]) };
+    Ok(RunSource { recordings, view, link, url, warnings: Vec::new() })
+}
+
+/// A URL fragment that encodes the whole recording: `#/play/raft?s=1...`.
+fn share_url(recording: &Recording) -> String {
+    let payload = ShareLink::from_recording(recording.clone(), 0).encode();
+    format!("#/play/{}?s={payload}", recording.scenario.algorithm.id())
+}

@@ -1,0 +1,179 @@
+//! The configuration of a run before any user action, as chosen in the setup bar or in a URL.
+
+use conclave_engine::playback::headless::run;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_text::builtin_scenarios::localized_scenario;
+use conclave_text::messages::run_status;
+
+/// The playback speeds: ratios of simulated time to real time, as fractions.
+pub const SPEEDS: [(u32, u32); 14] = [
+    (1, 1000),
+    (1, 500),
+    (1, 200),
+    (1, 100),
+    (1, 50),
+    (1, 20),
+    (1, 10),
+    (1, 8),
+    (1, 5),
+    (1, 2),
+    (1, 1),
+    (2, 1),
+    (5, 1),
+    (10, 1),
+];
+/// At the default speed, the first leader should be elected within this much real time.
+const TARGET_ELECTION_WALL_TIME: Micros = 3_200 * MILLISECOND;
+
+/// The default run uses the seed from 1 to this number that elects a leader soonest.
+const CANDIDATE_SEEDS: u64 = 24;
+/// How long to simulate while waiting for the first leader.
+const ELECTION_WAIT_LIMIT: Micros = 10 * SECOND;
+/// How long after the first election a preview is taken.
+const PREVIEW_DELAY: Micros = 400 * MILLISECOND;
+/// Limits the wait for the first leader in scenarios that generate very many events.
+const MAX_STEPS: u64 = 50_000;
+
+/// The cluster sizes that the setup bar offers.
+pub const CLUSTER_SIZES: [u8; 6] = [3, 4, 5, 6, 7, 9];
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Setup {
+    pub scenario: Scenario,
+    /// The id of the built-in scenario that this setup came from.
+    pub builtin: Option<&'static str>,
+}
+
+impl Setup {
+    /// The setup that a new user sees for an algorithm.
+    pub fn default_for(algorithm: Algorithm) -> Setup {
+        let preset = Scenario::default_view(algorithm).preset;
+        Setup { scenario: Scenario::new(algorithm), builtin: None }.with_preset(preset).with_fastest_seed()
+    }
+
+    pub fn algorithm(&self) -> Algorithm {
+        self.scenario.algorithm
+    }
+
+    pub fn recording(&self) -> Recording {
+        Recording::new(self.scenario.clone())
+    }
+
+    pub fn with_nodes(mut self, nodes: u8) -> Setup {
+        self.scenario.nodes = nodes;
+        self.without_script()
+    }
+
+    pub fn with_seed(mut self, seed: u64) -> Setup {
+        self.scenario.seed = seed;
+        self
+    }
+
+    fn with_fastest_seed(self) -> Setup {
+        let fastest = (1..=CANDIDATE_SEEDS).min_by_key(|&seed| self.clone().with_seed(seed).first_election_time());
+        self.with_seed(fastest.unwrap_or(1))
+    }
+
+    /// The time of the first election, or `ELECTION_WAIT_LIMIT` if no leader is elected by then.
+    pub fn first_election_time(&self) -> Micros {
+        let Ok(mut sim) = self.scenario.open() else { return ELECTION_WAIT_LIMIT };
+        sim.set_invariant_checks(false);
+        let keep_running =
+            |sim: &dyn Simulation| sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS;
+        run(sim.as_mut(), &mut Scheduler::new(&self.recording()), &[], ELECTION_WAIT_LIMIT, keep_running);
+        if sim.kernel().metrics.tenures.is_empty() { ELECTION_WAIT_LIMIT } else { sim.now() }
+    }
+
+    /// The index in `SPEEDS` of the slowest speed that shows the first election within `TARGET_ELECTION_WALL_TIME`.
+    pub fn default_speed(&self) -> usize {
+        let at = self.first_election_time();
+        let is_fast_enough = |&(numerator, denominator): &(u32, u32)| {
+            at * u64::from(denominator) / u64::from(numerator) <= TARGET_ELECTION_WALL_TIME
+        };
+        let slowest = SPEEDS.iter().position(is_fast_enough).unwrap_or(10);
+        slowest.clamp(4, 10)
+    }
+
+    /// The time to show in a paused preview: shortly after the first election, or just before the script starts if that
+    /// is earlier. A script that starts in the first second counts as setup.
+    pub fn preview_time(&self) -> Micros {
+        let first_fault = match self.scenario.script.first() {
+            Some(Entry { trigger: Trigger::At(at, _), .. }) if *at >= SECOND => at - PREVIEW_DELAY / 10,
+            _ => ELECTION_WAIT_LIMIT,
+        };
+        (self.first_election_time() + PREVIEW_DELAY).min(first_fault)
+    }
+
+    /// Switches to a preset, with a network latency that suits it.
+    pub fn with_preset(mut self, preset: &'static str) -> Setup {
+        self.scenario.preset = preset;
+        self.scenario.settings.clear();
+        self.scenario.network.latency = match preset {
+            "wide" => (30 * MILLISECOND, 40 * MILLISECOND),
+            _ => (10 * MILLISECOND, 20 * MILLISECOND),
+        };
+        self.without_script()
+    }
+
+    /// Switches to another algorithm, keeping the cluster size, seed, network and workload.
+    pub fn with_algorithm(self, algorithm: Algorithm) -> Setup {
+        let (network, work, guard) = (self.scenario.network, self.scenario.workload, self.scenario.store);
+        let next = Setup::default_for(algorithm);
+        let preset = self.scenario.preset;
+        let next = match algorithm.presets().contains(&preset) {
+            true => next.with_preset(preset),
+            false => next,
+        };
+        let mut next = next.with_nodes(self.scenario.nodes).with_seed(self.scenario.seed);
+        next.scenario.network = network;
+        (next.scenario.workload, next.scenario.store) = (work, guard);
+        next
+    }
+
+    /// Sets the workload that leaders run.
+    pub fn with_job(mut self, job: Job) -> Setup {
+        let is_new = self.scenario.workload.job == Job::None;
+        self.scenario.workload.job = job;
+        if is_new {
+            (self.scenario.workload.interval, self.scenario.workload.duration) = (200 * MILLISECOND, 60 * MILLISECOND);
+        }
+        self.without_script()
+    }
+
+    pub fn from_builtin(builtin: &'static BuiltinScenario) -> Setup {
+        Setup { scenario: localized_scenario(builtin), builtin: Some(builtin.id) }
+    }
+
+    /// Wraps a scenario, and detects whether it is a built-in one.
+    pub fn from_scenario(scenario: Scenario) -> Setup {
+        let builtin = BuiltinScenario::all()
+            .find(|builtin| !scenario.script.is_empty() && localized_scenario(builtin) == scenario);
+        Setup { scenario, builtin: builtin.map(|builtin| builtin.id) }
+    }
+
+    /// Detaches the setup from its built-in scenario by clearing the texts, script and initial state.
+    fn without_script(mut self) -> Setup {
+        self.builtin = None;
+        self.scenario.title.clear();
+        self.scenario.description.clear();
+        self.scenario.script.clear();
+        self.scenario.initial.clear();
+        self
+    }
+
+    /// A sentence that gives the quorum size and the number of failures that the cluster tolerates.
+    pub fn fault_tolerance_note(&self) -> String {
+        let nodes = usize::from(self.scenario.nodes);
+        let majority = nodes / 2 + 1;
+        let tolerated = nodes - majority;
+        run_status::cluster_size(nodes, majority, tolerated)
+    }
+}

@@ -1,0 +1,217 @@
+//! Decodes UTF-8 and UTF-16 files, and identifies unsupported file types for error messages.
+
+use crate::document::DocumentError;
+use conclave_text::t;
+
+/// The magic numbers of common binary formats.
+fn binary_signatures() -> [(&'static [u8], &'static str); 23] {
+    [
+        (b"\x89PNG", t!("files-format-image")),
+        (b"\xff\xd8\xff", t!("files-format-image")),
+        (b"GIF8", t!("files-format-image")),
+        (b"BM", t!("files-format-image")),
+        (b"II*\0", t!("files-format-image")),
+        (b"MM\0*", t!("files-format-image")),
+        (b"\0\0\x01\0", t!("files-format-image")),
+        (b"RIFF", t!("files-format-media")),
+        (b"OggS", t!("files-format-media")),
+        (b"ID3", t!("files-format-media")),
+        (b"%PDF", t!("files-format-pdf")),
+        (b"\x1f\x8b", t!("files-format-compressed")),
+        (b"BZh", t!("files-format-compressed")),
+        (b"\xfd7zXZ", t!("files-format-compressed")),
+        (b"\x28\xb5\x2f\xfd", t!("files-format-compressed")),
+        (b"7z\xbc\xaf", t!("files-format-compressed")),
+        (b"PK\x03\x04", t!("files-format-zip")),
+        (b"\xd0\xcf\x11\xe0", t!("files-format-office")),
+        (b"\x7fELF", t!("files-format-executable")),
+        (b"MZ", t!("files-format-executable")),
+        (b"\0asm", t!("files-format-executable")),
+        (b"\xcf\xfa\xed\xfe", t!("files-format-executable")),
+        (b"SQLite format 3", t!("files-format-database")),
+    ]
+}
+
+/// Describes a binary file's format, if its magic number is known.
+pub fn detect_binary_format(bytes: &[u8]) -> Option<&'static str> {
+    // Text can start with a two-byte signature such as `BM`, so those also require binary content.
+    let has_prefix =
+        |(signature, _): &(&[u8], &str)| bytes.starts_with(signature) && (signature.len() > 2 || is_binary(bytes));
+    binary_signatures().into_iter().find(has_prefix).map(|(_, description)| description)
+}
+
+fn is_binary(bytes: &[u8]) -> bool {
+    bytes.iter().take(1_000).any(|&byte| byte < 9)
+}
+
+/// Decodes a file as UTF-8 or UTF-16, with or without a byte order mark.
+///
+/// # Errors
+/// Fails if the file is binary or its encoding is invalid.
+pub fn decode_text(bytes: Vec<u8>) -> Result<String, DocumentError> {
+    let error_at = |line: u32, message: String| DocumentError { line, path: String::new(), message };
+    if let Some(description) = detect_binary_format(&bytes) {
+        return Err(error_at(1, t!("files-not-a-scenario", format = description)));
+    }
+    let big_endian = match bytes.as_slice() {
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(error_at(1, t!("files-not-utf8").into())),
+        [0xff, 0xfe, ..] => Some(false),
+        [0xfe, 0xff, ..] => Some(true),
+        &[first, 0, second, 0, ..] if first > 0 && second > 0 => Some(false),
+        &[0, first, 0, second, ..] if first > 0 && second > 0 => Some(true),
+        _ => None,
+    };
+    if let Some(big_endian) = big_endian {
+        let units = bytes.chunks(2).map(|pair| match *pair {
+            [first, second] if big_endian => u16::from_be_bytes([first, second]),
+            [first, second] => u16::from_le_bytes([first, second]),
+            _ => 0xd800,
+        });
+        let text: Result<String, _> = char::decode_utf16(units).collect();
+        return text.map_err(|_| error_at(1, t!("files-invalid-utf16").into()));
+    }
+    if is_binary(&bytes) {
+        return Err(error_at(1, t!("files-not-a-scenario", format = t!("files-format-binary"))));
+    }
+    String::from_utf8(bytes).map_err(|error| {
+        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+        error_at(1 + valid.iter().filter(|&&byte| byte == b'\n').count() as u32, t!("files-not-utf8").into())
+    })
+}
+
+/// The prefixes that identify other text formats.
+fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
+    [
+        (t!("files-format-html"), &["<!doctype html", "<html"]),
+        (t!("files-format-xml"), &["<"]),
+        (t!("files-format-script"), &["#!"]),
+        (t!("files-format-rtf"), &["{\\rtf"]),
+        (t!("files-format-cli-output"), &["{\"kind\":", "{\"at_us\":"]),
+        (t!("files-format-escaped"), &["{\\\"", "\"{\\\""]),
+        (
+            t!("files-format-source"),
+            &[
+                "const ",
+                "export ",
+                "import ",
+                "package ",
+                "module.exports",
+                "function ",
+                "func ",
+                "fn ",
+                "def ",
+                "class ",
+            ],
+        ),
+        (t!("files-format-diff"), &["diff --git ", "--- a/", "@@ "]),
+        (t!("files-format-diagram"), &["sequencediagram", "flowchart ", "graph ", "digraph ", "statediagram"]),
+        (t!("files-format-email"), &["from: ", "subject: ", "to: ", "received: "]),
+        (t!("files-format-table"), &["|"]),
+    ]
+}
+
+/// Guesses from the first lines whether a text is in another format, such as HTML, INI or a log.
+pub fn detect_text_format(text: &str) -> Option<&'static str> {
+    let lines = || text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
+    let mut content = lines().filter(|line| !line.starts_with('#') || line.starts_with("#!"));
+    let (first, second) = (content.next()?, content.next().unwrap_or(""));
+    let has_prefix = |prefix: &&str| first.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+    if let Some((description, _)) = text_prefixes().into_iter().find(|(_, prefixes)| prefixes.iter().any(has_prefix)) {
+        return Some(description);
+    }
+    let is_object = first.starts_with('{') && first.ends_with('}');
+    let has_log_fields = ["\"level\":", "\"msg\":", "\"message\":"].iter().any(|field| first.contains(field));
+    Some(match first {
+        _ if is_object && second.starts_with('{') => t!("files-format-json-lines"),
+        _ if is_object && has_log_fields || lines().take(3).any(is_log_line) => t!("files-format-log"),
+        _ if first.starts_with('[') && first.ends_with(']') && is_assignment(second) => t!("files-format-ini"),
+        _ if is_assignment(first) => t!("files-format-ini"),
+        _ if lines().any(|line| line.starts_with("```")) => t!("files-format-markdown"),
+        _ => return None,
+    })
+}
+
+/// Whether a line starts with a timestamp, an IP address or a log level, or has a time of day near its start.
+fn is_log_line(line: &str) -> bool {
+    const LEVELS: [&str; 8] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "ERROR", "FATAL", "level"];
+    let start = line.trim_start_matches(['[', '(', '<', '"']);
+    let shape: String = start.chars().take(60).map(|c| if c.is_ascii_digit() { '0' } else { c }).collect();
+    let has_prefix = |shapes: &[&str]| shapes.iter().any(|known| shape.starts_with(known));
+    if has_prefix(&["0000-00-00", "0000/00/00", "00:00:00", "I0000 ", "W0000 ", "E0000 ", "0000000000"]) {
+        return true;
+    }
+    // `title: at 10:00:00` is a YAML field.
+    let is_field =
+        line.split(' ').next().is_some_and(|word| word.ends_with(':') && word.starts_with(char::is_alphabetic));
+    if line.starts_with(['#', '/', '"', '{', '-']) || is_field && !line.starts_with("INFO:") {
+        return false;
+    }
+    let first_word = line.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
+    let ip_octets = line.split(' ').next().unwrap_or("").split('.').filter(|part| part.parse::<u8>().is_ok());
+    shape.contains("00:00:00") || ip_octets.count() == 4 || first_word.is_some_and(|word| LEVELS.contains(&word))
+}
+
+/// Whether a line looks like `heartbeat = 100`.
+fn is_assignment(line: &str) -> bool {
+    let name = line.split('=').next().unwrap_or("").trim();
+    line.contains('=') && !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn decodes_utf8_and_utf16_with_or_without_bom() {
+        let text = "title: é\r\nnodes: 3";
+        let units: Vec<u16> = text.encode_utf16().collect();
+        let little: Vec<u8> = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
+        let big: Vec<u8> = units.iter().flat_map(|unit| unit.to_be_bytes()).collect();
+        for bytes in [
+            text.as_bytes().to_vec(),
+            little.clone(),
+            big.clone(),
+            [b"\xff\xfe".to_vec(), little].concat(),
+            [b"\xfe\xff".to_vec(), big].concat(),
+        ] {
+            assert_eq!(decode_text(bytes).expect("valid text").trim_start_matches('\u{feff}'), text);
+        }
+        assert_eq!(decode_text(b"a: 1\nb: \xe9".to_vec()).expect_err("Latin-1").line, 2);
+    }
+
+    #[test]
+    fn identifies_other_file_formats() {
+        for (bytes, description) in [
+            (b"\x89PNG\r\n\x1a\n\0\0".as_slice(), t!("files-format-image")),
+            (b"\x1f\x8b\x08\0\0\0", t!("files-format-compressed")),
+            (b"MZ\x90\0\x03\0", t!("files-format-executable")),
+            (b"\x05\x06\x07", t!("files-format-binary")),
+        ] {
+            assert!(decode_text(bytes.to_vec()).expect_err(description).message.contains(description));
+        }
+        for (text, description) in [
+            ("\n<!DOCTYPE html><p>", Some(t!("files-format-html"))),
+            ("2024-05-01T10:00:00Z INFO raft: became leader", Some(t!("files-format-log"))),
+            ("Jan 02 15:04:05 host etcd[1]: x", Some(t!("files-format-log"))),
+            ("127.0.0.1 - - [10/Oct/2000:13:55:36] \"GET /\"", Some(t!("files-format-log"))),
+            ("I0102 15:04:05.0 leaderelection.go:250] x", Some(t!("files-format-log"))),
+            ("{\"level\":\"info\"}\n{\"level\":\"info\"}", Some(t!("files-format-json-lines"))),
+            ("[raft]\nheartbeat = 3", Some(t!("files-format-ini"))),
+            ("heartbeat=3", Some(t!("files-format-ini"))),
+            ("Why\n\n```yaml\na: 1\n```\n```\n```", Some(t!("files-format-markdown"))),
+            ("# The defaults\ntickTime=2000\ninitLimit=10", Some(t!("files-format-ini"))),
+            ("[1] 2024/05/01 10:00:00.000000 [INF] Starting", Some(t!("files-format-log"))),
+            ("1234:M 01 May 2024 10:00:00.000 * Ready", Some(t!("files-format-log"))),
+            ("const run = { algorithm: 'raft' };", Some(t!("files-format-source"))),
+            ("title: at 10:00:00", None),
+            ("algorithm: raft", None),
+            ("{ \"algorithm\": \"raft\" }", None),
+            ("title: \"a=b\"", None),
+            ("[ERROR] no leader", Some(t!("files-format-log"))),
+            ("# WARNING: slow\ntitle: an ERROR", None),
+            ("title: ERROR on a level", None),
+        ] {
+            assert_eq!(detect_text_format(text), description, "{text}");
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Repairs obvious syntax errors so that the parser can continue and report later ones too. Repairs preserve line
+//! numbers.
+
+use super::parser::SyntaxError;
+use conclave_text::t;
+
+/// Each repair parses the input again, so both the number of repairs and the input size are limited.
+pub const MAX_REPAIRS: usize = 20;
+const MAX_REPAIRABLE_BYTES: usize = 64 << 10;
+
+fn splice(text: &str, from: usize, until: usize, replacement: &str) -> Option<String> {
+    (text.len() <= MAX_REPAIRABLE_BYTES).then(|| [&text[..from], replacement, &text[until..]].concat())
+}
+
+/// Inserts a missing comma at `at` if another field or item follows.
+pub fn insert_comma(text: &str, at: usize) -> Option<String> {
+    let rest = text[at..].trim_start();
+    let starts_item = match rest.chars().next()? {
+        '{' | '[' => true,
+        quote @ ('"' | '\'') => {
+            let after = rest[1..].find(quote).map(|end| rest[end + 2..].trim_start());
+            after.is_some_and(|after| after.starts_with([':', ',', ']']))
+        }
+        _ => false,
+    };
+    if starts_item { splice(text, at, at, ",") } else { fix_stray_punctuation(text, at) }
+}
+
+/// Inserts a missing colon at `at` if a value follows.
+pub fn insert_colon(text: &str, at: usize) -> Option<String> {
+    let rest = text[at..].trim_start();
+    let is_value = !rest.is_empty() && !rest.starts_with([',', '}', ']']);
+    if rest.starts_with('=') { fix_stray_punctuation(text, at) } else { splice(text, at, at, ":").filter(|_| is_value) }
+}
+
+/// Removes a duplicate comma, or replaces `=` with a colon.
+pub fn fix_stray_punctuation(text: &str, at: usize) -> Option<String> {
+    let at = text.len() - text[at..].trim_start().len();
+    match text[at..].chars().next()? {
+        ',' => splice(text, at, at + 1, " "),
+        '=' => splice(text, at, at + 1, ":"),
+        _ => None,
+    }
+}
+
+/// Quotes unquoted values, so that the JSON parser can find the errors in input that isn't valid YAML either.
+pub fn quote_bare_words(text: &str) -> Option<String> {
+    let is_json = |word: &str| ["true", "false", "null"].contains(&word) || word.parse::<f64>().is_ok();
+    let mut out = String::with_capacity(text.len() + text.len() / 4);
+    let mut rest = text;
+    while let Some(first) = rest.chars().next() {
+        let length = match first {
+            '"' | '\'' => rest[1..].find([first, '\n']).map_or(rest.len(), |end| end + 2),
+            '/' | '#' => rest.find('\n').unwrap_or(rest.len()),
+            ':' | ',' | '[' => {
+                let start = rest.len() - rest[1..].trim_start_matches([' ', '\t']).len();
+                let end = rest[start..].find(|c| ",:}]{[\"'\n#".contains(c)).map_or(rest.len(), |end| start + end);
+                let words = rest[start..end].split(" //").next().unwrap_or("").trim_end();
+                // A word before a colon is a key.
+                if !words.is_empty() && !words.starts_with('/') && !is_json(words) && !rest[end..].starts_with(':') {
+                    out += &format!("{}\"{}\"", &rest[..start], words.replace('\\', "\\\\"));
+                    rest = &rest[start + words.len()..];
+                    continue;
+                }
+                start
+            }
+            _ => first.len_utf8(),
+        };
+        out += &rest[..length];
+        rest = &rest[length..];
+    }
+    (text.len() <= MAX_REPAIRABLE_BYTES).then_some(out)
+}
+
+/// Fixes the cause of `error` if it is a `//` comment, a missing space after a colon or tab indentation.
+pub fn repair_yaml(text: &str, error: &SyntaxError) -> Option<String> {
+    let repair_line = |line: &str| {
+        let (indent, rest) = line.split_at(line.len() - line.trim_start().len());
+        if error.message == t!("error-yaml-comment") {
+            Some(line.replacen("//", "# ", 1))
+        } else if error.message == t!("error-yaml-colon-space") {
+            Some(format!("{indent}{}", rest.replacen(':', ": ", 1)))
+        } else {
+            None
+        }
+    };
+    if text.len() > MAX_REPAIRABLE_BYTES {
+        return None;
+    }
+    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
+    // A file with one tab usually has many, so fix every line.
+    if error.message == t!("error-yaml-tabs") {
+        for line in &mut lines {
+            let indent = line.len() - line.trim_start().len();
+            *line = line[..indent].replace('\t', "  ") + &line[indent..];
+        }
+    } else {
+        let line = lines.get_mut((error.line as usize).checked_sub(1)?)?;
+        *line = repair_line(line)?;
+    }
+    Some(lines.join("\n") + "\n").filter(|repaired| repaired.trim_end() != text.trim_end())
+}
+
+/// Whether a line looks like `nodes:5`.
+pub fn lacks_space_after_colon(line: &str) -> bool {
+    let entry = line.trim().trim_start_matches("- ");
+    let name = entry.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-').next().unwrap_or("");
+    let value = entry[name.len()..].strip_prefix(':');
+    !name.is_empty() && value.is_some_and(|value| !value.is_empty() && !value.starts_with([' ', '/']))
+}

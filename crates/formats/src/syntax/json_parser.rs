@@ -1,0 +1,194 @@
+//! Parses JSON, allowing comments, trailing commas, single quotes and unquoted field names.
+
+use super::error_recovery;
+use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
+use conclave_text::messages::file_errors;
+use conclave_text::t;
+use jsonc_parser::ast::{ObjectPropName, Value as Ast};
+use jsonc_parser::common::Ranged;
+use jsonc_parser::errors::{ParseError, ParseErrorKind as Kind};
+use jsonc_parser::tokens::Token;
+use jsonc_parser::{
+    CollectOptions, ParseOptions, ParseStringErrorKind as InText, Scanner, ScannerOptions, parse_to_ast,
+};
+use std::collections::BTreeSet;
+
+const PARSE_OPTIONS: ParseOptions = ParseOptions {
+    allow_comments: true,
+    allow_loose_object_property_names: true,
+    allow_trailing_commas: true,
+    allow_missing_commas: false,
+    allow_single_quoted_strings: true,
+    allow_hexadecimal_numbers: false,
+    allow_unary_plus_numbers: false,
+    allow_bare_decimal_point_numbers: false,
+    allow_non_finite_numbers: false,
+    allow_extended_string_escapes: false,
+};
+
+pub struct JsonFailure {
+    pub error: SyntaxError,
+    /// Whether the error was at a token that could be an unquoted YAML scalar.
+    pub may_be_yaml: bool,
+    /// The input with this error fixed, if the fix is obvious.
+    pub repaired: Option<String>,
+}
+
+pub fn parse(text: &str) -> Result<ParseOutput, JsonFailure> {
+    let parsed =
+        parse_to_ast(text, &CollectOptions::default(), &PARSE_OPTIONS).map_err(|error| explain_error(text, &error))?;
+    let mut builder = TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() };
+    let json = match &parsed.value {
+        Some(value) => builder.convert(value, 0),
+        None => Err(SyntaxError::new(1, t!("error-input-empty"))),
+    };
+    match json {
+        Ok(json) => Ok(ParseOutput { json: Some(json), errors: builder.errors }),
+        Err(error) => Err(JsonFailure { error, may_be_yaml: false, repaired: None }),
+    }
+}
+
+/// Converts the AST to a `Json` tree with line numbers. Offsets must be visited in increasing order.
+struct TreeBuilder<'a> {
+    text: &'a str,
+    offset: usize,
+    line: u32,
+    /// Errors that don't stop parsing.
+    errors: Vec<SyntaxError>,
+}
+
+impl TreeBuilder<'_> {
+    fn line_at(&mut self, offset: usize) -> u32 {
+        let passed = self.text.as_bytes().get(self.offset..offset).unwrap_or_default();
+        self.line += passed.iter().filter(|&&byte| byte == b'\n').count() as u32;
+        self.offset = self.offset.max(offset);
+        self.line
+    }
+
+    fn convert(&mut self, ast: &Ast<'_>, depth: usize) -> Result<Json, SyntaxError> {
+        let line = self.line_at(ast.start());
+        let value = match ast {
+            Ast::Array(_) | Ast::Object(_) if depth == MAX_DEPTH => {
+                return Err(SyntaxError::new(line, t!("error-nested-too-deep", limit = MAX_DEPTH)));
+            }
+            Ast::NullKeyword(_) => Value::Null,
+            Ast::BooleanLit(flag) => Value::Bool(flag.value),
+            Ast::NumberLit(number) => Value::Number(number.value.into()),
+            Ast::StringLit(text) => Value::String(text.value.clone().into_owned()),
+            Ast::Array(list) => {
+                Value::List(list.elements.iter().map(|item| self.convert(item, depth + 1)).collect::<Result<_, _>>()?)
+            }
+            Ast::Object(object) => {
+                let mut names = BTreeSet::new();
+                let mut members = Vec::new();
+                for property in &object.properties {
+                    let line = self.line_at(property.start());
+                    let name = match &property.name {
+                        ObjectPropName::String(name) => name.value.clone().into_owned(),
+                        ObjectPropName::Word(name) => name.value.to_owned(),
+                    };
+                    let json = self.convert(&property.value, depth + 1)?;
+                    if names.insert(name.clone()) {
+                        members.push(Member { name, line, json });
+                    } else {
+                        self.errors.push(SyntaxError::new(line, t!("error-duplicate-field", name)));
+                    }
+                }
+                Value::Map(members)
+            }
+        };
+        Ok(Json { line, value })
+    }
+}
+
+fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
+    let at = error.range().start;
+    let line_at = |offset| TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() }.line_at(offset);
+    if let Some(start) = find_multiline_string(text, at) {
+        let error = SyntaxError::new(line_at(start), t!("error-unterminated-string"));
+        return JsonFailure { error, may_be_yaml: false, repaired: None };
+    }
+    let (before, found) = (text[..at].trim_end(), describe_next_char(text[at..].trim_start()));
+    let message = match error.kind() {
+        Kind::ExpectedComma => t!("error-missing-comma", found),
+        Kind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
+        Kind::UnexpectedTokenInObject => t!("error-expected-field-name", found),
+        Kind::MultipleRootJsonValues if found == "':'" => t!("error-missing-braces").into(),
+        Kind::MultipleRootJsonValues => t!("error-trailing-content").into(),
+        Kind::UnterminatedArray => t!("error-unclosed-bracket", bracket = '['),
+        Kind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
+        Kind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
+        Kind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
+        Kind::UnexpectedWord | Kind::UnexpectedToken if text[at..].starts_with(char::is_alphabetic) => {
+            t!("error-expected-quoted-value").into()
+        }
+        Kind::UnexpectedCloseBrace | Kind::UnexpectedColon if !before.ends_with([',', ':', '[']) => {
+            t!("error-expected-list-separator", found)
+        }
+        Kind::String(kind) => match kind {
+            InText::UnterminatedStringLiteral => t!("error-unterminated-string").into(),
+            InText::ExpectedFourHexDigits | InText::ExpectedTwoHexDigits => t!("error-short-unicode-escape").into(),
+            InText::InvalidUnicodeEscapeSequence(_) => t!("error-unpaired-surrogate").into(),
+            _ => match text[at..].trim_start_matches('\\').chars().next() {
+                Some(c) if !c.is_control() => t!("error-invalid-escape", character = c),
+                _ => t!("error-incomplete-escape").into(),
+            },
+        },
+        _ if found == "'='" => t!("error-expected-colon", found),
+        _ => t!("error-expected-value", found),
+    };
+    let may_be_yaml = matches!(
+        error.kind(),
+        Kind::UnexpectedWord
+            | Kind::UnexpectedToken
+            | Kind::UnexpectedTokenInObject
+            | Kind::ExpectedComma
+            | Kind::ExpectedDigit
+            | Kind::ExpectedDigitFollowingNegativeSign
+            | Kind::ExpectedPlusMinusOrDigitInNumberLiteral
+            | Kind::BareDecimalPointNumbersNotAllowed
+            | Kind::HexadecimalNumbersNotAllowed
+            | Kind::UnaryPlusNumbersNotAllowed
+            | Kind::NonFiniteNumbersNotAllowed
+    );
+    let repaired = match error.kind() {
+        Kind::ExpectedComma => error_recovery::insert_comma(text, at),
+        Kind::ExpectedColonAfterObjectKey => error_recovery::insert_colon(text, at),
+        _ => error_recovery::fix_stray_punctuation(text, at),
+    };
+    JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, repaired }
+}
+
+/// The start of a string that spans lines. That usually means a missing quote, which the parser notices only later.
+fn find_multiline_string(text: &str, until: usize) -> Option<usize> {
+    let mut scanner = Scanner::new(
+        text,
+        &ScannerOptions {
+            allow_single_quoted_strings: true,
+            allow_hexadecimal_numbers: true,
+            allow_unary_plus_numbers: true,
+            allow_bare_decimal_point_numbers: true,
+            allow_non_finite_numbers: true,
+            allow_extended_string_escapes: false,
+        },
+    );
+    while let Ok(Some(token)) = scanner.scan() {
+        let (start, end) = (scanner.token_start(), scanner.token_end());
+        if start > until {
+            break;
+        }
+        if matches!(token, Token::String(_)) && text[start..end].contains('\n') {
+            return Some(start);
+        }
+    }
+    None
+}
+
+/// Describes the next character for an error message.
+fn describe_next_char(rest: &str) -> String {
+    match rest.chars().next() {
+        None => t!("error-found-end").into(),
+        Some(c) if c.is_control() => file_errors::control_character(c as u32),
+        Some(c) => format!("'{c}'"),
+    }
+}

@@ -1,0 +1,242 @@
+//! Parses YAML 1.2 into a `Json` tree, with specific messages for common mistakes.
+
+use super::error_recovery::{self, MAX_REPAIRS, lacks_space_after_colon};
+use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
+use super::yaml_scalar::resolve_scalar;
+use conclave_text::t;
+use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Limits alias expansion, since a few nested aliases can expand to billions of values.
+const MAX_EXPANDED_VALUES: usize = 100_000;
+
+/// Parses YAML, repairing obvious errors to find the later ones too.
+pub fn parse(text: &str) -> ParseOutput {
+    let mut text = Cow::Borrowed(text);
+    let mut errors = Vec::new();
+    loop {
+        let (result, recovered) = TreeBuilder::parse(&text);
+        let error = match result {
+            Ok(json) => return ParseOutput { json: Some(json), errors: [errors, recovered].concat() },
+            Err(error) => error,
+        };
+        let repaired = error_recovery::repair_yaml(&text, &error).filter(|_| errors.len() < MAX_REPAIRS);
+        errors.push(error);
+        match repaired {
+            Some(repaired) => text = Cow::Owned(repaired),
+            None => return ParseOutput { json: None, errors: [errors, recovered].concat() },
+        }
+    }
+}
+
+fn start_line(span: Span) -> u32 {
+    span.start.line() as u32
+}
+
+/// An anchored value and its size, counted in values.
+type Anchored = (Json, usize);
+
+struct TreeBuilder<'a> {
+    text: &'a str,
+    parser: Parser<'a, StrInput<'a>>,
+    anchors: BTreeMap<usize, Anchored>,
+    expanded: usize,
+    /// Errors that don't stop parsing.
+    errors: Vec<SyntaxError>,
+}
+
+impl<'a> TreeBuilder<'a> {
+    /// Returns the tree or the fatal error, along with the non-fatal errors.
+    fn parse(text: &'a str) -> (Result<Json, SyntaxError>, Vec<SyntaxError>) {
+        let parser = Parser::new_from_str(text);
+        let mut builder = TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, errors: Vec::new() };
+        (builder.parse_document(), builder.errors)
+    }
+
+    fn parse_document(&mut self) -> Result<Json, SyntaxError> {
+        let json = loop {
+            match self.next_event()? {
+                (Event::StreamStart | Event::DocumentStart(_), _) => {}
+                (Event::StreamEnd, _) => return Err(SyntaxError::new(1, t!("error-input-empty"))),
+                (event, span) => break self.parse_value(event, span, 0)?,
+            }
+        };
+        let mut document_line = None;
+        loop {
+            match self.next_event()? {
+                (Event::DocumentEnd, _) => {}
+                (Event::DocumentStart(_), span) => document_line = Some(start_line(span)),
+                // Ignore a trailing `---` with no content.
+                (Event::Scalar(text, ScalarStyle::Plain, ..), _) if text.is_empty() => {}
+                (Event::StreamEnd, _) => return Ok(json),
+                (_, span) => {
+                    self.errors.push(SyntaxError::new(
+                        document_line.unwrap_or(start_line(span)),
+                        t!("error-trailing-content"),
+                    ));
+                    return Ok(json);
+                }
+            }
+        }
+    }
+
+    fn next_event(&mut self) -> Result<(Event<'a>, Span), SyntaxError> {
+        match self.parser.next_event() {
+            Some(Ok(event)) => Ok(event),
+            Some(Err(error)) => Err(explain_error(self.text, &error)),
+            None => Err(SyntaxError::new(1, t!("error-input-empty"))),
+        }
+    }
+
+    fn parse_value(&mut self, event: Event<'a>, span: Span, depth: usize) -> Result<Json, SyntaxError> {
+        let line = start_line(span);
+        let fail = |message: String| Err(SyntaxError::new(line, message));
+        let (anchor, value) = match event {
+            Event::SequenceStart(..) | Event::MappingStart(..) if depth == MAX_DEPTH => {
+                return fail(t!("error-nested-too-deep", limit = MAX_DEPTH));
+            }
+            Event::Alias(anchor) => return self.resolve_alias(anchor, line),
+            Event::Scalar(text, style, anchor, tag) => {
+                let is_string = style != ScalarStyle::Plain || tag.is_some_and(|tag| tag.suffix == "str");
+                let value =
+                    if is_string { Value::String(text.into_owned()) } else { self.parse_plain_scalar(&text, line) };
+                (anchor, value)
+            }
+            Event::SequenceStart(anchor, _) => {
+                let mut items = Vec::new();
+                loop {
+                    match self.next_event()? {
+                        (Event::SequenceEnd, _) => break,
+                        (event, span) => items.push(self.parse_value(event, span, depth + 1)?),
+                    }
+                }
+                (anchor, Value::List(items))
+            }
+            // A flow mapping starts with a one-character span, its `{`.
+            Event::MappingStart(anchor, _) => (anchor, self.parse_map(span.len() == 1, depth)?),
+            _ => return fail(t!("error-yaml-invalid").into()),
+        };
+        let json = Json { line, value };
+        if anchor > 0 {
+            let size = count_values(&json);
+            self.count_expanded(size, line)?;
+            self.anchors.insert(anchor, (json.clone(), size));
+        }
+        Ok(json)
+    }
+
+    /// Resolves an unquoted scalar, after reporting and removing a `//` comment or a trailing comma.
+    fn parse_plain_scalar(&mut self, text: &str, line: u32) -> Value {
+        let mut scalar = text;
+        if let Some(comment) = if text.starts_with("//") { Some(0) } else { text.find(" //") } {
+            self.errors.push(SyntaxError::new(line, t!("error-yaml-comment")));
+            scalar = text[..comment].trim_end();
+        }
+        // This only happens in block style, because a comma ends a scalar inside brackets.
+        if let Some(text) = scalar.strip_suffix(',') {
+            self.errors.push(SyntaxError::new(line, t!("error-yaml-trailing-comma")));
+            scalar = text;
+        }
+        resolve_scalar(scalar)
+    }
+
+    fn parse_map(&mut self, is_flow_style: bool, depth: usize) -> Result<Value, SyntaxError> {
+        let mut names = BTreeSet::new();
+        let mut members = Vec::new();
+        loop {
+            let (event, span) = self.next_event()?;
+            let name = match event {
+                Event::MappingEnd => return Ok(Value::Map(members)),
+                Event::Scalar(name, ..) => name.trim().to_owned(),
+                _ => return Err(SyntaxError::new(start_line(span), t!("error-yaml-field-name"))),
+            };
+            let key_line = start_line(span);
+            if name.starts_with("//") {
+                return Err(SyntaxError::new(key_line, t!("error-yaml-comment")));
+            }
+            let (event, span) = self.next_event()?;
+            if let Event::Scalar(text, ScalarStyle::Plain, _, None) = &event {
+                if text.is_empty() && is_flow_style {
+                    // YAML parses `{ at:1s }` as a key without a value.
+                    if let Some((name, value)) = name.split_once(':').filter(|_| lacks_space_after_colon(&name)) {
+                        self.errors.push(SyntaxError::new(key_line, t!("error-yaml-colon-space")));
+                        let json = Json { line: key_line, value: resolve_scalar(value) };
+                        members.push(Member { name: name.into(), line: key_line, json });
+                    } else {
+                        self.errors.push(SyntaxError::new(key_line, t!("error-expected-field-value", name)));
+                    }
+                    continue;
+                }
+                if start_line(span) > key_line && lacks_space_after_colon(text) {
+                    return Err(SyntaxError::new(start_line(span), t!("error-yaml-colon-space")));
+                }
+            }
+            let json = self.parse_value(event, span, depth + 1)?;
+            if name == "<<" {
+                self.errors.push(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
+            } else if names.insert(name.clone()) {
+                members.push(Member { name, line: key_line, json });
+            } else {
+                self.errors.push(SyntaxError::new(key_line, t!("error-duplicate-field", name)));
+            }
+        }
+    }
+
+    fn resolve_alias(&mut self, anchor: usize, line: u32) -> Result<Json, SyntaxError> {
+        let Some((json, size)) = self.anchors.get(&anchor).cloned() else {
+            return Err(SyntaxError::new(line, t!("error-yaml-recursive-alias")));
+        };
+        self.count_expanded(size, line)?;
+        Ok(json)
+    }
+
+    fn count_expanded(&mut self, size: usize, line: u32) -> Result<(), SyntaxError> {
+        self.expanded += size;
+        match self.expanded > MAX_EXPANDED_VALUES {
+            true => Err(SyntaxError::new(line, t!("error-yaml-alias-limit", limit = MAX_EXPANDED_VALUES))),
+            false => Ok(()),
+        }
+    }
+}
+
+fn count_values(json: &Json) -> usize {
+    1 + match &json.value {
+        Value::List(items) => items.iter().map(count_values).sum(),
+        Value::Map(members) => members.iter().map(|member| count_values(&member.json)).sum(),
+        _ => 0,
+    }
+}
+
+/// Translates a scanner error into a likely cause, which may be on a neighboring line.
+fn explain_error(text: &str, error: &ScanError) -> SyntaxError {
+    let (at, info) = (error.marker().line(), error.info());
+    if info.contains("recursion limit") {
+        return SyntaxError::new(at as u32, t!("error-nested-too-deep", limit = MAX_DEPTH));
+    }
+    let nearby_lines = text.lines().enumerate().skip(at.saturating_sub(2)).take(3);
+    for (index, line) in nearby_lines {
+        let indent = &line[..line.len() - line.trim_start().len()];
+        let cause = match line.trim_start() {
+            _ if indent.contains('\t') => t!("error-yaml-tabs"),
+            rest if rest.starts_with("//") => t!("error-yaml-comment"),
+            rest if index < at && lacks_space_after_colon(rest) => t!("error-yaml-colon-space"),
+            _ => continue,
+        };
+        return SyntaxError::new(index as u32 + 1, cause);
+    }
+    let message = match info {
+        _ if info.contains("unknown anchor") => t!("error-yaml-unknown-anchor"),
+        _ if info.contains("in quoted scalar") || info.contains("scanning a quoted") => t!("error-unterminated-string"),
+        _ if info.contains("flow") || info.contains("node content") || info.contains("':' indicator") => {
+            t!("error-unclosed-bracket-or-comma")
+        }
+        _ if info.contains("mapping values") => t!("error-yaml-colon-in-string"),
+        _ if info.contains("unexpected character") || info.contains("trailing content") => {
+            t!("error-yaml-special-characters")
+        }
+        _ if info.contains("did not find expected") || info.contains("indentation") => t!("error-yaml-indentation"),
+        _ => t!("error-yaml-invalid"),
+    };
+    SyntaxError::new(at as u32, message)
+}

@@ -1,0 +1,93 @@
+//! Writes a `Json` tree as readable YAML, with one top-level field per line and as few quotes as possible.
+
+use super::json_compact::to_json_line;
+use super::parser::{Json, Member, Value};
+use super::yaml_scalar::resolve_scalar;
+
+/// Objects that are longer than this are split across lines.
+const MAX_INLINE_WIDTH: usize = 90;
+
+/// Formats a document as YAML, with a trailing newline.
+pub fn to_yaml(json: &Json) -> String {
+    match &json.value {
+        Value::Map(members) if !members.is_empty() => members.iter().map(format_top_level_field).collect(),
+        _ => format_inline(json) + "\n",
+    }
+}
+
+fn format_top_level_field(member: &Member) -> String {
+    let key = name(&member.name);
+    let inline = format_inline(&member.json);
+    match &member.json.value {
+        Value::List(items) if items.iter().any(|item| matches!(item.value, Value::Map(_))) => {
+            let item = |item: &Json| format!("  - {}\n", format_inline(item));
+            format!("{key}:\n{}", items.iter().map(item).collect::<String>())
+        }
+        Value::Map(fields) if inline.len() + key.len() > MAX_INLINE_WIDTH => {
+            let field = |field: &Member| format!("  {}: {}\n", name(&field.name), format_inline(&field.json));
+            format!("{key}:\n{}", fields.iter().map(field).collect::<String>())
+        }
+        _ => format!("{key}: {inline}\n"),
+    }
+}
+
+fn format_inline(json: &Json) -> String {
+    match &json.value {
+        Value::Null => "null".into(),
+        Value::Bool(flag) => flag.to_string(),
+        Value::Number(digits) => digits.clone(),
+        Value::String(text) if is_plain_scalar(text) && resolve_scalar(text) == json.value => text.clone(),
+        Value::String(text) => to_json_line(text),
+        Value::List(items) => format!("[{}]", items.iter().map(format_inline).collect::<Vec<_>>().join(", ")),
+        Value::Map(members) if members.is_empty() => "{}".into(),
+        Value::Map(members) => {
+            let field = |member: &Member| format!("{}: {}", name(&member.name), format_inline(&member.json));
+            format!("{{ {} }}", members.iter().map(field).collect::<Vec<_>>().join(", "))
+        }
+    }
+}
+
+fn name(name: &str) -> String {
+    if is_plain_scalar(name) { name.into() } else { to_json_line(&name) }
+}
+
+/// Whether a string is safe to write without quotes, even inside brackets.
+fn is_plain_scalar(text: &str) -> bool {
+    let starts_safely = text.starts_with(|c: char| c.is_alphanumeric());
+    let ends_safely = text.ends_with(|c: char| c.is_alphanumeric() || "%.!?)".contains(c));
+    starts_safely
+        && ends_safely
+        && text.chars().all(|c| c.is_alphanumeric() || " %.!?()+-_/'".contains(c))
+        && !text.contains("//")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::syntax::parser::parse;
+
+    #[test]
+    fn yaml_output_round_trips() {
+        let long = format!("{{\"a\": \"{}\", \"b\": [1]}}", "x".repeat(MAX_INLINE_WIDTH));
+        for text in [
+            r#"{"title": "", "about": "it's: so, # \"x\" // y", "nodes": 5, "on": "on", "true": "true", "n": "5", "z": null}"#,
+            r#"{"script": [{"at": ["1s", "2s"], "partition": [[1], []]}, {}], "wires": {"loss": "0.1%"}, "rate": "-300ppm"}"#,
+            &format!("{{\"initial\": {long}}}"),
+            r#"{"a": [1, "b: c", " d ", "e,", "\u2028é\n", "12:30", "0x1F", "- f", "&g", "*h", "1 - 2"]}"#,
+            "{}",
+        ] {
+            let json = parse(text).expect(text);
+            let yaml = to_yaml(&json);
+            let reparsed = parse(&yaml).unwrap_or_else(|error| panic!("{yaml}: {error}"));
+            assert_eq!(to_json_line(&reparsed), to_json_line(&json), "{yaml}");
+        }
+    }
+
+    #[test]
+    fn yaml_output_uses_few_quotes_and_lines() {
+        let text =
+            r#"{"title": "A fail-over", "settings": {"preset": "etcd"}, "script": [{"at": "2s", "crash": "leader"}]}"#;
+        let yaml = "title: A fail-over\nsettings: { preset: etcd }\nscript:\n  - { at: 2s, crash: leader }\n";
+        assert_eq!(to_yaml(&parse(text).expect("json")), yaml);
+    }
+}

@@ -1,0 +1,95 @@
+//! The route of the Compare page: `#/compare/raft+bully/minority?fencing=on,off`.
+
+use super::parser::Url;
+use super::{RouteError, find_algorithm};
+use crate::link::ShareLink;
+use crate::setup::Setup;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::DEFAULT_COMPARISON;
+use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, FaultSchedule, NO_FAULTS, comparison_scenario};
+use conclave_engine::scenarios::scenario::{MAX_NODES, Scenario};
+use conclave_engine::sim::fencing::store::FencingMode;
+
+/// Two algorithms that face the same faults, each with fencing on or off.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Comparison {
+    pub sides: [(Algorithm, bool); 2],
+    /// `None` if the runs come from a share link that matches no built-in fault schedule.
+    pub schedule: Option<FaultSchedule>,
+    /// Overrides the default cluster size on both sides.
+    pub nodes: Option<u8>,
+    pub seed: Option<u64>,
+}
+
+impl Comparison {
+    /// Missing or invalid values fall back to the defaults: Raft and Bully, with the leader in a minority partition.
+    pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> Comparison {
+        let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
+        let mut ids = segment(1).unwrap_or("").split(['+', ' ']);
+        let [left, right] = DEFAULT_COMPARISON.map(|default| {
+            let id = ids.next().filter(|id| !id.is_empty()).unwrap_or(default);
+            find_algorithm(id).unwrap_or_else(|| {
+                errors.push(RouteError::invalid_parameter("algorithm", id, default));
+                Algorithm::by_id(default).unwrap_or(Algorithm::first())
+            })
+        });
+        let default = FAULT_SCHEDULES[0];
+        let id = segment(2).unwrap_or(default.id);
+        let schedule = FaultSchedule::by_id(id).unwrap_or_else(|| {
+            errors.push(RouteError::invalid_parameter("faults", id, default.id));
+            default
+        });
+        let fencing = url.parameter("fencing").map_or_else(String::new, |parameter| parameter.trimmed_value());
+        let mut values = fencing.split(',');
+        let [left_is_fenced, right_is_fenced] = [(); 2].map(|()| values.next() != Some("off"));
+        let mut parse_number = |key: &str, max: u64, default: &str| {
+            let value = url.parameter(key)?.trimmed_value();
+            let number = value.parse::<u64>().ok().filter(|&number| number > 0 && number <= max);
+            if number.is_none() {
+                errors.push(RouteError::invalid_parameter(key, &value, default));
+            }
+            number
+        };
+        let nodes = parse_number("n", u64::from(MAX_NODES), "5").map(|nodes| nodes as u8);
+        let seed = parse_number("seed", u64::MAX, "1");
+        let sides = [(left, left_is_fenced), (right, right_is_fenced)];
+        Comparison { sides, schedule: Some(schedule), nodes, seed }
+    }
+
+    /// Recovers the comparison from a share link. `None` unless the link holds two runs.
+    pub(super) fn from_link(link: &ShareLink) -> Option<Comparison> {
+        let [left, right] = link.scenarios() else { return None };
+        let side = |scenario: &Scenario| (scenario.algorithm, scenario.store.fencing != FencingMode::Off);
+        let mut comparison = Comparison { sides: [side(left), side(right)], schedule: None, nodes: None, seed: None };
+        let default = comparison.setup(0).scenario;
+        comparison.nodes = (left.nodes != default.nodes).then_some(left.nodes);
+        comparison.seed = (left.seed != default.seed).then_some(left.seed);
+        comparison.schedule = FAULT_SCHEDULES.into_iter().find(|&schedule| {
+            let candidate = Comparison { schedule: Some(schedule), ..comparison };
+            [0, 1].into_iter().all(|side| candidate.setup(side).scenario == link.scenarios()[side])
+        });
+        Some(comparison)
+    }
+
+    pub fn setup(&self, side: usize) -> Setup {
+        let (algorithm, fenced) = self.sides[side];
+        let fencing = if fenced { FencingMode::On } else { FencingMode::Off };
+        let mut scenario = comparison_scenario(algorithm, fencing, self.schedule.unwrap_or(NO_FAULTS));
+        scenario.nodes = self.nodes.unwrap_or(scenario.nodes);
+        scenario.seed = self.seed.unwrap_or(scenario.seed);
+        Setup { scenario, builtin: None }
+    }
+
+    /// The URL path, such as `compare/raft+bully/minority`.
+    pub fn path(&self) -> String {
+        let [(left, _), (right, _)] = self.sides;
+        format!("compare/{}+{}/{}", left.id(), right.id(), self.schedule.unwrap_or(NO_FAULTS).id)
+    }
+
+    pub(super) fn to_query(&self) -> String {
+        let [left, right] = self.sides.map(|(_, is_fenced)| if is_fenced { "on" } else { "off" });
+        let number =
+            |key: &str, number: Option<u64>| number.map_or_else(String::new, |number| format!("&{key}={number}"));
+        format!("fencing={left},{right}{}{}", number("n", self.nodes.map(u64::from)), number("seed", self.seed))
+    }
+}

@@ -1,0 +1,121 @@
+//! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
+
+use super::RouteError;
+use super::error::truncate_value;
+use super::parser::{Url, percent_encode};
+use crate::document::experiment::custom::CustomExperiment;
+
+/// The id of the experiment that the user configures in a form.
+pub const CUSTOM_EXPERIMENT_ID: &str = "own";
+pub const DEFAULT_EXPERIMENT_ID: &str = "figure-16";
+/// More trials would keep a browser busy for hours.
+pub const MAX_WEB_TRIALS: u64 = 200_000;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LabRoute {
+    pub experiment: String,
+    /// The first and last seed. If they are given, the experiment starts immediately.
+    pub seeds: Option<(u64, u64)>,
+    /// Overrides for the experiment file, as pairs of a field path and a JSON value.
+    pub overrides: Vec<(String, String)>,
+    pub custom: CustomExperiment,
+    /// Show a table instead of the plot.
+    pub show_table: bool,
+}
+
+/// One run of an experiment, which the Play page can open.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TrialId {
+    pub case: usize,
+    pub seed: u64,
+}
+
+impl LabRoute {
+    pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> LabRoute {
+        LabRoute::parse_with_id(url.path.get(1).map_or("", String::as_str), url, errors)
+    }
+
+    /// Parses a reference to one trial, such as `lab=figure-16&case=0&run=17`.
+    pub(super) fn parse_trial(url: &Url, errors: &mut Vec<RouteError>) -> Option<(LabRoute, TrialId)> {
+        let experiment = url.parameter("lab")?.trimmed_value();
+        let number = |key: &str| url.parameter(key)?.trimmed_value().parse::<u64>().ok();
+        let Some((case, seed)) = number("case").zip(number("run")) else {
+            errors.push(RouteError::IncompleteTrial);
+            return None;
+        };
+        Some((LabRoute::parse_with_id(&experiment, url, errors), TrialId { case: case as usize, seed }))
+    }
+
+    fn parse_with_id(experiment: &str, url: &Url, errors: &mut Vec<RouteError>) -> LabRoute {
+        let id = if experiment.is_empty() { DEFAULT_EXPERIMENT_ID } else { experiment };
+        let mut route = LabRoute {
+            experiment: id.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect(),
+            seeds: None,
+            overrides: Vec::new(),
+            custom: CustomExperiment::default(),
+            show_table: false,
+        };
+        for parameter in &url.parameters {
+            match parameter.key.as_str() {
+                "seeds" => {
+                    let value = parameter.trimmed_value();
+                    route.seeds = parse_seed_range(&value);
+                    if route.seeds.is_none() {
+                        errors.push(RouteError::InvalidSeedRange(truncate_value(&value)));
+                    }
+                }
+                "table" => route.show_table = parameter.trimmed_value() == "1",
+                key => match key.strip_prefix("set.") {
+                    Some(path) => route.overrides.push((path.into(), parameter.value())),
+                    None => route.custom.apply_parameter(key, &parameter.value()),
+                },
+            }
+        }
+        route
+    }
+
+    pub(super) fn to_query(&self) -> String {
+        let mut pairs = Vec::new();
+        if let Some((first, last)) = self.seeds {
+            pairs.push(format!("seeds={first}..{last}"));
+        }
+        if self.show_table {
+            pairs.push("table=1".into());
+        }
+        pairs.extend(self.experiment_parameters());
+        pairs.join("&")
+    }
+
+    /// The parameters that define the experiment: custom choices and overrides.
+    fn experiment_parameters(&self) -> Vec<String> {
+        let mut pairs = if self.experiment == CUSTOM_EXPERIMENT_ID { self.custom.parameters() } else { Vec::new() };
+        pairs.extend(
+            self.overrides
+                .iter()
+                .map(|(path, value)| format!("set.{}={}", percent_encode(path), percent_encode(value))),
+        );
+        pairs
+    }
+
+    /// The query string that identifies one trial of this experiment.
+    pub fn trial_query(&self, trial: TrialId) -> String {
+        let mut pairs =
+            vec![format!("lab={}", self.experiment), format!("case={}", trial.case), format!("run={}", trial.seed)];
+        pairs.extend(self.experiment_parameters());
+        pairs.join("&")
+    }
+
+    pub fn set_override(&mut self, path: &str, value: Option<String>) {
+        self.overrides.retain(|(known, _)| known != path);
+        if let Some(value) = value {
+            self.overrides.push((path.into(), value));
+        }
+    }
+}
+
+fn parse_seed_range(text: &str) -> Option<(u64, u64)> {
+    let (first, last) = text.split_once("..")?;
+    let (first, last) = (first.parse::<u64>().ok()?, last.parse::<u64>().ok()?);
+    // Seeds are sent to workers as JavaScript numbers, which are exact only below 2^53.
+    (first <= last && last - first < MAX_WEB_TRIALS && last < 1 << 53).then_some((first, last))
+}

@@ -1,0 +1,122 @@
+//! The routes under `#/learn`.
+
+use super::parser::{Parameter, Url};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum LearnPage {
+    Index,
+    Lesson(String),
+    TeachingNotes(String),
+    Practice,
+    Questions,
+    Question(String),
+    MockInterview(String),
+    CheatSheet,
+    Systems,
+    System(String),
+    Exercises,
+    /// A built-in exercise, with the seed assigned to the student.
+    Exercise(String, Option<u64>),
+    /// An exercise that is encoded in the URL.
+    SharedExercise(String),
+    /// The form that creates an exercise from the run in this share link payload.
+    NewExercise(String),
+    Trainer,
+    /// A case study of a real outage.
+    Incident(String),
+    Worksheet(String),
+    /// The editor for the scene list that is saved on this device.
+    SceneEditor,
+    /// A slide show of the scenes encoded in the URL, or else of the saved ones.
+    Scenes(Option<String>),
+    /// A printable version of the scenes encoded in the URL, or else of the saved ones.
+    Handout(Option<String>),
+}
+
+impl LearnPage {
+    /// Returns the page and the lesson step, starting at 1.
+    pub(super) fn parse(url: &Url) -> (LearnPage, usize) {
+        let segment = |index: usize| url.path.get(index).map_or("", String::as_str);
+        // Ids become file names, so keep only letters, digits and hyphens.
+        let id = |index: usize| -> String {
+            segment(index).chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').collect()
+        };
+        let parameter = |key: &str| url.parameter(key).map(Parameter::trimmed_value).unwrap_or_default();
+        let shared_scenes = || Some(parameter("e")).filter(|scenes| !scenes.is_empty());
+        let page = match (segment(1), segment(2)) {
+            ("", _) => LearnPage::Index,
+            ("practice", _) => LearnPage::Practice,
+            ("interview", "") => LearnPage::Questions,
+            ("interview", "mock") => LearnPage::MockInterview(id(3)),
+            ("interview", _) => LearnPage::Question(id(2)),
+            ("sheet", _) => LearnPage::CheatSheet,
+            ("wild", "") => LearnPage::Systems,
+            ("wild", _) => LearnPage::System(id(2)),
+            ("teach", _) => LearnPage::TeachingNotes(id(2)),
+            ("exercises", "") => LearnPage::Exercises,
+            ("exercises", "own") => LearnPage::SharedExercise(parameter("e")),
+            ("exercises", "new") => LearnPage::NewExercise(parameter("s")),
+            ("exercises", _) => LearnPage::Exercise(id(2), parameter("seed").parse().ok()),
+            ("trainer", _) => LearnPage::Trainer,
+            ("incident", _) => LearnPage::Incident(id(2)),
+            ("worksheet", _) => LearnPage::Worksheet(id(2)),
+            ("scenes", "") => LearnPage::SceneEditor,
+            ("scenes", "handout") => LearnPage::Handout(shared_scenes()),
+            ("scenes", _) => LearnPage::Scenes(shared_scenes()),
+            _ => LearnPage::Lesson(id(1)),
+        };
+        (page, segment(2).parse().unwrap_or(1).max(1))
+    }
+
+    pub(super) fn path(&self, step: usize) -> String {
+        match self {
+            LearnPage::Index => "learn".into(),
+            LearnPage::Lesson(id) => format!("learn/{id}/{step}"),
+            LearnPage::TeachingNotes(id) => format!("learn/teach/{id}"),
+            LearnPage::Practice => "learn/practice".into(),
+            LearnPage::Questions => "learn/interview".into(),
+            LearnPage::Question(id) => format!("learn/interview/{id}"),
+            LearnPage::MockInterview(id) => format!("learn/interview/mock/{id}"),
+            LearnPage::CheatSheet => "learn/sheet".into(),
+            LearnPage::Systems => "learn/wild".into(),
+            LearnPage::System(id) => format!("learn/wild/{id}"),
+            LearnPage::Exercises => "learn/exercises".into(),
+            LearnPage::Exercise(id, _) => format!("learn/exercises/{id}"),
+            LearnPage::SharedExercise(_) => "learn/exercises/own".into(),
+            LearnPage::NewExercise(_) => "learn/exercises/new".into(),
+            LearnPage::Trainer => "learn/trainer".into(),
+            LearnPage::Incident(id) => format!("learn/incident/{id}"),
+            LearnPage::Worksheet(id) => format!("learn/worksheet/{id}"),
+            LearnPage::SceneEditor => "learn/scenes".into(),
+            LearnPage::Scenes(_) => format!("learn/scenes/{step}"),
+            LearnPage::Handout(_) => "learn/scenes/handout".into(),
+        }
+    }
+
+    pub(super) fn to_query(&self) -> String {
+        match self {
+            LearnPage::Exercise(_, Some(seed)) => format!("seed={seed}"),
+            LearnPage::SharedExercise(payload)
+            | LearnPage::Scenes(Some(payload))
+            | LearnPage::Handout(Some(payload)) => format!("e={payload}"),
+            LearnPage::NewExercise(payload) => format!("s={payload}"),
+            _ => String::new(),
+        }
+    }
+
+    /// Whether the page shows a simulation.
+    pub fn has_stage(&self) -> bool {
+        matches!(
+            self,
+            LearnPage::Lesson(_)
+                | LearnPage::Practice
+                | LearnPage::Question(_)
+                | LearnPage::System(_)
+                | LearnPage::Exercise(..)
+                | LearnPage::SharedExercise(_)
+                | LearnPage::NewExercise(_)
+                | LearnPage::Incident(_)
+                | LearnPage::Scenes(_)
+        )
+    }
+}

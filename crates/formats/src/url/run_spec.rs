@@ -1,0 +1,175 @@
+//! How a URL specifies a run: with short parameters, as a share link or as a lab trial.
+
+use super::parser::Url;
+use super::{LabRoute, RouteError, TrialId, find_algorithm};
+use crate::link::ShareLink;
+use crate::setup::Setup;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::scenario::{MAX_NODES, Scenario};
+use conclave_engine::sim::config::settings::{Settings, Value};
+use conclave_engine::sim::fencing::store::{FENCING_MODE_IDS, JOB_IDS, Job, StoreConfig};
+use conclave_text::t;
+
+#[derive(Clone, PartialEq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "only one value exists at a time")]
+pub enum RunSpec {
+    /// A fresh run, without user actions.
+    New(Setup),
+    /// A recorded run, including its user actions.
+    Shared(ShareLink),
+    /// One trial of an experiment. The `Setup` is a placeholder until the experiment has loaded.
+    Trial(Setup, LabRoute, TrialId),
+}
+
+impl RunSpec {
+    /// `link` is the URL's share link, if it has a valid one.
+    pub(super) fn parse(url: &Url, link: Option<ShareLink>, errors: &mut Vec<RouteError>) -> RunSpec {
+        if let Some(link) = link {
+            return RunSpec::Shared(link);
+        }
+        let setup = parse_setup(url, errors);
+        match LabRoute::parse_trial(url, errors) {
+            Some((lab, trial)) => RunSpec::Trial(setup, lab, trial),
+            None => RunSpec::New(setup),
+        }
+    }
+
+    /// The setup to show when the page opens.
+    pub fn setup(&self) -> Setup {
+        match self {
+            RunSpec::New(setup) | RunSpec::Trial(setup, ..) => setup.clone(),
+            RunSpec::Shared(link) => Setup::from_scenario(link.scenarios()[0].clone()),
+        }
+    }
+
+    pub fn algorithm(&self) -> Algorithm {
+        match self {
+            RunSpec::New(setup) | RunSpec::Trial(setup, ..) => setup.algorithm(),
+            RunSpec::Shared(link) => link.scenarios()[0].algorithm,
+        }
+    }
+
+    pub(super) fn to_query(&self) -> String {
+        match self {
+            RunSpec::New(setup) if fits_short_url(setup) => short_query(setup),
+            RunSpec::New(setup) => {
+                format!("s={}", ShareLink::from_recording(Recording::new(setup.scenario.clone()), 0).encode())
+            }
+            RunSpec::Shared(link) => format!("s={}", link.encode()),
+            RunSpec::Trial(_, lab, trial) => lab.trial_query(*trial),
+        }
+    }
+}
+
+fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
+    let first = Algorithm::first();
+    let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
+    // The path may name a built-in scenario: `play/raft/split-vote` or `play/raft-split-vote`.
+    let bare_builtin_id =
+        segment(1).filter(|name| find_algorithm(name).is_none() && BuiltinScenario::by_id(name).is_some());
+    let algorithm_id = if bare_builtin_id.is_some() { None } else { segment(1) };
+    let mut resolve = |key: &str, id: &str, fallback: Algorithm| {
+        find_algorithm(id).unwrap_or_else(|| {
+            errors.push(RouteError::invalid_parameter(key, id, fallback.id()));
+            fallback
+        })
+    };
+    let algorithm = algorithm_id.map_or(first, |id| resolve("algorithm", id, first));
+    let algorithm =
+        url.parameter("alg").map_or(algorithm, |parameter| resolve("alg", &parameter.trimmed_value(), algorithm));
+    let requested = url.parameters.iter().find(|parameter| matches!(parameter.key.as_str(), "scene" | "scenario"));
+    let requested = requested.map(|parameter| (parameter.key.as_str(), parameter.trimmed_value()));
+    let builtin =
+        requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned()))).and_then(|(key, id)| {
+            let found =
+                BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| BuiltinScenario::by_id(&id));
+            if found.is_none() {
+                errors.push(RouteError::invalid_parameter(key, &id, t!("url-fallback-none")));
+            }
+            found
+        });
+    let mut setup = builtin.map_or_else(|| Setup::default_for(algorithm), Setup::from_builtin);
+    for key in ["n", "timing", "seed", "job", "fencing"] {
+        let Some(parameter) = url.parameter(key) else { continue };
+        let value = parameter.trimmed_value();
+        let default = match key {
+            "n" => setup.scenario.nodes.to_string(),
+            "timing" => setup.scenario.preset.to_owned(),
+            "seed" => setup.scenario.seed.to_string(),
+            "job" => t!("url-fallback-none").to_owned(),
+            _ => "on".to_owned(),
+        };
+        setup = with_parameter(setup.clone(), key, &value).unwrap_or_else(|| {
+            errors.push(RouteError::invalid_parameter(key, &value, &default));
+            setup
+        });
+    }
+    setup
+}
+
+/// Applies one URL parameter to a setup. `None` if the value is invalid.
+fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
+    Some(match key {
+        "n" => match value.parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes))? {
+            // Changing the size drops a built-in scenario's script, so skip it if the size is the same.
+            nodes if nodes == setup.scenario.nodes => setup,
+            nodes => setup.with_nodes(nodes),
+        },
+        "timing" => {
+            let preset = setup.algorithm().presets().into_iter().find(|&preset| preset == value)?;
+            setup.with_preset(preset)
+        }
+        "seed" => setup.with_seed(value.parse().ok()?),
+        "job" => setup.with_job(Job::ALL[JOB_IDS.iter().position(|job| *job == value)?]),
+        _ => {
+            let fencing = FENCING_MODE_IDS.iter().position(|known| *known == value)?;
+            match value {
+                "on" => setup.scenario = setup.scenario.with_correct_fencing(),
+                _ => setup.scenario.store.set(0, Value::Choice(fencing as u8)),
+            }
+            setup
+        }
+    })
+}
+
+/// Whether `short_url` describes the setup completely.
+pub fn fits_short_url(setup: &Setup) -> bool {
+    let seed = setup.scenario.seed;
+    let rebuilt = match setup.builtin.and_then(BuiltinScenario::by_id) {
+        Some(builtin) => Setup::from_builtin(builtin),
+        None => Setup { scenario: Scenario::new(setup.algorithm()), builtin: None }
+            .with_preset(setup.scenario.preset)
+            .with_nodes(setup.scenario.nodes),
+    };
+    rebuilt.with_seed(seed) == *setup
+}
+
+/// A readable URL fragment such as `#/play/raft?n=5&seed=17&timing=wide`. Built-in scenarios appear by id.
+pub fn short_url(setup: &Setup) -> String {
+    format!("#/play/{}?{}", setup.algorithm().id(), short_query(setup))
+}
+
+fn short_query(setup: &Setup) -> String {
+    let scenario = &setup.scenario;
+    if let Some(builtin) = setup.builtin {
+        let guard = BuiltinScenario::by_id(builtin).map(|builtin| builtin.scenario().store);
+        let fencing = fencing_parameter(setup, guard.unwrap_or_default());
+        return format!("scene={builtin}&seed={}{fencing}", scenario.seed);
+    }
+    let query = format!("n={}&seed={}&timing={}", scenario.nodes, scenario.seed, scenario.preset);
+    match scenario.workload.job {
+        Job::None => query,
+        job => format!("{query}&job={}{}", JOB_IDS[job as usize], fencing_parameter(setup, StoreConfig::default())),
+    }
+}
+
+/// The `&fencing=` parameter, or an empty string if the store has its default settings.
+fn fencing_parameter(setup: &Setup, default: StoreConfig) -> String {
+    let guard = setup.scenario.store;
+    match guard == default {
+        true => String::new(),
+        false => format!("&fencing={}", FENCING_MODE_IDS[guard.fencing as usize]),
+    }
+}

@@ -1,0 +1,178 @@
+//! URL parameters that control how a run is displayed: start position, speed, theme, controls and panels.
+
+use super::parser::Url;
+use super::{PageKind, RouteError, playback_parameters};
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::sim::time::Micros;
+use conclave_render::theme::Theme;
+use conclave_text::t;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Controls {
+    /// Step and play buttons, the timeline and the clock.
+    #[default]
+    Full,
+    /// The play button and the clock.
+    Minimal,
+    /// No controls. The host page drives playback.
+    None,
+}
+
+impl Controls {
+    const NAMES: [(&str, Controls); 4] = [
+        ("full", Controls::Full),
+        ("minimal", Controls::Minimal),
+        ("play", Controls::Minimal),
+        ("none", Controls::None),
+    ];
+
+    pub fn name(self) -> &'static str {
+        Controls::NAMES.iter().find(|(_, controls)| *controls == self).map_or("", |(name, _)| name)
+    }
+}
+
+/// The panels of the embedded player that `show=` can select.
+pub const EMBED_PANELS: [&str; 5] = ["store", "key", "log", "timeline", "say"];
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ViewOptions {
+    pub start: Option<SeekTarget>,
+    /// The time at which playback pauses.
+    pub stop: Option<Micros>,
+    /// Restart from the beginning on reaching `stop`.
+    pub looping: bool,
+    /// The ratio of simulated time to real time, as a fraction.
+    pub speed: Option<(u64, u64)>,
+    pub autoplay: bool,
+    pub theme: Option<Theme>,
+    /// Presentation mode, with larger text for a projector.
+    pub presentation: bool,
+    /// Allow playback but no fault injection.
+    pub locked: bool,
+    pub controls: Controls,
+    /// Replaces the scenario's title.
+    pub caption: Option<String>,
+    /// Which of the `EMBED_PANELS` to show. With `None`, the player's size decides.
+    pub panels: Option<[bool; 5]>,
+    /// Skip the questions in a lesson.
+    pub skip_questions: bool,
+    /// The requested language, as a BCP 47 tag. Only the site knows which languages it has.
+    pub language: Option<String>,
+}
+
+pub const MAX_CAPTION_CHARS: usize = 120;
+
+impl ViewOptions {
+    pub(super) fn parse(url: &Url, page: PageKind, errors: &mut Vec<RouteError>) -> ViewOptions {
+        let mut view = ViewOptions::default();
+        for parameter in &url.parameters {
+            let (key, value) = (parameter.key.as_str(), parameter.trimmed_value());
+            let mut report_invalid = |fallback: &str| errors.push(RouteError::invalid_parameter(key, &value, fallback));
+            match key {
+                "t" => {
+                    view.start = playback_parameters::parse_position(&value).or_else(|| {
+                        report_invalid(t!("url-fallback-start"));
+                        None
+                    })
+                }
+                "stop" => {
+                    view.stop = playback_parameters::parse_time(&value).or_else(|| {
+                        report_invalid(t!("url-fallback-none"));
+                        None
+                    })
+                }
+                "speed" => {
+                    view.speed = playback_parameters::parse_speed(&value).or_else(|| {
+                        report_invalid(t!("notice-default-speed"));
+                        None
+                    })
+                }
+                "theme" => {
+                    view.theme = Theme::from_name(&value).or_else(|| {
+                        report_invalid(Theme::Auto.name());
+                        None
+                    })
+                }
+                "controls" => match Controls::NAMES.iter().find(|(name, _)| *name == value) {
+                    Some((_, controls)) => view.controls = *controls,
+                    None => report_invalid(Controls::Full.name()),
+                },
+                "lang" if is_language_tag(&value) => view.language = Some(value.clone()),
+                "lang" => report_invalid("en"),
+                "loop" => view.looping = value == "1",
+                "autoplay" => view.autoplay = value == "1",
+                "present" => view.presentation = value == "1",
+                "lock" => view.locked = value == "1",
+                "ask" => view.skip_questions = value == "0",
+                "caption" => view.caption = sanitize_caption(&parameter.form_value()),
+                "show" => view.panels = Some(parse_panels(&parameter.form_value(), errors)),
+                _ => {}
+            }
+        }
+        if page == PageKind::Embed && view.looping && view.stop.is_none() {
+            view.looping = false;
+            errors.push(RouteError::LoopWithoutStop);
+        }
+        view
+    }
+
+    pub fn shows(&self, panel: &str, default: bool) -> bool {
+        let position = EMBED_PANELS.iter().position(|&known| known == panel);
+        match (self.panels, position) {
+            (Some(panels), Some(index)) => panels[index],
+            _ => default,
+        }
+    }
+
+    /// The options that differ from their defaults, as names and values.
+    pub fn parameters(&self) -> Vec<(&'static str, String)> {
+        let mut pairs = Vec::new();
+        let mut add = |key: &'static str, value: Option<String>| pairs.extend(value.map(|value| (key, value)));
+        let flag = |is_set: bool| is_set.then(|| "1".to_owned());
+        add("t", self.start.map(playback_parameters::format_position));
+        add("stop", self.stop.map(playback_parameters::format_url_time));
+        add("loop", flag(self.looping));
+        add("speed", self.speed.map(|(numerator, denominator)| format!("{numerator}/{denominator}")));
+        add("controls", (self.controls != Controls::Full).then(|| self.controls.name().to_owned()));
+        add("theme", self.theme.map(|theme| theme.name().to_owned()));
+        add("present", flag(self.presentation));
+        add("autoplay", flag(self.autoplay));
+        add("lock", flag(self.locked));
+        add("caption", self.caption.clone());
+        // An empty list hides every panel.
+        let shown_names = |panels: [bool; 5]| {
+            EMBED_PANELS.iter().zip(panels).filter(|(_, is_shown)| *is_shown).map(|(name, _)| *name)
+        };
+        add(
+            "show",
+            self.panels
+                .map(|panels| shown_names(panels).collect::<Vec<_>>().join(","))
+                .map(|list| if list.is_empty() { ",".into() } else { list }),
+        );
+        add("ask", self.skip_questions.then(|| "0".to_owned()));
+        add("lang", self.language.clone());
+        pairs
+    }
+}
+
+/// Whether the text starts like a language tag: `de`, `pt-br`.
+fn is_language_tag(text: &str) -> bool {
+    let primary = text.split('-').next().unwrap_or_default();
+    (2..=3).contains(&primary.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+}
+
+fn sanitize_caption(text: &str) -> Option<String> {
+    let line: String = text.chars().filter(|c| !c.is_control()).take(MAX_CAPTION_CHARS).collect();
+    Some(line.trim().to_owned()).filter(|line| !line.is_empty())
+}
+
+fn parse_panels(list: &str, errors: &mut Vec<RouteError>) -> [bool; 5] {
+    let mut panels = [false; 5];
+    for name in list.split(|c: char| !c.is_alphanumeric()).filter(|name| !name.is_empty()) {
+        match EMBED_PANELS.iter().position(|known| *known == name) {
+            Some(index) => panels[index] = true,
+            None => errors.push(RouteError::invalid_parameter("show", name, t!("url-fallback-remaining"))),
+        }
+    }
+    panels
+}

@@ -1,0 +1,50 @@
+//! Parsing helpers for the built-in content files.
+
+use conclave_formats::document::deserialize_content;
+use conclave_formats::syntax::parser::{self, Json};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Deserializer};
+
+/// An error in a built-in content file. Only contributors edit these files, so one message is enough.
+pub type ContentError = String;
+
+/// # Errors
+/// The text is not valid JSON.
+pub fn parse_json(text: &str) -> Result<Json, ContentError> {
+    parser::parse(text).map_err(|error| error.to_string())
+}
+
+/// # Errors
+/// Describes the first missing or invalid field.
+pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
+    deserialize_json(&parse_json(text)?)
+}
+
+/// Parses the list stored under the top-level key `name`.
+///
+/// # Errors
+/// See `parse_content`.
+pub fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
+    let json = parse_json(text)?;
+    let list = json.member(name).ok_or_else(|| format!("\"{name}\" is missing"))?;
+    deserialize_json(&list.json)
+}
+
+fn deserialize_json<T: DeserializeOwned>(json: &Json) -> Result<T, ContentError> {
+    deserialize_content(json).map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
+}
+
+#[derive(Deserialize)]
+struct QaPair {
+    q: String,
+    a: String,
+}
+
+/// Deserializes a list of `{ "q": ..., "a": ... }` objects into (question, answer) pairs.
+///
+/// # Errors
+/// The value is not such a list.
+pub fn qa_pairs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, String)>, D::Error> {
+    let list: Vec<QaPair> = Vec::deserialize(deserializer)?;
+    Ok(list.into_iter().map(|QaPair { q, a }| (q, a)).collect())
+}

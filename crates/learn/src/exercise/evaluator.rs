@@ -1,0 +1,143 @@
+//! Evaluates a goal incrementally as a run is simulated.
+
+use super::goal::{Criterion, Goal, Timing};
+use super::run_stats::RunStats;
+use conclave_engine::playback::bounded_seek::{is_overloaded, step_budget};
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+/// The status of one clause of a goal, ordered from worst to best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum ClauseState {
+    /// Can no longer be met in this run.
+    Missed,
+    Open,
+    /// Met for now, but later events may change that.
+    Holds,
+    /// Met regardless of what happens later.
+    Reached,
+}
+
+/// Simulates its own copy of a recording and tracks the state of each clause of a goal.
+pub struct GoalEvaluator {
+    recording: Recording,
+    simulation: Box<dyn Simulation>,
+    scheduler: Scheduler,
+    tracker: Tracker,
+}
+
+struct Tracker {
+    goal: Vec<Vec<TrackedCriterion>>,
+    stats: RunStats,
+}
+
+/// A criterion and the history of its script condition, if it has one.
+struct TrackedCriterion {
+    criterion: Criterion,
+    true_since: Option<Micros>,
+    was_true: bool,
+}
+
+impl GoalEvaluator {
+    /// # Errors
+    /// The scenario is invalid.
+    pub fn new(goal: &Goal, recording: Recording) -> Result<GoalEvaluator, ScenarioError> {
+        let simulation = recording.scenario.open_with_history(DEFAULT_CAPACITY)?;
+        let tracked = |criterion: &Criterion| TrackedCriterion {
+            criterion: criterion.clone(),
+            true_since: None,
+            was_true: false,
+        };
+        let goal = goal.0.iter().map(|alternatives| alternatives.iter().map(tracked).collect()).collect();
+        let mut tracker = Tracker { goal, stats: RunStats::default() };
+        tracker.update(simulation.as_ref());
+        let scheduler = Scheduler::new(&recording);
+        Ok(GoalEvaluator { recording, simulation, scheduler, tracker })
+    }
+
+    pub fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
+    pub fn now(&self) -> Micros {
+        self.simulation.now()
+    }
+
+    /// Simulates up to `until`. Returns false if the run exceeds the step or load limits first.
+    pub fn play_to(&mut self, until: Micros) -> bool {
+        let GoalEvaluator { recording, simulation, scheduler, tracker } = self;
+        let limit = scheduler.steps.saturating_add(step_budget(recording));
+        let (mut done, mut within_limits) = (scheduler.steps, true);
+        headless::run(simulation.as_mut(), scheduler, &recording.actions, until, |simulation| {
+            tracker.update(simulation);
+            done += 1;
+            within_limits = done < limit && !is_overloaded(simulation.kernel());
+            within_limits
+        });
+        tracker.update(simulation.as_ref());
+        within_limits
+    }
+
+    /// The state of each clause of the goal.
+    pub fn states(&self) -> Vec<ClauseState> {
+        let state = |tracked: &TrackedCriterion| self.state(tracked);
+        self.tracker
+            .goal
+            .iter()
+            .map(|alternatives| alternatives.iter().map(state).max().unwrap_or(ClauseState::Open))
+            .collect()
+    }
+
+    fn state(&self, tracked: &TrackedCriterion) -> ClauseState {
+        let (stats, now) = (&self.tracker.stats, self.now());
+        let permanent = |is_achieved: bool| if is_achieved { ClauseState::Reached } else { ClauseState::Open };
+        let provisional = |holds: bool| if holds { ClauseState::Holds } else { ClauseState::Open };
+        let holds_unless = |has_failed: bool| if has_failed { ClauseState::Missed } else { ClauseState::Holds };
+        match &tracked.criterion {
+            Criterion::Condition(_, Timing::Once(_)) => permanent(tracked.was_true),
+            Criterion::Condition(_, Timing::Never) => holds_unless(tracked.was_true),
+            Criterion::Condition(_, Timing::AtEnd) => provisional(tracked.true_since.is_some()),
+            Criterion::LostWrites(count) => permanent(stats.max_lost_writes >= *count),
+            Criterion::StaleRead => {
+                permanent(!check_linearizability(&self.simulation.kernel().clients).stale_reads.is_empty())
+            }
+            Criterion::SurvivesFaults(count) => provisional(stats.has_leader() && stats.faults_survived(now) >= *count),
+            Criterion::FailoverUnder(limit) if stats.longest_failover(now) >= *limit => ClauseState::Missed,
+            Criterion::FailoverUnder(_) => provisional(stats.failed_over()),
+            Criterion::UnnecessaryLeaderChange => permanent(stats.unnecessary_changes > 0),
+            Criterion::NoUnnecessaryLeaderChange => holds_unless(stats.unnecessary_changes > 0),
+            Criterion::Metric(figure) => {
+                provisional(figure.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
+            }
+        }
+    }
+}
+
+impl Tracker {
+    fn update(&mut self, simulation: &dyn Simulation) {
+        self.stats.update(simulation);
+        let (now, tenures) = (simulation.now(), self.stats.tenures_at_last_fault);
+        for tracked in self.goal.iter_mut().flatten() {
+            let Criterion::Condition(condition, timing) = tracked.criterion else { continue };
+            let min_duration = if let Timing::Once(min_duration) = timing { min_duration } else { 0 };
+            if tracked.was_true && timing != Timing::AtEnd {
+                continue;
+            }
+            let is_true = condition.holds(simulation, tenures);
+            if is_true {
+                tracked.true_since.get_or_insert(now);
+            }
+            // Check before resetting, because the condition held until now even if it just became false.
+            tracked.was_true |= tracked.true_since.is_some_and(|true_since| now - true_since >= min_duration);
+            if !is_true {
+                tracked.true_since = None;
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Creates an exercise from a run. The run's faults become the solution, and their effects become the possible goals.
+
+use super::Exercise;
+use super::allowance::{Allowance, allowance_name, is_fault};
+use super::goal::Goal;
+use conclave_engine::playback::bounded_seek::last_action_time;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::sim::faults::Initiator;
+use conclave_engine::sim::time::{Micros, SECOND};
+
+/// Extra time to simulate after the last timed action, so that script entries waiting on a condition can fire.
+const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;
+
+/// Goals to suggest, most interesting first.
+const CANDIDATE_GOALS: [&str; 12] = [
+    "lost write",
+    "stale read",
+    "store.corrupted >= 1",
+    "two leaders",
+    "split vote",
+    "broken promise",
+    "deposed for nothing",
+    "leaderless at the end",
+    "available through 3 faults",
+    "available through 2 faults",
+    "available through 1 fault",
+    "fail-over under 5s",
+];
+
+/// Returns an equivalent run in which the script's faults are user actions.
+fn script_faults_to_user_actions(run: &Recording) -> Recording {
+    let mut run = run.clone();
+    let Ok(mut player) = Player::new(run.clone()) else { return run };
+    player.seek(last_action_time(&run) + SCRIPT_GRACE_PERIOD);
+    let scripted = player
+        .sim()
+        .history()
+        .actions
+        .iter()
+        .filter(|action| action.initiator == Initiator::Script && is_fault(&action.fault));
+    // Act one microsecond later, so that the event the script entry waited for has already happened.
+    let actions = scripted.map(|action| UserAction { at: action.at + 1, after_steps: 0, fault: action.fault.clone() });
+    run.actions.extend(actions);
+    run.actions.sort_by_key(|action| action.at);
+    run.scenario.script.retain(|entry| !is_fault(&entry.action));
+    run
+}
+
+impl Exercise {
+    /// Creates an exercise with no goal whose solution is the run's user actions. If the user injected no faults, the
+    /// script's faults are used.
+    pub fn from_run(run: &Recording) -> Exercise {
+        let has_user_faults = run.actions.iter().any(|action| is_fault(&action.fault));
+        let run = &if has_user_faults { run.clone() } else { script_faults_to_user_actions(run) };
+        let base = run.scenario.clone();
+        let faults = run.actions.iter().map(|action| &action.fault).filter(|action| is_fault(action));
+        let mut allow: Vec<Allowance> = Vec::new();
+        for name in faults.clone().map(|action| allowance_name(action, base.algorithm)) {
+            if !allow.iter().any(|allowance| allowance.name == name) {
+                allow.push(Allowance { name, max: None });
+            }
+        }
+        let par = faults.count() as u32;
+        Exercise {
+            title: base.title.clone(),
+            about: String::new(),
+            level: 1,
+            allow: Some(allow),
+            goal: Goal::default(),
+            par: Some(par),
+            until: (last_action_time(run) + 10 * SECOND).div_ceil(SECOND) * SECOND,
+            hints: Vec::new(),
+            solution: Some(run.actions.clone()),
+            base,
+        }
+    }
+
+    /// Replaces the goal with `goals`, given in exercise file syntax. Invalid goals are ignored.
+    #[must_use]
+    pub fn with_goals(mut self, goals: &[&str]) -> Exercise {
+        self.goal = Goal(goals.iter().filter_map(|goal| Goal::parse(goal).ok()).flatten().collect());
+        self
+    }
+
+    /// Goals that the solution achieves and the baseline run does not.
+    pub fn suggested_goals(&self) -> Vec<&'static str> {
+        let Some(solution) = self.solution_run() else { return Vec::new() };
+        let baseline = self.baseline_run(self.base.seed);
+        let needs_faults = |goal: &&str| {
+            let exercise = self.clone().with_goals(&[*goal]);
+            exercise.evaluate(&solution).is_ok() && exercise.evaluate(&baseline).is_err()
+        };
+        CANDIDATE_GOALS.into_iter().filter(needs_faults).collect()
+    }
+}

@@ -1,0 +1,249 @@
+//! Exercise goals and their syntax: `two leaders`, `never leaderless`, `failover under 5s`, `lost_writes >= 1`.
+
+use super::metric_check::MetricCheck;
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::scenarios::target_names::normalize_name;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::{condition_to_string, duration_to_string, parse_condition, parse_duration};
+use conclave_text::messages::exercise_goals;
+use conclave_text::t;
+use std::fmt;
+
+/// A single requirement in a goal.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Criterion {
+    Condition(Condition, Timing),
+    /// At least this many acknowledged writes were lost.
+    LostWrites(u64),
+    /// A read returned a value that had already been overwritten.
+    StaleRead,
+    /// The cluster regained a leader with majority support after each of this many faults.
+    SurvivesFaults(u64),
+    /// At least one failover happened, and every failover took less than this.
+    FailoverUnder(Micros),
+    /// A leader was replaced although it was running and could reach a majority.
+    UnnecessaryLeaderChange,
+    NoUnnecessaryLeaderChange,
+    /// A comparison against the run's summary, checked at the end.
+    Metric(MetricCheck),
+}
+
+/// When a script condition must hold.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timing {
+    /// At some point, continuously for at least this long.
+    Once(Micros),
+    Never,
+    AtEnd,
+}
+
+/// A list of clauses that must all be met. A clause is met if any of its criteria is.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Goal(pub Vec<Vec<Criterion>>);
+
+/// Examples of goals that are not script conditions, listed in error messages.
+const PHRASES: [&str; 6] = [
+    "lost write",
+    "stale read",
+    "available through 3 faults",
+    "failover under 5s",
+    "no unnecessary leader change",
+    "unnecessary leader change",
+];
+
+const NUMBER_WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+
+impl Criterion {
+    /// Parses criteria separated by `or`.
+    ///
+    /// # Errors
+    /// A criterion is invalid. For an unknown one, the message lists the valid goals.
+    pub fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, String> {
+        split_on_word(text, "or").iter().map(|alternative| Criterion::parse(alternative)).collect()
+    }
+
+    fn parse(text: &str) -> Result<Criterion, String> {
+        let name = normalize_name(text);
+        let name = name.trim_end_matches('.');
+        if let Some(criterion) = parse_phrase(name) {
+            return Ok(criterion);
+        }
+        if let Some(metric) = MetricCheck::parse(text)? {
+            return Ok(Criterion::Metric(metric));
+        }
+        let (condition, timing) = if let Some(rest) = name.strip_prefix("never ") {
+            (rest, Timing::Never)
+        } else if let Some(rest) = name.strip_suffix(" at the end") {
+            (rest, Timing::AtEnd)
+        } else if let Some((rest, duration)) = name.rsplit_once(" for ").filter(|(rest, _)| *rest != "quiet") {
+            (rest, Timing::Once(parse_spelled_duration(duration)?))
+        } else {
+            (name, Timing::Once(0))
+        };
+        match parse_condition(condition) {
+            Ok(Condition::Quiet(_)) => Err(t!("grade-file-quiet-goal").into()),
+            Ok(condition) => Ok(Criterion::Condition(condition, timing)),
+            Err(message) => Err(t!("grade-file-unknown-goal", error = message, goals = PHRASES.join(", "))),
+        }
+    }
+}
+
+/// Parses the criteria that are neither script conditions nor metric checks.
+fn parse_phrase(name: &str) -> Option<Criterion> {
+    let name = name.replace("failover", "fail over");
+    match name.as_str() {
+        "unnecessary leader change" => return Some(Criterion::UnnecessaryLeaderChange),
+        "no unnecessary leader change" | "never unnecessary leader change" => {
+            return Some(Criterion::NoUnnecessaryLeaderChange);
+        }
+        "deposed for nothing" | "somebody deposed for nothing" => return Some(Criterion::UnnecessaryLeaderChange),
+        "nobody deposed for nothing" | "nobody is deposed for nothing" | "never deposed for nothing" => {
+            return Some(Criterion::NoUnnecessaryLeaderChange);
+        }
+        "lost write" | "lost writes" | "a lost write" => return Some(Criterion::LostWrites(1)),
+        "stale read" | "stale reads" | "a stale read" => return Some(Criterion::StaleRead),
+        _ => {}
+    }
+    if let Some(count) = name.strip_suffix(" lost writes").and_then(parse_count).filter(|&count| count > 0) {
+        return Some(Criterion::LostWrites(count));
+    }
+    if let Some(rest) = name.strip_prefix("available through ") {
+        let count = rest.strip_suffix(" faults").or_else(|| rest.strip_suffix(" fault")).unwrap_or(rest);
+        return parse_count(count).map(Criterion::SurvivesFaults);
+    }
+    let rest = name.strip_prefix("fail over ")?;
+    let limit = ["under ", "in under ", "within ", "below ", "< "].iter().find_map(|word| rest.strip_prefix(word))?;
+    parse_spelled_duration(limit).ok().map(Criterion::FailoverUnder)
+}
+
+fn parse_count(text: &str) -> Option<u64> {
+    let word = NUMBER_WORDS.iter().position(|word| *word == text).map(|number| number as u64);
+    word.or_else(|| text.parse().ok())
+}
+
+/// Parses a duration whose unit may be spelled out, as in `5 seconds`.
+fn parse_spelled_duration(text: &str) -> Result<Micros, String> {
+    let abbreviated =
+        text.replace("milliseconds", "ms").replace("seconds", "s").replace("second", "s").replace("minutes", "min");
+    parse_duration(&abbreviated)
+}
+
+fn split_on_word<'a>(text: &'a str, word: &str) -> Vec<&'a str> {
+    text.split(&format!(" {word} ")).map(str::trim).collect()
+}
+
+impl Goal {
+    /// Parses clauses joined by `and`, or a single clause of alternatives joined by `or`.
+    ///
+    /// # Errors
+    /// A criterion is invalid, or the text mixes `and` with `or`.
+    pub fn parse(text: &str) -> Result<Vec<Vec<Criterion>>, String> {
+        let clauses = split_on_word(text, "and");
+        if clauses.len() > 1 && clauses.iter().any(|clause| split_on_word(clause, "or").len() > 1) {
+            return Err(t!("grade-file-mixed-operators").into());
+        }
+        clauses.iter().map(|clause| Criterion::parse_alternatives(clause)).collect()
+    }
+
+    /// Formats each clause in exercise file syntax.
+    pub fn clause_texts(&self) -> impl Iterator<Item = String> {
+        self.0.iter().map(|alternatives| alternatives.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or "))
+    }
+}
+
+impl Criterion {
+    /// A localized description that can be embedded in a sentence.
+    pub fn describe(&self) -> String {
+        match self {
+            Criterion::Condition(condition, Timing::Once(0)) => exercise_goals::describe_condition(*condition),
+            Criterion::Condition(condition, Timing::Once(duration)) => {
+                exercise_goals::for_duration(&exercise_goals::describe_condition(*condition), *duration)
+            }
+            Criterion::Condition(condition, Timing::Never) => exercise_goals::describe_never(*condition),
+            Criterion::Condition(condition, Timing::AtEnd) => {
+                t!("goal-at-end", goal = exercise_goals::describe_condition(*condition))
+            }
+            Criterion::LostWrites(count) => t!("goal-lost-writes", count = *count),
+            Criterion::StaleRead => t!("goal-stale-read").into(),
+            Criterion::SurvivesFaults(count) => t!("goal-recovers", faults = *count),
+            Criterion::FailoverUnder(limit) => exercise_goals::failover_within(*limit),
+            Criterion::UnnecessaryLeaderChange => t!("goal-deposed").into(),
+            Criterion::NoUnnecessaryLeaderChange => t!("goal-never-deposed").into(),
+            Criterion::Metric(metric) => metric.to_string(),
+        }
+    }
+
+    /// A localized description of a clause, with its criteria joined by "or".
+    pub fn describe_alternatives(alternatives: &[Criterion]) -> String {
+        exercise_goals::any_of(&alternatives.iter().map(Criterion::describe).collect::<Vec<_>>())
+    }
+}
+
+impl fmt::Display for Criterion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Criterion::Condition(condition, Timing::Never) => write!(f, "never {}", condition_to_string(*condition)),
+            Criterion::Condition(condition, Timing::AtEnd) => {
+                write!(f, "{} at the end", condition_to_string(*condition))
+            }
+            Criterion::Condition(condition, Timing::Once(0)) => f.write_str(&condition_to_string(*condition)),
+            Criterion::Condition(condition, Timing::Once(duration)) => {
+                write!(f, "{} for {}", condition_to_string(*condition), duration_to_string(*duration))
+            }
+            Criterion::LostWrites(1) => f.write_str("lost write"),
+            Criterion::LostWrites(count) => write!(f, "{count} lost writes"),
+            Criterion::StaleRead => f.write_str("stale read"),
+            Criterion::SurvivesFaults(1) => f.write_str("available through 1 fault"),
+            Criterion::SurvivesFaults(count) => write!(f, "available through {count} faults"),
+            Criterion::FailoverUnder(limit) => write!(f, "fail-over under {}", duration_to_string(*limit)),
+            Criterion::UnnecessaryLeaderChange => f.write_str("deposed for nothing"),
+            Criterion::NoUnnecessaryLeaderChange => f.write_str("nobody deposed for nothing"),
+            Criterion::Metric(metric) => metric.fmt(f),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn goals_round_trip_and_accept_loose_spellings() {
+        for text in [
+            "two leaders",
+            "two leaders for 2s",
+            "never leaderless",
+            "followed at the end",
+            "at work after 3 writes",
+            "lost write",
+            "2 lost writes",
+            "stale read",
+            "available through 3 faults",
+            "fail-over under 5s",
+            "nobody deposed for nothing",
+            "deposed for nothing",
+            "store.corrupted >= 1",
+            "leaderless_us < 1s",
+            "two leaders or lost write",
+        ] {
+            let clauses = Goal::parse(text).unwrap_or_else(|message| panic!("{text}: {message}"));
+            assert_eq!(Goal(clauses).clause_texts().collect::<Vec<_>>(), [text]);
+        }
+        for (input, canonical) in [
+            ("Two_leaders", "two leaders"),
+            ("Available through three faults", "available through 3 faults"),
+            ("failover within 5 seconds", "fail-over under 5s"),
+            ("a lost write", "lost write"),
+        ] {
+            assert_eq!(Goal::parse(input), Goal::parse(canonical), "{input}");
+        }
+        assert_eq!(Goal::parse("two leaders and lost write").expect("a valid goal").len(), 2);
+    }
+
+    #[test]
+    fn invalid_goals_are_rejected_with_suggestions() {
+        assert!(Goal::parse("three leaders").expect_err("an unknown condition").contains("failover under 5s"));
+        assert!(Goal::parse("quiet for 1s").is_err() && Goal::parse("two leaders for long").is_err());
+        assert!(Goal::parse("leader and followed or leaderless").is_err());
+    }
+}

@@ -1,0 +1,153 @@
+//! The `Exercise` type and the grading of submissions.
+
+use super::allowance::{Allowance, allowance_name, is_fault};
+use super::evaluator::{ClauseState, GoalEvaluator};
+use super::goal::{Criterion, Goal};
+use super::setup_diff::{SetupDiff, diff_setup};
+use conclave_engine::playback::bounded_seek::last_action_time;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::scenarios::script::Entry;
+use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::time::{HOUR, Micros, SECOND};
+use conclave_text::lookup::Words;
+use conclave_text::messages::exercise_page::{not_allowed, over_limit};
+use conclave_text::t;
+
+/// How long a run continues after its last action before it is graded.
+const SETTLE_TIME: Micros = 10 * SECOND;
+/// Upper limit on the simulated duration of a graded run.
+const MAX_DURATION: Micros = HOUR;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Exercise {
+    pub title: String,
+    /// The task description shown to the learner.
+    pub about: String,
+    /// Difficulty, from 1 to 3.
+    pub level: u64,
+    pub base: Scenario,
+    /// The allowed actions and settings. `None` allows every fault but no setting changes.
+    pub allow: Option<Vec<Allowance>>,
+    pub goal: Goal,
+    /// The number of faults that a good solution needs.
+    pub par: Option<u32>,
+    /// Minimum simulated duration of a graded run.
+    pub until: Micros,
+    pub hints: Vec<String>,
+    pub solution: Option<Vec<UserAction>>,
+}
+
+/// The result of grading a submission.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Grade {
+    pub faults: u32,
+    /// Why the submission fails, or `None` if it passes.
+    pub failure: Option<String>,
+}
+
+impl Exercise {
+    /// The base scenario with this seed and no user actions.
+    pub fn baseline_run(&self, seed: u64) -> Recording {
+        Recording::new(Scenario { seed, ..self.base.clone() })
+    }
+
+    /// The run of the exercise's own solution, if it has one.
+    pub fn solution_run(&self) -> Option<Recording> {
+        let interventions = self.solution.clone()?;
+        Some(Recording { scenario: self.base.clone(), actions: interventions })
+    }
+
+    /// The simulated time at which a submission is graded.
+    pub fn end_time(&self, submission: &Recording) -> Micros {
+        self.until.max(last_action_time(submission).saturating_add(SETTLE_TIME)).min(MAX_DURATION)
+    }
+
+    /// Whether the goal is met at `now`. Clauses that only hold for now count once the run reaches `end_time`.
+    pub fn is_achieved(&self, states: &[ClauseState], now: Micros, submission: &Recording) -> bool {
+        let required = if now >= self.end_time(submission) { ClauseState::Holds } else { ClauseState::Reached };
+        states.iter().all(|&state| state >= required)
+    }
+
+    /// Simulates a submission and checks the goal.
+    ///
+    /// # Errors
+    /// Describes the first unmet clause, or why the run cannot be simulated.
+    pub fn evaluate(&self, submission: &Recording) -> Result<(), String> {
+        let mut evaluator = GoalEvaluator::new(&self.goal, submission.clone())
+            .map_err(|error| conclave_text::messages::validation_errors::describe_scenario_error(&error))?;
+        if last_action_time(submission) > MAX_DURATION || !evaluator.play_to(self.end_time(submission)) {
+            return Err(t!("grade-too-large").into());
+        }
+        match evaluator.states().iter().position(|&state| state < ClauseState::Holds) {
+            Some(unmet) => Err(t!("grade-goal-not-met", goal = Criterion::describe_alternatives(&self.goal.0[unmet]))),
+            None => Ok(()),
+        }
+    }
+
+    /// Grades a submission by checking its setup, its actions and the goal.
+    pub fn grade(&self, submission: &Recording) -> Grade {
+        let (faults, rejection) = self.check_rules(submission);
+        let failure = rejection.or_else(|| match self.evaluate(submission) {
+            Err(_) if faults == 0 && submission.actions.is_empty() => Some(t!("grade-unchanged").into()),
+            Err(reason) => Some(reason),
+            Ok(()) => self.check_trivial_seed(submission.scenario.seed),
+        });
+        Grade { faults, failure }
+    }
+
+    /// Returns the submission's fault count and, if it breaks the exercise's rules, the reason.
+    pub fn check_rules(&self, submission: &Recording) -> (u32, Option<String>) {
+        match diff_setup(&self.base, &submission.scenario) {
+            Ok(diff) => (count_faults(submission, &diff), self.find_forbidden(submission, &diff)),
+            Err(reason) => (count_faults(submission, &SetupDiff::default()), Some(reason)),
+        }
+    }
+
+    /// Describes the first action or setting change that is not allowed or exceeds its limit.
+    fn find_forbidden(&self, submission: &Recording, diff: &SetupDiff) -> Option<String> {
+        let algorithm = self.base.algorithm;
+        let actions = all_actions(submission, &diff.entries)
+            .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
+        let names: Vec<String> =
+            actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
+        let is_setting = |name: &String| {
+            !conclave_engine::sim::faults::descriptions::ACTIONS.iter().any(|action| action.fault.id() == name)
+        };
+        let words = Words::for_algorithm(algorithm.id());
+        names.iter().find_map(|name| {
+            let entry = self.allow.as_ref().map(|allow| allow.iter().find(|allowance| allowance.name == *name));
+            let uses = names.iter().filter(|other| *other == name).count() as u32;
+            match entry {
+                // A setting may be changed only if `allow` lists it.
+                None | Some(None) if is_setting(name) => Some(not_allowed(&words, name)),
+                Some(None) => Some(not_allowed(&words, name)),
+                Some(Some(Allowance { max: Some(max), .. })) if uses > *max => {
+                    Some(over_limit(&words, name, uses, *max))
+                }
+                _ => None,
+            }
+        })
+    }
+
+    fn is_listed(&self, name: &str) -> bool {
+        self.allow.iter().flatten().any(|allowance| allowance.name == name)
+    }
+
+    /// Rejects a seed that meets the goal without any faults, unless the exercise's own seed does too.
+    fn check_trivial_seed(&self, seed: u64) -> Option<String> {
+        let passes_without_faults = |seed: u64| self.evaluate(&self.baseline_run(seed)).is_ok();
+        (seed != self.base.seed && passes_without_faults(seed) && !passes_without_faults(self.base.seed))
+            .then(|| t!("grade-trivial-seed", seed))
+    }
+}
+
+/// A submission's user actions, followed by the actions of the script entries that it adds.
+fn all_actions<'a>(submission: &'a Recording, entries: &'a [Entry]) -> impl Iterator<Item = &'a Fault> {
+    submission.actions.iter().map(|action| &action.fault).chain(entries.iter().map(|entry| &entry.action))
+}
+
+/// Each changed setting also counts as one fault.
+fn count_faults(submission: &Recording, diff: &SetupDiff) -> u32 {
+    (all_actions(submission, &diff.entries).filter(|action| is_fault(action)).count() + diff.settings.len()) as u32
+}

@@ -1,0 +1,87 @@
+//! Goals that compare a field of the run's summary with a value: `lost_writes >= 1`, `leaderless_us < 5s`.
+
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_formats::document::{field_path, parse_duration};
+use conclave_formats::report::run_summary::RunSummary;
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::parser::{self, Value};
+use conclave_text::t;
+use std::cmp::Ordering;
+use std::fmt;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MetricCheck {
+    /// Dotted path of the summary field, such as `store.corrupted`.
+    path: String,
+    operator: &'static str,
+    /// The right-hand side, unparsed.
+    expected: String,
+}
+
+/// Two-character operators come first, so that `>=` is not parsed as `>`.
+const OPERATORS: [&str; 6] = [">=", "<=", "!=", ">", "<", "="];
+
+impl MetricCheck {
+    /// Parses a comparison, or returns `None` if the text contains no operator.
+    ///
+    /// # Errors
+    /// One side of the comparison is empty, or a duration is invalid.
+    pub fn parse(text: &str) -> Result<Option<MetricCheck>, String> {
+        let text = text.replace("==", "=").replace('≥', ">=").replace('≤', "<=");
+        let split = OPERATORS.iter().find_map(|&operator| text.split_once(operator).map(|parts| (operator, parts)));
+        let Some((operator, (path, expected))) = split else { return Ok(None) };
+        let (path, expected) = (path.trim().replace([' ', '-'], "_").to_ascii_lowercase(), expected.trim().to_owned());
+        if path.is_empty() || expected.is_empty() {
+            return Err(t!("grade-file-bad-comparison").into());
+        }
+        if path.ends_with("_us") && expected.parse::<u64>().is_err() {
+            parse_duration(&expected)?;
+        }
+        Ok(Some(MetricCheck { path, operator, expected }))
+    }
+
+    /// Whether the summary has a comparable field at this path.
+    pub fn exists(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
+        self.actual_value(simulation, algorithm).is_some()
+    }
+
+    /// Whether the comparison is true for the run so far.
+    pub fn holds(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> bool {
+        let Some(actual) = self.actual_value(simulation, algorithm) else { return false };
+        let expected = match parse_duration(&self.expected) {
+            Ok(duration) if self.path.ends_with("_us") => duration.to_string(),
+            _ => self.expected.clone(),
+        };
+        let order = match (actual.parse::<u64>(), expected.parse::<u64>()) {
+            (Ok(actual), Ok(expected)) => actual.cmp(&expected),
+            _ => actual.cmp(&expected),
+        };
+        match self.operator {
+            ">=" => order != Ordering::Less,
+            "<=" => order != Ordering::Greater,
+            "!=" => order != Ordering::Equal,
+            ">" => order == Ordering::Greater,
+            "<" => order == Ordering::Less,
+            _ => order == Ordering::Equal,
+        }
+    }
+
+    /// The summary field as text. A list yields its length.
+    fn actual_value(&self, simulation: &dyn Simulation, algorithm: Algorithm) -> Option<String> {
+        let summary = parser::parse(&to_json_line(&RunSummary::new(simulation, algorithm, None))).ok()?;
+        Some(match &field_path::find(&summary, &self.path)?.value {
+            Value::Number(text) | Value::String(text) => text.clone(),
+            Value::List(items) => items.len().to_string(),
+            Value::Bool(flag) => flag.to_string(),
+            Value::Null => String::new(),
+            Value::Map(_) => return None,
+        })
+    }
+}
+
+impl fmt::Display for MetricCheck {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {} {}", self.path, self.operator, self.expected)
+    }
+}

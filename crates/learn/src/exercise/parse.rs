@@ -1,0 +1,210 @@
+//! Parses exercise files (see `docs/teaching.md`).
+
+use super::Exercise;
+use super::allowance::{Allowance, allowance_names, is_fault, resolve_allowance_name};
+use super::goal::{Criterion, Goal};
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::time::SECOND;
+use conclave_formats::document::aliases;
+use conclave_formats::document::embedded_run::parse_embedded_run;
+use conclave_formats::document::error::{DocumentError, ErrorList, Located};
+use conclave_formats::document::fields::{BoundedInt, expect_integer, expect_list, expect_str, unknown_name_message};
+use conclave_formats::document::kind::DocumentKind;
+use conclave_formats::document::parse::parse_document_with;
+use conclave_formats::document::scenario::action_parser::ActionContext;
+use conclave_formats::document::scenario::script::parse_user_actions;
+use conclave_formats::document::schema::ExerciseDocument;
+use conclave_formats::document::units::DurationValue;
+use conclave_formats::syntax::parser::{Json, Value};
+use conclave_text::t;
+
+/// Default for an exercise's `until` field.
+const DEFAULT_DURATION: u64 = 10 * SECOND;
+
+/// Parses an exercise file and validates its base scenario.
+///
+/// # Errors
+/// Returns at least one error, in file order.
+pub fn parse_exercise(source: &str) -> Result<Exercise, Vec<DocumentError>> {
+    parse_document_with(source, exercise_from_json)
+}
+
+/// Builds an exercise from JSON that has already been parsed.
+///
+/// # Errors
+/// See `parse_exercise`.
+pub fn exercise_from_json(json: &Json) -> Result<Exercise, Vec<DocumentError>> {
+    let mut problems = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut problems) {
+        Some(exercise) if problems.is_empty() => Ok(exercise),
+        _ => Err(problems.into_sorted()),
+    }
+}
+
+fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Exercise> {
+    if let Some(message) = DocumentKind::Exercise.mismatch_message(document.json) {
+        return problems.report(document, message);
+    }
+    let fields: ExerciseDocument = document.deserialize(problems)?;
+    let hints =
+        document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, problems)).unwrap_or_default();
+    let Some(base) = document.with_child("base", &fields.base) else {
+        return problems.report(&document.child_or_self("base"), t!("error-missing-base"));
+    };
+    let Recording { scenario: base, actions: user_actions } = parse_run(&base, problems)?;
+    let goal_node = document.with_child("goal", &fields.goal);
+    let goal = match &goal_node {
+        Some(node) => parse_goal(node, problems),
+        None => problems.report(&document.child_or_self("goal"), t!("grade-file-missing-goal")),
+    };
+    let allow = document.with_child("allow", &fields.allow).map(|node| parse_allow(&node, base.algorithm, problems));
+    // Without an explicit solution, the user actions in the base run are the solution.
+    let solution = match document.with_child("solution", &fields.solution) {
+        Some(node) => {
+            parse_solution(&node, ActionContext { algorithm: base.algorithm, topology: base.topology() }, problems)
+        }
+        None => (!user_actions.is_empty()).then_some(user_actions),
+    };
+    let goal = goal?;
+    if let (Some(node), Ok(simulation)) = (&goal_node, base.open()) {
+        for criterion in goal.0.iter().flatten() {
+            if let Criterion::Metric(metric) = criterion
+                && !metric.exists(simulation.as_ref(), base.algorithm)
+            {
+                problems.report::<()>(node, t!("grade-file-unknown-field", field = metric.to_string()));
+            }
+        }
+    }
+    let count_faults =
+        |actions: &Vec<UserAction>| actions.iter().filter(|action| is_fault(&action.fault)).count() as u32;
+    let par = fields.par.map(|BoundedInt(par)| par as u32).or_else(|| solution.as_ref().map(count_faults));
+    Some(Exercise {
+        title: fields.title,
+        about: fields.about,
+        level: fields.level.map_or(1, |BoundedInt(level)| level),
+        base,
+        allow,
+        goal,
+        par,
+        until: fields.until.map_or(DEFAULT_DURATION, |DurationValue(until)| until),
+        hints,
+        solution,
+    })
+}
+
+/// Accepts a string or a list of strings.
+fn parse_strings(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<String>> {
+    match &node.json.value {
+        Value::String(text) => Some(vec![text.clone()]),
+        _ => expect_list(node, problems)?.iter().map(|node| expect_str(node, problems).map(str::to_owned)).collect(),
+    }
+}
+
+/// Accepts an inline scenario or a link to a run.
+fn parse_run(node: &Located<'_>, problems: &mut ErrorList) -> Option<Recording> {
+    parse_embedded_run(node, t!("grade-two-runs"), problems)?.recordings.pop()
+}
+
+/// Accepts a string, a list, or an object such as `{ "lost_writes": ">= 1" }`. All items must be met.
+fn parse_goal(node: &Located<'_>, problems: &mut ErrorList) -> Option<Goal> {
+    let mut clauses = Vec::new();
+    let mut add = |node: &Located<'_>, text: &str, problems: &mut ErrorList| match Goal::parse(text) {
+        Ok(parsed) => clauses.extend(parsed),
+        Err(message) => drop(problems.report::<()>(node, message)),
+    };
+    match &node.json.value {
+        Value::String(text) => add(node, text, problems),
+        Value::Map(members) => {
+            for member in members {
+                let child = Located { json: &member.json, path: node.path_to(&member.name) };
+                add(&child, &criterion_text(&member.name, &member.json.value), problems);
+            }
+        }
+        _ => {
+            for node in expect_list(node, problems)? {
+                match &node.json.value {
+                    Value::Map(members) if members.len() == 1 => {
+                        add(&node, &criterion_text(&members[0].name, &members[0].json.value), problems);
+                    }
+                    _ => add(&node, expect_str(&node, problems)?, problems),
+                }
+            }
+        }
+    }
+    if clauses.is_empty() && problems.is_empty() {
+        return problems.report(node, t!("error-empty"));
+    }
+    Some(Goal(clauses))
+}
+
+/// Converts an object member, such as `"two leaders": true` or `"store.corrupted": 1`, to goal syntax.
+fn criterion_text(name: &str, value: &Value) -> String {
+    match value {
+        Value::Bool(true) => name.to_owned(),
+        Value::Bool(false) => format!("never {name}"),
+        Value::String(text) | Value::Number(text) => {
+            let phrase = format!("{name} {text}");
+            if text.starts_with(['<', '>', '=', '!']) || Goal::parse(&phrase).is_ok() {
+                phrase
+            } else {
+                format!("{name} = {text}")
+            }
+        }
+        _ => name.to_owned(),
+    }
+}
+
+/// Accepts `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of uses.
+fn parse_allow(node: &Located<'_>, algorithm: Algorithm, problems: &mut ErrorList) -> Vec<Allowance> {
+    let mut allowances = Vec::new();
+    let mut add =
+        |node: &Located<'_>, name: &str, max: Option<u32>, problems: &mut ErrorList| match resolve_allowance_name(
+            name, algorithm,
+        ) {
+            Some(name) => allowances.push(Allowance { name, max }),
+            None => {
+                let known: Vec<String> =
+                    allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
+                problems.report::<()>(
+                    node,
+                    unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str)),
+                );
+            }
+        };
+    let nodes = match &node.json.value {
+        Value::List(_) => expect_list(node, problems).unwrap_or_default(),
+        _ => vec![node.clone()],
+    };
+    for node in &nodes {
+        match &node.json.value {
+            Value::Map(members) => {
+                aliases::report_conflicts(node, members, problems);
+                for member in members {
+                    let child = Located { json: &member.json, path: node.path_to(&member.name) };
+                    let max = match &member.json.value {
+                        Value::Bool(true) | Value::Null => None,
+                        _ => expect_integer(&child, 0, 10_000, problems).map(|max| max as u32),
+                    };
+                    add(&child, &member.name, max, problems);
+                }
+            }
+            _ => {
+                for name in
+                    expect_str(node, problems).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty())
+                {
+                    add(node, name, None, problems);
+                }
+            }
+        }
+    }
+    allowances
+}
+
+/// Accepts a list of actions in the `interventions` format, or a link to a run that contains them.
+fn parse_solution(node: &Located<'_>, cast: ActionContext, problems: &mut ErrorList) -> Option<Vec<UserAction>> {
+    match &node.json.value {
+        Value::String(_) => parse_run(node, problems).map(|run| run.actions),
+        _ => Some(parse_user_actions(node, cast, problems)),
+    }
+}

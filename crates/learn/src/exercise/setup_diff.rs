@@ -1,0 +1,88 @@
+//! Compares a submission's scenario with the exercise's base scenario, ignoring the title and seed.
+
+use super::allowance::setting_name;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::{InitialState, Scenario};
+use conclave_engine::scenarios::script::{Entry, Trigger};
+use conclave_engine::sim::config::settings::{Settings, Value};
+use conclave_engine::sim::faults::SettingScope;
+use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD as RULES;
+use conclave_formats::document::setting_scopes;
+use conclave_text::lookup::Words;
+use conclave_text::t;
+
+/// The changes that a submission makes to the base scenario.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct SetupDiff {
+    /// Names of the changed settings, in the form that `tune` uses.
+    pub settings: Vec<String>,
+    /// Entries added to the script.
+    pub entries: Vec<Entry>,
+}
+
+/// # Errors
+/// The scenarios differ in more than settings and added script entries.
+pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, String> {
+    if base.algorithm != submission.algorithm {
+        let name = |algorithm: Algorithm| Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+        return Err(t!(
+            "grade-different-algorithm",
+            actual = name(submission.algorithm),
+            expected = name(base.algorithm)
+        ));
+    }
+    if base.nodes != submission.nodes {
+        return Err(t!("grade-different-size", actual = submission.nodes, expected = base.nodes));
+    }
+    if sorted_by_process(&base.initial) != sorted_by_process(&submission.initial) || base.links != submission.links {
+        return Err(t!("grade-different-initial-state").into());
+    }
+    let entries = added_entries(&base.script, &submission.script).ok_or(t!("grade-different-script"))?;
+    let mut settings = Vec::new();
+    if base.disabled_rule_mask() != submission.disabled_rule_mask() {
+        settings.push(RULES.to_owned());
+    }
+    for (scope, _, fields) in setting_scopes(base.algorithm) {
+        let changed = fields
+            .iter()
+            .filter(|field| setting_value(base, scope, field.key) != setting_value(submission, scope, field.key));
+        settings.extend(changed.map(|field| setting_name(scope, field.key, base.algorithm)));
+    }
+    Ok(SetupDiff { settings, entries })
+}
+
+fn setting_value(scenario: &Scenario, scope: SettingScope, key: u8) -> Option<Value> {
+    match scope {
+        SettingScope::Protocol | SettingScope::Node(_) => scenario.setting(key),
+        SettingScope::Network => Some(scenario.network.value(key)),
+        SettingScope::Pauses => Some(scenario.pauses.value(key)),
+        SettingScope::Workload => Some(scenario.workload.value(key)),
+        SettingScope::Store => Some(scenario.store.value(key)),
+    }
+}
+
+fn sorted_by_process(initial: &[InitialState]) -> Vec<&InitialState> {
+    let mut sorted: Vec<&InitialState> = initial.iter().collect();
+    sorted.sort_by_key(|initial| initial.process);
+    sorted
+}
+
+/// The entries that `submission` adds to the `base` script, or `None` if it also alters the existing entries.
+fn added_entries(base: &[Entry], submission: &[Entry]) -> Option<Vec<Entry>> {
+    let (mut base_entries, mut added) = (base.iter().peekable(), Vec::new());
+    let mut follows_added = false;
+    for entry in submission {
+        if base_entries.peek() == Some(&entry) {
+            // An untimed entry is relative to its predecessor, so inserting before it changes its meaning.
+            if follows_added && !matches!(entry.trigger, Trigger::At(..)) {
+                return None;
+            }
+            base_entries.next();
+            follows_added = false;
+        } else {
+            added.push(entry.clone());
+            follows_added = true;
+        }
+    }
+    base_entries.next().is_none().then_some(added)
+}

@@ -1,0 +1,93 @@
+//! Extracts the run from a student's submission: a scenario file, or a link that may have been mangled in transit.
+
+use conclave_engine::playback::recording::Recording;
+use conclave_formats::link::link_payload;
+use conclave_formats::run_source::RunSource;
+use conclave_formats::url::PageKind;
+use conclave_formats::url::parser::{Url, is_invisible};
+use conclave_text::t;
+
+/// Ways that a link can start, including percent-encoded forms.
+const URL_PREFIXES: [&str; 7] = ["http://", "https://", "#/", "#s=", "%23%2f", "%23/", "s=1."];
+
+/// Whether the text appears to contain a link or a scenario, valid or not.
+pub fn looks_like_run(text: &str) -> bool {
+    let lowercase = text.to_ascii_lowercase();
+    URL_PREFIXES.iter().any(|prefix| lowercase.contains(prefix))
+        || lowercase.contains("algorithm")
+        || is_bare_payload(text.trim())
+}
+
+/// Whether the text is a bare link payload: `1.<payload>.<check>`.
+fn is_bare_payload(text: &str) -> bool {
+    let parts: Vec<&str> = text.split('.').collect();
+    matches!(parts[..], [version, payload, _, ..] if version.parse::<u32>().is_ok() && payload.len() > 20)
+}
+
+/// # Errors
+/// The text does not contain exactly one valid run.
+pub fn parse_submission(text: &str) -> Result<Recording, String> {
+    parse_first_candidate(text, parse_run)
+}
+
+/// Applies `parse` to each plausible reading of the text and returns the first success.
+///
+/// # Errors
+/// No reading parses. Returns the first error.
+pub fn parse_first_candidate<T>(text: &str, parse: fn(&str) -> Result<T, String>) -> Result<T, String> {
+    let text = text.trim_matches(|c: char| is_invisible(c));
+    if text.is_empty() {
+        return Err(t!("grade-no-answer").into());
+    }
+    let mut first_error = None;
+    for candidate in candidates(text) {
+        match parse(&candidate) {
+            Ok(parsed) => return Ok(parsed),
+            Err(error) => drop(first_error.get_or_insert(error)),
+        }
+    }
+    Err(first_error.unwrap_or_else(|| t!("grade-not-a-link").into()))
+}
+
+/// Plausible readings of the text: the URL with whitespace removed, the URL up to its first delimiter, and the text
+/// itself.
+fn candidates(text: &str) -> Vec<String> {
+    if !looks_like_run(text) {
+        return if RunSource::is_reference(text) && !text.contains('=') { vec![text.to_owned()] } else { Vec::new() };
+    }
+    if text.contains("algorithm") && text.contains(':') {
+        return vec![text.to_owned()];
+    }
+    let lowercase = text.to_ascii_lowercase();
+    let start = URL_PREFIXES.iter().filter_map(|prefix| lowercase.find(prefix)).min().unwrap_or(0);
+    let url = &text[start..];
+    let joined: String = url.chars().filter(|&c| !is_invisible(c)).collect();
+    let first_token = url.split(|c: char| c.is_whitespace() || "\"'<>".contains(c)).next().unwrap_or("");
+    vec![joined, first_token.to_owned(), text.to_owned()]
+}
+
+/// Rejects URLs that name no page of the web app, which would otherwise open the default run.
+///
+/// # Errors
+/// The text is such a URL.
+pub fn check_app_url(text: &str) -> Result<(), String> {
+    let is_app_url = |url: &Url| link_payload(url).is_some() || PageKind::is_explicit(url);
+    if Url::looks_like_url(text) && !is_app_url(&Url::parse(text)) {
+        Err(t!("grade-not-a-link").into())
+    } else {
+        Ok(())
+    }
+}
+
+fn parse_run(text: &str) -> Result<Recording, String> {
+    check_app_url(text)?;
+    let mut source = RunSource::parse(text).map_err(|problems| first_sentence(&problems[0]))?;
+    match source.recordings.len() {
+        1 => Ok(source.recordings.remove(0)),
+        _ => Err(t!("grade-two-runs").into()),
+    }
+}
+
+fn first_sentence(text: &str) -> String {
+    text.split_once(". ").map_or_else(|| text.to_owned(), |(first, _)| format!("{first}."))
+}

@@ -1,0 +1,130 @@
+//! Claims: assertions about the state of a run, used as stop conditions and to check lesson text.
+
+use super::{Fact, lookup};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_formats::syntax::parser::{Json, Value};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+use std::cmp::Ordering;
+
+/// Compares a fact with a literal or another fact: `"N3.term": 2`, `"leader": "!= N1"`, `"N2.commit": "=
+/// leader.commit"`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Claim {
+    pub path: String,
+    operator: Operator,
+    expected: Operand,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Operator {
+    Equal,
+    NotEqual,
+    Less,
+    LessOrEqual,
+    Greater,
+    GreaterOrEqual,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Operand {
+    /// A value in the form that `Fact::to_claim_text` returns.
+    Literal(String),
+    /// The path of another fact.
+    Path(String),
+}
+
+/// Two-character operators come first, so that `<=` is not parsed as `<`.
+const OPERATORS: [(&str, Operator); 6] = [
+    ("!=", Operator::NotEqual),
+    ("<=", Operator::LessOrEqual),
+    (">=", Operator::GreaterOrEqual),
+    ("<", Operator::Less),
+    (">", Operator::Greater),
+    ("=", Operator::Equal),
+];
+
+/// Deserializes a JSON object of claims, for use with `deserialize_with`.
+///
+/// # Errors
+/// See `Claim::parse_all`.
+pub fn claims<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Claim>, D::Error> {
+    Claim::parse_all(&Json::deserialize(deserializer)?).map_err(D::Error::custom)
+}
+
+impl Claim {
+    /// Parses each member of a JSON object as a claim.
+    ///
+    /// # Errors
+    /// The JSON is not an object, or a member is not a number, boolean or string.
+    pub fn parse_all(json: &Json) -> Result<Vec<Claim>, String> {
+        let Value::Map(members) = &json.value else {
+            return Err(format!("claims must be an object, not {} (line {})", json.type_name(), json.line));
+        };
+        members.iter().map(|member| Claim::parse(&member.name, &member.json)).collect()
+    }
+
+    fn parse(path: &str, json: &Json) -> Result<Claim, String> {
+        let (operator, expected) = match &json.value {
+            Value::Number(number) => (Operator::Equal, Operand::Literal(number.clone())),
+            Value::Bool(flag) => (Operator::Equal, Operand::Literal(if *flag { "yes" } else { "no" }.into())),
+            Value::String(text) => parse_comparison(text),
+            _ => return Err(format!("\"{path}\" cannot be compared with {} (line {})", json.type_name(), json.line)),
+        };
+        Ok(Claim { path: path.to_owned(), operator, expected })
+    }
+
+    /// Whether the claim is true now. A claim about an unknown fact is always false.
+    pub fn holds(&self, sim: &dyn Simulation) -> bool {
+        self.evaluate(sim).unwrap_or(false)
+    }
+
+    fn evaluate(&self, sim: &dyn Simulation) -> Option<bool> {
+        let actual = lookup(sim, &self.path)?;
+        let expected = match &self.expected {
+            Operand::Literal(text) => text.clone(),
+            Operand::Path(path) => lookup(sim, path)?.to_claim_text(),
+        };
+        let order = compare(&actual.to_claim_text(), &expected);
+        Some(match self.operator {
+            Operator::Equal => order == Ordering::Equal,
+            Operator::NotEqual => order != Ordering::Equal,
+            Operator::Less => order == Ordering::Less,
+            Operator::LessOrEqual => order != Ordering::Greater,
+            Operator::Greater => order == Ordering::Greater,
+            Operator::GreaterOrEqual => order != Ordering::Less,
+        })
+    }
+
+    /// Reports the expected and actual values to the lesson's author.
+    pub fn describe_mismatch(&self, sim: &dyn Simulation) -> String {
+        let actual =
+            lookup(sim, &self.path).map_or_else(|| "no such value".to_owned(), |fact: Fact| fact.to_claim_text());
+        let symbol =
+            OPERATORS.iter().find(|(_, operator)| *operator == self.operator).map_or("=", |(symbol, _)| symbol);
+        let expected = match &self.expected {
+            Operand::Literal(text) | Operand::Path(text) => text,
+        };
+        format!("expected {} {symbol} {expected}, found {actual}", self.path)
+    }
+}
+
+/// Splits text such as `> 4` into an operator and an operand. Text without an operator is tested for equality.
+fn parse_comparison(text: &str) -> (Operator, Operand) {
+    let Some((rest, operator)) =
+        OPERATORS.iter().find_map(|&(symbol, operator)| text.strip_prefix(symbol).map(|rest| (rest.trim(), operator)))
+    else {
+        return (Operator::Equal, Operand::Literal(text.to_owned()));
+    };
+    let is_path = rest.contains('.') || matches!(rest, "leader" | "winner" | "target" | "quorum" | "nodes" | "reign");
+    let expected = if is_path { Operand::Path(rest.to_owned()) } else { Operand::Literal(rest.to_owned()) };
+    (operator, expected)
+}
+
+/// Compares numerically if both values are numbers, and as strings otherwise.
+fn compare(left: &str, right: &str) -> Ordering {
+    match (left.parse::<u64>(), right.parse::<u64>()) {
+        (Ok(left), Ok(right)) => left.cmp(&right),
+        _ => left.cmp(right),
+    }
+}

@@ -1,0 +1,367 @@
+//! Queries the state of a run by path, such as `leader`, `N3.term`, `store.refused` or `sent.vote_request`. Claims and
+//! captions both use these facts, which keeps lesson text consistent with the simulation.
+
+pub mod claim;
+pub mod process;
+pub mod status_ids;
+
+use conclave_engine::sim::checks::client_history::ClientHistory;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::config::settings::{Field, Settings, Value};
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::fencing::store::{LedgerEntry, WriteOutcome};
+use conclave_engine::sim::network::in_flight::MessageCounts;
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_text::client_reads::read_value;
+use conclave_text::event_text::message_kind;
+use conclave_text::formatting::{format_duration, format_nodes, format_number};
+use conclave_text::t;
+use process::process_fact;
+pub use process::{next_to_time_out, resolve_name};
+
+/// The value of a path in a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Fact {
+    Number(u64),
+    /// Text in the form that claims use.
+    Text(String),
+    /// The path is valid but has no value now, such as `leader` during an election.
+    Empty,
+}
+
+impl Fact {
+    /// Formats the fact for a caption.
+    pub fn to_display_text(&self) -> String {
+        match self {
+            Fact::Number(number) => format_number(*number),
+            Fact::Text(text) => text.clone(),
+            Fact::Empty => t!("number-no-nodes").into(),
+        }
+    }
+
+    /// Formats the fact for comparison in a claim.
+    pub fn to_claim_text(&self) -> String {
+        match self {
+            Fact::Number(number) => number.to_string(),
+            Fact::Text(text) => text.clone(),
+            Fact::Empty => "none".into(),
+        }
+    }
+}
+
+/// Returns the fact at `path`, or `None` if the path is unknown.
+pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
+    let kernel = sim.kernel();
+    let (head, rest) = path.split_once('.').unwrap_or((path, ""));
+    let measures = &kernel.metrics;
+    match (head, rest) {
+        ("now", "") => number(sim.now() / MILLISECOND),
+        ("nodes", "") => number(u64::from(kernel.topology.nodes)),
+        ("quorum", "") => number(kernel.members.quorum() as u64),
+        ("up", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Up)),
+        ("down", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
+        ("down", "list") => list(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
+        ("leaders", _) => count_or_list(rest, nodes_with_role(sim, Role::Leader)),
+        ("candidates", _) => count_or_list(rest, nodes_with_role(sim, Role::Candidate)),
+        ("followers", _) => count_or_list(rest, followers(sim)),
+        ("reign", "") => term(nodes(sim).filter_map(|node| sim.inspect(node).role_state.term).max()),
+        ("tenures", "") => number(measures.tenures.len() as u64),
+        ("leaderless", "") => text(format_duration(floor_to_ms(leaderless_time(sim)))),
+        ("two_leaders", "") => text(format_duration(floor_to_ms(measures.multi_leader))),
+        ("two_leaders", "ms") => number(measures.multi_leader / MILLISECOND),
+        ("acts", "") => number(sim.history().actions.len() as u64),
+        ("elections", "") => number(election_count(sim)),
+        ("answers", "stale") => number(check_linearizability(&kernel.clients).stale_reads.len() as u64),
+        ("answers", "found") => Some(last_read_value(&kernel.clients).map_or(Fact::Empty, Fact::Text)),
+        ("answers", kind) => number(response_count(sim, kind)),
+        ("told", id) => number(note_count(sim, id)),
+        ("sent", kind) => message_count(sim, kind, |tally| tally.sent),
+        ("lost", kind) => message_count(sim, kind, |tally| tally.lost),
+        ("delivered", kind) => message_count(sim, kind, |tally| tally.delivered),
+        ("flying", kind) => number(in_flight_count(sim, kind)),
+        ("step", key) => step_fact(sim, key),
+        ("store", key) => store_fact(sim, key),
+        ("promise", id) => status_ids::invariant_status_id(sim, id).map(|status_id| Fact::Text(status_id.into())),
+        ("broken", "") => number(status_ids::violation_count(sim)),
+        ("setting", key) => protocol_setting(sim, key),
+        ("wires", key) => setting(&kernel.network.config, key),
+        ("work", key) => setting(&kernel.workload, key),
+        _ => process_fact(sim, head, rest),
+    }
+}
+
+fn number(number: u64) -> Option<Fact> {
+    Some(Fact::Number(number))
+}
+
+fn text(text: String) -> Option<Fact> {
+    Some(Fact::Text(text))
+}
+
+fn process(process: Option<ProcessId>) -> Fact {
+    process.map_or(Fact::Empty, |process| Fact::Text(process.to_string()))
+}
+
+fn term(term: Option<Term>) -> Option<Fact> {
+    Some(match term {
+        None => Fact::Empty,
+        Some(Term { number, node: 0 }) => Fact::Number(number),
+        Some(term) => Fact::Text(term.to_string()),
+    })
+}
+
+fn count(processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
+    number(processes.count() as u64)
+}
+
+fn list(processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
+    let processes: Vec<ProcessId> = processes.collect();
+    if processes.is_empty() { Some(Fact::Empty) } else { text(format_nodes(&processes)) }
+}
+
+/// Counts the processes (`leaders`), or lists them if `rest` is `list` (`leaders.list`).
+fn count_or_list(rest: &str, processes: impl Iterator<Item = ProcessId>) -> Option<Fact> {
+    match rest {
+        "" => count(processes),
+        "list" => list(processes),
+        _ => None,
+    }
+}
+
+fn nodes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
+    sim.kernel().topology.nodes().collect::<Vec<_>>().into_iter()
+}
+
+pub fn status(sim: &dyn Simulation, process: ProcessId) -> Status {
+    sim.kernel().statuses[sim.kernel().topology.slot(process)]
+}
+
+pub fn nodes_with_role(sim: &dyn Simulation, role: Role) -> impl Iterator<Item = ProcessId> {
+    let kernel = sim.kernel();
+    let is_match = move |&node: &ProcessId| {
+        status(sim, node) != Status::Down && kernel.role_states[kernel.topology.slot(node)].role == role
+    };
+    nodes(sim).filter(is_match)
+}
+
+/// Live nodes that follow the most recent leader.
+fn followers(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> {
+    let kernel = sim.kernel();
+    let leader = kernel.resolve(Target::Leader);
+    let is_follower = move |&node: &ProcessId| {
+        leader.is_some()
+            && leader != Some(node)
+            && status(sim, node) != Status::Down
+            && kernel.role_states[kernel.topology.slot(node)].leader == leader
+    };
+    nodes(sim).filter(is_follower)
+}
+
+fn floor_to_ms(duration: Micros) -> Micros {
+    duration / MILLISECOND * MILLISECOND
+}
+
+/// Total time without a leader, including any period still in progress.
+fn leaderless_time(sim: &dyn Simulation) -> Micros {
+    let mut measures = sim.kernel().metrics.clone();
+    measures.advance(sim.now());
+    measures.leaderless
+}
+
+fn election_count(sim: &dyn Simulation) -> u64 {
+    let is_candidacy = |event_kind: &EventKind| matches!(event_kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate);
+    sim.history().events().filter(|event| is_candidacy(&event.kind)).count() as u64
+}
+
+fn response_count(sim: &dyn Simulation, kind: &str) -> u64 {
+    let is_match = |event_kind: &EventKind| match event_kind {
+        EventKind::ClientResponse { response, .. } => kind == response_id(response),
+        _ => false,
+    };
+    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
+}
+
+/// The value returned by the most recent read.
+fn last_read_value(clients: &ClientHistory) -> Option<String> {
+    clients
+        .all()
+        .filter_map(|(_, request)| Some((request.completed?, read_value(request)?)))
+        .max()
+        .map(|(_, value)| value)
+}
+
+/// The name of a response in claims.
+pub fn response_id(response: &Response) -> &'static str {
+    match response {
+        Response::Written { .. } => "written",
+        Response::Read { .. } => "read",
+        Response::Rejected(_) => "refused",
+        Response::Unknown(_) => "unknown",
+    }
+}
+
+fn note_count(sim: &dyn Simulation, id: &str) -> u64 {
+    let is_match = |event_kind: &EventKind| matches!(event_kind, EventKind::Note(note) if note.id == id);
+    sim.history().events().filter(|event| is_match(&event.kind)).count() as u64
+}
+
+/// Sums `counter` over message kinds. `kind` is one id, several joined by `+`, or `all`.
+fn message_count(sim: &dyn Simulation, kind: &str, counter: fn(&MessageCounts) -> u64) -> Option<Fact> {
+    let kinds = 0..sim.message_kinds().len() as u8;
+    if kind == "all" {
+        return number(kinds.map(|kind| counter(&sim.kernel().message_counts(kind))).sum());
+    }
+    let ids = kind.split('+');
+    let mut total = 0;
+    for id in ids {
+        let index = kind_index(sim, id)?;
+        total += counter(&sim.kernel().message_counts(index));
+    }
+    number(total)
+}
+
+fn kind_index(sim: &dyn Simulation, id: &str) -> Option<u8> {
+    (0..=u8::MAX).find(|&number| message_kind(sim, number).is_some_and(|kind| kind.id == id))
+}
+
+/// Number of in-flight messages of this kind, or of any kind for `all`.
+fn in_flight_count(sim: &dyn Simulation, kind: &str) -> u64 {
+    use conclave_engine::sim::network::in_flight::FlightState;
+    let index = kind_index(sim, kind);
+    let flights = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+    flights.filter(|flight| kind == "all" || Some(flight.message.kind) == index).count() as u64
+}
+
+/// A fact about the most recent simulation step, such as `step.delivered` or `step.reason`.
+fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let history = sim.history();
+    let first = history.event(sim.kernel().step_event())?;
+    let mut events = (first.id..history.end()).filter_map(|id| history.event(id));
+    let fact = match key {
+        "at" => process(Some(first.process)),
+        "delivered" => match first.kind {
+            EventKind::Delivered { message } => {
+                message_kind(sim, message.kind).map(|kind| Fact::Text(kind.id.into()))?
+            }
+            _ => Fact::Empty,
+        },
+        "from" => match first.kind {
+            EventKind::Delivered { message } => process(Some(message.from)),
+            _ => Fact::Empty,
+        },
+        "timer" => match first.kind {
+            EventKind::TimerFired { timer } => {
+                Fact::Text(sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer").into())
+            }
+            _ => Fact::Empty,
+        },
+        "rule" => first.rule.map_or(Fact::Empty, |rule| Fact::Text(rule.to_string())),
+        "reason" => first.reason.map_or(Fact::Empty, |Reason(id)| Fact::Text(id.into())),
+        "told" => events
+            .find_map(|event| match event.kind {
+                EventKind::Note(note) => Some(Fact::Text(note.id.into())),
+                _ => None,
+            })
+            .unwrap_or(Fact::Empty),
+        "answered" => events
+            .find_map(|event| match event.kind {
+                EventKind::ClientResponse { response, .. } => Some(Fact::Text(response_id(&response).into())),
+                _ => None,
+            })
+            .unwrap_or(Fact::Empty),
+        "number" => events
+            .find_map(|event| match event.kind {
+                EventKind::Note(note) => Some(Fact::Number(note.numbers[0])),
+                _ => None,
+            })
+            .unwrap_or(Fact::Empty),
+        _ => return None,
+    };
+    Some(fact)
+}
+
+fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let store = &sim.kernel().store;
+    let damage = &store.stats;
+    let last = store.ledger.back();
+    match key {
+        "highest" => term(store.highest_token),
+        "fencing" => setting(&store.config, "fencing"),
+        "accepted" => number(damage.accepted),
+        "refused" => number(damage.rejected),
+        "corrupted" => number(damage.corrupted),
+        "lost_updates" => number(damage.lost_updates),
+        "double_runs" => number(damage.duplicate_runs),
+        "missed_runs" => number(damage.missed_runs),
+        "half_runs" => number(damage.unfinished_runs),
+        "diverged" => number(damage.diverged),
+        "rows" => number(store.ledger.len() as u64),
+        "last" => Some(last.map_or(Fact::Empty, |row| Fact::Text(outcome_id(row.outcome).into()))),
+        "last.writer" => Some(process(last.map(|row| row.writer))),
+        "last.number" => number(last.map_or(0, |row| row.number)),
+        "last.token" => last.map_or(Some(Fact::Empty), |row| term(row.token)),
+        "last.victim" => Some(process(last.and_then(|row| row.conflict).map(|victim| victim.writer))),
+        _ => writer_fact(sim, key),
+    }
+}
+
+/// Counts the store's rows with a given writer and outcome, as in `store.N1.accepted`.
+fn writer_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let (name, outcome) = key.split_once('.')?;
+    let writer = resolve_name(sim, name)??;
+    let is_match = |row: &&LedgerEntry| row.writer == writer && outcome_id(row.outcome) == outcome;
+    number(sim.kernel().store.ledger.iter().filter(is_match).count() as u64)
+}
+
+/// The name of a store write's outcome in claims.
+pub fn outcome_id(outcome: WriteOutcome) -> &'static str {
+    match outcome {
+        WriteOutcome::Accepted => "accepted",
+        WriteOutcome::Duplicate => "repeated",
+        WriteOutcome::Rejected => "refused",
+        WriteOutcome::Stale => "stale",
+        WriteOutcome::Overwrote => "overwrote",
+    }
+}
+
+fn protocol_setting(sim: &dyn Simulation, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
+    let field = sim.setting_fields().iter().find(|field| field.id == id)?;
+    value(sim.setting(ProcessId::Node(1), field.key), field, suffix)
+}
+
+fn setting<S: Settings>(settings: &S, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
+    let field = S::FIELDS.iter().find(|field| field.id == id)?;
+    value(settings.value(field.key), field, suffix)
+}
+
+/// Converts a setting to a fact. `suffix` selects `low` or `high` of a range, or `ms` for a duration as a number.
+fn value(value: Value, field: &Field, suffix: &str) -> Option<Fact> {
+    use conclave_engine::sim::config::settings::FieldKind;
+    match (value, suffix) {
+        (Value::Bool(on), "") => text(if on { t!("action-value-on") } else { t!("action-value-off") }.into()),
+        (Value::Duration(time), "") => text(format_duration(time)),
+        (Value::Duration(time), "ms") => number(time / MILLISECOND),
+        (Value::Range(low, high), "") if low == high => text(format_duration(low)),
+        (Value::Range(low, high), "") => {
+            text(t!("action-value-range", low = format_duration(low), high = format_duration(high)))
+        }
+        (Value::Range(low, _), "low") => text(format_duration(low)),
+        (Value::Range(_, high), "high") => text(format_duration(high)),
+        (Value::Count(count), "") => number(count),
+        (Value::Probability(probability), "") => text(conclave_text::formatting::format_percent(probability)),
+        (Value::Choice(choice), "") => match field.kind {
+            FieldKind::Choice(choices) => choices.get(usize::from(choice)).map(|id| Fact::Text((*id).into())),
+            _ => None,
+        },
+        _ => None,
+    }
+}

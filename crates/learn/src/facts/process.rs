@@ -1,0 +1,107 @@
+//! Facts about a single process, and the names (`N3`, `leader`) that refer to processes.
+
+use super::{Fact, floor_to_ms, list, nodes, number, process, status, status_ids, term, text};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::inspection::{DisplayValue, Inspection, VoterStatus};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::formatting::format_duration;
+
+/// Resolves a name such as `N3`, `leader`, `winner` (the last node elected), `target` (of the last action) or `target2`
+/// (of the second action). Returns `Some(None)` if no process has that role now.
+pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId>> {
+    let kernel = sim.kernel();
+    let topology: Topology = kernel.topology;
+    let nth = |prefix: &str| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
+    let resolved = match name {
+        "leader" => kernel.resolve(Target::Leader),
+        "old_leader" => kernel.resolve(Target::OldLeader),
+        "candidate" => kernel.resolve(Target::Candidate),
+        "follower" => kernel.resolve(Target::Follower),
+        "followed" => kernel.resolve(Target::MostFollowed),
+        "winner" => kernel.metrics.tenures.last().map(|tenure| tenure.process),
+        "target" => sim.history().actions.iter().rev().find_map(|action| action.target),
+        "highest" => nodes(sim).filter(|&node| status(sim, node) != Status::Down).max(),
+        "impatient" => next_to_time_out(sim),
+        _ => {
+            if let Some(index) = nth("winner") {
+                kernel.metrics.tenures.get(index).map(|tenure| tenure.process)
+            } else if let Some(index) = nth("target") {
+                sim.history().actions.get(index).and_then(|action| action.target)
+            } else {
+                let process = conclave_engine::scenarios::target_names::parse_process(name)?;
+                Some(process).filter(|&process| topology.contains(process))
+            }
+        }
+    };
+    Some(resolved)
+}
+
+/// The running node whose timer expires first.
+pub fn next_to_time_out(sim: &dyn Simulation) -> Option<ProcessId> {
+    let running = nodes(sim).filter(|&node| status(sim, node) == Status::Up);
+    let deadlines = running.filter_map(|node| sim.inspect(node).timer_progress.map(|timer| (timer.due_at, node)));
+    deadlines.filter(|&(due, _)| due >= sim.now()).min().map(|(_, node)| node)
+}
+
+pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Option<Fact> {
+    let resolved = resolve_name(sim, name)?;
+    if key.is_empty() {
+        return Some(process(resolved));
+    }
+    let Some(target) = resolved else { return Some(Fact::Empty) };
+    let kernel = sim.kernel();
+    if target == ProcessId::Store {
+        return None;
+    }
+    let inspection = sim.inspect(target);
+    let is_alive = status(sim, target) != Status::Down;
+    match key {
+        "status" => text(status_ids::status_id(status(sim, target)).into()),
+        "role" if !is_alive => text("down".into()),
+        "role" => text(status_ids::role_id(inspection.role_state.role).into()),
+        "title" => text(inspection.role_state.label_id.into()),
+        "follows" => Some(process(inspection.role_state.leader.filter(|_| is_alive))),
+        "reign" => term(inspection.role_state.term),
+        "token" => term(inspection.role_state.token),
+        "votes" => number(count_votes(&inspection, VoterStatus::Counted)),
+        "refusals" => number(count_votes(&inspection, VoterStatus::Rejected)),
+        "needed" => Some(inspection.quorum.as_ref().map_or(Fact::Empty, |tally| Fact::Number(u64::from(tally.needed)))),
+        "voted_for" => Some(process(inspection.vote.filter(|vote| vote.binding).map(|vote| vote.candidate))),
+        "patience" => Some(match inspection.timer_progress {
+            Some(timer) => Fact::Text(format_duration(floor_to_ms(timer.due_at.saturating_sub(sim.now())))),
+            None => Fact::Empty,
+        }),
+        "drift" => text(kernel.drift(kernel.topology.slot(target)).to_string()),
+        "strip" => text(inspection.log.iter().map(|cell| cell.number.to_string()).collect::<Vec<_>>().join(" ")),
+        "strip.length" => number(inspection.log_start.saturating_sub(1) + inspection.log.len() as u64),
+        "zombie" => text(format_duration(floor_to_ms(kernel.metrics.stale_leader_time(target, sim.now())))),
+        _ => row_fact(&inspection, key),
+    }
+}
+
+fn count_votes(inspection: &Inspection, state: VoterStatus) -> u64 {
+    inspection.quorum.as_ref().map_or(0, |tally| tally.voters.iter().filter(|(_, seat)| *seat == state).count() as u64)
+}
+
+/// A fact from the process's inspector rows. List values also support `.length` and `.last`, as in `log.last`.
+fn row_fact(inspection: &Inspection, key: &str) -> Option<Fact> {
+    let (id, suffix) = key.split_once('.').unwrap_or((key, ""));
+    let row_value = &inspection.rows.iter().chain(&inspection.card).find(|row| row.id == id)?.value;
+    match (row_value, suffix) {
+        (DisplayValue::Number(value), "") => number(*value),
+        (DisplayValue::Numbers(values), "") => text(values.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")),
+        (DisplayValue::Numbers(values), "length") => number(values.len() as u64),
+        (DisplayValue::Numbers(values), "last") => Some(values.last().map_or(Fact::Empty, |&last| Fact::Number(last))),
+        (DisplayValue::Process(target), "") => Some(process(Some(*target))),
+        (DisplayValue::Processes(processes), "") => list(processes.iter().copied()),
+        (DisplayValue::Processes(processes), "length") => number(processes.len() as u64),
+        (DisplayValue::Term(value), "") => term(Some(*value)),
+        (DisplayValue::Bool(on), "") => text(if *on { "yes" } else { "no" }.into()),
+        (DisplayValue::CatalogId(id), "") => text((*id).into()),
+        (DisplayValue::Text(value), "") => text(value.clone()),
+        (DisplayValue::Empty, _) => Some(Fact::Empty),
+        _ => None,
+    }
+}

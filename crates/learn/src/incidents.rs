@@ -1,0 +1,86 @@
+//! Troubleshooting guides for common production incidents. Each borrows its runs and settings from a real system's page
+//! or from an interview card.
+
+use crate::content::{ContentError, parse_content, parse_list};
+use crate::lesson::walkthrough::Walkthrough;
+use crate::real_systems::{CaseStudy, DefaultSetting};
+use serde::Deserialize;
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Incident {
+    pub id: String,
+    /// The symptom as an operator would report it.
+    pub title: String,
+    pub about: String,
+    /// Path of the content file that holds the runs, such as `wild/etcd`.
+    pub from: String,
+    /// Index of the run that reproduces the incident. `fixed_run` shows the same situation with the remedy applied.
+    pub run: usize,
+    #[serde(rename = "mended")]
+    pub fixed_run: Option<usize>,
+    #[serde(default)]
+    #[serde(rename = "look")]
+    pub checks: Vec<String>,
+    #[serde(rename = "change")]
+    pub remedies: Vec<Remedy>,
+    /// Id of a lab experiment that compares the remedies, or empty.
+    #[serde(default)]
+    pub lab: String,
+    /// The `conclave-cli log` command line for this system's logs, or empty if they are not supported.
+    #[serde(default)]
+    #[serde(rename = "log")]
+    pub log_command: String,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Remedy {
+    /// The setting's name in the real system.
+    pub name: String,
+    #[serde(rename = "to")]
+    pub advice: String,
+}
+
+/// The titled runs in a content file, and its settings as (name with documentation link, default value).
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct IncidentSource {
+    pub runs: Vec<(String, Walkthrough)>,
+    pub settings: Vec<(String, String)>,
+}
+
+/// Parses `incidents/index`.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_incidents(text: &str) -> Result<Vec<Incident>, ContentError> {
+    parse_list(text, "incidents")
+}
+
+/// A real system's file, with case studies and settings, or an interview card, which is a single case study.
+#[derive(Deserialize)]
+struct SourceFile {
+    #[serde(rename = "stories")]
+    case_studies: Option<Vec<CaseStudy>>,
+    #[serde(default)]
+    defaults: Vec<DefaultSetting>,
+}
+
+/// Parses the runs and settings from a real system's file or an interview card.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_incident_source(text: &str) -> Result<IncidentSource, ContentError> {
+    let SourceFile { case_studies, defaults } = parse_content(text)?;
+    let case_studies = case_studies.map_or_else(|| parse_content(text).map(|card: CaseStudy| vec![card]), Ok)?;
+    Ok(IncidentSource {
+        runs: case_studies.into_iter().map(|CaseStudy { title, walkthrough }| (title, walkthrough)).collect(),
+        settings: defaults.into_iter().map(|DefaultSetting { name, value, .. }| (name, value)).collect(),
+    })
+}
+
+impl IncidentSource {
+    /// Finds a setting by its name in the real system. Returns the linked name and the default value.
+    pub fn setting(&self, name: &str) -> Option<&(String, String)> {
+        let link_prefix = format!("[{name}](");
+        self.settings.iter().find(|(label, _)| label == name || label.starts_with(&link_prefix))
+    }
+}

@@ -1,0 +1,157 @@
+//! Interview preparation: question cards, mock interviews and the cheat sheet.
+
+use crate::content::{ContentError, parse_content, parse_list, qa_pairs};
+use crate::lesson::walkthrough::Walkthrough;
+use serde::{Deserialize, Deserializer};
+
+/// An entry in the list of interview cards.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct CardSummary {
+    pub id: String,
+    pub title: String,
+}
+
+/// An interview question with hints, a model answer, a common misconception and a run that demonstrates it.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct InterviewCard {
+    pub title: String,
+    pub question: String,
+    #[serde(default)]
+    pub hints: Vec<String>,
+    /// Checklist of points that an answer should cover.
+    #[serde(default)]
+    pub points: Vec<String>,
+    /// A complete answer that takes about 90 seconds to say.
+    #[serde(rename = "aloud")]
+    pub model_answer: String,
+    #[serde(rename = "strong")]
+    pub strong_answer: String,
+    #[serde(rename = "wrong")]
+    pub misconception: String,
+    #[serde(deserialize_with = "qa_pairs")]
+    pub follow_ups: Vec<(String, String)>,
+    /// Follow-up questions reported from real interviews. `parse_card` moves them into `follow_ups`.
+    #[serde(default, deserialize_with = "qa_pairs")]
+    #[serde(rename = "asked")]
+    extra_follow_ups: Vec<(String, String)>,
+    pub sources: String,
+    /// Id of a lesson that disables the relevant rule, or empty.
+    #[serde(default)]
+    pub lesson: String,
+    /// Id of a lab experiment that compares the alternatives, or empty.
+    #[serde(default)]
+    pub lab: String,
+    #[serde(rename = "*")]
+    pub walkthrough: Walkthrough,
+}
+
+/// A sequence of timed prompts.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct MockInterview {
+    pub id: String,
+    pub title: String,
+    pub about: String,
+    pub prompts: Vec<Prompt>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Prompt {
+    #[serde(rename = "say")]
+    pub text: String,
+    pub seconds: u64,
+    /// Points that the interviewer listens for.
+    #[serde(default)]
+    #[serde(rename = "listen")]
+    pub rubric: Vec<String>,
+    /// Id of an interview card that covers the topic in depth, or empty.
+    #[serde(default)]
+    #[serde(rename = "see")]
+    pub card_id: String,
+}
+
+/// A row of the cheat sheet's comparison table. A test generates the measured columns from `lab/cheat-sheet`.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct TradeOffRow {
+    pub name: String,
+    pub idea: String,
+    /// Implementation complexity: low, medium or high.
+    pub complexity: String,
+    pub consistency: String,
+    #[serde(rename = "fence")]
+    pub fencing: String,
+    pub used_by: String,
+    #[serde(rename = "fail_over")]
+    pub failover: Measurement,
+    pub messages: Measurement,
+    /// How many runs had a stale leader damage the store after a partition. `pause_damage` counts the same after a
+    /// pause.
+    #[serde(rename = "cut_off")]
+    pub partition_damage: Measurement,
+    #[serde(rename = "paused")]
+    pub pause_damage: Measurement,
+}
+
+/// A lab result and the URL of a run that illustrates it.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[serde(from = "(String, String)")]
+pub struct Measurement {
+    pub text: String,
+    #[serde(rename = "run")]
+    pub url: String,
+}
+
+/// The content of the interview overview page and the cheat sheet.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct InterviewIndex {
+    pub questions: Vec<CardSummary>,
+    pub mocks: Vec<MockInterview>,
+    #[serde(deserialize_with = "facts")]
+    pub facts: Vec<(String, Vec<String>)>,
+    #[serde(default)]
+    #[serde(rename = "reading")]
+    pub further_reading: Vec<String>,
+}
+
+/// Parses `interview/index`.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_index(text: &str) -> Result<InterviewIndex, ContentError> {
+    parse_content(text)
+}
+
+#[derive(Deserialize)]
+struct FactGroup {
+    title: String,
+    #[serde(default)]
+    lines: Vec<String>,
+}
+
+fn facts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<(String, Vec<String>)>, D::Error> {
+    let list: Vec<FactGroup> = Vec::deserialize(deserializer)?;
+    Ok(list.into_iter().map(|FactGroup { title, lines }| (title, lines)).collect())
+}
+
+/// Parses an interview card's file.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_card(text: &str) -> Result<InterviewCard, ContentError> {
+    let mut card: InterviewCard = parse_content(text)?;
+    card.follow_ups.append(&mut card.extra_follow_ups);
+    Ok(card)
+}
+
+/// Parses `interview/trade-off`.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_trade_offs(text: &str) -> Result<Vec<TradeOffRow>, ContentError> {
+    parse_list(text, "rows")
+}
+
+impl From<(String, String)> for Measurement {
+    fn from((text, url): (String, String)) -> Measurement {
+        Measurement { text, url }
+    }
+}

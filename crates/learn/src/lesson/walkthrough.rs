@@ -1,0 +1,179 @@
+//! Walkthroughs: recordings that pause at a series of steps, each with a caption and claims that must hold.
+
+use super::caption::{capture_previous, render_caption};
+use crate::content::ContentError;
+use crate::facts::claim::{Claim, claims};
+use crate::facts::resolve_name;
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MINUTE, Micros};
+use conclave_formats::document::DurationValue;
+use conclave_formats::document::scenario::deserialize_recording;
+use conclave_text::lookup::Words;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use serde::Deserialize;
+
+/// How long to simulate before giving up on a step's condition.
+const CONDITION_TIMEOUT: Micros = 10 * MINUTE;
+
+/// A recording and the steps to pause at, as written in a content file.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Walkthrough {
+    #[serde(rename = "run", deserialize_with = "deserialize_recording")]
+    pub recording: Recording,
+    pub steps: Vec<Step>,
+}
+
+impl Walkthrough {
+    /// # Errors
+    /// See the free function `resolve_stops`.
+    pub fn resolve_stops(&self) -> Result<Vec<Stop>, ContentError> {
+        resolve_stops(&self.recording, &self.steps)
+    }
+}
+
+/// The point in the run at which a step pauses.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[serde(try_from = "WhenDocument")]
+pub enum When {
+    /// At an absolute simulated time.
+    At(Micros),
+    /// After a delay from the previous step.
+    After(Micros),
+    /// As soon as all claims hold, which may be immediately after the previous step.
+    Once(Vec<Claim>),
+    /// As soon as all claims hold, but only after the simulation has advanced past the previous step.
+    Next(Vec<Claim>),
+}
+
+/// The name of a process or UI element to highlight.
+pub type Highlight = String;
+
+/// One step of a walkthrough, as written in a content file.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Step {
+    #[serde(rename = "*")]
+    pub when: When,
+    #[serde(default)]
+    pub title: String,
+    /// Caption template of at most 40 words.
+    pub caption: String,
+    #[serde(default)]
+    #[serde(rename = "look")]
+    pub highlights: Vec<Highlight>,
+    #[serde(default, deserialize_with = "claims")]
+    pub claims: Vec<Claim>,
+    /// The kind of prediction question to ask before the run continues.
+    #[serde(rename = "ask")]
+    pub question_kind: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct WhenDocument {
+    at: Option<DurationValue>,
+    after: Option<DurationValue>,
+    next: Option<Claims>,
+    once: Option<Claims>,
+}
+
+#[derive(Deserialize)]
+struct Claims(#[serde(deserialize_with = "claims")] Vec<Claim>);
+
+impl TryFrom<WhenDocument> for When {
+    type Error = &'static str;
+
+    fn try_from(document: WhenDocument) -> Result<When, &'static str> {
+        match document {
+            WhenDocument { at: Some(DurationValue(at)), .. } => Ok(When::At(at)),
+            WhenDocument { after: Some(DurationValue(after)), .. } => Ok(When::After(after)),
+            WhenDocument { next: Some(Claims(next)), .. } => Ok(When::Next(next)),
+            WhenDocument { once: Some(Claims(once)), .. } => Ok(When::Once(once)),
+            _ => Err("needs \"at\", \"after\", \"once\" or \"next\""),
+        }
+    }
+}
+
+/// A `Step` resolved against the run, with its exact position and its rendered text.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Stop {
+    pub at: Micros,
+    /// Number of events up to this point.
+    pub events: u64,
+    /// The scheduler's step count, which identifies the exact position to seek to.
+    pub done: u64,
+    pub caption: String,
+    pub title: String,
+    pub highlighted: Vec<ProcessId>,
+    /// Failed claims and unresolved placeholders. Always empty for built-in content.
+    pub errors: Vec<String>,
+}
+
+/// Resolves all steps in a single pass over the recording.
+///
+/// # Errors
+/// The scenario is invalid, the steps are out of order, or a step's condition is never met.
+pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, ContentError> {
+    let mut sim =
+        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    let words = Words::for_algorithm(recording.scenario.algorithm.id());
+    let actions = &recording.actions;
+    let mut stops: Vec<Stop> = Vec::new();
+    let mut previous = Vec::new();
+    for (index, step) in steps.iter().enumerate() {
+        let now = sim.now();
+        match &step.when {
+            When::At(at) if *at < now => return Err(format!("step {} is earlier than the previous step", index + 1)),
+            When::At(at) => run_to(sim.as_mut(), &mut scheduler, recording, *at),
+            When::After(delay) => run_to(sim.as_mut(), &mut scheduler, recording, now + delay),
+            When::Once(claims) | When::Next(claims) => {
+                let holds = |sim: &dyn Simulation| claims.iter().all(|claim| claim.holds(sim));
+                let mut is_met = matches!(step.when, When::Once(_)) && holds(sim.as_ref());
+                if !is_met {
+                    headless::run(sim.as_mut(), &mut scheduler, actions, now + CONDITION_TIMEOUT, |sim| {
+                        is_met = holds(sim);
+                        !is_met
+                    });
+                }
+                if !is_met {
+                    let reports: Vec<String> =
+                        claims.iter().map(|claim| claim.describe_mismatch(sim.as_ref())).collect();
+                    return Err(format!("the condition for step {} is never met: {}", index + 1, reports.join("; ")));
+                }
+            }
+        }
+        let next_caption = steps.get(index + 1).map_or("", |step| step.caption.as_str());
+        stops.push(build_stop(sim.as_ref(), scheduler.steps, step, &words, &previous));
+        previous = capture_previous(next_caption, sim.as_ref());
+    }
+    Ok(stops)
+}
+
+fn run_to(sim: &mut dyn Simulation, scheduler: &mut Scheduler, recording: &Recording, until: Micros) {
+    headless::run(sim, scheduler, &recording.actions, until, |_| true);
+}
+
+fn build_stop(
+    sim: &dyn Simulation,
+    done: u64,
+    step: &Step,
+    words: &Words,
+    previous: &[(String, crate::facts::Fact)],
+) -> Stop {
+    let failing = step.claims.iter().filter(|claim| !claim.holds(sim));
+    let mut errors: Vec<String> = failing.map(|claim| format!("claimed {}", claim.describe_mismatch(sim))).collect();
+    let mut fill = |template: &str| match render_caption(template, sim, words, previous) {
+        Ok(text) => text,
+        Err(message) => {
+            errors.push(message);
+            template.to_owned()
+        }
+    };
+    let (caption, title) = (fill(&step.caption), fill(&step.title));
+    let highlighted = step.highlights.iter().filter_map(|name| resolve_name(sim, name).flatten()).collect();
+    Stop { at: sim.now(), events: sim.event_count(), done, caption, title, highlighted, errors }
+}

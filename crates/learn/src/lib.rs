@@ -1,0 +1,18 @@
+//! Learning material: lessons, prediction questions, exercises, scenes, interview cards, real systems and incidents.
+//!
+//! The material is backed by simulation. Captions take their names and numbers from a run, and the answers to questions
+//! and exercises are found by running it. The web app fetches the content files on demand.
+
+pub mod content;
+pub mod exercise;
+pub mod facts;
+pub mod incidents;
+pub mod interview;
+pub mod lesson;
+pub mod prediction;
+pub mod real_systems;
+pub mod scenes;
+pub mod suggestion;
+pub mod text_links;
+pub mod trainer_progress;
+pub mod validate;

@@ -1,0 +1,86 @@
+//! An independent copy of a run that can simulate ahead without affecting the original.
+
+use super::{Choice, Moment, Question};
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::sim::event::{Event, EventId};
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::Words;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::why;
+
+/// Maximum length of the causal chain shown after an answer.
+const MAX_CAUSES: usize = 6;
+
+pub struct Fork {
+    pub sim: Box<dyn Simulation>,
+    scheduler: Scheduler,
+    recording: Recording,
+    pub moment: Moment,
+    pub words: Words,
+}
+
+impl Fork {
+    /// Replays the recording from the start up to `moment`.
+    pub fn at(recording: &Recording, moment: Moment) -> Result<Fork, String> {
+        let mut sim =
+            recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+        let mut scheduler = Scheduler::new(recording);
+        if sim.event_count() < moment.events {
+            let actions = &recording.actions;
+            headless::run(sim.as_mut(), &mut scheduler, actions, moment.at, |sim| sim.event_count() < moment.events);
+        }
+        sim.advance_to(moment.at);
+        let words = Words::for_algorithm(recording.scenario.algorithm.id());
+        Ok(Fork { sim, scheduler, recording: recording.clone(), moment, words })
+    }
+
+    /// Simulates until `is_done` returns true, or until `limit` after the fork point. Returns false on timeout.
+    pub fn run_until(&mut self, limit: Micros, mut is_done: impl FnMut(&dyn Simulation) -> bool) -> bool {
+        let mut reached = false;
+        let until = self.moment.at.saturating_add(limit);
+        let actions = &self.recording.actions;
+        headless::run(self.sim.as_mut(), &mut self.scheduler, actions, until, |sim| {
+            reached = is_done(sim);
+            !reached
+        });
+        reached
+    }
+
+    /// Events since the fork point, oldest first.
+    pub fn new_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
+        let from = self.moment.events;
+        self.sim.history().events().filter(move |event| event.id >= from)
+    }
+
+    /// The first event of the simulation step that contains `event`.
+    fn step_start(&self, event: EventId) -> EventId {
+        let history = self.sim.history();
+        let starts_step = |id: &EventId| history.event(*id).is_none_or(|event| event.starts_step);
+        (history.first()..=event).rev().find(starts_step).unwrap_or(event)
+    }
+
+    /// Assembles the question, taking the explanation from the causes of `deciding_event`.
+    pub fn into_question(
+        self,
+        prompt: String,
+        choices: Vec<Choice>,
+        correct: usize,
+        deciding_event: Option<EventId>,
+    ) -> Question {
+        let deciding_step = deciding_event.map(|event| self.step_start(event));
+        let event = deciding_step.and_then(|id| self.sim.history().event(id));
+        let event_text =
+            event.map_or_else(String::new, |event| describe_event(&self.words, self.sim.as_ref(), event).text);
+        let causes = deciding_event.map_or_else(Vec::new, |event| {
+            why::explain(&self.words, self.sim.as_ref(), why::Question::Event(event)).steps
+        });
+        let rule = causes.first().and_then(|step| step.rule);
+        let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text)).collect();
+        Question { prompt, choices, correct, deciding_step, event_text, rule, causes, resolved_at: self.sim.now() }
+    }
+}

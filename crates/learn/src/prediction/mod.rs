@@ -1,0 +1,102 @@
+//! Multiple-choice questions that ask the learner to predict what a run does next. The correct answer is found by
+//! forking the run and simulating ahead.
+
+pub mod fork;
+pub mod node_choices;
+pub mod practice;
+pub mod predictability;
+pub mod questions;
+pub mod read_question;
+
+pub use predictability::depends_on_randomness;
+
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::time::{MINUTE, Micros};
+use conclave_text::rule_text::RuleText;
+use conclave_text::t;
+
+/// Default limit on how far ahead to simulate for an outcome.
+pub const HORIZON: Micros = 2 * MINUTE;
+pub const MAX_CHOICES: usize = 4;
+
+/// A position in a run: the simulated time and the number of events so far.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Moment {
+    pub at: Micros,
+    pub events: u64,
+}
+
+/// One option of a multiple-choice question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Choice {
+    pub label: String,
+    /// Secondary text shown under the label, such as a node's current state.
+    pub detail: String,
+    /// Explanation shown after the learner answers.
+    pub feedback: String,
+}
+
+/// A prediction question with its answer and explanation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Question {
+    pub prompt: String,
+    pub choices: Vec<Choice>,
+    /// Index into `choices`.
+    pub correct: usize,
+    /// First event of the simulation step that decided the outcome, if there is one.
+    pub deciding_step: Option<EventId>,
+    /// One-line description of `deciding_step`.
+    pub event_text: String,
+    /// The protocol rule that decided the outcome.
+    pub rule: Option<RuleText>,
+    /// The causal chain behind the outcome, newest first, as events and their descriptions.
+    pub causes: Vec<(Option<EventId>, String)>,
+    /// The simulated time at which the outcome is known.
+    pub resolved_at: Micros,
+}
+
+/// Builds a question about what happens after `moment`. `kind` is one of `KINDS`, and `leaders` also accepts a
+/// duration, as in `leaders 1s`.
+///
+/// # Errors
+/// The kind is unknown or does not apply at this moment.
+pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, String> {
+    question_for(fork::Fork::at(recording, moment)?, kind)
+}
+
+/// Builds a question from a fork whose RNG is reseeded at `moment`, to test whether the answer is predictable.
+///
+/// # Errors
+/// See `build_question`.
+pub fn build_question_reseeded(
+    recording: &Recording,
+    moment: Moment,
+    kind: &str,
+    seed: u64,
+) -> Result<Question, String> {
+    let mut fork = fork::Fork::at(recording, moment)?;
+    fork.sim.reseed(seed);
+    question_for(fork, kind)
+}
+
+fn question_for(fork: fork::Fork, kind: &str) -> Result<Question, String> {
+    let (kind, argument) = kind.split_once(' ').unwrap_or((kind, ""));
+    let question = match kind {
+        "winner" => questions::winner(fork),
+        "first" => questions::first(fork),
+        "write" => questions::write(fork),
+        "read" => read_question::read(fork),
+        "votes" => questions::votes(fork),
+        "next" => questions::next(fork),
+        "leaders" => questions::leaders(fork, argument),
+        "store" => questions::store(fork),
+        "how_long" => questions::how_long(fork),
+        _ => Err(t!("predict-error-unknown-kind", kind)),
+    }?;
+    let is_valid = (2..=MAX_CHOICES).contains(&question.choices.len()) && question.correct < question.choices.len();
+    if is_valid { Ok(question) } else { Err(t!("predict-error-one-choice").into()) }
+}
+
+/// The question kinds that `build_question` accepts.
+pub const KINDS: &[&str] = &["winner", "first", "write", "read", "votes", "next", "leaders", "store", "how_long"];

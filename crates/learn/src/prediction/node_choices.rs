@@ -1,0 +1,94 @@
+//! Selects the nodes to offer as choices, and writes the text shown for each before and after the answer.
+
+use super::fork::Fork;
+use crate::facts::status;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_text::catalog;
+use conclave_text::event_text::message_kind;
+use conclave_text::formatting::{format_duration, format_instant, format_number};
+
+/// Formats a prediction message. The id `ask.winner` names `predict-ask-winner` in the catalog.
+pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
+    let id = format!("predict-{}", id.replace('.', "-"));
+    let value = |key: &str| values.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
+    catalog::find(&id).map_or(id, |message| message.format(value))
+}
+
+/// Summarizes a node's visible state (status, timer and log length) for the line under its name.
+pub fn node_detail(fork: &Fork, node: ProcessId) -> String {
+    let sim = fork.sim.as_ref();
+    match status(sim, node) {
+        Status::Down => return format_message("choice.node.down", &[]),
+        Status::Paused => return format_message("choice.node.paused", &[]),
+        Status::Up => {}
+    }
+    let inspection = sim.inspect(node);
+    if inspection.role_state.role == Role::Leader {
+        return format_message("choice.node.leads", &[]);
+    }
+    let mut parts = Vec::new();
+    if let Some(timer) = inspection.timer_progress.filter(|timer| timer.due_at > sim.now()) {
+        let remaining = (timer.due_at - sim.now()) / MILLISECOND * MILLISECOND;
+        parts.push(format_message("choice.node.timer", &[("span", format_duration(remaining))]));
+    }
+    // Use the log row, not the log strip, where a server that is LOOKING shows its vote instead.
+    let log = inspection.rows.iter().find(|row| row.id == "log").map(|row| &row.value);
+    if let Some(DisplayValue::Numbers(entries)) = log
+        && !entries.is_empty()
+    {
+        parts.push(format_message("choice.node.log", &[("count", format_number(entries.len() as u64))]));
+    }
+    parts.join(" ")
+}
+
+/// Picks up to `max` nodes as choices: first the `preferred` ones, then the highest-numbered node (learners often
+/// expect it to win), then the rest in order.
+pub fn pick_nodes(fork: &Fork, preferred: &[Option<ProcessId>], max: usize) -> Vec<ProcessId> {
+    let mut chosen: Vec<ProcessId> = Vec::new();
+    let nodes = || fork.sim.kernel().topology.nodes();
+    for process in preferred.iter().flatten().copied().chain(nodes().last()).chain(nodes()) {
+        if chosen.len() < max && process.is_node() && !chosen.contains(&process) {
+            chosen.push(process);
+        }
+    }
+    chosen.sort_unstable();
+    chosen
+}
+
+/// Explains why `node` did not win, based on the events since the fork point.
+pub fn explain_loss(fork: &Fork, node: ProcessId) -> String {
+    let name = node.to_string();
+    let candidacy = fork.new_events().find(|event| {
+        event.process == node
+            && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate)
+    });
+    let refusal = fork.new_events().find_map(|event| match event.kind {
+        EventKind::Delivered { message }
+            if message.from == node && event.process != node && is_vote_request(fork, message.kind) =>
+        {
+            event.reason.filter(|_| candidacy.is_some()).map(|reason| (event.process, reason))
+        }
+        _ => None,
+    });
+    let is_down = fork.sim.kernel().statuses[fork.sim.kernel().topology.slot(node)] == Status::Down;
+    match (is_down, refusal, candidacy) {
+        (true, _, None) => format_message("why.down", &[("who", name)]),
+        (_, Some((voter, reason)), _) => format_message(
+            "why.refused",
+            &[("who", name), ("by", voter.to_string()), ("reason", fork.words.name("reason", reason.0))],
+        ),
+        (_, None, Some(event)) => format_message("why.lost", &[("who", name), ("at", format_instant(event.at))]),
+        _ => format_message("why.not_candidate", &[("who", name)]),
+    }
+}
+
+/// Whether this message kind requests a vote, in which case a reason recorded on delivery means a rejection.
+fn is_vote_request(fork: &Fork, kind: u8) -> bool {
+    message_kind(fork.sim.as_ref(), kind).is_some_and(|kind| kind.has_purpose(Purpose::Candidacy))
+}

@@ -1,0 +1,157 @@
+//! Generates practice questions by running template situations with new seeds.
+
+use super::{Moment, Question};
+use crate::content::{ContentError, parse_list};
+use crate::facts::Fact;
+use crate::facts::claim::{Claim, claims};
+use crate::lesson::walkthrough::{self, Step, When};
+use crate::prediction;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::rng::Pcg;
+use conclave_formats::document::scenario::deserialize_recording;
+use conclave_text::t;
+use serde::Deserialize;
+
+/// Maximum number of seeds to try for one question.
+const MAX_ATTEMPTS: u64 = 40;
+
+/// A question template: a scenario to run with a new seed, the condition to stop at, and the question kinds to ask.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+pub struct Situation {
+    pub id: String,
+    #[serde(skip)]
+    pub algorithm: String,
+    /// Difficulty, from 1 to 3.
+    pub level: u64,
+    /// Caption template that describes the events leading up to the question.
+    #[serde(rename = "story")]
+    pub intro: String,
+    #[serde(rename = "run", deserialize_with = "deserialize_recording")]
+    pub recording: Recording,
+    #[serde(rename = "once", deserialize_with = "claims")]
+    stop_when: Vec<Claim>,
+    #[serde(default)]
+    pub kinds: Vec<String>,
+}
+
+impl Situation {
+    /// Whether the situation matches a filter. An empty `algorithm` or a `level` of 0 matches everything.
+    pub fn matches(&self, algorithm: &str, level: u64) -> bool {
+        (algorithm.is_empty() || self.algorithm == algorithm) && (level == 0 || self.level == level)
+    }
+
+    /// The `PracticeQuestion::id` of each question that this situation can produce.
+    pub fn question_ids(&self) -> impl Iterator<Item = String> {
+        self.kinds.iter().map(|kind| format!("{}/{kind}", self.id))
+    }
+}
+
+/// Parses the `practice` file.
+///
+/// # Errors
+/// The file is malformed.
+pub fn parse_situations(text: &str) -> Result<Vec<Situation>, ContentError> {
+    let mut situations: Vec<Situation> = parse_list(text, "situations")?;
+    for situation in &mut situations {
+        situation.algorithm = situation.recording.scenario.algorithm.id().to_owned();
+    }
+    Ok(situations)
+}
+
+/// A generated question and the run that it is about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PracticeQuestion {
+    /// The situation id and question kind, such as `raft-crash/winner`.
+    pub id: String,
+    pub recording: Recording,
+    pub moment: Moment,
+    /// The scheduler's step count at `moment`.
+    pub done: u64,
+    pub intro: String,
+    pub question: Question,
+}
+
+/// Deterministically generates question number `n`. An empty `algorithm` or a `level` of 0 matches everything.
+///
+/// # Errors
+/// No situation matches, or no attempt produced a question.
+pub fn generate(
+    situations: &[Situation],
+    algorithm: &str,
+    level: u64,
+    n: u64,
+) -> Result<PracticeQuestion, ContentError> {
+    let matching: Vec<&Situation> = situations.iter().filter(|situation| situation.matches(algorithm, level)).collect();
+    if matching.is_empty() {
+        return Err(t!("learn-no-matching-question").into());
+    }
+    let mut rng = Pcg::new(n, 0x1ea2);
+    for _ in 0..MAX_ATTEMPTS {
+        let random = u64::from(rng.next_u32()) << 32 | u64::from(rng.next_u32());
+        let situation = matching[(random % matching.len() as u64) as usize];
+        let kind = &situation.kinds[(random >> 8) as usize % situation.kinds.len().max(1)];
+        if let Some(question) = instantiate(situation, kind, 1 + (random >> 40) % 1_000_000) {
+            return Ok(question);
+        }
+    }
+    Err(t!("learn-no-question-generated").into())
+}
+
+/// Generates the question with this id again, in a run with a different seed.
+pub fn regenerate(situations: &[Situation], id: &str, n: u64) -> Option<PracticeQuestion> {
+    let (situation, kind) = id.split_once('/')?;
+    let situation =
+        situations.iter().find(|other| other.id == situation && other.kinds.iter().any(|other| other == kind))?;
+    let mut rng = Pcg::new(n, 0x1ea3);
+    (0..MAX_ATTEMPTS).find_map(|_| instantiate(situation, kind, 1 + u64::from(rng.next_u32()) % 1_000_000))
+}
+
+/// Generates question number `n`. If its id is in `recent`, substitutes a question that was never or least recently
+/// asked.
+///
+/// # Errors
+/// See `generate`.
+pub fn generate_unseen(
+    situations: &[Situation],
+    algorithm: &str,
+    level: u64,
+    n: u64,
+    recent: &[String],
+) -> Result<PracticeQuestion, ContentError> {
+    let first = generate(situations, algorithm, level, n)?;
+    if !recent.contains(&first.id) {
+        return Ok(first);
+    }
+    let mut rng = Pcg::new(n, 0x1ea4);
+    let ids =
+        situations.iter().filter(|situation| situation.matches(algorithm, level)).flat_map(Situation::question_ids);
+    let mut others: Vec<(Option<usize>, u32, String)> =
+        ids.map(|id| (recent.iter().rposition(|other| *other == id), rng.next_u32(), id)).collect();
+    others.sort_unstable();
+    Ok(others.iter().find_map(|(_, _, id)| regenerate(situations, id, n)).unwrap_or(first))
+}
+
+fn instantiate(situation: &Situation, kind: &str, seed: u64) -> Option<PracticeQuestion> {
+    let mut recording = situation.recording.clone();
+    recording.scenario.seed = seed;
+    let step = Step {
+        when: When::Once(situation.stop_when.clone()),
+        title: String::new(),
+        caption: situation.intro.clone(),
+        highlights: Vec::new(),
+        claims: Vec::new(),
+        question_kind: None,
+    };
+    let stop = walkthrough::resolve_stops(&recording, &[step]).ok()?.pop().filter(|stop| stop.errors.is_empty())?;
+    // With some seeds the script has no target, and the intro would read "nobody led and has just crashed".
+    if stop.caption.contains(&Fact::Empty.to_display_text()) {
+        return None;
+    }
+    let moment = Moment { at: stop.at, events: stop.events };
+    let question = prediction::build_question(&recording, moment, kind).ok()?;
+    if prediction::depends_on_randomness(&recording, moment, kind, &question) {
+        return None;
+    }
+    let id = format!("{}/{kind}", situation.id);
+    Some(PracticeQuestion { id, recording, moment, done: stop.done, intro: stop.caption, question })
+}

@@ -1,0 +1,359 @@
+//! Builders for each kind of prediction question except `read`.
+
+use super::fork::Fork;
+use super::node_choices::{explain_loss, format_message, node_detail, pick_nodes};
+use super::{Choice, HORIZON, MAX_CHOICES, Question};
+use crate::facts::{next_to_time_out, nodes_with_role};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::{EventId, EventKind};
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::fencing::store::WriteOutcome;
+use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_formats::document::parse_duration;
+use conclave_text::event_text::message_kind;
+use conclave_text::formatting::{format_duration, format_instant, format_nodes};
+use conclave_text::t;
+
+pub(super) type QuestionResult = Result<Question, String>;
+
+/// How long a simulated client waits for a response.
+pub(super) const CLIENT_TIMEOUT: Micros = 20 * SECOND;
+
+pub(super) fn choice(label: String, detail: String, feedback: String) -> Choice {
+    Choice { label, detail, feedback }
+}
+
+/// Asks which node takes on `role` next. The choices are a few nodes and "none".
+fn which_node(
+    mut fork: Fork,
+    kind: &str,
+    role: Role,
+    find_transition: impl Fn(&Fork) -> Option<(ProcessId, EventId, Micros)>,
+) -> QuestionResult {
+    let next_timeout = next_to_time_out(fork.sim.as_ref());
+    let last_leader = fork.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
+    let details: Vec<(ProcessId, String)> =
+        fork.sim.kernel().topology.nodes().map(|node| (node, node_detail(&fork, node))).collect();
+    let from = fork.moment.events;
+    fork.run_until(HORIZON, |sim| {
+        let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.starts_step);
+        events.any(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))
+    });
+    let transition = find_transition(&fork);
+    let nodes =
+        pick_nodes(&fork, &[transition.map(|(process, ..)| process), next_timeout, last_leader], MAX_CHOICES - 1);
+    let detail =
+        |node: ProcessId| details.iter().find(|(other, _)| *other == node).map_or("", |(_, detail)| detail).to_owned();
+    let horizon = || ("span", format_duration(HORIZON));
+    let win_feedback = |process: ProcessId, at: Micros| {
+        let id = if role == Role::Leader { "why.elected" } else { "why.first" };
+        format_message(id, &[("who", process.to_string()), ("at", format_instant(at))])
+    };
+    let mut choices: Vec<Choice> = nodes
+        .iter()
+        .map(|&node| {
+            let feedback = match transition {
+                Some((process, _, at)) if process == node => win_feedback(process, at),
+                _ => explain_loss(&fork, node),
+            };
+            choice(node.to_string(), detail(node), feedback)
+        })
+        .collect();
+    let none_key = if role == Role::Leader { "why.no_leader" } else { "why.no_election" };
+    let feedback = match transition {
+        Some((process, _, at)) => win_feedback(process, at),
+        None => format_message(none_key, &[horizon()]),
+    };
+    let none_label = format_message(&format!("choice.{kind}.none"), &[]);
+    choices.push(choice(none_label, format_message(&format!("choice.{kind}.none.small"), &[horizon()]), feedback));
+    let correct = match transition {
+        Some((process, ..)) => nodes.iter().position(|&node| node == process),
+        None => Some(nodes.len()),
+    };
+    let deciding_event = transition.map(|(_, event, _)| event);
+    let prompt = format_message(&format!("ask.{kind}"), &[]);
+    Ok(fork.into_question(prompt, choices, correct.unwrap_or(0), deciding_event))
+}
+
+fn first_transition(fork: &Fork, role: Role) -> Option<(ProcessId, EventId, Micros)> {
+    let mut events = fork.new_events();
+    let event =
+        events.find(|event| matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role))?;
+    Some((event.process, event.id, event.at))
+}
+
+/// Asks which node becomes leader next.
+pub fn winner(fork: Fork) -> QuestionResult {
+    which_node(fork, "winner", Role::Leader, |fork| first_transition(fork, Role::Leader))
+}
+
+/// Asks which node starts an election first.
+pub fn first(fork: Fork) -> QuestionResult {
+    if nodes_with_role(fork.sim.as_ref(), Role::Candidate).next().is_some() {
+        return Err(t!("predict-error-election-running").into());
+    }
+    which_node(fork, "first", Role::Candidate, |fork| first_transition(fork, Role::Candidate))
+}
+
+/// Asks for the outcome of the pending write, or of the next write if none is pending.
+pub fn write(mut fork: Fork) -> QuestionResult {
+    let is_answered = |fork: &Fork, id: u32| {
+        fork.sim
+            .history()
+            .events()
+            .any(|event| matches!(event.kind, EventKind::ClientResponse { id: other, .. } if other == id))
+    };
+    let mut write_ids = fork.sim.history().events().rev().filter_map(|event| match event.kind {
+        EventKind::ClientRequest { id, is_read: false, .. } => Some(id),
+        _ => None,
+    });
+    let pending = write_ids.next().filter(|&id| !is_answered(&fork, id));
+    drop(write_ids);
+    let mut write_id = pending;
+    fork.run_until(CLIENT_TIMEOUT, |sim| {
+        let step_events = sim.history().events().rev().take_while(|event| !event.starts_step);
+        let kinds: Vec<EventKind> = step_events.map(|event| event.kind).collect();
+        let first_kind = sim.history().event(sim.kernel().step_event()).map(|event| event.kind);
+        for kind in kinds.into_iter().chain(first_kind) {
+            if let (None, EventKind::ClientRequest { id, is_read: false, .. }) = (write_id, kind) {
+                write_id = Some(id);
+            }
+        }
+        let recent = sim.history().events().rev().take(64);
+        let mut answered_ids = recent.filter_map(|event| match event.kind {
+            EventKind::ClientResponse { id, .. } => Some(id),
+            _ => None,
+        });
+        write_id.is_some_and(|write_id| answered_ids.any(|id| id == write_id))
+    });
+    let Some(write_id) = write_id else { return Err(t!("predict-error-no-write").into()) };
+    let response = fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientResponse { id, response } if id == write_id => {
+            Some((event.id, event.process, event.at, response))
+        }
+        _ => None,
+    });
+    let value = fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientRequest { id, value, .. } if id == write_id => Some(ShortText::from_u64(value).to_string()),
+        _ => None,
+    });
+    let timeout_arg = || ("span", format_duration(CLIENT_TIMEOUT));
+    let (correct, feedback, deciding_event) = match response {
+        Some((event, process, at, Response::Rejected(reason))) => {
+            let reason = fork.words.name("reason", reason.0);
+            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
+            (1, format_message("why.client_refused", &values), Some(event))
+        }
+        Some((event, process, at, Response::Unknown(reason))) => {
+            let reason = fork.words.name("reason", reason.0);
+            let values = [("who", process.to_string()), ("at", format_instant(at)), ("reason", reason)];
+            (2, format_message("why.unknown", &values), Some(event))
+        }
+        Some((event, process, at, _)) => {
+            let values = [("who", process.to_string()), ("at", format_instant(at))];
+            (0, format_message("why.written", &values), Some(event))
+        }
+        None => (3, format_message("why.silence", &[timeout_arg()]), None),
+    };
+    let make_choice = |id: &str| {
+        let key = format!("choice.write.{id}");
+        choice(format_message(&key, &[]), format_message(&format!("{key}.small"), &[timeout_arg()]), feedback.clone())
+    };
+    let choices = vec![make_choice("written"), make_choice("refused"), make_choice("unknown"), make_choice("silence")];
+    let prompt = format_message("ask.write", &[("value", value.unwrap_or_default())]);
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
+}
+
+/// Asks how many votes the current candidate gets.
+pub fn votes(mut fork: Fork) -> QuestionResult {
+    let Some(candidate) = fork.sim.kernel().resolve(Target::Candidate) else {
+        return Err(t!("predict-error-no-candidate").into());
+    };
+    let inspection = fork.sim.inspect(candidate);
+    let Some(tally) = inspection.quorum.filter(|tally| tally.binding) else {
+        return Err(t!("predict-error-no-votes").into());
+    };
+    let (term, needed) = (inspection.role_state.term, usize::from(tally.needed));
+    let count_votes =
+        |tally: &QuorumCount| tally.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count();
+    let mut max_votes = count_votes(&tally).max(1);
+    let mut last_vote = None;
+    fork.run_until(HORIZON, |sim| {
+        let inspection = sim.inspect(candidate);
+        let is_campaigning = inspection.role_state.role == Role::Candidate && inspection.role_state.term == term;
+        if !is_campaigning {
+            if inspection.role_state.role == Role::Leader && inspection.role_state.term == term {
+                max_votes = needed.max(max_votes);
+            }
+            return true;
+        }
+        let count = inspection.quorum.as_ref().map_or(0, count_votes);
+        if count > max_votes {
+            max_votes = count;
+            last_vote = Some(sim.kernel().step_event());
+        }
+        false
+    });
+    let feedback =
+        format_message("why.votes", &[("at", format_instant(fork.sim.now())), ("count", max_votes.to_string())]);
+    let make_choice = |id: &str, count: usize| {
+        let values = [("count", count.to_string()), ("needed", needed.to_string())];
+        choice(format_message(id, &values), format_message(&format!("{id}.small"), &values), feedback.clone())
+    };
+    // All winning counts share one choice, because a candidate stops counting once it has a quorum.
+    let low = max_votes.min(needed.saturating_sub(MAX_CHOICES - 1)).max(1);
+    let too_few = low..needed.min(low + MAX_CHOICES - 1);
+    let correct = if max_votes < needed { max_votes - low } else { too_few.len() };
+    let mut choices: Vec<Choice> = too_few.map(|count| make_choice("choice.votes.few", count)).collect();
+    choices.push(make_choice("choice.votes.enough", needed));
+    let prompt = format_message("ask.votes", &[("who", candidate.to_string())]);
+    let win_event = first_transition(&fork, Role::Leader).map(|(_, event, _)| event);
+    let deciding_event = if max_votes < needed { last_vote } else { win_event };
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
+}
+
+/// Asks which in-flight message is delivered first.
+pub fn next(mut fork: Fork) -> QuestionResult {
+    let mut flights: Vec<_> =
+        fork.sim.kernel().flights.iter().filter(|f| f.state == FlightState::InFlight).copied().collect();
+    flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
+    flights.truncate(MAX_CHOICES);
+    if flights.len() < 2 {
+        return Err(t!("predict-error-few-messages").into());
+    }
+    let keys: Vec<(ProcessId, ProcessId, u32)> =
+        flights.iter().map(|f| (f.message.from, f.message.to, f.message.nth)).collect();
+    let from = fork.moment.events;
+    let arrival = |sim: &dyn conclave_engine::sim::simulation::Simulation| {
+        sim.history().events().rev().take_while(|event| event.id >= from).find_map(|event| match event.kind {
+            EventKind::Delivered { message } => {
+                keys.iter().position(|&key| key == (message.from, message.to, message.nth)).map(|i| (i, event.id))
+            }
+            _ => None,
+        })
+    };
+    fork.run_until(HORIZON, |sim| arrival(sim).is_some());
+    let Some((index, event)) = arrival(fork.sim.as_ref()) else { return Err(t!("predict-error-no-delivery").into()) };
+    let describe = |index: usize| {
+        let message = flights[index].message;
+        let name = message_kind(fork.sim.as_ref(), message.kind).map_or("", |kind| kind.id);
+        (fork.words.name("message", name), message.from, message.to)
+    };
+    let at = fork.sim.history().event(event).map_or(0, |event| event.at);
+    let (message, from, to) = describe(index);
+    let values = [("at", format_instant(at)), ("message", message), ("from", from.to_string()), ("to", to.to_string())];
+    let feedback = format_message("why.delivered", &values);
+    let mut order: Vec<usize> = (0..flights.len()).collect();
+    order.sort_by_key(|&index| keys[index]);
+    let choices = order
+        .iter()
+        .map(|&index| {
+            let (message, from, to) = describe(index);
+            choice(
+                conclave_text::lookup::sentence_case(&message),
+                t!("predict-choice-message-route", from, to),
+                feedback.clone(),
+            )
+        })
+        .collect();
+    let correct = order.iter().position(|&other| other == index).unwrap_or(0);
+    Ok(fork.into_question(format_message("ask.next", &[]), choices, correct, Some(event)))
+}
+
+/// Asks how many nodes act as leader once the duration `after` (default one second) has passed.
+pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
+    let after = if after.is_empty() { SECOND } else { parse_duration(after)? };
+    fork.run_until(after, |_| false);
+    let current_leaders: Vec<ProcessId> = nodes_with_role(fork.sim.as_ref(), Role::Leader).collect();
+    let from = fork.moment.at;
+    let tenures = &fork.sim.kernel().metrics.tenures;
+    let changes = tenures.iter().flat_map(|t| [Some((t.from, t.process)), t.until.map(|until| (until, t.process))]);
+    let last_change = changes.flatten().filter(|&(at, _)| at > from).max();
+    let event = last_change.and_then(|(at, process)| {
+        let changes_leadership = |kind: &EventKind| matches!(kind, EventKind::RoleChanged(_) | EventKind::Crashed);
+        fork.new_events()
+            .rev()
+            .find(|event| event.at == at && event.process == process && changes_leadership(&event.kind))
+    });
+    let deciding_event = event.map(|event| event.id);
+    let feedback = t!(
+        "predict-why-leaders",
+        span = format_duration(after),
+        count = current_leaders.len(),
+        who = format_nodes(&current_leaders)
+    );
+    let choices: Vec<Choice> =
+        (0..MAX_CHOICES).map(|count| choice(count.to_string(), String::new(), feedback.clone())).collect();
+    let correct = current_leaders.len().min(MAX_CHOICES - 1);
+    Ok(fork.into_question(
+        format_message("ask.leaders", &[("span", format_duration(after))]),
+        choices,
+        correct,
+        deciding_event,
+    ))
+}
+
+/// Asks what the store does with the next write.
+pub fn store(mut fork: Fork) -> QuestionResult {
+    let write_count = |sim: &dyn conclave_engine::sim::simulation::Simulation| {
+        let damage = &sim.kernel().store.stats;
+        damage.accepted + damage.rejected
+    };
+    let before = write_count(fork.sim.as_ref());
+    if !fork.run_until(HORIZON, |sim| write_count(sim) > before) {
+        return Err(t!("predict-error-no-store-write").into());
+    }
+    let store = &fork.sim.kernel().store;
+    let Some(row) = store.ledger.back() else { return Err(t!("predict-error-store-empty").into()) };
+    let (correct, id) = match row.outcome {
+        WriteOutcome::Accepted | WriteOutcome::Duplicate => (0, "accepted"),
+        WriteOutcome::Rejected => (1, "refused"),
+        WriteOutcome::Stale | WriteOutcome::Overwrote => (2, "damage"),
+    };
+    let token = store.highest_token.map_or_else(String::new, |token| token.to_string());
+    let values = [("at", format_instant(row.at)), ("who", row.writer.to_string()), ("token", token)];
+    let feedback = format_message(&format!("why.store.{id}"), &values);
+    let make_choice = |id: &str| {
+        let key = format!("choice.store.{id}");
+        choice(format_message(&key, &[]), format_message(&format!("{key}.small"), &[]), feedback.clone())
+    };
+    let choices = vec![make_choice("accepted"), make_choice("refused"), make_choice("damage")];
+    let event = fork.sim.kernel().step_event();
+    Ok(fork.into_question(format_message("ask.store", &[]), choices, correct, Some(event)))
+}
+
+/// Boundaries of the duration ranges that `how_long` offers as choices.
+const BUCKET_BOUNDS: [Micros; 9] =
+    [0, 30 * MILLISECOND, 100 * MILLISECOND, 300 * MILLISECOND, SECOND, 3 * SECOND, 10 * SECOND, 30 * SECOND, HORIZON];
+
+/// Asks how long it takes to elect the next leader.
+pub fn how_long(mut fork: Fork) -> QuestionResult {
+    let from = fork.moment.at;
+    let seed = fork.sim.kernel().seed;
+    let before = fork.sim.kernel().metrics.tenures.len();
+    fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
+    let transition = first_transition(&fork, Role::Leader);
+    let Some((process, event, at)) = transition else { return Err(t!("predict-error-no-leader").into()) };
+    let elapsed = at - from;
+    let bucket = (0..BUCKET_BOUNDS.len() - 1)
+        .find(|&bucket| elapsed < BUCKET_BOUNDS[bucket + 1])
+        .unwrap_or(BUCKET_BOUNDS.len() - 2);
+    // The seed varies the position of the correct answer among the four choices.
+    let lowest = bucket.saturating_sub((seed % 4) as usize).min(BUCKET_BOUNDS.len() - 1 - MAX_CHOICES);
+    let feedback = format_message(
+        "why.how_long",
+        &[("who", process.to_string()), ("span", format_duration(elapsed / MILLISECOND * MILLISECOND))],
+    );
+    let make_choice = |bucket: usize| {
+        let values =
+            [("low", format_duration(BUCKET_BOUNDS[bucket])), ("high", format_duration(BUCKET_BOUNDS[bucket + 1]))];
+        let id = if bucket == 0 { "choice.how_long.under" } else { "choice.how_long.between" };
+        choice(format_message(id, &values), String::new(), feedback.clone())
+    };
+    let choices = (lowest..lowest + MAX_CHOICES).map(make_choice).collect();
+    Ok(fork.into_question(format_message("ask.how_long", &[]), choices, bucket - lowest, Some(event)))
+}

@@ -1,0 +1,98 @@
+//! The prediction question about a client read.
+
+use super::fork::Fork;
+use super::node_choices::format_message;
+use super::questions::{CLIENT_TIMEOUT, QuestionResult, choice};
+use super::{Choice, MAX_CHOICES};
+use conclave_engine::sim::checks::client_history::{ClientHistory, RequestOutcome};
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::event::{EventId, EventKind};
+use conclave_engine::sim::request::{RequestId, Response, ShortText};
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::time::Micros;
+use conclave_text::client_reads::{describe_stale_read, read_value};
+use conclave_text::formatting::{format_duration, format_instant};
+use conclave_text::t;
+
+/// Asks what the pending read returns, or the next read if none is pending.
+pub fn read(mut fork: Fork) -> QuestionResult {
+    let clients = &fork.sim.kernel().clients;
+    let before = clients.count();
+    let pending =
+        clients.all().filter(|(_, request)| request.is_read && request.outcome == RequestOutcome::Pending).last();
+    let pending = pending.map(|(id, _)| id);
+    let find_read = |clients: &ClientHistory| {
+        let next = || clients.all().find(|&(id, request)| id > before && request.is_read).map(|(id, _)| id);
+        pending.or_else(next)
+    };
+    fork.run_until(CLIENT_TIMEOUT, |sim| {
+        let clients = &sim.kernel().clients;
+        find_read(clients).and_then(|id| clients.request(id)).is_some_and(|request| request.completed.is_some())
+    });
+    let clients = &fork.sim.kernel().clients;
+    let Some((id, request)) = find_read(clients).and_then(|id| Some((id, *clients.request(id)?))) else {
+        return Err(t!("predict-error-no-read").into());
+    };
+    let returned = read_value(&request);
+    let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref());
+    let at = request.completed.map_or_else(String::new, |(at, _)| format_instant(at));
+    let response_args = [("who", request.process.to_string()), ("at", at)];
+    let (correct, feedback) = match &returned {
+        Some(returned) => {
+            let violation = check_linearizability(clients).stale_reads.into_iter().find(|stale| stale.read == id);
+            let fresh_feedback =
+                || format_message("why.read", &[response_args.as_slice(), &[("value", returned.clone())]].concat());
+            let correct = values.iter().position(|(value, _)| value == returned);
+            (correct.unwrap_or(0), violation.map_or_else(fresh_feedback, |stale| describe_stale_read(clients, &stale)))
+        }
+        None if request.completed.is_some() => {
+            let reason =
+                failure_reason(&fork, id).map_or_else(String::new, |reason| fork.words.name("reason", reason.0));
+            (
+                values.len(),
+                format_message("why.client_refused", &[response_args.as_slice(), &[("reason", reason)]].concat()),
+            )
+        }
+        None => (values.len() + 1, format_message("why.silence", &[("span", format_duration(CLIENT_TIMEOUT))])),
+    };
+    let value = |(value, written_at): &(String, Option<Micros>)| {
+        let detail = written_at
+            .map_or_else(String::new, |at| format_message("choice.read.value.small", &[("at", format_instant(at))]));
+        choice(value.clone(), detail, feedback.clone())
+    };
+    let mut choices: Vec<Choice> = values.iter().map(value).collect();
+    for id in ["choice.read.refused", "choice.read.silence"] {
+        let detail = format_message(&format!("{id}.small"), &[("span", format_duration(CLIENT_TIMEOUT))]);
+        choices.push(choice(format_message(id, &[]), detail, feedback.clone()));
+    }
+    let prompt = format_message("ask.read", &[("who", request.process.to_string())]);
+    let deciding_event: Option<EventId> = request.completed.map(|(_, event)| event);
+    Ok(fork.into_question(prompt, choices, correct, deciding_event))
+}
+
+/// Values to offer as choices, with their write times: the last two written, or the returned value and the last one.
+fn candidate_values(clients: &ClientHistory, key: ShortText, returned: Option<&str>) -> Vec<(String, Option<Micros>)> {
+    let writes =
+        clients.all().filter(|(_, request)| !request.is_read && ShortText::from_u64(request.value).is_visible_to(key));
+    let mut values: Vec<(String, Option<Micros>)> =
+        writes.map(|(_, request)| (ShortText::from_u64(request.value).to_string(), Some(request.invoked.0))).collect();
+    if returned == Some(t!("read-no-value")) {
+        values.insert(0, (t!("read-no-value").into(), None));
+    }
+    while values.len() > MAX_CHOICES - 2 {
+        let oldest = values[0].0.as_str();
+        values.remove(usize::from(returned == Some(oldest)));
+    }
+    values
+}
+
+fn failure_reason(fork: &Fork, request_id: RequestId) -> Option<Reason> {
+    fork.sim.history().events().find_map(|event| match event.kind {
+        EventKind::ClientResponse { id, response: Response::Rejected(reason) | Response::Unknown(reason) }
+            if id == request_id =>
+        {
+            Some(reason)
+        }
+        _ => None,
+    })
+}

@@ -1,0 +1,100 @@
+//! Parses scenes files (see `docs/teaching.md`).
+
+use super::schema::{SceneDocument, ScenesDocument};
+use super::{FORMAT_VERSION, MAX_SCENES, Scene, Scenes};
+use conclave_engine::sim::time::Micros;
+use conclave_formats::document::embedded_run::parse_embedded_run;
+use conclave_formats::document::error::{DocumentError, ErrorList, Located};
+use conclave_formats::document::fields::{expect_integer, expect_list};
+use conclave_formats::document::parse::parse_document_with;
+use conclave_formats::document::units::DurationValue;
+use conclave_formats::link::ShareLink;
+use conclave_formats::syntax::parser::{Json, Value};
+use conclave_text::t;
+use serde::{Deserialize, Serialize};
+
+/// A trimmed string that is limited to `MAX_CHARS` characters when deserialized.
+#[derive(PartialEq, Default, Deserialize, Serialize)]
+#[serde(try_from = "String")]
+pub struct BoundedText<const MAX_CHARS: usize>(String);
+
+impl<const MAX_CHARS: usize> TryFrom<String> for BoundedText<MAX_CHARS> {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        if text.chars().count() > MAX_CHARS {
+            Err(t!("scenes-file-text-too-long", limit = MAX_CHARS))
+        } else {
+            Ok(BoundedText::new(&text))
+        }
+    }
+}
+
+impl<const MAX_CHARS: usize> BoundedText<MAX_CHARS> {
+    pub fn new(text: &str) -> Self {
+        BoundedText(text.trim().to_owned())
+    }
+}
+
+/// Parses a scenes file and validates each scene's run.
+///
+/// # Errors
+/// Returns at least one error, in file order.
+pub fn parse_scenes(source: &str) -> Result<Scenes, Vec<DocumentError>> {
+    parse_document_with(source, scenes_from_json)
+}
+
+/// Builds scenes from JSON that has already been parsed.
+///
+/// # Errors
+/// See `parse_scenes`.
+pub fn scenes_from_json(json: &Json) -> Result<Scenes, Vec<DocumentError>> {
+    let mut problems = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut problems) {
+        Some(scenes) if problems.is_empty() => Ok(scenes),
+        _ => Err(problems.into_sorted()),
+    }
+}
+
+fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Scenes> {
+    if let Some(node) = document.non_null_child("version")
+        && expect_integer(&node, 1, u64::MAX, problems)? > FORMAT_VERSION
+    {
+        return problems.report(&node, t!("scenes-file-newer"));
+    }
+    let fields: ScenesDocument<Json> = document.deserialize(problems)?;
+    let Some(list) = document.with_child("scenes", &fields.scenes) else {
+        return problems.report(&document.child_or_self("scenes"), t!("scenes-file-missing-scenes"));
+    };
+    let nodes = expect_list(&list, problems)?;
+    if nodes.len() > MAX_SCENES {
+        return problems.report(&list, t!("scenes-file-too-many", limit = MAX_SCENES));
+    }
+    let title = fields.title.unwrap_or_default().0;
+    Some(Scenes { title, scenes: nodes.iter().filter_map(|node| parse_scene(node, problems)).collect() })
+}
+
+/// Accepts a scene object or a bare link.
+fn parse_scene(node: &Located<'_>, problems: &mut ErrorList) -> Option<Scene> {
+    if matches!(node.json.value, Value::String(_)) {
+        return Some(Scene::new(parse_link(node, None, problems)?, String::new()));
+    }
+    let fields: SceneDocument = node.deserialize(problems)?;
+    let Some(run) = node.with_child("run", &fields.run) else {
+        return problems.report(&node.child_or_self("run"), t!("scenes-file-missing-run"));
+    };
+    let link = parse_link(&run, fields.at.map(|DurationValue(at)| at), problems)?;
+    Some(Scene { question: fields.question.0, is_interactive: fields.free, ..Scene::new(link, fields.caption.0) })
+}
+
+/// A link to the run paused at `at`. Without `at`, uses the link's own position or the default preview time.
+fn parse_link(node: &Located<'_>, at: Option<Micros>, problems: &mut ErrorList) -> Option<ShareLink> {
+    let source = parse_embedded_run(node, t!("scenes-two-runs"), problems)?;
+    if let (Some(link), None, None) = (&source.link, at, source.view.start) {
+        return Some(link.clone());
+    }
+    match source.player_at(&source.recordings[0], at) {
+        Ok(player) => Some(ShareLink::from_player(&player, source.link.and_then(|link| link.selection))),
+        Err(reason) => problems.report(node, reason),
+    }
+}

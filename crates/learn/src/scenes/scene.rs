@@ -1,0 +1,47 @@
+//! The `Scene` and `Scenes` types and their size limits.
+
+use conclave_formats::link::ShareLink;
+
+pub const MAX_SCENES: usize = 100;
+pub const MAX_TITLE_CHARS: usize = 120;
+/// Applies to a caption or a question.
+pub const MAX_TEXT_CHARS: usize = 600;
+/// Some clients and servers drop longer URLs.
+pub const MAX_URL_BYTES: usize = 8_000;
+
+/// A caption's first line is shown as a heading only up to this length.
+const MAX_HEADING_CHARS: usize = 70;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Scene {
+    /// A single run and the moment at which it is paused.
+    pub link: ShareLink,
+    pub caption: String,
+    pub question: String,
+    /// The viewer can inject faults right away.
+    pub is_interactive: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Scenes {
+    pub title: String,
+    pub scenes: Vec<Scene>,
+}
+
+impl Scene {
+    /// Creates a scene at the link's current moment, discarding how far the run had been played beyond it.
+    pub fn new(mut link: ShareLink, caption: String) -> Scene {
+        link.furthest = link.moment;
+        Scene { link, caption, question: String::new(), is_interactive: false }
+    }
+
+    /// Splits the caption into a heading (its first line) and a body. The heading is empty if that line is too long.
+    pub fn heading(&self) -> (&str, &str) {
+        let caption = self.caption.trim();
+        let (first, rest) = caption.split_once('\n').unwrap_or((caption, ""));
+        match first.chars().count() <= MAX_HEADING_CHARS {
+            true => (first.trim(), rest.trim()),
+            false => ("", caption),
+        }
+    }
+}

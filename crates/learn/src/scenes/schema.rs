@@ -1,0 +1,34 @@
+//! The serde types of a scene list file. Fields are declared in the order in which they are written.
+
+use super::parse::BoundedText;
+use super::{MAX_TEXT_CHARS, MAX_TITLE_CHARS};
+use conclave_formats::document::DurationValue;
+use conclave_formats::document::schema::is_default;
+use conclave_formats::syntax::parser::Json;
+use serde::{Deserialize, Serialize};
+
+/// A scene list file. `S` is the type of the list, so that the parser can handle scenes one at a time.
+#[derive(Default, Deserialize, Serialize)]
+pub struct ScenesDocument<S> {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub version: Option<u64>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub title: Option<BoundedText<MAX_TITLE_CHARS>>,
+    #[serde(default)]
+    pub scenes: S,
+}
+
+#[derive(Default, Deserialize, Serialize)]
+pub struct SceneDocument {
+    /// An inline scenario or a share link.
+    #[serde(default)]
+    pub run: Json,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub at: Option<DurationValue>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub caption: BoundedText<MAX_TEXT_CHARS>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub question: BoundedText<MAX_TEXT_CHARS>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub free: bool,
+}

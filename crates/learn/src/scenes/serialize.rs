@@ -1,0 +1,77 @@
+//! Serializes scenes to a file or a URL.
+
+use super::parse::BoundedText;
+use super::schema::{SceneDocument, ScenesDocument};
+use super::{MAX_URL_BYTES, Scene, Scenes};
+use conclave_formats::link::{LinkError, base64_checksum};
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::json_pretty;
+
+/// Increment this when existing releases would misread the new format.
+pub const FORMAT_VERSION: u64 = 1;
+
+/// The text that follows the last scene in a file.
+const FILE_SUFFIX: &str = "\n  ]\n}\n";
+const SCENE_LINE_PREFIX: &str = "\n    {";
+
+impl Scene {
+    /// With `for_url`, the run is written as a bare link payload to save space.
+    fn to_document(&self, for_url: bool) -> SceneDocument {
+        let payload = self.link.encode();
+        SceneDocument {
+            run: if for_url { payload } else { format!("#/play?s={payload}") }.into(),
+            at: None,
+            caption: BoundedText::new(&self.caption),
+            question: BoundedText::new(&self.question),
+            free: self.is_interactive,
+        }
+    }
+}
+
+impl Scenes {
+    /// The scenes file, with one line per scene.
+    pub fn to_json(&self) -> String {
+        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.to_document(false)).collect();
+        let title = Some(BoundedText::new(&self.title));
+        json_pretty::format_scenes(&ScenesDocument { version: Some(FORMAT_VERSION), title, scenes })
+    }
+
+    /// The value of the URL's `e=` parameter.
+    pub fn to_url_payload(&self) -> String {
+        let scenes: Vec<SceneDocument> = self.scenes.iter().map(|scene| scene.to_document(true)).collect();
+        let title = (!self.title.is_empty()).then(|| BoundedText::new(&self.title));
+        base64_checksum::encode_envelope(to_json_line(&ScenesDocument { version: None, title, scenes }).as_bytes())
+    }
+
+    /// Decodes the output of `to_url_payload` into the text of a scenes file.
+    ///
+    /// # Errors
+    /// The payload is damaged or comes from a newer version.
+    pub fn decode_url_payload(payload: &str) -> Result<String, LinkError> {
+        let bytes = base64_checksum::decode_envelope_with_limit(&base64_checksum::trim_envelope(payload), usize::MAX)?;
+        String::from_utf8(bytes).map_err(|_| LinkError::Corrupted)
+    }
+
+    /// The URL that opens these scenes in the web app hosted at `base`.
+    ///
+    /// # Errors
+    /// Returns the URL's length if it exceeds `MAX_URL_BYTES`.
+    pub fn to_url(&self, base: &str) -> Result<String, usize> {
+        let url = format!("{base}{}", self.to_fragment());
+        if url.len() > MAX_URL_BYTES { Err(url.len()) } else { Ok(url) }
+    }
+
+    /// The URL fragment, with no length limit. Exported files use it to embed their own URL.
+    pub fn to_fragment(&self) -> String {
+        format!("#/learn/scenes/1?e={}", self.to_url_payload())
+    }
+}
+
+/// Appends a scene to a scenes file and returns the new text and scene count, or `None` if `Scenes::to_json` did not
+/// write the file. This edits the text without parsing it, because the protocols that the file uses may not be loaded.
+pub fn append_scene(text: &str, scene: &Scene) -> Option<(String, usize)> {
+    let head = text.strip_suffix(FILE_SUFFIX)?;
+    let count = head.matches(SCENE_LINE_PREFIX).count();
+    let comma = if count > 0 { "," } else { "" };
+    Some((format!("{head}{comma}\n    {}{FILE_SUFFIX}", to_json_line(&scene.to_document(false))), count + 1))
+}

@@ -1,0 +1,139 @@
+//! Suggests what the user should try next in a run. The web app offers the suggestion as its primary button.
+
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteOutcome};
+use conclave_engine::sim::fencing::workload::WorkerStage;
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::headline::{is_isolated_candidate, reachable_voters};
+use conclave_text::lookup::Words;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Suggestion {
+    Crash,
+    Partition,
+    SplitVote,
+    Heal,
+    Restart,
+    /// Have the leader write to the store, so that split brain has visible consequences.
+    StartWorkload,
+    Pause,
+    Resume,
+    /// Repeat the experiment with fencing enabled.
+    EnableFencing,
+    /// No action is needed, because something is about to happen.
+    Watch,
+}
+
+/// Adjusts a fault so that its effect shows at the store. An isolated leader can still reach the store, and a resumed
+/// leader continues its work before it reads its messages.
+pub fn adapt_for_store(fault: Fault) -> Fault {
+    match fault {
+        Fault::Isolate(target) => Fault::Partition(vec![Vec::new(), vec![target]]),
+        Fault::Resume(target, _) => Fault::Resume(target, ResumeOrder::TimersFirst),
+        fault => fault,
+    }
+}
+
+/// Hint key for algorithms whose leader steps down in time when partitioned, so that only a pause causes stale writes.
+pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
+
+/// Suggests the next step of the fencing demonstration, or `None` once it is complete.
+pub type StoreSuggester = fn(&Words, &dyn Simulation) -> Option<Suggestion>;
+
+pub fn suggest_next(words: &Words, sim: &dyn Simulation, store_suggester: StoreSuggester) -> Suggestion {
+    let uses_quorum = words.requires_majority();
+    let kernel = sim.kernel();
+    let nodes = || kernel.topology.nodes();
+    let voters = kernel.members.voters;
+    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let voters_up = nodes().filter(|node| is_up(node) && voters.contains(*node)).count();
+    let needs_connectivity = uses_quorum || kernel.topology.servers > 0;
+    let is_candidate = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)].role == Role::Candidate;
+    let is_partitioned = nodes().any(|from| nodes().any(|to| kernel.network.is_cut(from, to)));
+    let leader = kernel.resolve(Target::Leader);
+    let was_tried =
+        |predicate: fn(&Fault) -> bool| kernel.history.actions.iter().any(|action| predicate(&action.fault));
+    let has_workload = kernel.workload.job != Job::None;
+    match leader {
+        // Without a quorum, no candidate can win and no leader can commit.
+        _ if uses_quorum && 2 * voters_up <= voters.len() => Suggestion::Restart,
+        _ if is_partitioned && needs_connectivity && !nodes().any(|node| is_up(&node) && is_connected(sim, node)) => {
+            Suggestion::Heal
+        }
+        _ if nodes().any(|node| is_candidate(node) && !is_isolated_candidate(sim, node)) => Suggestion::Watch,
+        Some(_) if has_workload && let Some(next) = store_suggester(words, sim) => next,
+        // Suggest healing only after the nodes that lost their leader have elected a new one.
+        Some(leader) if is_partitioned => match kernel.metrics.has_multiple_leaders() || is_connected(sim, leader) {
+            true => Suggestion::Heal,
+            false => Suggestion::Watch,
+        },
+        None => Suggestion::Watch,
+        Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
+        Some(_) if !has_workload => Suggestion::StartWorkload,
+        Some(_) if uses_quorum && !was_tried(|fault| matches!(fault, Fault::TimeoutNow(_))) => Suggestion::SplitVote,
+        Some(_) => Suggestion::Watch,
+    }
+}
+
+/// Whether the node can reach the coordination service or, if there is none, a quorum of voters.
+fn is_connected(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let kernel = sim.kernel();
+    let nodes = usize::from(kernel.topology.nodes);
+    let mut servers = (nodes..kernel.topology.process_count()).map(|slot| kernel.topology.process_at(slot)).peekable();
+    match servers.peek() {
+        Some(_) => servers.any(|server| !kernel.network.is_cut(node, server) && !kernel.network.is_cut(server, node)),
+        None => 2 * reachable_voters(sim, node) > kernel.members.voters.len(),
+    }
+}
+
+/// Whether a former leader still has a write in progress.
+fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
+    let kernel = sim.kernel();
+    let mut others = kernel.topology.nodes().filter(|&node| node != leader);
+    let is_stale_write = |flight: &Flight| {
+        let message = &flight.message;
+        flight.state == FlightState::InFlight && message.to == ProcessId::Store && message.from != leader
+    };
+    others.any(|node| matches!(kernel.workers[kernel.topology.slot(node)].stage, WorkerStage::Processing { .. }))
+        || kernel.flights.iter().any(is_stale_write)
+}
+
+/// Guides the user through the fencing demonstration: a stale leader corrupts the store, then fencing rejects its
+/// writes.
+pub fn suggest_for_store(words: &Words, sim: &dyn Simulation) -> Option<Suggestion> {
+    let kernel = sim.kernel();
+    let store = &kernel.store;
+    let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
+    let (fencing, damage) = (store.config.fencing, store.stats);
+    let is_unfenced = !has_tokens || fencing != FencingMode::On;
+    if is_unfenced && damage.corrupted > 0 {
+        return Some(Suggestion::EnableFencing);
+    }
+    if has_tokens && fencing != FencingMode::Off && damage.rejected > 0 {
+        return None;
+    }
+    let is_paused = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Paused;
+    let can_write = |process: ProcessId| {
+        let is_working =
+            !matches!(kernel.workers[kernel.topology.slot(process)].stage, WorkerStage::Idle | WorkerStage::Fenced);
+        is_working && !kernel.network.is_cut(process, ProcessId::Store)
+    };
+    let leader = kernel.resolve(Target::Leader)?;
+    let elected_at = kernel.metrics.tenures.iter().rev().find(|tenure| tenure.process == leader)?.from;
+    let mut recent_rows = store.ledger.iter().rev().take_while(|row| row.at >= elected_at);
+    let has_written = recent_rows.any(|row| row.writer == leader && row.outcome == WriteOutcome::Accepted);
+    match kernel.resolve(Target::OldLeader) {
+        // Wait for the new leader's first write. Until then, the old leader's write would not be stale.
+        Some(old) if is_paused(old) => Some(if has_written { Suggestion::Resume } else { Suggestion::Watch }),
+        // The old leader cannot reach the store or never started working, so it will not write.
+        Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
+        Some(_) => Some(Suggestion::Watch),
+        None if is_paused(leader) || !is_connected(sim, leader) => Some(Suggestion::Watch),
+        None if !has_written || has_pending_stale_write(sim, leader) => Some(Suggestion::Watch),
+        None => Some(if words.find(PAUSE_ONLY_HINT).is_some() { Suggestion::Pause } else { Suggestion::Partition }),
+    }
+}

@@ -1,0 +1,175 @@
+//! A learner's progress in the trainer, with spaced repetition of missed items. Times are in seconds from any fixed
+//! epoch.
+
+use crate::content::{ContentError, parse_content};
+use conclave_formats::syntax::json_compact::to_json_line;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+const MINUTE_S: u64 = 60;
+const DAY_S: u64 = 86_400;
+/// Delay before each review of a missed item. A correct answer advances to the next delay, and after the last one the
+/// item is learned.
+const REVIEW_INTERVALS_S: [u64; 4] = [10 * MINUTE_S, DAY_S, 3 * DAY_S, 7 * DAY_S];
+/// The `kind` field that identifies a progress file.
+const FILE_KIND: &str = "conclave-trainer";
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct ItemProgress {
+    pub correct: u64,
+    pub missed: u64,
+    pub last_seen_s: u64,
+    /// Index into `REVIEW_INTERVALS_S` and time of the next review. `None` if the item was never missed or has been
+    /// learned.
+    due: Option<(usize, u64)>,
+}
+
+/// Progress by item id, such as `interview/split-brain`, `practice/raft-crash/winner` or `lesson/zab`.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct TrainerProgress {
+    entries: BTreeMap<String, ItemProgress>,
+}
+
+impl TrainerProgress {
+    pub fn get(&self, id: &str) -> Option<&ItemProgress> {
+        self.entries.get(id)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.entries.is_empty()
+    }
+
+    pub fn record_read(&mut self, id: &str, now: u64) {
+        self.entries.entry(id.to_owned()).or_default().last_seen_s = now;
+    }
+
+    pub fn record_answer(&mut self, id: &str, is_correct: bool, now: u64) {
+        let entry = self.entries.entry(id.to_owned()).or_default();
+        entry.last_seen_s = now;
+        entry.correct += u64::from(is_correct);
+        entry.missed += u64::from(!is_correct);
+        let next = match entry.due {
+            _ if !is_correct => Some(0),
+            // A correct answer before the review is due does not advance the schedule.
+            Some((step, at)) if now < at => Some(step),
+            Some((step, _)) => Some(step + 1),
+            None => None,
+        };
+        entry.due = next.and_then(|step| Some((step, now + REVIEW_INTERVALS_S.get(step)?)));
+    }
+
+    /// Ids that start with `prefix` and are due for review, most overdue first.
+    pub fn due<'a>(&'a self, prefix: &'a str, now: u64) -> Vec<&'a str> {
+        let mut due: Vec<(u64, &str)> = self.scheduled(prefix).filter(|&(at, _)| at <= now).collect();
+        due.sort_unstable();
+        due.into_iter().map(|(_, id)| id).collect()
+    }
+
+    /// The review time and id of every missed, not yet learned item whose id starts with `prefix`.
+    pub fn scheduled<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (u64, &'a str)> {
+        let entries = self.entries.iter().filter(move |(id, _)| id.starts_with(prefix));
+        entries.filter_map(|(id, entry)| Some((entry.due?.1, id.as_str())))
+    }
+
+    /// Returns (items seen, correct answers, misses) for the ids that start with `prefix`.
+    pub fn totals(&self, prefix: &str) -> (u64, u64, u64) {
+        let entries = self.entries.iter().filter(|(id, _)| id.starts_with(prefix));
+        entries.fold((0, 0, 0), |(seen, correct, missed), (_, entry)| {
+            (seen + 1, correct + entry.correct, missed + entry.missed)
+        })
+    }
+
+    /// Merges progress from another device, keeping the more recent entry for each item.
+    pub fn merge(&mut self, other: TrainerProgress) {
+        for (id, entry) in other.entries {
+            let existing = self.entries.entry(id).or_default();
+            if entry.last_seen_s >= existing.last_seen_s {
+                *existing = entry;
+            }
+        }
+    }
+
+    pub fn to_json(&self) -> String {
+        let entry = |(id, entry): (&String, &ItemProgress)| {
+            let &ItemProgress { correct, missed, last_seen_s, due } = entry;
+            let (step, due_s) = due.unzip();
+            (id.clone(), StoredItem { right: correct, missed, last_s: last_seen_s, step, due_s })
+        };
+        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries: self.entries.iter().map(entry).collect() })
+    }
+
+    /// # Errors
+    /// The text is not a progress file.
+    pub fn parse(text: &str) -> Result<TrainerProgress, ContentError> {
+        let file: ProgressFile = parse_content(text)?;
+        if file.kind != FILE_KIND {
+            return Err(FILE_KIND.into());
+        }
+        let entry = |(id, stored): (String, StoredItem)| {
+            let StoredItem { right: correct, missed, last_s, step, due_s } = stored;
+            (
+                id,
+                ItemProgress {
+                    correct,
+                    missed,
+                    last_seen_s: last_s,
+                    due: step.map(|step| step.min(REVIEW_INTERVALS_S.len() - 1)).zip(due_s),
+                },
+            )
+        };
+        Ok(TrainerProgress { entries: file.entries.into_iter().map(entry).collect() })
+    }
+}
+
+/// The format used to store and export progress.
+#[derive(Serialize, Deserialize)]
+struct ProgressFile {
+    kind: String,
+    entries: BTreeMap<String, StoredItem>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct StoredItem {
+    right: u64,
+    missed: u64,
+    last_s: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    step: Option<usize>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    due_s: Option<u64>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn missed_item_is_reviewed_until_learned() {
+        let (mut progress, id) = (TrainerProgress::default(), "interview/isr");
+        progress.record_answer(id, true, 0);
+        assert!(progress.due("", 100 * DAY_S).is_empty(), "never missed");
+        progress.record_answer(id, false, 0);
+        assert!(progress.due("", 9 * MINUTE_S).is_empty());
+        let mut now = 0;
+        for interval in REVIEW_INTERVALS_S {
+            now += interval;
+            assert_eq!(progress.due("interview/", now), [id]);
+            progress.record_answer(id, true, now);
+            assert!(progress.due("", now).is_empty());
+        }
+        assert!(progress.due("", now + 100 * DAY_S).is_empty(), "the item is learned");
+    }
+
+    #[test]
+    fn merge_keeps_the_more_recent_entry() {
+        let (mut local, mut remote) = (TrainerProgress::default(), TrainerProgress::default());
+        local.record_answer("a", false, 10);
+        local.record_read("b", 10);
+        remote.record_answer("a", true, 20);
+        remote.merge(TrainerProgress::parse(&local.to_json()).expect("exported progress parses"));
+        assert_eq!((remote.totals("a"), remote.totals("b")), ((1, 1, 0), (1, 0, 0)));
+        assert!(
+            TrainerProgress::parse("{}").is_err() && TrainerProgress::parse("{\"kind\":\"x\",\"entries\":{}}").is_err()
+        );
+    }
+}

@@ -1,0 +1,166 @@
+//! Detects clock jumps in the middle of a log and shifts the later timestamps to make time continuous.
+
+use super::clock_skew::{ClockOffset, EventRef, Transit, message_transits};
+use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::registry::LogSource;
+use crate::split::member_names::{MemberId, MemberNames};
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::BTreeMap;
+
+/// More backward jumps than this suggest concatenated logs rather than an adjusted clock.
+const MAX_BACKWARD_JUMPS: usize = 3;
+
+/// Smaller differences may just be network or logging delay.
+const MIN_JUMP: LogTime = SECOND;
+
+/// A log that outlasts all others by this much, after an equally long silence, had its clock set forward.
+const MIN_OVERHANG: LogTime = 600 * SECOND;
+
+/// Removes backward jumps so that lines are in time order. An older log segment appended later is left alone. It is
+/// recognized by ending before the rest begins and having no higher term.
+pub fn correct_backward_jumps(sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let mut jumps = Vec::new();
+    for (index, source) in
+        sources.iter_mut().enumerate().filter(|(_, source)| source.backward_jumps.len() <= MAX_BACKWARD_JUMPS)
+    {
+        for (first_event, first_line) in source.backward_jumps.clone() {
+            let (before, after) = source.lines.split_at(first_line);
+            let (Some(first), Some(last)) = (before.iter().map(|line| line.0).min(), before.last()) else { continue };
+            let offset = last.0 - after[0].0;
+            let highest_term = |events: &[LogEvent]| {
+                events.iter().filter(|event| event.source == index).filter_map(|event| event.kind.term()).max()
+            };
+            let (earlier, later) = events.split_at(first_event.min(events.len()));
+            let is_older = after.iter().all(|line| line.0 < first) && highest_term(later) <= highest_term(earlier);
+            if offset <= 0 || is_older {
+                continue;
+            }
+            let member = source.writer;
+            shift(source, index, events, (first_event, first_line), offset);
+            jumps.push(ClockOffset { member, offset });
+        }
+    }
+    jumps
+}
+
+/// Removes the false silences that forward jumps leave. A jump is proven when messages appear to arrive before they
+/// were sent, although earlier ones did not.
+pub fn correct_forward_jumps(
+    names: &MemberNames,
+    sources: &mut [LogSource],
+    events: &mut [LogEvent],
+) -> Vec<ClockOffset> {
+    let mut jumps = Vec::new();
+    let mut transits = message_transits(names, events);
+    for index in 0..sources.len() {
+        if sources[index].silences.is_empty() {
+            continue;
+        }
+        let jump = jump_from_messages(names, sources, index, &transits)
+            .or_else(|| jump_from_overhang(names, sources, index, events));
+        if let Some((position, offset)) = jump {
+            let source = &mut sources[index];
+            let member = source.writer;
+            shift(source, index, events, position, -offset);
+            jumps.push(ClockOffset { member, offset });
+            transits = message_transits(names, events);
+        }
+    }
+    jumps
+}
+
+/// Adds `offset` to a source's times from `position` on, given as (event index, line index).
+fn shift(source: &mut LogSource, index: usize, events: &mut [LogEvent], position: (usize, usize), offset: LogTime) {
+    source.lines[position.1..].iter_mut().for_each(|line| line.0 += offset);
+    for event in events.iter_mut().skip(position.0).filter(|event| event.source == index) {
+        event.at += offset;
+        if let LogEventKind::ClockAhead { offset: measured, .. } = &mut event.kind {
+            *measured += offset;
+        }
+    }
+}
+
+fn first_line_time(source: &LogSource) -> Option<LogTime> {
+    source.lines.first().map(|line| line.0)
+}
+
+fn silence_length(source: &LogSource, silence: (usize, usize)) -> LogTime {
+    source.lines[silence.1].0 - source.lines[silence.1 - 1].0
+}
+
+/// The silence that hides a forward jump and the size of the jump, as proven by message timestamps.
+fn jump_from_messages(
+    names: &MemberNames,
+    sources: &[LogSource],
+    index: usize,
+    transits: &[Transit],
+) -> Option<((usize, usize), LogTime)> {
+    let source = &sources[index];
+    let member = names.resolve(source.writer);
+    let index_in_source = |event_ref: &Option<EventRef>| {
+        event_ref.filter(|event_ref| event_ref.source == index).map(|event_ref| event_ref.index)
+    };
+    // Per peer: (event index, the most that this clock can have been ahead until then).
+    let mut upper_bounds: BTreeMap<MemberId, Vec<(usize, LogTime)>> = BTreeMap::new();
+    for transit in transits.iter().filter(|transit| transit.to == member) {
+        upper_bounds
+            .entry(transit.from)
+            .or_default()
+            .extend(index_in_source(&transit.received).map(|position| (position + 1, transit.delay)));
+    }
+    let implied_jump = |transit: &Transit| {
+        let (other, position, min_offset) = (transit.to, index_in_source(&transit.sent)?, -transit.delay);
+        let bounds = upper_bounds.get(&other).into_iter().flatten().filter(|&&(before, _)| before <= position);
+        // Without an earlier message, assume that logs that start together had synchronized clocks.
+        let initial_bound = || {
+            let others = sources.iter().filter(|source| names.resolve(source.writer) == other);
+            let start_gap = first_line_time(source)? - others.filter_map(first_line_time).min()?;
+            (start_gap.abs() < min_offset / 4).then_some((0, 0))
+        };
+        let bound =
+            bounds.copied().min_by_key(|&(_, max_offset)| max_offset).filter(|&(_, max_offset)| max_offset < MIN_JUMP);
+        let (after, before) = bound.or_else(initial_bound)?;
+        (min_offset - before > MIN_JUMP).then_some((after, position, min_offset - before))
+    };
+    let sent = transits.iter().filter(|transit| transit.from == member);
+    let (after, until, offset) = sent.filter_map(implied_jump).max_by_key(|&(.., offset)| offset)?;
+    let between = source.silences.iter().copied().filter(|(event, _)| (after..=until).contains(event));
+    let position = between
+        .filter(|&silence| silence_length(source, silence) >= offset - MIN_JUMP / 2)
+        .max_by_key(|&silence| silence_length(source, silence))?;
+    Some((position, offset.min(silence_length(source, position))))
+}
+
+/// Detects a forward jump in a log that still talks to its peers long after their logs end, following a silence of
+/// about the same length.
+fn jump_from_overhang(
+    names: &MemberNames,
+    sources: &[LogSource],
+    index: usize,
+    events: &[LogEvent],
+) -> Option<((usize, usize), LogTime)> {
+    let source = &sources[index];
+    let position = source.silences.iter().copied().max_by_key(|&silence| silence_length(source, silence))?;
+    if silence_length(source, position) < MIN_OVERHANG {
+        return None;
+    }
+    let member = names.resolve(source.writer);
+    let others = sources.iter().filter(|source| names.resolve(source.writer) != member);
+    let ends: Vec<LogTime> = others.filter_map(|source| Some(source.lines.last()?.0)).collect();
+    let offset = source.lines.last()?.0 - ends.iter().max()?;
+    let mut later = events.iter().skip(position.0).filter(|event| event.source == index).peekable();
+    let has_restarted = later.peek().is_none_or(|event| event.kind == LogEventKind::Started);
+    let has_peer_activity = later.any(|event| {
+        matches!(
+            event.kind,
+            LogEventKind::BecameLeader { .. }
+                | LogEventKind::BecameFollower { .. }
+                | LogEventKind::BecameCandidate { .. }
+                | LogEventKind::LostLeader { .. }
+        )
+    });
+    let has_overhang =
+        ends.len() > 1 && (MIN_OVERHANG..silence_length(source, position) + MIN_OVERHANG / 10).contains(&offset);
+    (has_overhang && has_peer_activity && !has_restarted)
+        .then_some((position, offset.min(silence_length(source, position))))
+}

@@ -1,0 +1,223 @@
+//! Detects and corrects clock skew between members, using messages that appear to arrive before they were sent.
+
+use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::registry::LogSource;
+use crate::split::member_names::{MemberId, MemberNames};
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How long after an event its line may be logged.
+const TOLERANCE: LogTime = SECOND / 4;
+
+/// Time zone offsets are multiples of 15 minutes.
+const QUARTER_HOUR: LogTime = 900 * SECOND;
+
+/// The logs of one incident start and end within this time of each other.
+const SPAN_TOLERANCE: LogTime = 60 * SECOND;
+
+/// How far a member's clock was ahead of the others. Negative if it was behind.
+#[derive(Clone, Copy, Debug)]
+pub struct ClockOffset {
+    pub member: MemberId,
+    pub offset: LogTime,
+}
+
+impl ClockOffset {
+    /// Whether the offset is a time zone difference rather than skew.
+    pub fn is_time_zone(&self) -> bool {
+        self.offset % QUARTER_HOUR == 0
+    }
+}
+
+/// Shifts skewed logs to the median clock and returns the offsets that it corrected.
+pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let min_delays = shortest_delays(names, events);
+    let compared: Vec<MemberId> = min_delays.keys().flat_map(|&(one, other)| [one, other]).collect();
+    let mut offsets: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    // Handle one group of members connected by messages at a time.
+    while let Some(&first) = compared.iter().find(|id| !offsets.contains_key(id)) {
+        let mut group = offsets_relative_to(first, &min_delays);
+        let connected = offsets_from_connections(names, events, &group);
+        group.extend(connected.into_iter().filter(|(member, _)| !compared.contains(member)));
+        let mut sorted: Vec<LogTime> = group.values().copied().collect();
+        sorted.sort_unstable();
+        let median = sorted.get(sorted.len().saturating_sub(1) / 2).copied().unwrap_or(0);
+        // An offset of almost exactly whole hours is a time zone.
+        let rounded = |offset: LogTime| match time_zone_offset(offset.abs()) {
+            0 => offset,
+            zone => zone * offset.signum(),
+        };
+        offsets.extend(group.into_iter().map(|(member, offset)| (member, rounded(offset - median))));
+    }
+    offsets.retain(|_, offset| offset.abs() > TOLERANCE);
+    let offset_of = |member: MemberId| offsets.get(&names.resolve(member)).copied().unwrap_or(0);
+    let source_offsets: Vec<LogTime> = sources.iter().map(|source| offset_of(source.writer)).collect();
+    for event in events {
+        event.at -= source_offsets[event.source];
+    }
+    for (source, offset) in sources.iter_mut().zip(&source_offsets) {
+        source.lines.iter_mut().for_each(|line| line.0 -= offset);
+    }
+    offsets.into_iter().map(|(member, offset)| ClockOffset { member, offset }).collect()
+}
+
+/// Detects time zones without messages: a log whose span matches at least two others except for a time zone offset is
+/// shifted to the zone of the majority, or of the first log.
+pub fn align_time_zones(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {
+    let span = |source: &LogSource| Some((source.lines.first()?.0, source.lines.last()?.0));
+    let mut spans: Vec<(MemberId, Option<(LogTime, LogTime)>)> =
+        sources.iter().map(|source| (names.resolve(source.writer), span(source))).collect();
+    let mut corrections = Vec::new();
+    for (index, source) in sources.iter_mut().enumerate() {
+        let (own, Some((from, until))) = spans[index] else { continue };
+        let others = || spans.iter().filter(|(member, _)| *member != own).filter_map(|(_, span)| *span);
+        let zone_offset_from = |(start, end): (LogTime, LogTime)| {
+            let offset = (from - start + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
+            let is_near = |ours: LogTime, theirs: LogTime| (ours - offset - theirs).abs() < SPAN_TOLERANCE;
+            (is_near(from, start) && is_near(until, end)).then_some(offset)
+        };
+        if others().any(|(start, end)| start <= until && from <= end) {
+            continue;
+        }
+        let candidates: Vec<LogTime> = others().filter_map(zone_offset_from).collect();
+        let shared = candidates.iter().find(|offset| candidates.iter().filter(|other| other == offset).count() > 1);
+        let offset = shared.or(candidates.first().filter(|_| index > 0 && candidates.len() > 1));
+        if let Some(&offset) = offset.filter(|&&offset| offset != 0) {
+            source.lines.iter_mut().for_each(|line| line.0 -= offset);
+            events.iter_mut().filter(|event| event.source == index).for_each(|event| event.at -= offset);
+            spans[index].1 = Some((from - offset, until - offset));
+            corrections.push(ClockOffset { member: own, offset });
+        }
+    }
+    corrections
+}
+
+/// Each reachable member's clock offset from `first`, following the most precise links.
+fn offsets_relative_to(
+    first: MemberId,
+    min_delays: &BTreeMap<(MemberId, MemberId), LogTime>,
+) -> BTreeMap<MemberId, LogTime> {
+    let mut offsets = BTreeMap::from([(first, 0)]);
+    let delay = |from: MemberId, to: MemberId| min_delays.get(&(from, to)).copied();
+    loop {
+        let pairs = min_delays.keys().flat_map(|&(one, other)| [(one, other), (other, one)]);
+        let next = pairs
+            .filter(|(known, new)| offsets.contains_key(known) && !offsets.contains_key(new))
+            .min_by_key(|&(known, new)| uncertainty(delay(known, new), delay(new, known)));
+        let Some((known, new)) = next else { break };
+        let offset = offsets[&known] + proven_offset(delay(known, new), delay(new, known));
+        offsets.insert(new, offset);
+    }
+    offsets
+}
+
+/// Identifies an event by its source and its index among all events.
+#[derive(Clone, Copy)]
+pub struct EventRef {
+    pub source: usize,
+    pub index: usize,
+}
+
+/// A message's transit time, measured with the clocks of its sender and receiver.
+pub struct Transit {
+    pub from: MemberId,
+    pub to: MemberId,
+    pub delay: LogTime,
+    /// `None` if only the other member logged a measurement.
+    pub sent: Option<EventRef>,
+    pub received: Option<EventRef>,
+}
+
+pub fn message_transits(names: &MemberNames, events: &[LogEvent]) -> Vec<Transit> {
+    let mut sent: BTreeMap<(MemberId, u64), (LogTime, EventRef)> = BTreeMap::new();
+    let mut received: BTreeMap<(MemberId, MemberId, u64), (LogTime, EventRef)> = BTreeMap::new();
+    let mut transits = Vec::new();
+    for (index, event) in events.iter().enumerate() {
+        let event_ref = EventRef { source: event.source, index };
+        let (own, now) = (names.resolve(event.member), (event.at, event_ref));
+        let first = match event.kind {
+            LogEventKind::Sent(message) => sent.entry((own, message)).or_insert(now),
+            LogEventKind::Received { from, message } => {
+                received.entry((names.resolve(from), own, message)).or_insert(now)
+            }
+            LogEventKind::ClockAhead { peer, offset } => {
+                let peer = names.resolve(peer);
+                transits.push(Transit { from: own, to: peer, delay: -offset, sent: Some(event_ref), received: None });
+                transits.push(Transit { from: peer, to: own, delay: offset, sent: None, received: Some(event_ref) });
+                continue;
+            }
+            _ => continue,
+        };
+        if now.0 < first.0 {
+            *first = now;
+        }
+    }
+    for ((from, to, message), (at, event_ref)) in received {
+        if let Some(&(sent_at, start)) = sent.get(&(from, message)).filter(|_| from != to) {
+            transits.push(Transit { from, to, delay: at - sent_at, sent: Some(start), received: Some(event_ref) });
+        }
+    }
+    transits
+}
+
+/// The minimum delay for each (sender, receiver) pair.
+fn shortest_delays(names: &MemberNames, events: &[LogEvent]) -> BTreeMap<(MemberId, MemberId), LogTime> {
+    let mut delays: BTreeMap<(MemberId, MemberId), LogTime> = BTreeMap::new();
+    for Transit { from, to, delay, .. } in message_transits(names, events) {
+        let shortest = delays.entry((from, to)).or_insert(delay);
+        *shortest = delay.min(*shortest);
+    }
+    delays
+}
+
+/// The width of the range of offsets that the messages allow. Unbounded without messages in both directions.
+fn uncertainty(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
+    outbound.zip(inbound).map_or(LogTime::MAX, |(outbound, inbound)| outbound + inbound)
+}
+
+/// Gives a member without matched messages the offset of a peer that logged their connection at the same time.
+fn offsets_from_connections(
+    names: &MemberNames,
+    events: &[LogEvent],
+    offsets: &BTreeMap<MemberId, LogTime>,
+) -> BTreeMap<MemberId, LogTime> {
+    let connections: BTreeSet<(MemberId, MemberId, LogTime)> = events
+        .iter()
+        .filter_map(|event| match event.kind {
+            LogEventKind::FoundPeer { peer } => Some((names.resolve(event.member), names.resolve(peer), event.at)),
+            _ => None,
+        })
+        .collect();
+    let mut connected = BTreeMap::new();
+    for &(member, peer, at) in &connections {
+        let mut peer_events = connections.range((peer, member, at - TOLERANCE)..=(peer, member, at + TOLERANCE));
+        if !offsets.contains_key(&member)
+            && let Some(&offset) = offsets.get(&peer)
+            && peer_events.next().is_some()
+        {
+            connected.insert(member, offset);
+        }
+    }
+    connected
+}
+
+/// How far the second clock must be ahead, given that no message arrives before it is sent.
+fn proven_offset(outbound: Option<LogTime>, inbound: Option<LogTime>) -> LogTime {
+    let (max_offset, min_offset) = (outbound.unwrap_or(LogTime::MAX), inbound.map_or(LogTime::MIN, |inbound| -inbound));
+    match (outbound, inbound) {
+        _ if max_offset < -TOLERANCE => max_offset,
+        _ if min_offset > TOLERANCE => min_offset,
+        (Some(outbound), None) => time_zone_offset(outbound),
+        (None, Some(inbound)) => -time_zone_offset(inbound),
+        _ => 0,
+    }
+}
+
+/// The time zone offset that `delay` matches within 2 s, or 0. Timestamps without a zone cause such delays.
+fn time_zone_offset(delay: LogTime) -> LogTime {
+    let rounded = (delay + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR) * QUARTER_HOUR;
+    match rounded > QUARTER_HOUR && (delay - rounded).abs() < 2 * SECOND {
+        true => rounded,
+        false => 0,
+    }
+}

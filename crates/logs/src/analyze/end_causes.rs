@@ -1,0 +1,220 @@
+//! Determines why a tenure ended.
+
+use super::cluster_log::{ClusterLog, SLACK};
+use super::isolation::{Isolation, detect_isolation};
+use super::outages::Outage;
+use super::tenures::{Tenure, TenureEnd};
+use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+
+/// How long a restart, handover request or store failure remains a plausible cause.
+const CAUSE_WINDOW: LogTime = 30 * SECOND;
+
+/// A member that logs at least this often is not paused.
+const MAX_STEADY_GAP: LogTime = SECOND / 5;
+
+/// More lines than a leader could log while one message is in flight.
+const MAX_IN_FLIGHT_LINES: usize = 20;
+
+/// How a leader stopped, or what evidence shows that it did.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StopKind {
+    /// Its log records a shutdown request.
+    Requested,
+    /// A trace records the crash.
+    Crashed,
+    Paused,
+    /// Peers lost their connections, and its log ends or shows a restart.
+    ConnectionLost,
+    /// Peers lost their connections, and its log is not available.
+    LogMissing,
+    /// The only evidence is a break in its own log.
+    LogGap,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum EndCause {
+    /// `requested_by` is the leader that logged the handover. `for_shutdown` means that a shutdown request triggered
+    /// it.
+    HandedOver {
+        to: MemberId,
+        requested_by: Option<MemberId>,
+        for_shutdown: bool,
+    },
+    Stopped {
+        back_at: Option<LogTime>,
+        stop_kind: StopKind,
+    },
+    /// The leader stopped logging, and either resumed without a restart or never logged again.
+    Silent {
+        resumed_at: Option<LogTime>,
+    },
+    /// `is_logged` is true if the leader logged the lost quorum itself.
+    LostQuorum {
+        missing: Vec<MemberId>,
+        is_logged: bool,
+    },
+    /// `is_logged` is true if the leader logged that it stepped down.
+    Isolated {
+        isolation: Isolation,
+        is_logged: bool,
+    },
+    /// Another member started an election in a higher term although the leader was healthy.
+    Deposed {
+        by: MemberId,
+        back_at: Option<LogTime>,
+        /// The candidate had timed out waiting for the leader.
+        missed_heartbeats: bool,
+    },
+    StoreFailed {
+        from: LogTime,
+    },
+    /// The leader logged a fatal error.
+    FatalError {
+        disk_full: bool,
+        back_at: Option<LogTime>,
+    },
+    /// Its peers or an operator removed the leader from the cluster.
+    Left,
+    Unknown,
+}
+
+/// Why `tenure` ended, or `None` if it did not. `next` is the tenure that follows it.
+pub fn end_cause(log: &ClusterLog, outages: &[Outage], tenure: &Tenure, next: Option<&Tenure>) -> Option<EndCause> {
+    let (leader, at) = (tenure.leader, tenure.until?);
+    if let Some(next) = next.filter(|next| next.planned) {
+        let requested_by =
+            log.events_between(at - CAUSE_WINDOW, at + SLACK).iter().rev().find_map(|event| match event.kind {
+                LogEventKind::Handover { .. } if event.member == leader => Some(leader),
+                _ => None,
+            });
+        // A shutdown can trigger a handover, and a handover can trigger a brief shutdown. The first one is the cause.
+        let recent = log.events_between(at - CAUSE_WINDOW, at + SLACK);
+        let first = recent
+            .iter()
+            .find(|event| matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::Handover { .. }));
+        let for_shutdown =
+            first.is_some_and(|event| event.kind == LogEventKind::ShutdownRequested && event.member == leader);
+        return Some(EndCause::HandedOver { to: next.leader, requested_by, for_shutdown });
+    }
+    let is_near = |event: &LogEvent| event.member == leader && (event.at - at).abs() < SLACK;
+    let near = log.events_between(at - SLACK, at + SLACK).iter();
+    if near.clone().any(|event| is_near(event) && event.kind == LogEventKind::Left) {
+        return Some(EndCause::Left);
+    }
+    let back_at = || {
+        let leader_outage = outages.iter().find(|outage| outage.member == leader && outage.from > at - SLACK);
+        leader_outage.and_then(|outage| outage.until)
+    };
+    let fatal_errors = near.filter(|event| is_near(event)).filter_map(|event| match event.kind {
+        LogEventKind::FatalError { disk_full } => Some(disk_full),
+        _ => None,
+    });
+    if let Some(disk_full) = fatal_errors.max() {
+        return Some(EndCause::FatalError { disk_full, back_at: back_at() });
+    }
+    let missing: Vec<MemberId> = outages
+        .iter()
+        .filter(|outage| outage.member != leader && outage.covers(at) && log.membership.is_voter(outage.member, at))
+        .map(|outage| outage.member)
+        .collect();
+    let lacks_quorum = log.system.uses_quorum && log.lacks_quorum(missing.iter().copied(), at);
+    let logged_reason = match tenure.end {
+        Some(TenureEnd::SteppedDown(reason)) => Some(reason),
+        Some(TenureEnd::Followed) => Some(StepDownReason::Unknown),
+        _ => None,
+    };
+    let recent = log.events_between(at - 2 * SLACK, at + SLACK);
+    let stop_kind = recent.iter().filter(|event| event.member == leader).find_map(|event| match event.kind {
+        LogEventKind::ShutdownRequested => Some(StopKind::Requested),
+        LogEventKind::Crashed => Some(StopKind::Crashed),
+        LogEventKind::Paused => Some(StopKind::Paused),
+        _ => None,
+    });
+    if let Some(stop_kind) = stop_kind.filter(|_| logged_reason != Some(StepDownReason::StoreFailed)) {
+        return Some(EndCause::Stopped { back_at: back_at(), stop_kind });
+    }
+    let Some(reason) = logged_reason else { return Some(infer_unlogged_cause(log, outages, leader, at)) };
+    let store_failed_at = || {
+        let before = log.events_between(at - CAUSE_WINDOW, at);
+        before.iter().find(|event| event.kind == LogEventKind::StoreFailed).map(|event| event.at)
+    };
+    let rival = || {
+        log.events_between(at - 2 * SLACK, at + SECOND / 10).iter().rev().find_map(|event| match event.kind {
+            LogEventKind::BecameCandidate { pre_vote: false, .. } if event.member != leader => Some(event.member),
+            _ => None,
+        })
+    };
+    if let Some(isolation) = detect_isolation(log, leader, at).filter(|_| missing.is_empty() && log.system.uses_quorum)
+    {
+        return Some(EndCause::Isolated { isolation, is_logged: true });
+    }
+    Some(match reason {
+        StepDownReason::LostQuorum => EndCause::LostQuorum { missing, is_logged: true },
+        _ if lacks_quorum => EndCause::LostQuorum { missing, is_logged: false },
+        StepDownReason::StoreFailed => EndCause::StoreFailed { from: store_failed_at().unwrap_or(at) },
+        StepDownReason::Stopped => EndCause::Stopped { back_at: None, stop_kind: StopKind::Requested },
+        _ if log.system.uses_quorum && learned_of_successor_late(log, leader, at) => {
+            EndCause::Isolated { isolation: Isolation { until: None, with: None }, is_logged: true }
+        }
+        _ => match rival().filter(|_| log.system.uses_quorum) {
+            Some(by) => {
+                let back_at = outages.iter().rev().filter(|outage| outage.member == by).find_map(|outage| outage.until);
+                let back_at = back_at.filter(|&back_at| back_at < at && at - back_at < CAUSE_WINDOW);
+                let lost = Some(leader);
+                let missed_heartbeats = log.events_between(at - 2 * SLACK, at).iter().any(|event| match event.kind {
+                    LogEventKind::LostLeader { leader, .. } => event.member == by && leader == lost,
+                    _ => false,
+                });
+                EndCause::Deposed { by, back_at, missed_heartbeats: missed_heartbeats && back_at.is_none() }
+            }
+            None => store_failed_at().map_or(EndCause::Unknown, |from| EndCause::StoreFailed { from }),
+        },
+    })
+}
+
+/// Whether the leader kept working after its successor was elected. A reachable leader would find out immediately.
+fn learned_of_successor_late(log: &ClusterLog, leader: MemberId, at: LogTime) -> bool {
+    let is_rival_win =
+        |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { .. }) && event.member != leader;
+    let win = log.events_between(at - 2 * SLACK, at).iter().rev().find(is_rival_win);
+    win.is_some_and(|win| log.lines_between(leader, win.at, at).len() > MAX_IN_FLIGHT_LINES)
+}
+
+/// If the leader logged without a gap after its peers lost it at `at`, the time when it gave up the role.
+fn logged_steadily_until(log: &ClusterLog, leader: MemberId, at: LogTime) -> Option<LogTime> {
+    let ends_tenure = |event: &&LogEvent| {
+        matches!(event.kind, LogEventKind::BecameFollower { .. } | LogEventKind::SteppedDown(_) | LogEventKind::Started)
+    };
+    let is_reelection = |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { .. }) && event.at > at;
+    let until = log.events_of(leader, at).take_while(|event| !is_reelection(event)).find(ends_tenure)?.at;
+    let mut last = at;
+    let is_steady = |&line: &LogTime| line - std::mem::replace(&mut last, line) < MAX_STEADY_GAP;
+    (until - at > MAX_STEADY_GAP && log.lines_between(leader, at, until).iter().all(is_steady)).then_some(until)
+}
+
+/// Infers the cause from peers' events and later lines when the leader did not log the end of its tenure.
+fn infer_unlogged_cause(log: &ClusterLog, outages: &[Outage], leader: MemberId, at: LogTime) -> EndCause {
+    let outage = outages
+        .iter()
+        .find(|outage| outage.member == leader && (outage.covers(at) || (outage.from - at).abs() < SLACK));
+    match outage {
+        Some(outage) => {
+            let stop_kind = match outage {
+                Outage { shutdown_requested: true, .. } => StopKind::Requested,
+                Outage { has_log: false, .. } => StopKind::LogMissing,
+                Outage { connections_lost: true, .. } => StopKind::ConnectionLost,
+                _ => StopKind::LogGap,
+            };
+            EndCause::Stopped { back_at: outage.until, stop_kind }
+        }
+        None if let Some(isolation) = detect_isolation(log, leader, at) => {
+            EndCause::Isolated { isolation, is_logged: false }
+        }
+        None if let Some(until) = logged_steadily_until(log, leader, at) => {
+            EndCause::Isolated { isolation: Isolation { until: Some(until), with: None }, is_logged: false }
+        }
+        None => EndCause::Silent { resumed_at: log.line_after(leader, at + SECOND / 10) },
+    }
+}

@@ -1,0 +1,80 @@
+//! Distinguishes an isolated member from a stopped one: it keeps running on its own, or some peer still reaches it.
+
+use super::cluster_log::{ClusterLog, SLACK};
+use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::BTreeSet;
+
+/// A resumed process hears from its peers within this time. An isolated one does not.
+const CATCH_UP_TIME: LogTime = 3 * SECOND / 2;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Isolation {
+    /// When the member heard from its peers again.
+    pub until: Option<LogTime>,
+    /// A member on the same side of the partition that could still reach it.
+    pub with: Option<MemberId>,
+}
+
+/// Looks for evidence that a leader kept running after it was lost or stepped down at `since`.
+pub fn detect_isolation(log: &ClusterLog, member: MemberId, since: LogTime) -> Option<Isolation> {
+    let replaced_at = log.replaced_at(member, since)?;
+    let own_events = || log.events_of(member, since - SLACK);
+    let contact = own_events().filter(|event| event.at > since).find(|event| ends_isolation(event));
+    if contact.is_some_and(|event| event.kind == LogEventKind::Started) {
+        return None;
+    }
+    let until = contact.map(|event| event.at);
+    let end = until.or_else(|| log.line_before(member, LogTime::MAX))?;
+    let is_solo_activity = |event: &LogEvent| match event.kind {
+        LogEventKind::Isolated => true,
+        LogEventKind::BecameCandidate { .. } | LogEventKind::SteppedDown(StepDownReason::Unknown) => event.at >= since,
+        LogEventKind::Voted { candidate, .. } => event.at >= since && candidate == member,
+        _ => false,
+    };
+    let kept_running = own_events().take_while(|event| end - event.at > CATCH_UP_TIME).any(is_solo_activity)
+        && end - replaced_at > CATCH_UP_TIME;
+    let with = if kept_running { None } else { find_same_side_sentinel(log, member, since, replaced_at) };
+    (kept_running || with.is_some()).then_some(Isolation { until, with })
+}
+
+/// Whether the event shows contact with peers or a restart.
+fn ends_isolation(event: &LogEvent) -> bool {
+    match event.kind {
+        LogEventKind::SteppedDown(reason) => reason == StepDownReason::HigherTerm,
+        // Peers elected the member again.
+        LogEventKind::BecameLeader { leader_kind, .. } => leader_kind != LeaderKind::Configured,
+        LogEventKind::Started
+        | LogEventKind::FoundPeer { .. }
+        | LogEventKind::RefusedVote { .. }
+        | LogEventKind::SawLeader { .. } => true,
+        LogEventKind::BecameFollower { leader: Some(leader), .. } => leader != event.member,
+        LogEventKind::Voted { candidate, .. } => candidate != event.member,
+        _ => false,
+    }
+}
+
+/// In systems with sentinels, finds one that lost other peers at the time, but not `member`.
+fn find_same_side_sentinel(
+    log: &ClusterLog,
+    member: MemberId,
+    since: LogTime,
+    replaced_at: LogTime,
+) -> Option<MemberId> {
+    if !log.system.has_sentinels {
+        return None;
+    }
+    let meanwhile = log.events_between(since - SLACK, replaced_at.max(since + 5 * SLACK));
+    let lost_member = |event: &LogEvent| match event.kind {
+        LogEventKind::LostPeer { peer, .. } => Some(peer),
+        LogEventKind::LostLeader { leader, .. } => leader,
+        _ => None,
+    };
+    let reporters: BTreeSet<MemberId> =
+        meanwhile.iter().filter(|event| lost_member(event) == Some(member)).map(|event| event.member).collect();
+    let with = meanwhile
+        .iter()
+        .find(|event| lost_member(event).is_some() && event.member != member && !reporters.contains(&event.member));
+    with.map(|event| event.member).filter(|_| !reporters.is_empty())
+}

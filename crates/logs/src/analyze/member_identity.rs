@@ -1,0 +1,309 @@
+//! Works out which ids, addresses and files belong to the same member, and names each member.
+
+use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::registry::LogSource;
+use crate::split::member_names::{MemberId, MemberNames, NameOrigin};
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Peers learn of a new leader within this time if it announces itself.
+const ANNOUNCEMENT_DELAY: LogTime = SECOND / 4;
+/// How often a member that waits for a lock polls it.
+const LOCK_POLL_INTERVAL: LogTime = 5 * SECOND;
+
+/// Merges ids using what each source reveals about itself: its id, address, port or host.
+pub fn identify_by_own_lines(names: &mut MemberNames, sources: &[LogSource]) {
+    for source in sources {
+        let writers: BTreeSet<MemberId> = source.writers.iter().map(|&id| names.resolve(id)).collect();
+        if let (1, Some(&writer)) = (writers.len(), writers.first()) {
+            names.merge(writer, source.owner);
+        }
+    }
+    for source in sources.iter().filter(|source| source.writers.is_empty() && !source.is_mixed) {
+        if let Some(address) = source.address.as_ref().and_then(|address| names.find(address)) {
+            names.merge(address, source.owner);
+        }
+    }
+    // A server that logs only its port gets the one unclaimed address with that port.
+    let servers: BTreeSet<MemberId> = sources.iter().map(|source| names.resolve(source.owner)).collect();
+    for source in sources {
+        let Some(port) = &source.port else { continue };
+        let addresses = names.addresses();
+        let with_same_port: BTreeSet<MemberId> =
+            addresses.iter().filter(|(_, other)| other == port).map(|(id, _)| names.resolve(*id)).collect();
+        let port_sources = sources.iter().filter(|other| other.port.as_ref() == Some(port));
+        let unknown: BTreeSet<MemberId> = port_sources
+            .map(|other| names.resolve(other.owner))
+            .filter(|server| !with_same_port.contains(server))
+            .collect();
+        let unclaimed: Vec<MemberId> =
+            with_same_port.into_iter().filter(|address| !servers.contains(address)).collect();
+        if let ([address], 1) = (unclaimed.as_slice(), unknown.len())
+            && unknown.contains(&names.resolve(source.owner))
+        {
+            names.merge(*address, source.owner);
+        }
+    }
+    // Consecutive runs of a program on one host are restarts of the same member.
+    for (index, source) in sources.iter().enumerate() {
+        let next = sources[index + 1..].iter().find(|next| {
+            let is_later = source.lines.last().map(|line| line.0) <= next.lines.first().map(|line| line.0);
+            // Without a host, only the PID is known, which is not enough to match.
+            let is_same_server = match (&next.port, &source.port) {
+                (Some(next), Some(port)) => next == port,
+                _ => source.process.as_ref().is_some_and(|(host, _)| !host.is_empty()),
+            };
+            next.file == source.file
+                && next.process.is_some()
+                && host_and_program(next) == host_and_program(source)
+                && is_later
+                && is_same_server
+        });
+        let is_unnamed = |source: &LogSource| source.writers.is_empty() && names.origin(source.owner).is_none();
+        if let Some(next) = next.filter(|next| is_unnamed(next) && is_unnamed(source)) {
+            names.merge(source.owner, next.owner);
+        }
+    }
+}
+
+/// Finds distinct, overlapping logs that claim the same member. Returns both labels and the member.
+pub fn find_duplicate_members(names: &MemberNames, sources: &[LogSource]) -> Vec<(String, String, MemberId)> {
+    let span = |source: &LogSource| Some((source.lines.first()?.0, source.lines.last()?.0));
+    let has_one_writer = |source: &&LogSource| !source.is_mixed && source.writers.len() == 1;
+    let mut found = Vec::new();
+    for (index, one) in sources.iter().enumerate().filter(|(_, source)| has_one_writer(source)) {
+        let own = names.resolve(one.writer);
+        let is_duplicate = |other: &&LogSource| {
+            let (Some(a), Some(b)) = (span(one), span(other)) else { return false };
+            let overlap = a.1.min(b.1) - a.0.max(b.0);
+            names.resolve(other.writer) == own && other.label != one.label && a != b && overlap > SECOND
+        };
+        let other = sources[index + 1..].iter().filter(has_one_writer).find(is_duplicate);
+        found.extend(other.map(|other| (one.label.clone(), other.label.clone(), own)));
+    }
+    found
+}
+
+/// Matches a log that never states its id by the number in its name: `zk2.log` is member 2 unless another log is.
+pub fn identify_by_number(names: &mut MemberNames, sources: &[LogSource]) {
+    let writers: BTreeSet<MemberId> =
+        sources.iter().flat_map(|source| &source.writers).map(|&id| names.resolve(id)).collect();
+    for source in sources.iter().filter(|source| source.writers.is_empty() && !source.lines.is_empty()) {
+        let number = source.label.trim_start_matches(|ch: char| !ch.is_ascii_digit());
+        let member = names.find(number).map(|id| names.resolve(id)).filter(|id| !writers.contains(id));
+        if let Some(member) = member.filter(|_| names.origin(source.owner).is_none()) {
+            names.merge(member, source.owner);
+        }
+    }
+}
+
+/// Matches a peer that all others lost with the one log that does not report the loss.
+pub fn identify_lost_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
+    let mut lost: BTreeMap<MemberId, (LogTime, BTreeSet<MemberId>)> = BTreeMap::new();
+    for event in events {
+        if let LogEventKind::LostPeer { peer, .. } = event.kind {
+            let (_, reporters) = lost.entry(names.resolve(peer)).or_insert((event.at, BTreeSet::new()));
+            reporters.insert(names.resolve(event.member));
+        }
+    }
+    let logged_members: BTreeSet<MemberId> =
+        sources.iter().filter(|source| !source.lines.is_empty()).map(|source| names.resolve(source.writer)).collect();
+    for (peer, (at, reporters)) in
+        lost.into_iter().filter(|(peer, (_, reporters))| !logged_members.contains(peer) && reporters.len() > 1)
+    {
+        let silent = sources.iter().filter(|source| {
+            !source.lines.is_empty() && !source.is_interleaved() && !reporters.contains(&names.resolve(source.writer))
+        });
+        let silent: Vec<&LogSource> = silent.collect();
+        if let [one] = silent[..]
+            && one.writers.is_empty()
+            && !one.has_start
+            && one.lines.last().is_some_and(|line| line.0 > at)
+            && names.origin(one.owner).is_none()
+        {
+            names.merge(peer, one.owner);
+        }
+    }
+}
+
+/// Matches a member that logs becoming leader with the leader that peers announce at that time, unless that name
+/// already has a log.
+pub fn identify_leaders(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent], uses_lock: bool) {
+    let writers = sources.iter().filter(|source| !source.lines.is_empty());
+    let writers: BTreeSet<MemberId> =
+        writers.flat_map(|source| source.writers.iter().chain([&source.owner])).map(|&id| names.resolve(id)).collect();
+    let seen = events.iter().filter_map(|event| match event.kind {
+        LogEventKind::SawLeader { leader, .. } => {
+            Some((event.at, names.resolve(leader))).filter(|(_, id)| !writers.contains(id))
+        }
+        _ => None,
+    });
+    let seen: BTreeSet<(LogTime, MemberId)> =
+        seen.filter(|(_, id)| sources.iter().all(|source| source.label != names.name(*id))).collect();
+    let mut first_seen: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    for &(at, id) in &seen {
+        first_seen.entry(id).or_insert(at);
+    }
+    let window = if uses_lock { LOCK_POLL_INTERVAL } else { ANNOUNCEMENT_DELAY };
+    let Some(first) = seen.iter().map(|&(_, id)| id).min() else { return };
+    let mut matches: BTreeSet<(MemberId, MemberId)> = BTreeSet::new();
+    for event in events.iter().filter(|event| matches!(event.kind, LogEventKind::BecameLeader { .. })) {
+        let member = names.resolve(event.member);
+        if names.origin(member).is_none() {
+            // If its own lines give it an id, peers may still know it by name.
+            let has_id = !sources[event.source].writers.is_empty();
+            let candidates = seen.range((event.at - ANNOUNCEMENT_DELAY, first)..(event.at + window, first));
+            let candidates = candidates.filter(|(_, id)| !uses_lock || first_seen[id] >= event.at);
+            let candidates = candidates.filter(|(_, id)| !has_id || names.origin(*id) == Some(NameOrigin::Stated));
+            matches.extend(candidates.map(|&(_, leader)| (member, leader)));
+        }
+    }
+    for &(member, leader) in &matches {
+        if matches.iter().filter(|(one, other)| *one == member || *other == leader).count() == 1 {
+            names.merge(member, leader);
+        }
+    }
+}
+
+/// The host and the program name without its PID.
+fn host_and_program(source: &LogSource) -> Option<(&str, &str)> {
+    let (host, program) = source.process.as_ref()?;
+    Some((host, program.split('[').next()?))
+}
+
+/// Shortens the `docker compose` labels `n1-1` and `n2-1` to `n1` and `n2` if every service has one container.
+pub fn strip_compose_suffixes(sources: &mut [LogSource]) {
+    let mut labels: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
+    for source in sources.iter() {
+        labels.entry(source.file).or_default().insert(&source.label);
+    }
+    let service_name_len = |label: &str| Some(label.strip_suffix('1')?.strip_suffix(['-', '_'])?.len());
+    let is_numbered =
+        |labels: &BTreeSet<&str>| labels.len() > 1 && labels.iter().all(|label| service_name_len(label).is_some());
+    let numbered: BTreeSet<usize> =
+        labels.into_iter().filter(|(_, labels)| is_numbered(labels)).map(|(file, _)| file).collect();
+    for source in sources.iter_mut().filter(|source| numbered.contains(&source.file)) {
+        source.label.truncate(source.label.len() - 2);
+    }
+}
+
+/// Names a member after its file, pod or container if it is the only writer there.
+pub fn name_from_labels(names: &mut MemberNames, sources: &[LogSource]) {
+    let mut hosts: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
+    for source in sources {
+        hosts.entry(source.file).or_default().extend(source.process.as_ref().map(|(host, _)| host.as_str()));
+    }
+    let mut labeled: BTreeMap<(usize, &str), BTreeSet<MemberId>> = BTreeMap::new();
+    for source in sources.iter().filter(|source| !source.lines.is_empty()) {
+        let host = source.process.as_ref().map(|(host, _)| host.as_str()).filter(|_| hosts[&source.file].len() > 1);
+        let members = source.writers.iter().chain(source.writers.is_empty().then_some(&source.owner));
+        labeled
+            .entry((source.file, host.unwrap_or(&source.label)))
+            .or_default()
+            .extend(members.map(|&id| names.resolve(id)));
+    }
+    for ((_, label), members) in labeled {
+        if let (1, Some(&member)) = (members.len(), members.first())
+            && label != "-"
+        {
+            names.set_name(member, NameOrigin::File, label);
+        }
+    }
+}
+
+/// Pairs anonymous logs with members that have no log, if their counts are equal and the pairing is forced. A log never
+/// mentions its own member as a peer.
+pub fn identify_by_elimination(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
+    let writers = sources.iter().filter(|source| !source.lines.is_empty() && !source.is_interleaved());
+    let writers: BTreeMap<MemberId, bool> =
+        writers.map(|source| (names.resolve(source.owner), source.writers.is_empty())).collect();
+    let named: BTreeSet<MemberId> =
+        events.iter().filter_map(|event| event.kind.other_member()).map(|id| names.resolve(id)).collect();
+    let anonymous =
+        writers.iter().filter(|&(id, is_anonymous)| *is_anonymous && !named.contains(id)).map(|(&id, _)| id);
+    let mut logs: Vec<MemberId> = anonymous.collect();
+    let is_unknown =
+        |id: &&MemberId| names.is_shown(**id) && names.origin(**id).is_none() && !writers.contains_key(*id);
+    let mut members: Vec<MemberId> = named.iter().filter(is_unknown).copied().collect();
+    if logs.len() != members.len() {
+        return;
+    }
+    let mut peer_pairs: BTreeSet<(MemberId, MemberId)> = BTreeSet::new();
+    for source in sources {
+        peer_pairs.extend(source.peers.iter().map(|&other| (names.resolve(source.owner), names.resolve(other))));
+    }
+    peer_pairs.extend(events.iter().filter_map(|event| match event.kind {
+        LogEventKind::LostPeer { peer, .. } | LogEventKind::FoundPeer { peer } => {
+            Some((names.resolve(event.member), names.resolve(peer)))
+        }
+        _ => None,
+    }));
+    let mut matches = Vec::new();
+    while let Some((log, member)) = find_forced_match(&logs, &members, &peer_pairs) {
+        logs.retain(|&other| other != log);
+        members.retain(|&other| other != member);
+        matches.push((log, member));
+    }
+    for (log, member) in matches {
+        names.merge(member, log);
+    }
+}
+
+/// A log with only one possible member, or a member with only one possible log.
+fn find_forced_match(
+    logs: &[MemberId],
+    members: &[MemberId],
+    peer_pairs: &BTreeSet<(MemberId, MemberId)>,
+) -> Option<(MemberId, MemberId)> {
+    let candidates: Vec<(MemberId, MemberId)> =
+        logs.iter().flat_map(|&log| members.iter().map(move |&member| (log, member))).collect();
+    let candidates: Vec<(MemberId, MemberId)> =
+        candidates.into_iter().filter(|pair| !peer_pairs.contains(pair)).collect();
+    let is_forced = |pair: &&(MemberId, MemberId)| {
+        candidates.iter().filter(|(log, _)| *log == pair.0).count() == 1
+            || candidates.iter().filter(|(_, member)| *member == pair.1).count() == 1
+    };
+    candidates.iter().find(is_forced).copied()
+}
+
+/// Identifies an anonymous leader as the only member that it does not list as a peer.
+pub fn identify_by_peers(names: &mut MemberNames, sources: &[LogSource], events: &[LogEvent]) {
+    let leaders: BTreeSet<MemberId> =
+        sources.iter().filter(|source| source.is_leader_only).map(|source| source.owner).collect();
+    let named = events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten();
+    let mentioned = sources.iter().flat_map(|source| source.writers.iter().chain(&source.peers)).copied();
+    let owners: BTreeSet<MemberId> = sources.iter().map(|source| source.owner).collect();
+    let members: BTreeSet<MemberId> =
+        named.chain(mentioned).filter(|id| !owners.contains(id)).map(|id| names.resolve(id)).collect();
+    for source in sources.iter().filter(|source| leaders.contains(&source.owner) && source.writers.is_empty()) {
+        let peers: BTreeSet<MemberId> = source.peers.iter().map(|&id| names.resolve(id)).collect();
+        let members: BTreeSet<MemberId> = members.iter().map(|&id| names.resolve(id)).collect();
+        let mut rest = members.into_iter().filter(|&id| names.is_shown(id) && !peers.contains(&id));
+        if let (Some(leader), None, false) = (rest.next(), rest.next(), peers.is_empty()) {
+            names.merge(leader, source.owner);
+        }
+    }
+}
+
+/// Names unnamed members after leftover files. A killed leader, for example, may leave an empty log.
+pub fn name_remaining(names: &mut MemberNames, sources: &[LogSource], members: &[MemberId]) {
+    let is_taken = |label: &str| members.iter().any(|&id| names.name(id) == label);
+    let silent = sources.iter().filter(|source| source.lines.is_empty() && !is_taken(&source.label));
+    let silent: Vec<&str> = silent.map(|source| source.label.as_str()).collect();
+    let unnamed: Vec<MemberId> = members.iter().copied().filter(|&id| names.origin(id).is_none()).collect();
+    let digits = |text: &str| text.trim_start_matches(|c: char| !c.is_ascii_digit()).to_owned();
+    for &id in &unnamed {
+        let number = names.name(id).to_owned();
+        let same_number = silent.iter().find(|label| !number.is_empty() && digits(label) == number);
+        let only = silent.first().filter(|_| silent.len() == 1 && unnamed.len() == 1);
+        if let Some(label) = same_number.or(only) {
+            names.set_name(id, NameOrigin::Elimination, label);
+        }
+    }
+    for source in sources {
+        if names.name(source.owner).is_empty() {
+            let program = source.process.as_ref().map_or(&source.label, |(_, program)| program);
+            names.set_name(source.owner, NameOrigin::Elimination, program);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Infers when members were down.
+
+use super::cluster_log::ClusterLog;
+use crate::parse::event::LogEventKind;
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::BTreeMap;
+
+/// Start events within this time may belong to the same startup.
+const STARTUP_WINDOW: LogTime = 10 * SECOND;
+
+#[derive(Clone, Copy, Debug)]
+pub struct Outage {
+    pub member: MemberId,
+    pub from: LogTime,
+    /// `None` if the member did not come back.
+    pub until: Option<LogTime>,
+    /// The member's log records a shutdown request.
+    pub shutdown_requested: bool,
+    /// Peers lost their connections to the member.
+    pub connections_lost: bool,
+    /// The member's log is available, so it shows whether and when the member restarted.
+    pub has_log: bool,
+}
+
+impl Outage {
+    pub fn covers(&self, at: LogTime) -> bool {
+        self.from <= at && self.until.is_none_or(|until| at < until)
+    }
+}
+
+pub fn find_outages(log: &ClusterLog) -> Vec<Outage> {
+    let mut outages = Vec::new();
+    let mut last_start: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    let mut shutdown_requests: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    for event in &log.events {
+        if event.kind == LogEventKind::ShutdownRequested {
+            shutdown_requests.insert(event.member, event.at);
+        }
+        if event.kind != LogEventKind::Started {
+            continue;
+        }
+        let until = startup_time(log, event.member, event.at);
+        let previous_start = last_start.insert(event.member, until);
+        let last_line = log.line_before(event.member, until);
+        let since = last_line.unwrap_or(LogTime::MIN);
+        let lost = log.lost_after(event.member, since.saturating_sub(SECOND / 10)).filter(|&lost| lost < until);
+        let is_same_startup = |before: LogTime| {
+            let meanwhile = log.events_of(event.member, before).take_while(|event| event.at < until);
+            let was_active = meanwhile.filter(|event| implies_started(event.kind)).count() > 0;
+            until - before < STARTUP_WINDOW
+                && lost.is_none()
+                && !shutdown_requests.contains_key(&event.member)
+                && !was_active
+        };
+        let is_duplicate = previous_start.is_some_and(|before| until == before || is_same_startup(before));
+        if let Some(from) = lost.or(last_line).filter(|_| !is_duplicate) {
+            let shutdown_requested =
+                shutdown_requests.remove(&event.member).is_some_and(|at| at > from - STARTUP_WINDOW);
+            outages.push(Outage {
+                member: event.member,
+                from,
+                until: Some(until),
+                shutdown_requested,
+                connections_lost: lost.is_some(),
+                has_log: true,
+            });
+        }
+    }
+    let mut reconnects: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
+    for event in &log.events {
+        if let LogEventKind::FoundPeer { peer } = event.kind {
+            reconnects.entry(peer).or_default().push(event.at);
+        }
+    }
+    for &member in &log.members {
+        let shutdown_requested = shutdown_requests.contains_key(&member);
+        let has_log = log.has_log(member);
+        let mut since = log.line_before(member, LogTime::MAX).unwrap_or(LogTime::MIN).saturating_sub(SECOND / 10);
+        while let Some(loss) = log.losses_of(member).iter().find(|loss| loss.closed && loss.at > since) {
+            let reconnected_at =
+                reconnects.get(&member).and_then(|reconnects| reconnects.iter().find(|&&at| at > loss.at));
+            // A second peer noticed the same outage slightly later.
+            if outages.iter().any(|other: &Outage| other.member == member && other.covers(loss.at)) {
+                let Some(&reconnected_at) = reconnected_at else { break };
+                since = reconnected_at;
+                continue;
+            }
+            outages.push(Outage {
+                member,
+                from: loss.at,
+                until: reconnected_at.copied(),
+                shutdown_requested,
+                connections_lost: true,
+                has_log,
+            });
+            let Some(&reconnected_at) = reconnected_at else { break };
+            since = reconnected_at;
+        }
+    }
+    // Stopping after leaving the cluster is not an outage.
+    outages.retain(|outage| !log.membership.has_left(outage.member, outage.from));
+    outages.sort_by_key(|outage| outage.from);
+    outages
+}
+
+/// Whether only a fully started member can produce this event.
+fn implies_started(kind: LogEventKind) -> bool {
+    matches!(kind, LogEventKind::BecameLeader { .. } | LogEventKind::Voted { pre_vote: false, .. })
+}
+
+/// The time of the first line of a startup, which may precede the `Started` event at `at`.
+pub fn startup_time(log: &ClusterLog, member: MemberId, at: LogTime) -> LogTime {
+    if let Some(start) = log.process_start(member, at - SECOND, at) {
+        return start;
+    }
+    let recent = log.events_between(at - SECOND, at).iter().rev();
+    if let Some(shutdown) =
+        recent.clone().find(|event| event.member == member && event.kind == LogEventKind::ShutdownRequested)
+    {
+        // The old process logs until just before the restart, so the longest gap separates the two processes.
+        let lines = log.lines_between(member, shutdown.at, at);
+        return lines.windows(2).max_by_key(|pair| pair[1] - pair[0]).map_or(at, |pair| pair[1]);
+    }
+    let mut first = at;
+    while let Some(line) =
+        log.line_before(member, first).filter(|&line| line > first - SECOND / 2 && line > at - SECOND)
+    {
+        first = line;
+    }
+    first
+}

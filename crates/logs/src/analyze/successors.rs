@@ -1,0 +1,83 @@
+//! Finds the successor of each claim in a single pass, because a log may contain 10,000 leader changes.
+
+use super::cluster_log::ClusterLog;
+use super::leadership_claims::Claim;
+use super::tenures::Tenure;
+use crate::parse::event::LeaderKind;
+use crate::split::member_names::MemberId;
+use std::collections::BTreeMap;
+
+/// For each claim, the indices of the claims that follow it.
+pub struct Successors {
+    /// The claim of the leader that replaced this one.
+    pub replaced_by: Vec<Option<usize>>,
+    /// The same leader's claim in a later term.
+    pub reelected: Vec<Option<usize>>,
+}
+
+impl Successors {
+    /// `claims` must be in time order.
+    pub fn new(log: &ClusterLog, claims: &[Claim]) -> Successors {
+        let replaced_by = match log.system {
+            // A complete trace records the end of every tenure.
+            system if system.is_complete => vec![None; claims.len()],
+            system if system.is_sharded => find_shard_replacements(claims),
+            _ => find_replacements(claims),
+        };
+        Successors { replaced_by, reelected: find_reelections(claims) }
+    }
+}
+
+/// Whether the tenure replaced another at a known time.
+fn takes_over(tenure: &Tenure) -> bool {
+    tenure.from.is_some() && tenure.leader_kind != LeaderKind::Configured
+}
+
+fn succeeds(next: &Tenure, tenure: &Tenure) -> bool {
+    takes_over(next) && next.from > tenure.from && next.leader != tenure.leader
+}
+
+fn find_replacements(claims: &[Claim]) -> Vec<Option<usize>> {
+    let mut replaced_by = vec![None; claims.len()];
+    // The next takeover, and the first one after it by a different leader.
+    let (mut next, mut other): (Option<usize>, Option<usize>) = (None, None);
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let leader_of = |next: usize| claims[next].tenure.leader;
+        let is_same = next.map(leader_of) == Some(tenure.leader);
+        let from = if is_same { other } else { next };
+        // A claim with the same start time is not a successor.
+        replaced_by[index] =
+            from.and_then(|from| (from..claims.len()).find(|&next| succeeds(&claims[next].tenure, tenure)));
+        if takes_over(tenure) {
+            other = if is_same { other } else { next };
+            next = Some(index);
+        }
+    }
+    replaced_by
+}
+
+fn find_shard_replacements(claims: &[Claim]) -> Vec<Option<usize>> {
+    let mut replaced_by = vec![None; claims.len()];
+    let mut by_predecessor: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let later = by_predecessor.get(&tenure.leader).into_iter().flatten().rev();
+        replaced_by[index] = later.copied().find(|&next| succeeds(&claims[next].tenure, tenure));
+        if let Some(predecessor) = tenure.replaces {
+            by_predecessor.entry(predecessor).or_default().push(index);
+        }
+    }
+    replaced_by
+}
+
+fn find_reelections(claims: &[Claim]) -> Vec<Option<usize>> {
+    let mut reelected = vec![None; claims.len()];
+    // Per leader, a monotonic stack of later claims with the lowest term and earliest start on top.
+    let mut later: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
+    for (index, Claim { tenure, .. }) in claims.iter().enumerate().rev() {
+        let later = later.entry(tenure.leader).or_default();
+        while later.pop_if(|next| claims[*next].tenure.term <= tenure.term).is_some() {}
+        reelected[index] = later.last().copied();
+        later.push(index);
+    }
+    reelected
+}

@@ -1,0 +1,306 @@
+//! Derives tenures (who led when) from leadership claims.
+
+use super::cluster_log::{ClusterLog, ContactLoss, SLACK};
+use super::leadership_claims::{Claim, add_peer_reports, infer_terms, own_claims, start_at_monitoring};
+use super::outages::startup_time;
+use super::successors::Successors;
+use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A handover or election completes within this time or not at all.
+pub const TRANSITION_WINDOW: LogTime = 30 * SECOND;
+/// Shorter unelected tenures are dropped. They come from a server that starts or resumes and then learns of the new
+/// leader.
+const MIN_TENURE: LogTime = SECOND / 7;
+
+#[derive(Clone, Debug)]
+pub struct Tenure {
+    pub leader: MemberId,
+    pub term: Option<u64>,
+    /// `None` if the tenure began before the first line.
+    pub from: Option<LogTime>,
+    /// `None` if the tenure lasts to the end of the logs.
+    pub until: Option<LogTime>,
+    pub leader_kind: LeaderKind,
+    /// Only the peers' logs show this tenure.
+    pub reported_by_peers: bool,
+    /// An operator or the previous leader requested the handover.
+    pub planned: bool,
+    /// A stale leader resumed after a pause and still considers itself the leader.
+    pub resumed: bool,
+    pub end: Option<TenureEnd>,
+    /// The previous leader of the same shard.
+    pub replaces: Option<MemberId>,
+}
+
+/// How a tenure ended according to the leader's own log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TenureEnd {
+    SteppedDown(StepDownReason),
+    Followed,
+    Restarted,
+    /// The leader logged nothing, but its peers lost it.
+    Lost,
+}
+
+impl Tenure {
+    /// Whether the tenure began with an unplanned election that the logs cover.
+    pub fn is_elected(&self) -> bool {
+        self.from.is_some() && self.leader_kind != LeaderKind::Configured && !self.planned && !self.resumed
+    }
+}
+
+/// All tenures in time order.
+pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
+    let mut claims = own_claims(log);
+    add_peer_reports(log, &mut claims);
+    claims.sort_by_key(|claim| (claim.start(), claim.activity[0]));
+    start_at_monitoring(log, &mut claims);
+    infer_terms(log, &mut claims);
+    let successors = Successors::new(log, &claims);
+    let mut tenures = Vec::new();
+    for index in 0..claims.len() {
+        close_claim(log, &claims, index, &successors, &mut tenures);
+    }
+    tenures.retain(|tenure: &Tenure| {
+        let length = tenure.until.unwrap_or(log.last) - tenure.from.unwrap_or(log.first);
+        length >= MIN_TENURE
+            || tenure.until.is_none()
+            || !tenure.resumed && tenure.leader_kind != LeaderKind::Configured
+    });
+    tenures.sort_by_key(|tenure| tenure.from);
+    merge_duplicates(tenures)
+}
+
+/// Merges overlapping tenures of one leader. With clock skew, peers may report a tenure before the leader does.
+fn merge_duplicates(tenures: Vec<Tenure>) -> Vec<Tenure> {
+    let mut merged: Vec<Tenure> = Vec::with_capacity(tenures.len());
+    let mut last: BTreeMap<MemberId, usize> = BTreeMap::new();
+    for tenure in tenures {
+        let before = last.get(&tenure.leader).map(|&before| &mut merged[before]);
+        let is_same = |other: &&mut Tenure| {
+            let is_over = other.until.is_some_and(|until| tenure.from.is_none_or(|from| until <= from));
+            other.reported_by_peers
+                && !is_over
+                && (other.term == tenure.term || other.term.is_none() || tenure.term.is_none())
+        };
+        match before.filter(is_same) {
+            Some(other) => *other = Tenure { from: other.from, term: tenure.term.or(other.term), ..tenure },
+            None => {
+                last.insert(tenure.leader, merged.len());
+                merged.push(tenure);
+            }
+        }
+    }
+    merged
+}
+
+/// Whether a handover was requested between the previous claim and this one.
+fn is_planned(log: &ClusterLog, claims: &[Claim], index: usize) -> bool {
+    let tenure = &claims[index].tenure;
+    let Some(from) = tenure.from else { return false };
+    let before = claims[..index].iter().rev().map(Claim::start).find(|&begins| begins < from).unwrap_or(LogTime::MIN);
+    let events = log.events_between(before.max(from - TRANSITION_WINDOW), from + SLACK);
+    // A member that restarted since the request was not there to take over.
+    let started = events.iter().rposition(|event| event.member == tenure.leader && event.kind == LogEventKind::Started);
+    events[started.map_or(0, |started| started + 1)..].iter().any(|event| match event.kind {
+        LogEventKind::Handover { to: Some(to) } => to == tenure.leader,
+        // An outgoing leader that won again did not hand over.
+        LogEventKind::Handover { to: None } => event.member != tenure.leader,
+        _ => false,
+    })
+}
+
+/// Determines when a claim ended, which its leader may not have noticed, and appends the resulting tenures.
+fn close_claim(log: &ClusterLog, claims: &[Claim], index: usize, successors: &Successors, tenures: &mut Vec<Tenure>) {
+    let claim = &claims[index];
+    let mut tenure = Tenure { planned: is_planned(log, claims, index), ..claim.tenure.clone() };
+    let leader = tenure.leader;
+    let next = successors.replaced_by[index].map(|next| claims[next].start());
+    let own_end = claim.end;
+    match (own_end, next) {
+        (Some((at, end_kind)), next)
+            if end_kind != TenureEnd::Restarted && next.is_none_or(|next| at <= next + SECOND) =>
+        {
+            (tenure.until, tenure.end) = (Some(at), Some(end_kind));
+        }
+        (Some((at, TenureEnd::Restarted)), next) => {
+            let start = startup_time(log, leader, at);
+            let at = next.map_or(start, |next| next.min(start));
+            let first = if tenure.reported_by_peers { claim.start() } else { claim.activity[0] };
+            let uses_quorum_or_lock = log.system.uses_quorum || log.system.uses_lock;
+            let is_shutdown =
+                |event: &&LogEvent| event.member == leader && event.kind == LogEventKind::ShutdownRequested;
+            let shutdown_at = log.events_between(first, at).iter().find(is_shutdown).map(|event| event.at);
+            // A server may keep logging while it shuts down. Only Redis stays leader meanwhile, to wait for its
+            // replicas.
+            let shutdown_at =
+                if uses_quorum_or_lock { shutdown_at } else { shutdown_at.and(log.line_before(leader, start)) };
+            let silent =
+                shutdown_at.or_else(|| silent_since(log, claim, at)).or_else(|| log.line_before(leader, start));
+            (tenure.until, tenure.end) = (Some(silent.unwrap_or(at).max(first)), Some(TenureEnd::Restarted));
+        }
+        (None, None) => {
+            let reelection = successors.reelected[index].map(|reelection| claims[reelection].start());
+            // Being elected again implies that the leader was lost in between.
+            let lost = reelection.map(|reelection| silent_since(log, claim, reelection).unwrap_or(reelection));
+            if let Some(at) = lost.or_else(|| gone_since(log, claim)) {
+                (tenure.until, tenure.end) = (Some(at), Some(TenureEnd::Lost));
+            }
+        }
+        (own_end, Some(next)) => {
+            // A quorum elected another leader or the lock expired, so this leader was lost unless it keeps logging.
+            let replaced = || match (log.system.uses_quorum, log.system.uses_lock) {
+                // The followers waited for a timeout first.
+                (true, _) => Some((next - min_timeout(log)).max(log.line_before(leader, next).unwrap_or(LogTime::MIN))),
+                (_, true) => log.line_before(leader, next).filter(|&last| last > claim.start()),
+                _ => None,
+            };
+            let silent = silent_since(log, claim, next).or_else(|| own_end.and_then(|_| replaced()));
+            let keeps_leading = claim.activity.last().is_some_and(|&last| last > next + MIN_TENURE);
+            let resumed_at = log.line_after(leader, silent.unwrap_or(next).max(next));
+            match (silent, own_end) {
+                (None, Some((at, end_kind))) => (tenure.until, tenure.end) = (Some(at), Some(end_kind)),
+                (None, None) if keeps_leading => {}
+                (silent, own_end) => {
+                    let last = || log.line_before(leader, next).filter(|&last| last > claim.start());
+                    (tenure.until, tenure.end) = (silent.or_else(last).or(Some(next)), Some(TenureEnd::Lost));
+                    // Peers' reports do not show whether it still considered itself the leader when it resumed.
+                    let still_claims =
+                        own_end.is_some() && (log.system.uses_lock || !tenure.reported_by_peers) || keeps_leading;
+                    if let Some(resumed_at) = resumed_at.filter(|_| still_claims) {
+                        let until = own_end.map(|(at, _)| at);
+                        let end_kind = own_end.map(|(_, end_kind)| end_kind);
+                        tenures.push(Tenure {
+                            from: Some(resumed_at),
+                            until,
+                            end: end_kind,
+                            resumed: true,
+                            planned: false,
+                            ..tenure.clone()
+                        });
+                    }
+                }
+            }
+        }
+        (Some((at, end_kind)), None) => (tenure.until, tenure.end) = (Some(at), Some(end_kind)),
+    }
+    tenures.push(tenure);
+}
+
+/// The minimum time that followers wait for an unresponsive leader.
+fn min_timeout(log: &ClusterLog) -> LogTime {
+    let default_timeout = log.system.simulation.and_then(|profile| LogTime::try_from(profile.timeout).ok());
+    log.timeout.or(default_timeout).unwrap_or(0)
+}
+
+/// Since when a leader has been unresponsive as of `at`: peers lost it after its last line, or its regular activity
+/// stopped.
+fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
+    let leader = claim.tenure.leader;
+    let last = log.line_before(leader, at).unwrap_or(LogTime::MIN).max(claim.start());
+    // A peer that reelects the leader first gives up on its previous tenure. Ignore that loss.
+    let since = last.saturating_sub(SECOND / 10).max(claim.start());
+    let lost = log.lost_after(leader, since).filter(|&lost| lost <= at + SECOND / 10);
+    // A loss time derived from a timeout is approximate, so the leader may have logged a line after it.
+    let is_estimate = |loss: &ContactLoss| {
+        !loss.closed && (last.saturating_sub(SLACK)..=since).contains(&loss.at) && loss.at > claim.start()
+    };
+    let lost = lost.map(|lost| if log.losses_of(leader).iter().any(is_estimate) { last } else { lost });
+    let activity = &claim.activity[..claim.activity.partition_point(|&time| time <= at)];
+    let longest_gap = activity.windows(2).map(|pair| pair[1] - pair[0]).max().filter(|_| activity.len() > 3);
+    let stopped = longest_gap.is_some_and(|gap| at - last > 3 * gap.max(SECOND / 2)).then_some(last);
+    lost.or(stopped)
+}
+
+/// When the last leader disappeared for good: peers lost it and it logged nothing afterward.
+fn gone_since(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
+    let leader = claim.tenure.leader;
+    let since = silent_since(log, claim, log.last)?;
+    let losses = log.losses_of(leader);
+    let losses = &losses[losses.partition_point(|loss| loss.at < since)..];
+    let sees_leader = |event: &&LogEvent| match event.kind {
+        LogEventKind::SawLeader { leader: seen, .. } | LogEventKind::BecameFollower { leader: Some(seen), .. } => {
+            seen == leader
+        }
+        _ => false,
+    };
+    let seen: BTreeMap<MemberId, LogTime> = log
+        .events_between(since, LogTime::MAX)
+        .iter()
+        .filter(sees_leader)
+        .map(|event| (event.member, event.at))
+        .collect();
+    let permanent =
+        losses.iter().filter(|loss| loss.as_leader && seen.get(&loss.reporter).is_none_or(|&at| at < loss.at));
+    let gave_up: BTreeSet<MemberId> = permanent.map(|loss| loss.reporter).collect();
+    let was_closed = losses.iter().any(|loss| loss.closed);
+    let later = log.events_between(since, LogTime::MAX).iter();
+    let reconnected = later
+        .filter(|event| event.kind == LogEventKind::FoundPeer { peer: leader })
+        .map(|event| (event.member, event.at));
+    let reconnected: BTreeMap<MemberId, LogTime> = reconnected.collect();
+    let is_permanent =
+        |loss: &&ContactLoss| loss.closed && reconnected.get(&loss.reporter).is_none_or(|&at| at < loss.at);
+    let disconnected: BTreeSet<MemberId> = losses.iter().filter(is_permanent).map(|loss| loss.reporter).collect();
+    let is_majority = |lost: &BTreeSet<MemberId>| !lost.is_empty() && 2 * lost.len() + 1 >= log.members.len();
+    let is_lost = !gave_up.is_empty() && was_closed || is_majority(&gave_up) || is_majority(&disconnected);
+    let keeps_logging = log.line_after(leader, since + SECOND).is_some();
+    (is_lost && !keeps_logging).then_some(since)
+}
+
+/// The total time without a leader between the first leader and the last line, summed over shards in sharded systems.
+pub fn leaderless_time(log: &ClusterLog, tenures: &[Tenure]) -> LogTime {
+    if log.system.is_sharded {
+        return leaderless_shard_time(tenures);
+    }
+    // The first leader may have been lost before the first line.
+    let mut covered = match tenures.first() {
+        Some(Tenure { from: Some(from), .. }) => *from,
+        Some(Tenure { until: Some(until), .. }) => log.first.min(*until),
+        _ => log.first,
+    };
+    let mut last = tenures.first();
+    let mut total = 0;
+    for tenure in tenures {
+        let from = tenure.from.unwrap_or(covered);
+        if from > covered && last.is_some_and(|last| is_gap_observed(log, last, covered, from)) {
+            total += from - covered;
+        }
+        let until = tenure.until.unwrap_or(log.last);
+        if until >= covered {
+            (covered, last) = (until, Some(tenure));
+        }
+    }
+    match last.is_some_and(|last| is_gap_observed(log, last, covered, log.last)) {
+        true => total + (log.last - covered).max(0),
+        false => total,
+    }
+}
+
+fn leaderless_shard_time(tenures: &[Tenure]) -> LogTime {
+    let mut ends: BTreeMap<MemberId, LogTime> = BTreeMap::new();
+    let mut total = 0;
+    for simultaneous in tenures.chunk_by(|one, other| one.from == other.from) {
+        for next in simultaneous {
+            let before = [next.replaces, Some(next.leader)].into_iter().flatten();
+            let before = before.filter_map(|leader| ends.get(&leader)).max();
+            total += next.from.zip(before).map_or(0, |(from, before)| (from - before).max(0));
+        }
+        for tenure in simultaneous {
+            if let Some(until) = tenure.until {
+                let end = ends.entry(tenure.leader).or_insert(until);
+                *end = until.max(*end);
+            }
+        }
+    }
+    total
+}
+
+/// Whether the logs cover the gap after a tenure. A stopped leader's own log does not.
+pub fn is_gap_observed(log: &ClusterLog, tenure: &Tenure, from: LogTime, until: LogTime) -> bool {
+    let keeps_logging = !matches!(tenure.end, Some(TenureEnd::Restarted | TenureEnd::Lost));
+    keeps_logging || log.is_witnessed(tenure.leader, from, until)
+}

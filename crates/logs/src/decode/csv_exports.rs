@@ -1,0 +1,89 @@
+//! Unwraps CSV exports (Kibana, Grafana, Datadog, CloudWatch, Splunk) into plain log lines.
+
+use super::encoding::{decode_line, line_terminator, lines};
+use super::json_exports::{
+    MESSAGE_FIELDS, SAMPLE_LINES, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, unwrap_json_line, write_line,
+};
+use csv::{ReaderBuilder, StringRecord};
+
+/// Returns `None` if the file is not a table. The header row may follow a title or Excel's `sep=` line.
+pub fn unwrap_csv(file: &[u8]) -> Option<String> {
+    let candidates = lines(file).take(SAMPLE_LINES).enumerate();
+    candidates.map(|(line_index, header)| (line_index, decode_line(header))).find_map(|(line_index, header)| {
+        let delimiter =
+            [b',', b';', b'\t'].into_iter().find(|&delimiter| is_header(&header, delimiter, line_index > 0))?;
+        let terminator = line_terminator(file);
+        let offset: usize = file.split(|&byte| byte == terminator).take(line_index).map(|line| line.len() + 1).sum();
+        unwrap_rows(&file[offset..], &header, delimiter)
+    })
+}
+
+fn parse_header(header: &str, delimiter: u8) -> Option<StringRecord> {
+    let mut columns = StringRecord::new();
+    let mut reader = ReaderBuilder::new().delimiter(delimiter).has_headers(false).from_reader(header.as_bytes());
+    reader.read_record(&mut columns).is_ok_and(|is_read| is_read).then_some(columns)
+}
+
+fn column_index(columns: &StringRecord, name: &str) -> Option<usize> {
+    columns.iter().position(|title| title.trim().eq_ignore_ascii_case(name))
+}
+
+/// A header below other lines also needs a time or writer column, because a single word could be ordinary text.
+fn is_header(header: &str, delimiter: u8, has_preamble: bool) -> bool {
+    let Some(columns) = parse_header(header, delimiter) else { return false };
+    let has_column = |names: &[&str]| names.iter().any(|name| column_index(&columns, name).is_some());
+    has_column(MESSAGE_FIELDS) && (!has_preamble || has_column(TIME_FIELDS) || has_column(WRITER_FIELDS))
+}
+
+fn unwrap_rows(file: &[u8], header: &str, delimiter: u8) -> Option<String> {
+    let header = parse_header(header, delimiter)?;
+    let column = |name: &&str| column_index(&header, name);
+    let message_column = MESSAGE_FIELDS.iter().find_map(column)?;
+    let mut reader = ReaderBuilder::new();
+    reader.delimiter(delimiter).flexible(true).has_headers(false);
+    let file = String::from_utf8_lossy(file);
+    let rows = reader.from_reader(file.trim_start_matches('\u{feff}').trim_start().as_bytes()).into_records();
+    let rows: Vec<StringRecord> = rows.skip(1).map_while(Result::ok).collect();
+    let varies = |&column: &usize| rows.iter().any(|row| row.get(column) != rows[0].get(column));
+    let writers: Vec<usize> = WRITER_FIELDS.iter().filter_map(column).collect();
+    let writer = writers.iter().copied().find(varies).or(writers.first().copied());
+    let time = TIME_FIELDS.iter().filter(|name| column(name) != Some(message_column)).find_map(column);
+    let mut out = String::with_capacity(file.len());
+    for row in &rows {
+        let cell = |column: Option<usize>| column.and_then(|column| row.get(column)).unwrap_or_default();
+        let text = cell(Some(message_column));
+        match unwrap_json_line(text) {
+            Some(unwrapped) => out.push_str(&unwrapped),
+            None => write_line(cell(writer), &normalize_timestamp(cell(time)), text, &mut out),
+        }
+    }
+    Some(out)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::decode::json_exports::unwrap_export;
+    use std::borrow::Cow;
+
+    fn unwrap_str(file: &str) -> String {
+        String::from_utf8(unwrap_export(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
+    }
+
+    #[test]
+    fn csv_rows_unwrap_to_log_lines() {
+        for (file, expected) in [
+            ("\"Line\"\n\"say \"\"hi\"\"\"\n", "say \"hi\"\n"),
+            ("Date;Host;Message\nnow;a;one\nthen;b;two\n", "a | now one\nb | then two\n"),
+            (
+                "@timestamp,host,pod,message\nnow,a,etcd-0,one\nthen,a,etcd-1,two\n",
+                "etcd-0 | now one\netcd-1 | then two\n",
+            ),
+            ("sep=;\nDate;Host;Message\nnow; a;one\n", "a | now one\n"),
+            ("The leader is gone\n\nDate,Host,Message\nnow,a,one\n", "a | now one\n"),
+            ("a line, and no table\nlog\n", "a line, and no table\nlog\n"),
+            ("it is gone\nand, message\n", "it is gone\nand, message\n"),
+        ] {
+            assert_eq!(unwrap_str(file), expected, "{file}");
+        }
+    }
+}

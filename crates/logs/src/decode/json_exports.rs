@@ -1,0 +1,306 @@
+//! Unwraps the JSON exports of log collectors (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into
+//! plain log lines.
+
+use super::csv_exports;
+use super::encoding::{decode_line, line_terminator, lines};
+use crate::split::file_names::file_stem;
+use conclave_formats::syntax::json_compact::{RawNumber, to_json_line};
+use jsonc_parser::ast::{Object, ObjectPropName, Value};
+use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
+use serde::{Serialize, Serializer};
+use std::borrow::Cow;
+use std::fmt::Write;
+
+/// Field names for the message, and below for its time and writer, in order of preference. Dots select nested fields.
+pub const MESSAGE_FIELDS: &[&str] =
+    &["message", "log", "line", "textpayload", "jsonpayload", "_raw", "content", "@message", "body", "_source"];
+pub const TIME_FIELDS: &[&str] =
+    &["@timestamp", "timestamp", "__realtime_timestamp", "time", "date", "_time", "ts", "tsns", "datetime", "asctime"];
+pub const WRITER_FIELDS: &[&str] = &[
+    "kubernetes.pod.name",
+    "kubernetes.pod_name",
+    "pod_name",
+    "pod",
+    "labels.pod",
+    "resource.labels.pod_name",
+    "kubernetes.container_name",
+    "container.name",
+    "container_name",
+    "container",
+    "labels.container",
+    "host.name",
+    "hostname",
+    "_hostname",
+    "host",
+    "instance",
+    "labels.instance",
+    "@logstream",
+    "log.file.path",
+    "filename",
+    "service",
+];
+
+/// Fields that only supported systems write. Lines that have one are left as they are.
+const NATIVE_FIELDS: &[&str] = &["at_us", "@module", "@level"];
+
+/// How many lines are inspected to detect the export format.
+pub const SAMPLE_LINES: usize = 20;
+const MAX_DEPTH: u8 = 4;
+
+/// Size limit for CSV and multi-line JSON, which are parsed as a whole in memory.
+const MAX_DOCUMENT_BYTES: usize = 64 << 20;
+
+/// Converts a JSON or CSV export to log lines. Returns any other file unchanged.
+pub fn unwrap_export(file: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
+    // Skip the opening fence or comment of a pasted code block.
+    let is_content = |line: &&[u8]| !line.is_empty() && !line.starts_with(b"```") && !line.starts_with(b"//");
+    let Some(first) = lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(is_content) else {
+        return file;
+    };
+    let is_array = first == b"[" || first.starts_with(b"[{");
+    let unwrapped =
+        match lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(|line| line.starts_with(b"{")) {
+            Some(record) if !is_array && unwrap_json_line(&decode_line(record)).is_some() => {
+                Some(unwrap_json_lines(&file))
+            }
+            Some(record) if parse_json(&decode_line(record)).is_some_and(|record| is_native_line(&record)) => None,
+            _ if file.len() > MAX_DOCUMENT_BYTES => None,
+            _ if first.starts_with(b"{") || first.starts_with(b"[") => unwrap_json_document(&file),
+            _ => csv_exports::unwrap_csv(&file),
+        };
+    unwrapped.map_or(file, |lines| Cow::Owned(lines.into_bytes()))
+}
+
+const JSON_OPTIONS: ParseOptions = ParseOptions {
+    allow_comments: false,
+    allow_loose_object_property_names: false,
+    allow_trailing_commas: true,
+    allow_missing_commas: false,
+    allow_single_quoted_strings: false,
+    allow_hexadecimal_numbers: false,
+    allow_unary_plus_numbers: false,
+    allow_bare_decimal_point_numbers: false,
+    allow_non_finite_numbers: false,
+    allow_extended_string_escapes: false,
+};
+
+fn parse_json(text: &str) -> Option<Value<'_>> {
+    parse_to_ast(text, &CollectOptions::default(), &JSON_OPTIONS).ok()?.value
+}
+
+/// The log line inside a one-line JSON record, if any. Ignores the trailing comma of an array element.
+pub fn unwrap_json_line(line: &str) -> Option<String> {
+    let Value::Object(record) = parse_json(line.trim().trim_end_matches(','))? else { return None };
+    let mut out = String::new();
+    unwrap_record(&record, MAX_DEPTH, &mut out).then_some(out)
+}
+
+fn unwrap_json_lines(file: &[u8]) -> String {
+    let mut out = String::with_capacity(file.len());
+    let file = file.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file);
+    let terminator = line_terminator(file);
+    for line in file.split(|&byte| byte == terminator) {
+        let line = decode_line(line);
+        match unwrap_json_line(&line) {
+            Some(unwrapped) => out.push_str(&unwrapped),
+            None => {
+                out.push_str(&line);
+                out.push('\n');
+            }
+        }
+    }
+    out
+}
+
+/// Unwraps a single JSON document, or a sequence of pretty-printed records.
+fn unwrap_json_document(file: &[u8]) -> Option<String> {
+    let file = decode_line(file);
+    let file = file.get(file.find(['{', '['])?..=file.rfind(['}', ']'])?)?;
+    let mut out = String::new();
+    match parse_json(file) {
+        Some(document) => collect_records(&document, MAX_DEPTH, &mut out),
+        None => {
+            let records = file.split_inclusive("\n}").filter_map(parse_json);
+            records.for_each(|record| collect_records(&record, MAX_DEPTH, &mut out));
+        }
+    }
+    (!out.is_empty()).then_some(out)
+}
+
+/// Finds nested records, as in `{"events": [..]}` or `{"data": {"result": [{"values": [["1797636945119000000",
+/// "text"]]}]}}`.
+fn collect_records(value: &Value, depth: u8, out: &mut String) {
+    match value {
+        _ if depth == 0 => {}
+        Value::Object(record) => {
+            if unwrap_record(record, MAX_DEPTH, out) {
+                return;
+            }
+            match is_native_line(value) {
+                true => *out += &(to_compact_json(value) + "\n"),
+                false => record.properties.iter().for_each(|inner| collect_records(&inner.value, depth - 1, out)),
+            }
+        }
+        Value::Array(items) => match items.elements.as_slice() {
+            [Value::StringLit(at), Value::StringLit(text)] => {
+                write_line("", &normalize_timestamp(&at.value), &text.value, out)
+            }
+            items => items.iter().for_each(|item| collect_records(item, depth, out)),
+        },
+        _ => {}
+    }
+}
+
+fn has_native_field(record: &Object<'_>) -> bool {
+    NATIVE_FIELDS.iter().any(|name| record.get(name).is_some())
+}
+
+/// Whether the value is a system's own JSON log line rather than a collector's record.
+fn is_native_line(value: &Value<'_>) -> bool {
+    value.as_object().is_some_and(|record| record.get("msg").is_some() || has_native_field(record))
+}
+
+/// Serializes a value on one line without spaces, the way systems log JSON.
+fn to_compact_json(value: &Value<'_>) -> String {
+    struct JsonValue<'v, 't>(&'v Value<'t>);
+    impl Serialize for JsonValue<'_, '_> {
+        fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            match self.0 {
+                Value::StringLit(text) => text.value.serialize(serializer),
+                Value::NumberLit(number) => RawNumber(number.value.into()).serialize(serializer),
+                Value::BooleanLit(flag) => flag.value.serialize(serializer),
+                Value::NullKeyword(_) => serializer.serialize_unit(),
+                Value::Array(items) => serializer.collect_seq(items.elements.iter().map(JsonValue)),
+                Value::Object(record) => serializer.collect_map(
+                    record
+                        .properties
+                        .iter()
+                        .map(|property| (property_name(&property.name), JsonValue(&property.value))),
+                ),
+            }
+        }
+    }
+    to_json_line(&JsonValue(value))
+}
+
+fn property_name<'n>(name: &'n ObjectPropName<'_>) -> &'n str {
+    match name {
+        ObjectPropName::String(name) => &name.value,
+        ObjectPropName::Word(name) => name.value,
+    }
+}
+
+/// Appends the record's log line to `out`. Returns false if it has none.
+fn unwrap_record(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
+    if depth == 0 || has_native_field(record) {
+        return false;
+    }
+    let Some(message) = MESSAGE_FIELDS.iter().find_map(|name| find_field(record, name)) else { return false };
+    let line = match message {
+        Value::StringLit(text) => Cow::Borrowed(&*text.value),
+        // journalctl encodes messages with color codes as byte arrays.
+        Value::Array(bytes) => {
+            let byte = |byte: &Value<'_>| byte.as_number_lit()?.value.parse().ok();
+            let bytes: Option<Vec<u8>> = bytes.elements.iter().map(byte).collect();
+            let Some(bytes) = bytes else { return false };
+            Cow::Owned(String::from_utf8_lossy(&bytes).into_owned())
+        }
+        Value::Object(inner) => {
+            if unwrap_record(inner, depth - 1, out) {
+                return true;
+            }
+            Cow::Owned(to_compact_json(message))
+        }
+        _ => return false,
+    };
+    if line.starts_with('{')
+        && let Some(Value::Object(inner)) = parse_json(&line)
+        && unwrap_record(&inner, depth - 1, out)
+    {
+        return true;
+    }
+    let field_text = |name: &str| match find_field(record, name) {
+        Some(Value::StringLit(text)) => text.value.to_string(),
+        Some(Value::NumberLit(number)) => number.value.to_owned(),
+        _ => String::new(),
+    };
+    let first_field =
+        |names: &[&str]| names.iter().map(|name| field_text(name)).find(|text| !text.is_empty()).unwrap_or_default();
+    let raw_time = first_field(TIME_FIELDS);
+    let at = normalize_timestamp(&raw_time);
+    let (host, program, pid) = (field_text("_hostname"), field_text("syslog_identifier"), field_text("_pid"));
+    match [&host, &program, &pid, &*at].iter().any(|part| part.is_empty()) {
+        true => write_line(&first_field(WRITER_FIELDS), &at, &line, out),
+        false => write_line("", &format!("{at} {host} {program}[{pid}]:"), &line, out),
+    }
+    true
+}
+
+/// Looks up a field by name or dotted path, ignoring case.
+fn find_field<'r, 't>(record: &'r Object<'t>, path: &str) -> Option<&'r Value<'t>> {
+    let fields = &record.properties;
+    let field_named = |name: &str| fields.iter().find(|field| property_name(&field.name).eq_ignore_ascii_case(name));
+    field_named(path).map(|field| &field.value).or_else(|| {
+        let (first, rest) = path.split_once('.')?;
+        find_field(field_named(first)?.value.as_object()?, rest)
+    })
+}
+
+/// Appends `text` with a prefix in the format of `docker compose logs`, which the next stage understands.
+pub fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
+    let writer: String = file_stem(writer.trim().trim_matches('/'))
+        .chars()
+        .map(|ch| if ch.is_ascii_alphanumeric() || matches!(ch, '-' | '_' | '.') { ch } else { '-' })
+        .collect();
+    for line in text.lines().filter(|line| !line.trim().is_empty()) {
+        if !writer.is_empty() {
+            let _ = write!(out, "{writer} | ");
+        }
+        if !at.is_empty() {
+            let _ = write!(out, "{at} ");
+        }
+        out.push_str(line);
+        out.push('\n');
+    }
+}
+
+/// Converts an integer Unix timestamp (seconds to nanoseconds) to decimal seconds. Returns other text unchanged.
+pub fn normalize_timestamp(text: &str) -> Cow<'_, str> {
+    let text = text.trim();
+    let is_unix_time = (10..=19).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+    match is_unix_time {
+        true => Cow::Owned(format!("{}.{}0", &text[..10], &text[10..])),
+        false => Cow::Borrowed(text),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn unwrap_str(file: &str) -> String {
+        String::from_utf8(unwrap_export(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
+    }
+
+    #[test]
+    fn json_records_unwrap_to_log_lines() {
+        for (file, expected) in [
+            (
+                r#"{"log":"a \"b\"\n","stream":"stderr","time":"2026-12-18T23:35:45Z"}"#,
+                "2026-12-18T23:35:45Z a \"b\"\n",
+            ),
+            (
+                r#"{"__REALTIME_TIMESTAMP":"1797636945119000","_HOSTNAME":"h","SYSLOG_IDENTIFIER":"etcd","_PID":"7","MESSAGE":[104,105]}"#,
+                "1797636945.1190000 h etcd[7]: hi\n",
+            ),
+            (r#"{"@timestamp":"now","message":"hi","kubernetes":{"pod":{"name":"etcd-0"}}}"#, "etcd-0 | now hi\n"),
+            ("[\n {\"textPayload\": \"one\"},\n {\"textPayload\": \"two\"}\n]", "one\ntwo\n"),
+            ("{\n \"events\": [{\"timestamp\": 1797636945119, \"message\": \"hi\"}]\n}", "1797636945.1190 hi\n"),
+            ("{\"log\":\"one\"},\r{\"log\":\"two\"},", "one\ntwo\n"),
+            ("```json\n[\n {\"log\": \"one\"},\n {\"log\": \"two\"},\n]\n```\n", "one\ntwo\n"),
+            ("{\"msg\":\"own\"}\n{\"msg\":\"own\"}", "{\"msg\":\"own\"}\n{\"msg\":\"own\"}"),
+        ] {
+            assert_eq!(unwrap_str(file), expected, "{file}");
+        }
+    }
+}

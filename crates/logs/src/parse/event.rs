@@ -1,0 +1,194 @@
+//! The leadership events that parsers extract from log lines.
+
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::LogTime;
+
+#[derive(Clone, Debug)]
+pub struct LogEvent {
+    pub at: LogTime,
+    /// The index of the `LogSource` that the line belongs to.
+    pub source: usize,
+    /// The member that the event is about, usually the line's writer.
+    pub member: MemberId,
+    pub kind: LogEventKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LogEventKind {
+    /// The process started or restarted.
+    Started,
+    ShutdownRequested,
+    /// Only traces record crashes. A real process cannot log its own.
+    Crashed,
+    Paused,
+    FatalError {
+        disk_full: bool,
+    },
+    /// The member joined the cluster as a voter or a learner.
+    Joined {
+        is_voter: bool,
+    },
+    /// The member left the cluster.
+    Left,
+    BecameLeader {
+        term: Option<u64>,
+        leader_kind: LeaderKind,
+        replaces: Option<MemberId>,
+    },
+    /// The member did something that only a leader does.
+    ActedAsLeader,
+    /// The member follows a leader or is looking for one, so it no longer leads.
+    BecameFollower {
+        leader: Option<MemberId>,
+        term: Option<u64>,
+    },
+    BecameCandidate {
+        term: Option<u64>,
+        pre_vote: bool,
+    },
+    SteppedDown(StepDownReason),
+    /// The member considers `leader` to be the leader.
+    SawLeader {
+        leader: MemberId,
+        term: Option<u64>,
+    },
+    /// A connection to `peer` was established or restored.
+    FoundPeer {
+        peer: MemberId,
+    },
+    /// The member gave up on its leader.
+    LostLeader {
+        leader: Option<MemberId>,
+        term: Option<u64>,
+    },
+    /// `peer` stopped responding, or its connection was closed.
+    LostPeer {
+        peer: MemberId,
+        closed: bool,
+    },
+    Voted {
+        candidate: MemberId,
+        term: Option<u64>,
+        pre_vote: bool,
+    },
+    RefusedVote {
+        candidate: MemberId,
+        term: Option<u64>,
+        reason: RefusalReason,
+    },
+    /// An operator or the leader requested a leadership transfer.
+    Handover {
+        to: Option<MemberId>,
+    },
+    /// The member learned that the entry at `index` is committed. `term` and `value` identify the entry.
+    Committed {
+        index: u64,
+        term: Option<u64>,
+        value: u64,
+    },
+    /// The member's current term, or its term before the election that is starting.
+    InTerm {
+        term: Option<u64>,
+    },
+    /// The member is running but cannot reach a quorum.
+    Isolated,
+    /// The service that stores the lock or lease is not responding.
+    StoreFailed,
+    /// A sentinel began to monitor the leader, which was a standalone server until then.
+    MonitoringStarted,
+    /// The digest of a sent message. Matching it with `Received` reveals clock skew.
+    Sent(u64),
+    Received {
+        from: MemberId,
+        message: u64,
+    },
+    /// The member measured its clock to be `offset` ahead of `peer`'s.
+    ClockAhead {
+        peer: MemberId,
+        offset: LogTime,
+    },
+}
+
+impl LogEventKind {
+    /// Replaces the member id in the event with its canonical id.
+    pub fn map_members(mut self, resolve: impl Fn(MemberId) -> MemberId) -> LogEventKind {
+        let named = match &mut self {
+            LogEventKind::BecameLeader { replaces: id, .. }
+            | LogEventKind::BecameFollower { leader: id, .. }
+            | LogEventKind::LostLeader { leader: id, .. }
+            | LogEventKind::Handover { to: id } => id.as_mut(),
+            LogEventKind::SawLeader { leader: id, .. }
+            | LogEventKind::LostPeer { peer: id, .. }
+            | LogEventKind::FoundPeer { peer: id }
+            | LogEventKind::Voted { candidate: id, .. }
+            | LogEventKind::RefusedVote { candidate: id, .. }
+            | LogEventKind::Received { from: id, .. } => Some(id),
+            _ => None,
+        };
+        if let Some(id) = named {
+            *id = resolve(*id);
+        }
+        self
+    }
+
+    pub fn term(self) -> Option<u64> {
+        match self {
+            LogEventKind::BecameLeader { term, .. }
+            | LogEventKind::BecameFollower { term, .. }
+            | LogEventKind::BecameCandidate { term, .. }
+            | LogEventKind::SawLeader { term, .. }
+            | LogEventKind::Voted { term, .. }
+            | LogEventKind::InTerm { term } => term,
+            _ => None,
+        }
+    }
+
+    /// The member that the event mentions besides its subject.
+    pub fn other_member(self) -> Option<MemberId> {
+        match self {
+            LogEventKind::BecameLeader { replaces: id, .. }
+            | LogEventKind::BecameFollower { leader: id, .. }
+            | LogEventKind::LostLeader { leader: id, .. }
+            | LogEventKind::Handover { to: id } => id,
+            LogEventKind::SawLeader { leader: id, .. }
+            | LogEventKind::LostPeer { peer: id, .. }
+            | LogEventKind::FoundPeer { peer: id }
+            | LogEventKind::Voted { candidate: id, .. }
+            | LogEventKind::RefusedVote { candidate: id, .. } => Some(id),
+            _ => None,
+        }
+    }
+}
+
+/// How a member came to be leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LeaderKind {
+    /// Chosen, but not serving yet.
+    Prospective,
+    Elected,
+    /// Elected with a ballot that contains its own id, so no other member can lead with it.
+    OwnBallot,
+    /// Leader by configuration, without an election.
+    Configured,
+}
+
+/// The reason that a leader logged for stepping down.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StepDownReason {
+    LostQuorum,
+    HigherTerm,
+    StoreFailed,
+    Stopped,
+    /// The member turned out never to have led a working cluster.
+    NeverServed,
+    /// The member logged that there is no leader, which both a former leader and an isolated follower do.
+    NoLeader,
+    Unknown,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RefusalReason {
+    HasLeader,
+    VotedOrBehind,
+    Unknown,
+}

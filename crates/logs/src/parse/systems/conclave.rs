@@ -1,0 +1,160 @@
+//! Parser for Conclave's own trace format, as printed by `conclave-cli run --events`, `conclave-cli log --events` and
+//! compatible programs.
+
+use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason};
+use crate::parse::patterns::{field_value, parse_number};
+use crate::parse::registry::{ParseContext, System};
+use crate::split::member_names::MemberId;
+use crate::split::prefixes::LogLine;
+use serde_json::{Deserializer, Value};
+
+pub const SYSTEM: System = System {
+    id: "conclave",
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: false,
+    uses_terms: true,
+    uses_lock: false,
+    is_complete: true,
+    simulation: None,
+};
+
+fn score(line: &LogLine) -> u32 {
+    3 * u32::from(
+        line.text.starts_with('{') && ["at_us", "kind"].iter().all(|name| field_value(name, line.text).is_some()),
+    )
+}
+
+/// Compares a JSON field's value regardless of whitespace.
+fn field_equals(name: &str, expected: &str, text: &str) -> bool {
+    field_value(name, text).as_deref() == Some(expected)
+}
+
+fn parse(cx: &mut ParseContext) {
+    let text = cx.line.text;
+    let Some(kind) = field_value("kind", text).filter(|kind| kind != "summary") else { return };
+    let Some(node) = field_value("node", text) else { return };
+    let writer = cx.set_writer(&node);
+    match field_value("member", text) {
+        Some(name) => {
+            let named = intern_member(cx, &name);
+            cx.names.merge(writer, named);
+            cx.set_writer_name(&name);
+        }
+        None => cx.set_writer_name(&format!("N{node}")),
+    }
+    let raw_term = field_value("reign", text).or_else(|| field_value("term", text));
+    let term = raw_term.as_deref().and_then(|term| parse_number(term.trim_start_matches('[')));
+    let leaders = &mut cx.source.connections;
+    match &*kind {
+        "booted" => cx.emit(LogEventKind::Started),
+        "crashed" | "wiped" => {
+            leaders.remove(&*node);
+            cx.emit(LogEventKind::Crashed);
+        }
+        "paused" => cx.emit(LogEventKind::Paused),
+        // A paused leader still considers itself the leader when it resumes.
+        "resumed" if leaders.contains_key(&*node) => {
+            cx.emit(LogEventKind::BecameLeader { term: None, leader_kind: LeaderKind::Configured, replaces: None });
+        }
+        "resumed" => cx.emit(LogEventKind::BecameFollower { leader: None, term: None }),
+        "became" => {
+            let role = field_value("role", text);
+            match role.as_deref() {
+                Some("leader") => leaders.insert(node.into_owned(), writer),
+                _ => leaders.remove(&*node),
+            };
+            // `[3, 1]` is a ballot owned by node 1.
+            let is_ballot = raw_term.is_some_and(|raw| raw.starts_with('['));
+            let leader_kind = match () {
+                () if field_equals("elected", "false", text) => LeaderKind::Configured,
+                () if is_ballot
+                    || field_equals("own_reign", "true", text)
+                    || field_equals("own_term", "true", text) =>
+                {
+                    LeaderKind::OwnBallot
+                }
+                () => LeaderKind::Elected,
+            };
+            match role.as_deref() {
+                Some("leader") if field_equals("already", "true", text) => {
+                    cx.emit(LogEventKind::ActedAsLeader);
+                    cx.emit(LogEventKind::InTerm { term: term });
+                }
+                Some("leader") => cx.emit(LogEventKind::BecameLeader { term: term, leader_kind, replaces: None }),
+                Some("candidate") => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
+                _ => {
+                    let leader = field_value("follows", text)
+                        .filter(|leader| leader != "null")
+                        .map(|leader| intern_member(cx, &leader));
+                    cx.emit(LogEventKind::BecameFollower { leader, term: term });
+                }
+            }
+        }
+        // Shorthand for a `told` line with this `tale`.
+        "committed" | "chosen" => parse_commit(cx, kind == "committed"),
+        "voted" | "refused_vote" => parse_vote(cx, Some(&*kind), writer, term),
+        "told" => match field_value("tale", text).as_deref() {
+            Some("committed") => parse_commit(cx, true),
+            Some("chosen") => parse_commit(cx, false),
+            event_name => parse_vote(cx, event_name, writer, term),
+        },
+        _ => {}
+    }
+}
+
+/// Parses `"numbers":[5,2,"x"]`: index 5 holds the value x from term 2. The ballot of a chosen Paxos value is ignored.
+fn parse_commit(cx: &mut ParseContext, has_term: bool) {
+    let Some((_, numbers)) = cx.line.text.split_once("\"numbers\":") else { return };
+    let Some(Ok(numbers)) = Deserializer::from_str(numbers).into_iter::<Vec<Value>>().next() else { return };
+    let Some(index) = numbers.first().and_then(Value::as_u64) else { return };
+    let term = numbers.get(1).and_then(Value::as_u64).filter(|&term| has_term && term > 0);
+    let value = numbers.get(2).map_or(0, value_digest);
+    if term.is_some() || value > 0 {
+        cx.emit(LogEventKind::Committed { index, term, value });
+    }
+}
+
+/// A digest of a value that fits in 53 bits, so that every JSON parser preserves it. Null gives 0.
+fn value_digest(value: &Value) -> u64 {
+    const MAX_SAFE_INTEGER: u64 = 1 << 53;
+    let hash = |text: String| {
+        text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    };
+    match value.as_u64() {
+        Some(number) if number < MAX_SAFE_INTEGER => number,
+        _ if value.is_null() => 0,
+        _ => hash(value.to_string()) % MAX_SAFE_INTEGER,
+    }
+}
+
+/// Parses a granted or refused vote, as found in traces of logs and of users' own programs.
+fn parse_vote(cx: &mut ParseContext, event_name: Option<&str>, writer: MemberId, term: Option<u64>) {
+    let text = cx.line.text;
+    let Some(peer) = field_value("peer", text) else { return };
+    let candidate = intern_member(cx, &peer);
+    let pre_vote = field_equals("pre_vote", "true", text);
+    match event_name {
+        Some("voted") => cx.emit_for(writer, LogEventKind::Voted { candidate, term: term, pre_vote }),
+        Some("refused_vote") => {
+            let reason = match field_value("reason", text).as_deref() {
+                Some("has_leader") => RefusalReason::HasLeader,
+                Some("voted_or_behind") => RefusalReason::VotedOrBehind,
+                _ => RefusalReason::Unknown,
+            };
+            cx.emit_for(writer, LogEventKind::RefusedVote { candidate, term: term, reason });
+        }
+        _ => {}
+    }
+}
+
+/// The id of a member that is referred to by name or by node number.
+fn intern_member(cx: &mut ParseContext, name: &str) -> MemberId {
+    match name.bytes().all(|byte| byte.is_ascii_digit()) {
+        true => cx.names.intern(name),
+        false => cx.names.intern(&format!("member {name}")),
+    }
+}

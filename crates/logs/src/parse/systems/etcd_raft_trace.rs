@@ -1,0 +1,85 @@
+//! Parser for the JSON trace of every step of every node that etcd-io/raft writes with the `with_tla` build tag.
+
+use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::patterns::{field_value, parse_number, split_around};
+use crate::parse::registry::{ParseContext, System};
+use crate::replay::to_scenario::SimulationProfile;
+use crate::split::prefixes::LogLine;
+
+pub const SYSTEM: System = System {
+    id: "etcd-raft-trace",
+    score,
+    parse,
+    version_prefixes: &[],
+    is_sharded: false,
+    has_sentinels: false,
+    uses_quorum: true,
+    uses_terms: true,
+    uses_lock: false,
+    is_complete: false,
+    simulation: Some(SimulationProfile::ETCD),
+};
+
+fn score(line: &LogLine) -> u32 {
+    5 * u32::from(
+        line.text.starts_with('{') && line.text.contains("\"tag\":\"trace\"") && line.text.contains("\"event\":"),
+    )
+}
+
+fn parse(cx: &mut ParseContext) {
+    let Some((_, event)) = cx.line.text.split_once("\"event\":") else { return };
+    let (Some(name), Some(node)) = (field_value("name", event), field_value("nid", event)) else { return };
+    let writer = cx.set_writer(&node);
+    let term = field_value("term", event).and_then(|n| parse_number(&n));
+    match &*name {
+        "InitState" => cx.emit(LogEventKind::Started),
+        "BecomeLeader" => {
+            cx.source.term = term;
+            cx.emit(LogEventKind::BecameLeader { term: term, leader_kind: LeaderKind::Elected, replaces: None });
+        }
+        // A leader steps down within its own term only when it loses quorum.
+        "BecomeFollower" if cx.source.is_leader && cx.source.term == term => {
+            cx.emit(LogEventKind::SteppedDown(StepDownReason::LostQuorum))
+        }
+        "BecomeFollower" => cx.emit(LogEventKind::BecameFollower { leader: None, term: term }),
+        "SendAppendEntriesRequest" => {
+            // The node became leader before the first line.
+            if !cx.source.has_role {
+                cx.emit(LogEventKind::InTerm { term: term });
+            }
+            cx.emit_leader_activity();
+        }
+        "ApplyConfChange" if cx.source.is_leader => parse_conf_change(cx, event),
+        "BecomeCandidate" => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
+        "SendRequestVoteResponse" => {
+            let Some((_, message)) = event.split_once("\"msg\":") else { return };
+            let Some(candidate) = field_value("to", message).map(|to| cx.names.intern(&to)).filter(|&to| to != writer)
+            else {
+                return;
+            };
+            let response = match message.contains("\"reject\":true") {
+                true => LogEventKind::RefusedVote { candidate, term: term, reason: RefusalReason::Unknown },
+                false => LogEventKind::Voted { candidate, term: term, pre_vote: false },
+            };
+            cx.emit(response);
+        }
+        _ => {}
+    }
+}
+
+/// Parses the old and new voters in `"conf":[["1","2"],[]],"prop":{"cc":{"newconf":["1","2","3"]}}`.
+fn parse_conf_change(cx: &mut ParseContext, event: &str) {
+    let members = |name: &str| {
+        let (_, list) = split_around(name, event)?;
+        let (list, _) = list.split_once(']')?;
+        Some(list.split(',').map(|id| id.trim_matches('"')).filter(|id| !id.is_empty()).collect::<Vec<&str>>())
+    };
+    let (Some(before), Some(after)) = (members("\"conf\":[["), members("\"newconf\":[")) else { return };
+    let joined =
+        after.iter().filter(|id| !before.contains(id)).map(|id| (*id, LogEventKind::Joined { is_voter: true }));
+    let left = before.iter().filter(|id| !after.contains(id)).map(|id| (*id, LogEventKind::Left));
+    for (id, kind) in joined.chain(left) {
+        let member = cx.names.intern(id);
+        cx.emit_for(member, kind);
+    }
+}

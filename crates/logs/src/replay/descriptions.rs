@@ -1,0 +1,174 @@
+//! The headlines and event descriptions of an observed run.
+
+use super::member_state::{Liveness, MemberState};
+use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun, Reason};
+use crate::report::time_format::{format_clock, format_date, has_date, same_day};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::time::Micros;
+use conclave_text::event_text::{EventLine, Topic};
+use conclave_text::headline::{Headline, Severity};
+use conclave_text::messages::{log_page, log_report};
+use conclave_text::t;
+
+impl ObservedRun {
+    fn name(&self, member: usize) -> &str {
+        self.members.get(member).map_or("", String::as_str)
+    }
+
+    /// Whether each shard has its own leader.
+    pub fn is_sharded(&self) -> bool {
+        self.known_system().is_some_and(|system| system.is_sharded)
+    }
+
+    /// Whether some members only elect the leader.
+    pub fn has_sentinels(&self) -> bool {
+        self.known_system().is_some_and(|system| system.has_sentinels)
+    }
+
+    /// Formats a time in the run as a time of day, such as `23:35:45.119`.
+    pub fn format_time(&self, at: Micros) -> String {
+        format_clock(self.to_unix(at))
+    }
+
+    /// A description such as `3 members of etcd, 23:35:40 to 23:35:50 UTC on 18 December 2026`.
+    pub fn describe_cluster(&self) -> String {
+        let (first, last) = (self.start_time, self.to_unix(self.length));
+        let date = |at| if has_date(at) { format_date(at) } else { String::new() };
+        let time = |at| format_clock(at)[..8].to_owned();
+        let system = format!("{} {}", log_report::vocabulary(&self.system).system, self.version);
+        let system = system.trim_end();
+        match same_day(first, last) {
+            true => log_page::cluster_summary(self.members.len(), system, &time(first), &time(last), &date(first)),
+            false => log_page::multi_day_cluster_summary(
+                self.members.len(),
+                system,
+                &format!("{} {}", date(first), time(first)),
+                &format!("{} {}", date(last), time(last)),
+            ),
+        }
+    }
+
+    pub fn describe_missing_data(&self) -> String {
+        let vocab = log_report::vocabulary(&self.system);
+        let has_terms = self
+            .events
+            .iter()
+            .any(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.term.is_some());
+        let uses_terms = self.known_system().is_some_and(|system| system.uses_terms);
+        log_report::limitations(&vocab, uses_terms && !has_terms)
+    }
+
+    pub fn headline(&self, states: &[MemberState], at: Micros) -> Headline {
+        let vocab = log_report::vocabulary(&self.system);
+        let leaders: Vec<usize> = (0..states.len()).filter(|&index| states[index].is_leader()).collect();
+        let names: Vec<&str> = leaders.iter().map(|&index| self.name(index)).collect();
+        let is_unresponsive_leader =
+            |member: &MemberState| member.liveness == Liveness::Unresponsive && member.role == Some(Role::Leader);
+        let title = match leaders.as_slice() {
+            [] => match states.iter().position(is_unresponsive_leader) {
+                Some(index) => t!("logs-headline-leader-unresponsive", who = self.name(index)),
+                None if !self.has_had_leader(at) => t!("logs-headline-leader-unknown", role = vocab.leader),
+                None => t!("logs-headline-no-leader", role = vocab.leader),
+            },
+            [one] => log_page::leader_headline(names[0], vocab.leader, vocab.term, states[*one].term),
+            _ => log_page::multiple_leaders(&names, vocab.leader, self.is_sharded()),
+        };
+        let in_effect = self.causes.iter().filter(|(since, _)| since.is_some_and(|since| since <= at));
+        let general_cause = || self.causes.iter().find(|(since, _)| since.is_none());
+        let cause = in_effect.max_by_key(|(since, _)| *since).or_else(general_cause).map(|(_, text)| text.clone());
+        // Several leaders are a problem only if the system is not sharded.
+        let severity = if leaders.len() > 1 && !self.is_sharded() { Severity::SplitBrain } else { Severity::Normal };
+        Headline { severity, title, details: cause.unwrap_or_default() }
+    }
+
+    fn has_had_leader(&self, at: Micros) -> bool {
+        self.events[..self.events_until(at)].iter().any(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }))
+    }
+
+    pub fn describe_event(&self, event: &ObservedEvent) -> String {
+        let vocab = log_report::vocabulary(&self.system);
+        let who = self.name(event.node);
+        let peer = event.peer.map(|peer| self.name(peer));
+        let in_term = event.term.map_or(String::new(), |term| t!("logs-in-term", term = vocab.term, number = term));
+        let reason_text = |reason_text: Option<Reason>| match reason_text {
+            Some(Reason::LostQuorum) => t!("logs-reason-quorum-lost"),
+            Some(Reason::HigherTerm) => t!("logs-reason-higher-term"),
+            Some(Reason::StoreFailed) => t!("logs-reason-renewal-failed"),
+            Some(Reason::Stopped) => t!("logs-reason-shutdown"),
+            Some(Reason::HasLeader) => t!("logs-reason-has-leader"),
+            Some(Reason::VotedOrBehind) => t!("logs-reason-voted-or-ahead"),
+            Some(Reason::DiskFull) => t!("logs-reason-disk-full"),
+            None => "",
+        };
+        let text = match (event.kind, peer) {
+            (ObservedKind::Started, _) => t!("logs-event-starts", who),
+            (ObservedKind::Down, _) => t!("logs-event-down", who),
+            (ObservedKind::Unresponsive, _) => t!("logs-event-unresponsive", who),
+            (ObservedKind::BecameLeader { already: true, .. }, _) => {
+                t!("logs-event-already-leader", who, role = vocab.leader, in_term)
+            }
+            (ObservedKind::BecameLeader { .. }, _) => {
+                t!("logs-event-becomes-leader", who, role = vocab.leader, in_term)
+            }
+            (ObservedKind::BecameFollower, Some(leader)) => t!("logs-event-follows", who, leader, in_term),
+            (ObservedKind::BecameFollower, None) => t!("logs-event-becomes-follower", who, in_term),
+            (ObservedKind::SteppedDown(reason), _) => log_page::stepped_down(who, reason_text(reason)),
+            (ObservedKind::BecameCandidate { pre_vote: true }, _) => t!("logs-event-pre-vote", who, in_term),
+            (ObservedKind::BecameCandidate { .. }, _) => t!("logs-event-election", who, in_term),
+            (ObservedKind::Voted { pre_vote: true }, Some(peer)) => log_page::pre_votes(who, peer, &in_term),
+            (ObservedKind::Voted { .. }, Some(peer)) => log_page::votes(who, peer, &in_term),
+            (ObservedKind::RefusedVote(reason), Some(peer)) => log_page::denies_vote(who, peer, reason_text(reason)),
+            (ObservedKind::SawLeader, Some(peer)) => t!("logs-event-sees-leader", who, peer, role = vocab.leader),
+            (ObservedKind::LostLeader, Some(peer)) => t!("logs-event-loses-named-leader", who, peer),
+            (ObservedKind::LostPeer, Some(peer)) => t!("logs-event-loses-peer", who, peer),
+            (ObservedKind::FoundPeer, Some(peer)) => t!("logs-event-finds-peer", who, peer),
+            (ObservedKind::Handover, Some(peer)) => t!("logs-event-transfer-to", who, peer),
+            (ObservedKind::Handover, None) => t!("logs-event-transfer", who),
+            (ObservedKind::Committed { index, .. }, _) => t!("logs-event-commits", who, index, in_term),
+            (ObservedKind::ShutdownRequested, _) => t!("logs-event-shutdown", who),
+            (ObservedKind::FatalError(reason), _) => log_page::fatal_error(who, reason_text(reason)),
+            (ObservedKind::Joined { is_learner: false }, _) => t!("logs-event-joins", who),
+            (ObservedKind::Joined { .. }, _) => t!("logs-event-joins-learner", who),
+            (ObservedKind::Left, _) => t!("logs-event-leaves", who),
+            (ObservedKind::StoreFailed, _) => t!("logs-event-store-fails", who),
+            (ObservedKind::LostLeader, None) => t!("logs-event-loses-leader", who),
+            (_, None) => who.to_owned(),
+        };
+        if event.inferred { text + t!("logs-event-inferred") } else { text }
+    }
+
+    /// The event list entry for an event.
+    pub fn event_line(&self, event: usize) -> Option<EventLine> {
+        let observed = self.events.get(event)?;
+        let (topic, routine) = (observed.topic(), observed.is_routine());
+        Some(EventLine { event: event as u64, at: observed.at, topic, routine, text: self.describe_event(observed) })
+    }
+}
+
+impl ObservedEvent {
+    pub fn topic(&self) -> Topic {
+        match self.kind {
+            ObservedKind::Started
+            | ObservedKind::Down
+            | ObservedKind::Unresponsive
+            | ObservedKind::ShutdownRequested
+            | ObservedKind::FatalError(_) => Topic::Actions,
+            ObservedKind::Joined { .. } | ObservedKind::Left => Topic::Actions,
+            ObservedKind::BecameLeader { .. }
+            | ObservedKind::BecameFollower
+            | ObservedKind::SteppedDown(_)
+            | ObservedKind::BecameCandidate { .. } => Topic::Leadership,
+            ObservedKind::LostLeader | ObservedKind::Handover => Topic::Leadership,
+            ObservedKind::Voted { .. } | ObservedKind::RefusedVote(_) => Topic::Messages,
+            ObservedKind::FoundPeer | ObservedKind::LostPeer | ObservedKind::SawLeader | ObservedKind::StoreFailed => {
+                Topic::Internal
+            }
+            ObservedKind::Committed { .. } => Topic::Internal,
+        }
+    }
+
+    /// Whether the event is frequent background activity, such as a connection change or a commit.
+    pub fn is_routine(&self) -> bool {
+        self.topic() == Topic::Internal
+    }
+}

@@ -1,0 +1,79 @@
+//! Answers "Why?" questions with the chain of causes that the logs show.
+
+use super::member_state::{MemberState, apply_event};
+use super::observed_run::ObservedRun;
+use conclave_text::t;
+use conclave_text::why::{Explanation, Question, Step, describe_checks};
+
+/// Longer chains are truncated.
+const MAX_STEPS: usize = 100;
+
+impl ObservedRun {
+    /// Answers a question after `event_count` events. A question about the current state is answered with the last
+    /// leader change.
+    pub fn explain(&self, question: Question, event_count: usize) -> Explanation {
+        match question {
+            Question::Event(event) => {
+                let event = usize::try_from(event).ok().filter(|&event| event < self.events.len());
+                let description = event.map_or(String::new(), |event| self.describe_event(&self.events[event]));
+                Explanation { question: t!("why-question-event", event = description), steps: self.cause_steps(event) }
+            }
+            Question::Invariant(index) => self.explain_invariant(index),
+            _ => {
+                let at = event_count.checked_sub(1).and_then(|last| self.events.get(last)).map_or(0, |last| last.at);
+                let title = self.headline(&self.member_states(event_count), at).title;
+                Explanation {
+                    question: t!("why-question-event", event = title),
+                    steps: self.cause_steps(self.last_leader_change(event_count)),
+                }
+            }
+        }
+    }
+
+    /// The event and its causes, ending with a note that the logs show nothing earlier.
+    fn cause_steps(&self, event: Option<usize>) -> Vec<Step> {
+        let events = event.map_or_else(Vec::new, |event| self.cause_chain(event));
+        let unknown = Step { event: None, at: None, text: t!("logs-why-unknown").into(), rule: None };
+        let is_complete = events.len() <= MAX_STEPS;
+        events
+            .into_iter()
+            .take(MAX_STEPS)
+            .map(|event| self.event_step(event))
+            .chain(is_complete.then_some(unknown))
+            .collect()
+    }
+
+    fn event_step(&self, event: usize) -> Step {
+        let observed = &self.events[event];
+        Step { event: Some(event as u64), at: Some(observed.at), text: self.describe_event(observed), rule: None }
+    }
+
+    /// The index of the last of the first `event_count` events that changed the set of leaders.
+    fn last_leader_change(&self, event_count: usize) -> Option<usize> {
+        let mut members = vec![MemberState::default(); self.members.len()];
+        let (mut tenure_count, mut last) = (0, None);
+        for (index, event) in self.events.iter().take(event_count).enumerate() {
+            let was_leader = members.get(event.node).is_some_and(MemberState::is_leader);
+            apply_event(&mut members, event, &mut tenure_count, self.has_sentinels());
+            if members.get(event.node).is_some_and(MemberState::is_leader) != was_leader {
+                last = Some(index);
+            }
+        }
+        last
+    }
+
+    fn explain_invariant(&self, index: usize) -> Explanation {
+        let Some(invariant) = self.check_invariants().into_iter().nth(index) else {
+            return Explanation { question: t!("why-question-unknown-property").into(), steps: Vec::new() };
+        };
+        if invariant.violation.is_none() {
+            let step = Step { event: None, at: None, text: describe_checks(invariant.checks), rule: None };
+            return Explanation {
+                question: t!("why-question-property-holds", property = invariant.text),
+                steps: vec![step],
+            };
+        }
+        let steps = invariant.violating_events.into_iter().rev().map(|event| self.event_step(event)).collect();
+        Explanation { question: t!("why-question-property-violated", property = invariant.text), steps }
+    }
+}

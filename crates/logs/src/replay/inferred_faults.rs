@@ -1,0 +1,155 @@
+//! Infers the faults that members suffered, so that the same faults can be injected into a simulated cluster.
+
+use super::observed_run::{ObservedKind, ObservedRun};
+use conclave_engine::playback::timeline::lanes::LaneState;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, ResumeOrder, Target};
+use conclave_engine::sim::time::{Micros, SECOND};
+use std::collections::BTreeSet;
+
+/// Longer quiet periods are shortened to this.
+const MAX_QUIET: Micros = 12 * SECOND;
+const MAX_FAULTS: usize = 40;
+const MAX_SCHEDULE_LENGTH: Micros = 120 * SECOND;
+
+/// Builds a fault for a given target.
+type MakeFault = fn(Target) -> Fault;
+
+#[derive(Clone, Copy, Debug)]
+pub struct InferredFault {
+    /// The time in the schedule, in which quiet periods are shortened.
+    pub at: Micros,
+    /// `None` means the lock service.
+    pub member: Option<usize>,
+    pub make_fault: MakeFault,
+    /// The leader just before the fault.
+    pub leader: Option<usize>,
+}
+
+impl InferredFault {
+    /// `processes` maps each member to the simulated process that stands in for it.
+    pub fn to_fault(&self, processes: &[ProcessId]) -> Fault {
+        (self.make_fault)(Target::Process(self.member.map_or(ProcessId::Server(1), |member| processes[member])))
+    }
+}
+
+/// The faults to inject, timed from the first one.
+#[derive(Clone, Debug, Default)]
+pub struct FaultSchedule {
+    pub faults: Vec<InferredFault>,
+    pub length: Micros,
+    /// The observed time without a leader during the schedule.
+    pub leaderless: Micros,
+}
+
+struct LeaderSpan {
+    from: Micros,
+    until: Micros,
+    leader: usize,
+}
+
+impl ObservedRun {
+    /// The faults inferred for the first `member_count` members at or after `since`.
+    pub fn inferred_faults(&self, member_count: usize, since: Micros) -> FaultSchedule {
+        let mut faults: Vec<(Micros, Option<usize>, MakeFault)> = Vec::new();
+        let mut leader_spans: Vec<LeaderSpan> = Vec::new();
+        let lanes = self.lanes();
+        for member in 0..member_count.min(self.members.len()) {
+            let (lane, mut previous) = (lanes.spans(member), LaneState::Up);
+            for (index, span) in lane.iter().enumerate() {
+                let state = if matches!(span.state, LaneState::Candidate | LaneState::Leader) {
+                    LaneState::Up
+                } else {
+                    span.state
+                };
+                let make_fault: Option<MakeFault> = match (previous, state) {
+                    (LaneState::Up | LaneState::Paused, LaneState::Down) => Some(Fault::Crash),
+                    (LaneState::Down, LaneState::Up) => Some(Fault::Restart),
+                    (LaneState::Up, LaneState::Paused) => Some(Fault::Pause),
+                    (LaneState::Paused, LaneState::Up) => Some(|target| Fault::Resume(target, ResumeOrder::Random)),
+                    _ => None,
+                };
+                // A member that is down stays down when it is also reported as unresponsive.
+                if (previous, state) != (LaneState::Down, LaneState::Paused) {
+                    previous = state;
+                }
+                faults.extend(make_fault.map(|make_fault| (span.at, Some(member), make_fault)));
+                if span.state == LaneState::Leader {
+                    let until = lane.get(index + 1).map_or(self.length, |next| next.at);
+                    leader_spans.push(LeaderSpan { from: span.at, until, leader: member });
+                }
+            }
+        }
+        let disruptions: BTreeSet<(Micros, usize)> = self.disruptions(&leader_spans).collect();
+        faults.extend(disruptions.iter().map(|&(at, rival)| (at, Some(rival), Fault::TimeoutNow as MakeFault)));
+        for isolation in self.inferred_partitions(&disruptions) {
+            // The isolation explains any other fault inferred for that member meanwhile.
+            faults.retain(|&(at, member, _)| !isolation.covers(member, at));
+            faults.push((isolation.from, isolation.member, Fault::Isolate));
+            faults.extend(isolation.until.map(|until| (until, isolation.member, Fault::Rejoin as MakeFault)));
+        }
+        faults.retain(|(_, member, _)| member.is_none_or(|member| member < member_count));
+        faults.retain(|(at, ..)| *at >= since);
+        faults.sort_by_key(|(at, ..)| *at);
+        faults.truncate(MAX_FAULTS);
+        leader_spans.sort_by_key(|span| span.from);
+        let mut schedule = self.schedule_faults(&faults, &leader_spans);
+        // Faults from before the first line are placed at time 0. Only the summary's total includes the leaderless time
+        // before it.
+        if faults.first().is_some_and(|(at, ..)| *at == 0) {
+            let reported = self.leaderless_ms.saturating_mul(1000);
+            schedule.leaderless +=
+                reported.saturating_sub(leaderless_and_quiet(&leader_spans, 0, self.length).0).min(MAX_SCHEDULE_LENGTH);
+        }
+        schedule
+    }
+
+    /// The (time, candidate) of each election that deposed a live leader. These are replayed as forced timeouts.
+    fn disruptions(&self, leader_spans: &[LeaderSpan]) -> impl Iterator<Item = (Micros, usize)> {
+        let ends: BTreeSet<(usize, Micros)> = leader_spans.iter().map(|span| (span.leader, span.until)).collect();
+        self.events.iter().filter_map(move |event| {
+            let rival = self.events.get(event.cause?)?;
+            let ends_tenure = ends.contains(&(event.node, event.at));
+            let is_rival = rival.kind == ObservedKind::BecameCandidate { pre_vote: false } && rival.node != event.node;
+            (ends_tenure && is_rival).then_some((event.at, rival.node))
+        })
+    }
+
+    fn schedule_faults(
+        &self,
+        faults: &[(Micros, Option<usize>, MakeFault)],
+        leader_spans: &[LeaderSpan],
+    ) -> FaultSchedule {
+        let mut schedule = FaultSchedule::default();
+        for (index, &(at, member, make_fault)) in faults.iter().enumerate() {
+            let leader =
+                leader_spans.iter().rev().find(|span| span.from <= at && at <= span.until).map(|span| span.leader);
+            schedule.faults.push(InferredFault { at: schedule.length, member, make_fault, leader });
+            let next = faults.get(index + 1).map_or(self.length, |next| next.0);
+            let (leaderless, quiet) = leaderless_and_quiet(leader_spans, at, next);
+            let remaining = MAX_SCHEDULE_LENGTH - schedule.length;
+            schedule.leaderless += leaderless.min(remaining);
+            schedule.length += (next - at - quiet + quiet.min(MAX_QUIET)).min(remaining);
+            if schedule.length == MAX_SCHEDULE_LENGTH {
+                break;
+            }
+        }
+        schedule
+    }
+}
+
+/// The time without a leader in an interval, and the length of the period with a leader at its end.
+fn leaderless_and_quiet(leader_spans: &[LeaderSpan], from: Micros, until: Micros) -> (Micros, Micros) {
+    let (mut leaderless, mut covered, mut since) = (0, from, from);
+    for span in leader_spans.iter().filter(|span| span.until > from && span.from < until) {
+        if span.from > covered {
+            leaderless += span.from - covered;
+            since = span.from;
+        }
+        covered = covered.max(span.until);
+    }
+    match covered < until {
+        true => (leaderless + until - covered, 0),
+        false => (leaderless, until - since),
+    }
+}

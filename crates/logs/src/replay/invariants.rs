@@ -1,0 +1,86 @@
+//! Checks an observed run for one leader per term, one vote per term and one committed entry per index.
+
+use super::observed_run::{ObservedKind, ObservedRun};
+use conclave_text::messages::{log_page, log_report};
+use conclave_text::t;
+use std::collections::BTreeMap;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ObservedInvariant {
+    pub text: String,
+    /// How many events were checked.
+    pub checks: u64,
+    /// A description of the violation, or `None` if the invariant held.
+    pub violation: Option<String>,
+    /// The conflicting events in time order. The violation begins with the second.
+    pub violating_events: Vec<usize>,
+}
+
+/// For each key that should have one value, all the values seen and the first event that shows each.
+type FirstSeen<K, V = usize> = BTreeMap<K, BTreeMap<V, usize>>;
+
+impl ObservedRun {
+    /// Checks the invariants that the events allow. None apply to sharded systems or to systems without terms.
+    pub fn check_invariants(&self) -> Vec<ObservedInvariant> {
+        let has_unique_terms = self.known_system().is_some_and(|system| system.uses_terms && !system.is_sharded);
+        if !has_unique_terms {
+            return Vec::new();
+        }
+        let term_word = log_report::vocabulary(&self.system).term;
+        let name = |member: usize| self.members.get(member).map_or("", String::as_str);
+        let names = |values: &BTreeMap<usize, usize>| values.keys().map(|&member| name(member)).collect::<Vec<&str>>();
+        let (mut leaders, mut votes) = (FirstSeen::<u64>::new(), FirstSeen::<(u64, usize)>::new());
+        // Maps each log index to the (term, value) pairs committed there.
+        let mut entries = FirstSeen::<u64, (Option<u64>, u64)>::new();
+        let (mut leader_checks, mut vote_checks, mut commit_checks) = (0, 0, 0);
+        for (index, event) in self.events.iter().enumerate() {
+            match (event.kind, event.term, event.peer) {
+                (ObservedKind::BecameLeader { own_term: false, .. }, Some(term), _) => {
+                    leader_checks += 1;
+                    leaders.entry(term).or_default().entry(event.node).or_insert(index);
+                }
+                (ObservedKind::Voted { pre_vote: false }, Some(term), Some(peer)) => {
+                    vote_checks += 1;
+                    votes.entry((term, event.node)).or_default().entry(peer).or_insert(index);
+                }
+                (ObservedKind::Committed { index: log_index, value }, term, _) => {
+                    commit_checks += 1;
+                    entries.entry(log_index).or_default().entry((term, value)).or_insert(index);
+                }
+                _ => {}
+            }
+        }
+        let one_leader = (leader_checks > 0).then(|| {
+            let describe = |term: &u64, leaders: &_| log_page::two_leaders_in_term(&names(leaders), term_word, *term);
+            check_unique(t!("logs-safety-one-leader", term = term_word), leader_checks, &leaders, describe)
+        });
+        let one_vote = (vote_checks > 0).then(|| {
+            let describe = |(term, voter): &(u64, usize), values: &_| {
+                log_page::voted_twice(name(*voter), &names(values), term_word, *term)
+            };
+            check_unique(t!("logs-safety-one-vote", term = term_word), vote_checks, &votes, describe)
+        });
+        let one_entry = (commit_checks > 0).then(|| {
+            let member_of = |event: &usize| name(self.events[*event].node);
+            let describe = |log_index: &u64, values: &BTreeMap<(Option<u64>, u64), usize>| {
+                let commits: Vec<_> = values.iter().map(|((term, _), event)| (member_of(event), *term)).collect();
+                log_page::conflicting_commits(*log_index, term_word, &commits)
+            };
+            check_unique(t!("logs-safety-one-entry").into(), commit_checks, &entries, describe)
+        });
+        one_leader.into_iter().chain(one_vote).chain(one_entry).collect()
+    }
+}
+
+fn check_unique<K, V>(
+    text: String,
+    checks: u64,
+    seen: &FirstSeen<K, V>,
+    describe: impl Fn(&K, &BTreeMap<V, usize>) -> String,
+) -> ObservedInvariant {
+    let conflict = seen.iter().find(|(_, values)| values.len() > 1);
+    let mut violating_events: Vec<usize> =
+        conflict.map_or_else(Vec::new, |(_, values)| values.values().copied().collect());
+    violating_events.sort_unstable();
+    ObservedInvariant { text, checks, violation: conflict.map(|(key, values)| describe(key, values)), violating_events }
+}

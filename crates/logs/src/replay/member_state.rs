@@ -1,0 +1,126 @@
+//! Folds events into each member's state. Anything that no event shows stays unknown.
+
+use super::observed_run::{ObservedEvent, ObservedKind, ObservedRun};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Liveness {
+    #[default]
+    Unknown,
+    Up,
+    /// Paused or isolated. The member keeps its role.
+    Unresponsive,
+    Down,
+}
+
+/// The last vote that a member cast.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Vote {
+    pub to: usize,
+    pub term: Option<u64>,
+    pub pre_vote: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct MemberState {
+    pub liveness: Liveness,
+    pub role: Option<Role>,
+    /// The member's term, if the log gives it.
+    pub term: Option<u64>,
+    /// Selects the tenure's color: the term if known, otherwise the tenure's ordinal.
+    pub term_color: Option<u64>,
+    pub follows: Option<usize>,
+    pub vote: Option<Vote>,
+    /// `liveness` was inferred from peers' logs.
+    pub inferred: bool,
+    /// When `liveness` last changed.
+    pub since: Micros,
+}
+
+impl MemberState {
+    /// False for an unresponsive leader, which may or may not still lead.
+    pub fn is_leader(&self) -> bool {
+        self.liveness == Liveness::Up && self.role == Some(Role::Leader)
+    }
+}
+
+impl ObservedRun {
+    pub fn member_states(&self, event_count: usize) -> Vec<MemberState> {
+        let mut members = vec![MemberState::default(); self.members.len()];
+        let mut tenure_count = 0;
+        for event in &self.events[..event_count.min(self.events.len())] {
+            apply_event(&mut members, event, &mut tenure_count, self.has_sentinels());
+        }
+        members
+    }
+}
+
+/// Updates `members` with one event and counts new tenures in `tenure_count`. Sentinels monitor a leader without
+/// following it.
+pub(super) fn apply_event(
+    members: &mut [MemberState],
+    event: &ObservedEvent,
+    tenure_count: &mut u64,
+    has_sentinels: bool,
+) {
+    // Peers log membership changes whether or not the member is running.
+    if matches!(event.kind, ObservedKind::Joined { .. } | ObservedKind::Left) {
+        return;
+    }
+    let term_of_leader = |members: &[MemberState], leader: Option<usize>| {
+        let leader = members.get(leader?)?;
+        (leader.role == Some(Role::Leader)).then_some((leader.term, leader.term_color))
+    };
+    let leader_term = term_of_leader(members, event.peer);
+    let Some(member) = members.get_mut(event.node) else { return };
+    let liveness = match event.kind {
+        ObservedKind::Down => Liveness::Down,
+        ObservedKind::Unresponsive => Liveness::Unresponsive,
+        _ => Liveness::Up,
+    };
+    // A peer's report does not prove that the member is running.
+    let shows_liveness = !event.inferred
+        || matches!(event.kind, ObservedKind::Down | ObservedKind::Unresponsive | ObservedKind::BecameLeader { .. });
+    if member.liveness != liveness && shows_liveness {
+        (member.liveness, member.inferred, member.since) = (liveness, event.inferred, event.at);
+    }
+    match event.kind {
+        ObservedKind::Started | ObservedKind::Down => {
+            (member.role, member.follows, member.vote) = (None, None, None);
+        }
+        ObservedKind::BecameLeader { .. } => {
+            // A leader that resumes continues its tenure.
+            let is_same_tenure = event.term.is_none() && member.role == Some(Role::Leader);
+            if !is_same_tenure {
+                *tenure_count += 1;
+                (member.term, member.term_color) = (event.term, event.term.or(Some(*tenure_count)));
+            }
+            member.role = Some(Role::Leader);
+            member.follows = Some(event.node);
+        }
+        ObservedKind::BecameFollower | ObservedKind::SteppedDown(_) => {
+            member.role = Some(Role::Follower);
+            member.follows = event.peer;
+            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
+        }
+        ObservedKind::BecameCandidate { .. } => {
+            member.role = Some(Role::Candidate);
+            member.follows = None;
+            (member.term, member.term_color) = (event.term, event.term);
+        }
+        ObservedKind::SawLeader if has_sentinels && member.role != Some(Role::Follower) => {
+            (member.role, member.follows) = (None, event.peer);
+        }
+        ObservedKind::SawLeader if event.peer != Some(event.node) => {
+            member.role = Some(Role::Follower);
+            member.follows = event.peer;
+            (member.term, member.term_color) = leader_term.unwrap_or((event.term, event.term));
+        }
+        ObservedKind::LostLeader if member.role == Some(Role::Follower) => member.follows = None,
+        ObservedKind::Voted { pre_vote } => {
+            member.vote = event.peer.map(|to| Vote { to, term: event.term, pre_vote });
+        }
+        _ => {}
+    }
+}

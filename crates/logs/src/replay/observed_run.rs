@@ -1,0 +1,239 @@
+//! The events and summary of a real cluster's run, parsed from a trace.
+
+use super::trace_schema::{self, EventJson, UnparsedJson};
+use crate::analyze::cluster_log::ClusterLog;
+use crate::analyze::tenures::{Tenure, find_tenures};
+use crate::parse::registry::{SYSTEMS, System};
+use crate::report::summary::{LogSummary, UnixTime};
+use crate::report::text::{Report, build_report};
+use crate::report::trace::trace_lines;
+use crate::split::timestamp::LogTime;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::syntax::json_compact::append_json_line;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ObservedRun {
+    /// The system's id in the summary.
+    pub system: String,
+    /// Empty if the logs do not state a version.
+    pub version: String,
+    pub members: Vec<String>,
+    /// In time order.
+    pub events: Vec<ObservedEvent>,
+    /// The Unix time of the first line in microseconds, or 0 if the logs have no date.
+    pub start_time: LogTime,
+    /// The time from the first line to the last.
+    pub length: Micros,
+    /// Why leadership changed, and when each cause took effect (`None` if it applies throughout).
+    pub causes: Vec<(Option<Micros>, String)>,
+    pub report: Vec<String>,
+    pub elections: u64,
+    pub leaderless_ms: u64,
+    /// The election timeout or lease duration, if the logs state it.
+    pub timeout: Option<Micros>,
+    pub unparsed_lines: u64,
+    /// The first few unparsed lines.
+    pub unparsed_samples: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ObservedEvent {
+    pub at: Micros,
+    /// The zero-based index of the member that the event is about.
+    pub node: usize,
+    pub kind: ObservedKind,
+    pub term: Option<u64>,
+    /// The other member involved.
+    pub peer: Option<usize>,
+    /// The event was inferred rather than logged.
+    pub inferred: bool,
+    /// The index of the event that caused this one.
+    pub cause: Option<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ObservedKind {
+    Started,
+    Down,
+    Unresponsive,
+    /// `already`: the member led before the first line. `own_term`: no other member can lead in this term.
+    BecameLeader {
+        already: bool,
+        own_term: bool,
+    },
+    BecameFollower,
+    SteppedDown(Option<Reason>),
+    BecameCandidate {
+        pre_vote: bool,
+    },
+    Voted {
+        pre_vote: bool,
+    },
+    RefusedVote(Option<Reason>),
+    SawLeader,
+    LostLeader,
+    LostPeer,
+    FoundPeer,
+    Handover,
+    /// The member learned that the entry at `index` is committed. The event's term is the entry's term.
+    Committed {
+        index: u64,
+        value: u64,
+    },
+    ShutdownRequested,
+    FatalError(Option<Reason>),
+    /// A learner has no vote.
+    Joined {
+        is_learner: bool,
+    },
+    Left,
+    StoreFailed,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Reason {
+    LostQuorum,
+    HigherTerm,
+    StoreFailed,
+    Stopped,
+    HasLeader,
+    VotedOrBehind,
+    DiskFull,
+}
+
+/// Renders the input of `ObservedRun::parse`: the trace, samples of unparsed lines and the summary.
+pub fn render_trace(log: &ClusterLog) -> String {
+    let tenures = find_tenures(log);
+    render_trace_with(log, &tenures, &build_report(log, &tenures))
+}
+
+/// Like `render_trace`, but reuses tenures and a report that were already computed.
+pub fn render_trace_with(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> String {
+    let mut lines = Vec::new();
+    trace_lines(log, tenures).for_each(|event| append_json_line(&event, &mut lines));
+    append_json_line(&UnparsedJson { kind: "unread".into(), lines: Cow::Borrowed(&log.unparsed_samples) }, &mut lines);
+    append_json_line(&LogSummary::new(log, tenures, report), &mut lines);
+    String::from_utf8(lines).unwrap_or_default()
+}
+
+impl ObservedRun {
+    /// The registry entry of the system that wrote the logs.
+    pub fn known_system(&self) -> Option<&'static System> {
+        SYSTEMS.iter().find(|system| system.id == self.system)
+    }
+
+    /// Parses a trace. Returns `None` if it has no summary line.
+    pub fn parse(text: &str) -> Option<ObservedRun> {
+        let summary = text.lines().rev().find(|line| line.starts_with("{\"kind\":\"summary\""))?;
+        let summary: trace_schema::SummaryJson = serde_json::from_str(summary).ok()?;
+        let UnixTime(start_time) = summary.first_unix;
+        let to_offset = |UnixTime(at): UnixTime| Micros::try_from(at - start_time).ok();
+        let times = summary.cause_unix.into_iter().map(|at| at.and_then(to_offset));
+        let unparsed_samples = text.lines().find(|line| line.starts_with("{\"kind\":\"unread\""));
+        let unparsed_samples: Option<UnparsedJson> = unparsed_samples.and_then(|line| serde_json::from_str(line).ok());
+        Some(ObservedRun {
+            system: summary.system,
+            version: summary.version.unwrap_or_default(),
+            events: parse_events(text, &summary.members),
+            start_time,
+            length: to_offset(summary.last_unix)?.max(1),
+            causes: times.chain(std::iter::repeat(None)).zip(summary.causes).collect(),
+            report: summary.report,
+            elections: summary.elections,
+            leaderless_ms: summary.leaderless_ms,
+            timeout: summary.timeout_ms.map(|timeout| timeout.saturating_mul(1000)),
+            unparsed_lines: summary.unparsed_lines,
+            unparsed_samples: unparsed_samples
+                .map_or(Vec::new(), |unparsed_samples| unparsed_samples.lines.into_owned()),
+            members: summary.members,
+        })
+    }
+
+    /// An event followed by its causes, most recent first.
+    pub fn cause_chain(&self, event: usize) -> Vec<usize> {
+        // Requiring an earlier index rules out cycles.
+        let cause_of = |&event: &usize| self.events.get(event)?.cause.filter(|&cause| cause < event);
+        std::iter::successors(Some(event), cause_of).collect()
+    }
+
+    /// The number of events up to and including time `at`.
+    pub fn events_until(&self, at: Micros) -> usize {
+        self.events.partition_point(|event| event.at <= at)
+    }
+
+    /// Converts a time in the run to Unix microseconds.
+    pub fn to_unix(&self, at: Micros) -> LogTime {
+        self.start_time.saturating_add(LogTime::try_from(at).unwrap_or(LogTime::MAX))
+    }
+}
+
+fn parse_events(text: &str, members: &[String]) -> Vec<ObservedEvent> {
+    let member_indices: BTreeMap<&str, usize> =
+        members.iter().enumerate().map(|(index, name)| (name.as_str(), index)).collect();
+    let (mut event_numbers, mut events) = (Vec::new(), Vec::new());
+    for line in text.lines().filter(|line| line.starts_with("{\"at_us\"")) {
+        let Ok(line) = serde_json::from_str::<EventJson>(line) else { continue };
+        let Some(mut event) = parse_event(&line, &member_indices) else { continue };
+        event.cause = line.cause.and_then(|cause| event_numbers.binary_search(&cause).ok());
+        event_numbers.push(line.event);
+        events.push(event);
+    }
+    events
+}
+
+fn parse_event(line: &EventJson, member_indices: &BTreeMap<&str, usize>) -> Option<ObservedEvent> {
+    let index_of = |name: &Option<String>| member_indices.get(name.as_deref()?).copied();
+    let reason = line.reason.as_deref().map(parse_reason);
+    let kind = match &*line.kind {
+        "booted" => ObservedKind::Started,
+        "crashed" => ObservedKind::Down,
+        "paused" => ObservedKind::Unresponsive,
+        "became" => match &*line.role {
+            "leader" => ObservedKind::BecameLeader { already: line.already, own_term: line.own_term },
+            "candidate" => ObservedKind::BecameCandidate { pre_vote: line.pre_vote },
+            _ => reason.map_or(ObservedKind::BecameFollower, ObservedKind::SteppedDown),
+        },
+        "told" => match &*line.name {
+            "voted" => ObservedKind::Voted { pre_vote: line.pre_vote },
+            "refused_vote" => ObservedKind::RefusedVote(reason.flatten()),
+            "sees_leader" => ObservedKind::SawLeader,
+            "lost_leader" => ObservedKind::LostLeader,
+            "lost_peer" => ObservedKind::LostPeer,
+            "found_peer" => ObservedKind::FoundPeer,
+            "hands_over" => ObservedKind::Handover,
+            "committed" | "chosen" => ObservedKind::Committed { index: line.numbers[0], value: line.numbers[2] },
+            "asked_to_stop" => ObservedKind::ShutdownRequested,
+            "breaks" => ObservedKind::FatalError(reason.flatten()),
+            "joins" => ObservedKind::Joined { is_learner: false },
+            "learns" => ObservedKind::Joined { is_learner: true },
+            "leaves" => ObservedKind::Left,
+            "store_fails" => ObservedKind::StoreFailed,
+            _ => return None,
+        },
+        _ => return None,
+    };
+    Some(ObservedEvent {
+        at: line.at_us,
+        node: *member_indices.get(&*line.member)?,
+        kind,
+        term: line.term.or(Some(line.numbers[1]).filter(|&term| term > 0)),
+        peer: index_of(&line.peer).or_else(|| index_of(&line.follows)),
+        inferred: line.inferred,
+        cause: None,
+    })
+}
+
+fn parse_reason(id: &str) -> Option<Reason> {
+    Some(match id {
+        "no_majority" => Reason::LostQuorum,
+        "newer_term" => Reason::HigherTerm,
+        "store_failed" => Reason::StoreFailed,
+        "stopped" => Reason::Stopped,
+        "has_leader" => Reason::HasLeader,
+        "voted_or_behind" => Reason::VotedOrBehind,
+        "disk_full" => Reason::DiskFull,
+        _ => return None,
+    })
+}

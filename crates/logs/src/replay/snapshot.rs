@@ -1,0 +1,119 @@
+//! Exports one moment as a standalone SVG with the headline, the stage and the timeline.
+
+use super::observed_run::ObservedRun;
+use super::timeline::TimeRange;
+use conclave_engine::sim::time::Micros;
+use conclave_render::export::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
+use conclave_render::export::spacetime_diagram::{REM_PX, write_shapes};
+use conclave_render::export::static_stage::{STAGE_WIDTH_PX, render_static_stage};
+use conclave_render::export::stylesheet::Stylesheets;
+use conclave_render::export::svg_document::{DocumentInfo, FOOTER_HEIGHT_PX, render_document_with};
+use conclave_render::stage::geometry::fmt_num;
+use conclave_render::stage::layout::{Layout, StageConfig};
+use conclave_render::stage::svg_defs::SVG_DEFS;
+use conclave_render::theme::Theme;
+use conclave_render::timeline::layout::TimelineLayout;
+use conclave_text::headline::Headline;
+use conclave_text::t;
+
+pub const STAGE_HEIGHT_PX: f64 = 400.0;
+const TIMELINE_MARGIN_PX: f64 = 20.0;
+
+/// The headline and the rendered stage at one moment.
+#[derive(PartialEq)]
+pub(super) struct Snapshot {
+    pub headline: Headline,
+    /// SVG fragments for the background and for each member.
+    pub stage: Vec<String>,
+}
+
+impl ObservedRun {
+    /// Renders the state at time `at`, after `event_count` events. The timeline shows `window`.
+    pub fn export_snapshot(
+        &self,
+        (at, event_count): (Micros, usize),
+        window: TimeRange,
+        sheets: &Stylesheets,
+        theme: Theme,
+    ) -> String {
+        let Snapshot { headline, stage } = self.snapshot((at, event_count));
+        let frame = self.export_layout(window);
+        let body = format!(
+            "<defs>{SVG_DEFS}</defs>\n{}\n<g transform=\"translate(0 {})\">{}\n</g>\n{}",
+            render_desktop_headline(&headline),
+            fmt_num(HEADER_HEIGHT_PX),
+            stage.join("\n"),
+            self.render_export_timeline(
+                &frame,
+                &render_playhead(&frame, frame.x(at.clamp(window.from, window.until()) as f64))
+            )
+        );
+        self.wrap_document((sheets, theme), &self.format_time(at), &headline, "", &body)
+    }
+
+    pub(super) fn snapshot(&self, (at, event_count): (Micros, usize)) -> Snapshot {
+        let states = self.member_states(event_count);
+        let scene = self.scene(&states);
+        let nodes = u8::try_from(scene.nodes.len()).unwrap_or(u8::MAX);
+        let layout = Layout::without_side_column(StageConfig {
+            width: STAGE_WIDTH_PX,
+            height: STAGE_HEIGHT_PX,
+            nodes,
+            ..StageConfig::default()
+        });
+        Snapshot { headline: self.headline(&states, at), stage: render_static_stage(&scene, &layout) }
+    }
+
+    pub(super) fn export_layout(&self, window: TimeRange) -> TimelineLayout {
+        self.timeline_layout(STAGE_WIDTH_PX - 2.0 * TIMELINE_MARGIN_PX, REM_PX, window)
+    }
+
+    /// Renders the timeline below the stage, with the given playhead.
+    pub(super) fn render_export_timeline(&self, frame: &TimelineLayout, playhead: &str) -> String {
+        let mut lanes = format!(
+            "<g transform=\"translate({} {})\">",
+            fmt_num(TIMELINE_MARGIN_PX),
+            fmt_num(HEADER_HEIGHT_PX + STAGE_HEIGHT_PX - frame.top())
+        );
+        write_shapes(&mut lanes, &self.render_timeline(&self.lanes(), frame));
+        lanes + playhead + "</g>"
+    }
+
+    /// Wraps `body` in a complete SVG document with a footer.
+    pub(super) fn wrap_document(
+        &self,
+        (sheets, theme): (&Stylesheets, Theme),
+        time_label: &str,
+        headline: &Headline,
+        style: &str,
+        body: &str,
+    ) -> String {
+        let info = DocumentInfo {
+            signature: t!("logs-image-credit", cluster = self.describe_cluster()),
+            link: "",
+            sheets,
+            theme,
+        };
+        let frame = self.export_layout(TimeRange::default());
+        let timeline_height = frame.height - frame.top();
+        let description = format!("{}. {}", headline.title, headline.details);
+        render_document_with(
+            &info,
+            (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + STAGE_HEIGHT_PX + timeline_height + FOOTER_HEIGHT_PX),
+            time_label,
+            &description,
+            style,
+            body,
+        )
+    }
+}
+
+/// The vertical line that marks the current time on the timeline.
+pub(super) fn render_playhead(frame: &TimelineLayout, x: f64) -> String {
+    format!(
+        "<path class=\"tick\" d=\"M{} {}V{}\"/>",
+        fmt_num(x),
+        fmt_num(frame.top() - 4.0),
+        fmt_num(frame.bottom() + 4.0)
+    )
+}

@@ -1,0 +1,177 @@
+//! The timeline of an observed run: one lane per member that shows when it was leader, candidate, unresponsive or down.
+
+use super::member_state::{self, MemberState, apply_event};
+use super::observed_run::ObservedRun;
+use crate::report::time_format::{format_clock, format_date, has_date};
+use conclave_engine::playback::timeline::lanes::{LaneState, Lanes, Span};
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::time::{HOUR, MINUTE, Micros, SECOND};
+use conclave_render::stage::labels::truncate_start;
+use conclave_render::timeline::display_list::DisplayList;
+use conclave_render::timeline::draw::draw_lanes_only;
+use conclave_render::timeline::lane_source::LaneSource;
+use conclave_render::timeline::layout::{self, Lane, TimelineLayout};
+use conclave_text::messages::log_report::{Vocabulary, vocabulary};
+
+/// The visible part of a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct TimeRange {
+    pub from: Micros,
+    pub length: Micros,
+}
+
+impl TimeRange {
+    pub fn until(self) -> Micros {
+        self.from + self.length
+    }
+
+    /// A range centered on `at` and clamped to the run.
+    pub fn around(at: Micros, length: Micros, run_length: Micros) -> TimeRange {
+        let length = length.clamp(MIN_RANGE.min(run_length), run_length.max(1));
+        TimeRange { from: at.saturating_sub(length / 2).min(run_length.saturating_sub(length)), length }
+    }
+}
+
+const MIN_RANGE: Micros = 50_000;
+const DAY: Micros = 24 * HOUR;
+
+impl ObservedRun {
+    /// Each member's states over time.
+    pub fn lanes(&self) -> Lanes {
+        let mut members = vec![MemberState::default(); self.members.len()];
+        let mut lanes: Vec<Vec<Span>> = vec![Vec::new(); self.members.len()];
+        let mut split_brain = Vec::new();
+        let mut tenure_count = 0;
+        let term_word = vocabulary(&self.system).term;
+        for (event, id) in self.events.iter().zip(0..) {
+            apply_event(&mut members, event, &mut tenure_count, self.has_sentinels());
+            let (Some(member), Some(lane)) = (members.get(event.node), lanes.get_mut(event.node)) else { continue };
+            let Some(span) = lane_span(member, (id, event.at), term_word) else { continue };
+            if lane.last().is_some_and(|last| Span { event: id, at: event.at, ..*last } == span) {
+                continue;
+            }
+            lane.push(span);
+            let is_split_brain = !self.is_sharded() && members.iter().filter(|member| member.is_leader()).count() > 1;
+            if split_brain.last().map_or(is_split_brain, |&(_, _, was_split_brain)| was_split_brain != is_split_brain) {
+                split_brain.push((id, event.at, is_split_brain));
+            }
+        }
+        Lanes::new(lanes, split_brain)
+    }
+
+    /// The time to show first: just after the first leader change, or the end if there is none.
+    pub fn initial_time(&self) -> Micros {
+        let first = self.causes.iter().filter_map(|(since, _)| *since).min();
+        first.map_or(self.length, |first| first + 1)
+    }
+
+    /// A padded range around all leader changes, or the whole run if they span most of it.
+    pub fn initial_range(&self) -> TimeRange {
+        let whole = TimeRange { from: 0, length: self.length };
+        let changes = self.events.iter().filter(|event| {
+            use super::observed_run::ObservedKind::{BecameLeader, Down, SteppedDown, Unresponsive};
+            matches!(event.kind, BecameLeader { already: false, .. } | Down | Unresponsive | SteppedDown(_))
+        });
+        let (Some(first), Some(last)) =
+            (changes.clone().map(|event| event.at).min(), changes.map(|event| event.at).max())
+        else {
+            return whole;
+        };
+        let length = ((last - first) * 3 / 2).max(10_000_000);
+        if 5 * length > 3 * self.length {
+            whole
+        } else {
+            TimeRange::around(first + (last - first) / 2, length, self.length)
+        }
+    }
+
+    /// Lays out the timeline for the given width and font size.
+    pub fn timeline_layout(&self, width: f64, rem: f64, window: TimeRange) -> TimelineLayout {
+        let count = self.members.len();
+        // Lanes are identified by row, because there may be more members than node ids.
+        let lanes = vec![Lane::Node(0); count];
+        let longest = self.members.iter().map(|name| name.chars().count()).max().unwrap_or(2) as f64;
+        let name_width = (longest * 0.46 * rem + 1.1 * rem).clamp(2.5 * rem, (width * 0.22).max(3.0 * rem));
+        let window = layout::TimeWindow { from: window.from as f64, length: window.length.max(1) as f64 };
+        let base = TimelineLayout { width, height: 0.0, rem, window, lanes, label_width: name_width, slim: false };
+        // Rows shrink once there are about ten members.
+        let rows = count as f64 * (12.5 / count.max(1) as f64).clamp(0.82, 1.5) * rem;
+        // A fractional height would blur the image.
+        TimelineLayout { height: (base.top() - base.bottom() + rows).ceil(), ..base }
+    }
+
+    pub fn render_timeline(&self, lanes: &Lanes, frame: &TimelineLayout) -> DisplayList {
+        let lanes = lanes.downsample(frame.time_range(), frame.micros_per_px() as Micros);
+        draw_lanes_only(&ObservedLanes { run: self, vocab: vocabulary(&self.system), lanes, frame })
+    }
+}
+
+/// A member's lane span, or `None` if its state is unknown. A tenure without a term number has a color but no label.
+fn lane_span(member: &MemberState, (event, at): (u64, Micros), term_word: &'static str) -> Option<Span> {
+    let life = match (member.liveness, member.role) {
+        (member_state::Liveness::Unknown, _) => return None,
+        (member_state::Liveness::Down, _) => LaneState::Down,
+        (member_state::Liveness::Unresponsive, _) => LaneState::Paused,
+        (member_state::Liveness::Up, Some(Role::Leader)) => LaneState::Leader,
+        (member_state::Liveness::Up, Some(Role::Candidate)) => LaneState::Candidate,
+        (member_state::Liveness::Up, _) => LaneState::Up,
+    };
+    let role = member.role.unwrap_or_default();
+    // All followers are drawn alike.
+    let term_color = member.term_color.filter(|_| role != Role::Follower);
+    let title = if term_color.is_some() && member.term.is_some() { term_word } else { "" };
+    Some(Span { event, at, state: life, role, term: term_color.map(Term::new), title })
+}
+
+struct ObservedLanes<'a> {
+    run: &'a ObservedRun,
+    vocab: Vocabulary,
+    lanes: Lanes,
+    frame: &'a TimelineLayout,
+}
+
+impl LaneSource for ObservedLanes<'_> {
+    fn layout(&self) -> &TimelineLayout {
+        self.frame
+    }
+
+    fn known_x(&self) -> f64 {
+        self.frame.x(self.run.length as f64).min(self.frame.width)
+    }
+
+    fn lanes(&self) -> &Lanes {
+        &self.lanes
+    }
+
+    fn initial_state(&self) -> Option<LaneState> {
+        None
+    }
+
+    fn lane_name(&self, row: usize) -> String {
+        let max_chars = (self.frame.gutter() / self.frame.rem - 0.9) / 0.45;
+        truncate_start(&self.run.members[row], max_chars as usize)
+    }
+
+    fn bar_labels(&self, _row: usize, span: &Span) -> [String; 2] {
+        let leader = self.vocab.leader;
+        match span.term.filter(|_| !span.title.is_empty()) {
+            Some(term) => [format!("{leader}, {} {term}", span.title), format!("{} {term}", span.title)],
+            None => [leader.into(), String::new()],
+        }
+    }
+
+    fn clock_offset(&self) -> Micros {
+        self.run.start_time.try_into().unwrap_or(0)
+    }
+
+    fn format_tick(&self, at: Micros, step: Micros) -> String {
+        let at = self.run.to_unix(at);
+        let full = format_clock(at);
+        match step {
+            DAY.. if has_date(at) => format_date(at).rsplit_once(' ').map_or(full, |parts| parts.0.into()),
+            MINUTE.. => full[..5].into(),
+            SECOND.. => full[..8].into(),
+            _ => full,
+        }
+    }
+}

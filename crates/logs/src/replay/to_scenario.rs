@@ -1,0 +1,164 @@
+//! Converts an observed run to a simulated one with the same members and faults, which the user can continue.
+
+use super::inferred_faults::{FaultSchedule, InferredFault};
+use super::observed_run::{ObservedKind, ObservedRun};
+use super::scene::{MAX_DRAWN_MEMBERS, process_id};
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::scenarios::scenario::{InitialState, Scenario};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::{Value, field_by_id};
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
+
+/// The time that the first leader gets to win its election before any fault.
+pub const WARM_UP: Micros = 4 * SECOND;
+
+/// The algorithm and settings with which a real system is simulated.
+#[derive(Clone, Copy, Debug)]
+pub struct SimulationProfile {
+    pub algorithm_id: &'static str,
+    pub preset: &'static str,
+    /// The settings that differ from the preset, by their scenario file names.
+    pub overrides: &'static [(&'static str, Value)],
+    pub durable_state: DurableState,
+    /// The system's default timeout. `timeout_settings` lists the settings that scale with it.
+    pub timeout: Micros,
+    pub timeout_settings: &'static [&'static str],
+    /// The name of the setting that enables pre-vote.
+    pub pre_vote_setting: Option<&'static str>,
+}
+
+/// The persistent field, by its scenario file name, that determines who leads in which term.
+#[derive(Clone, Copy, Debug)]
+pub enum DurableState {
+    Nothing,
+    /// The last term.
+    Term(&'static str),
+    /// A zxid `[epoch, count]`. The highest one wins.
+    History(&'static str),
+}
+
+impl DurableState {
+    /// The field's initial value for a node after `previous_term`.
+    fn initial_field(self, previous_term: u64, is_next_leader: bool) -> Option<(String, DataValue)> {
+        match self {
+            DurableState::Term(name) if previous_term > 0 => Some((name.into(), DataValue::Number(previous_term))),
+            DurableState::History(name) => {
+                let zxid = [previous_term.max(1), if is_next_leader { 2 } else { 1 }].map(DataValue::Number);
+                Some((name.into(), DataValue::List(zxid.into())))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl ObservedRun {
+    /// The algorithm that simulates this system, if any.
+    pub fn algorithm(&self) -> Option<Algorithm> {
+        Algorithm::by_id(self.simulation_profile()?.algorithm_id)
+    }
+
+    pub(super) fn simulation_profile(&self) -> Option<SimulationProfile> {
+        self.known_system()?.simulation
+    }
+
+    /// The simulated run and a time just before its first fault. The algorithm's chunk must be loaded.
+    pub fn to_recording(&self) -> Option<(Recording, Micros)> {
+        let nodes = self.members.len().min(MAX_DRAWN_MEMBERS);
+        let (mut recording, schedule) = self.warm_up_recording(nodes as u8)?;
+        let processes: Vec<ProcessId> = (0..nodes).map(process_id).collect();
+        let to_action = |inferred: &InferredFault| UserAction {
+            at: WARM_UP + inferred.at,
+            after_steps: 0,
+            fault: inferred.to_fault(&processes),
+        };
+        recording.actions.extend(schedule.faults.iter().map(to_action));
+        Some((recording, WARM_UP - SECOND / 2))
+    }
+
+    /// A recording in which `nodes` nodes reach the observed initial state, and the faults to inject afterward.
+    pub(super) fn warm_up_recording(&self, nodes: u8) -> Option<(Recording, FaultSchedule)> {
+        let profile = self.simulation_profile()?;
+        let member_count = self.members.len().min(usize::from(nodes));
+        let first = self
+            .events
+            .iter()
+            .find(|event| matches!(event.kind, ObservedKind::BecameLeader { .. }) && event.node < member_count)?;
+        let mut scenario = Scenario::new(self.algorithm()?);
+        (scenario.preset, scenario.nodes) = (profile.preset, nodes);
+        for (name, value) in profile.overrides {
+            update_setting(&mut scenario, name, |_| *value);
+        }
+        if let Some(timeout) = self.timeout {
+            scale_timeouts(&mut scenario, &profile, (timeout, profile.timeout));
+        }
+        if let (Some(name), Some(enabled)) = (profile.pre_vote_setting, self.uses_pre_vote()) {
+            update_setting(&mut scenario, name, |_| Value::Bool(enabled));
+        }
+        // The first leader starts an election immediately, so it wins the observed term.
+        let previous_term = first.term.unwrap_or(1).saturating_sub(1);
+        let nodes = 0..usize::from(nodes);
+        let initial = |node: usize| {
+            let field = profile.durable_state.initial_field(previous_term, node == first.node)?;
+            Some(InitialState { disk: vec![field], ..InitialState::new(process_id(node)) })
+        };
+        scenario.initial = nodes.clone().filter_map(initial).collect();
+        let mut actions = vec![UserAction {
+            at: MILLISECOND,
+            after_steps: 0,
+            fault: Fault::TimeoutNow(Target::Process(process_id(first.node))),
+        }];
+        // Without durable state, the first node to start becomes leader.
+        if matches!(profile.durable_state, DurableState::Nothing) {
+            for other in nodes.filter(|&node| node != first.node) {
+                scenario.initial.push(InitialState { down: true, ..InitialState::new(process_id(other)) });
+                actions.push(UserAction {
+                    at: SECOND,
+                    after_steps: 0,
+                    fault: Fault::Restart(Target::Process(process_id(other))),
+                });
+            }
+        }
+        Some((Recording { scenario, actions }, self.inferred_faults(member_count, first.at)))
+    }
+
+    /// Whether the members use pre-vote, or `None` if the logs show no election.
+    pub(super) fn uses_pre_vote(&self) -> Option<bool> {
+        let pre_votes = self.events.iter().filter_map(|event| match event.kind {
+            ObservedKind::BecameCandidate { pre_vote } => Some(pre_vote),
+            _ => None,
+        });
+        pre_votes.max()
+    }
+}
+
+/// Changes a setting, given by its scenario file name. Ignores unknown names and invalid values.
+pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
+    let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
+    let Some(value) = scenario.setting(field.key).map(change).filter(|&value| field.kind.accepts(value)) else {
+        return;
+    };
+    scenario.settings.retain(|(key, _)| *key != field.key);
+    scenario.settings.push((field.key, value));
+}
+
+/// Scales all timeout settings by `numerator / denominator`. Does nothing if `numerator` exceeds 10 minutes.
+pub(super) fn scale_timeouts(
+    scenario: &mut Scenario,
+    profile: &SimulationProfile,
+    (numerator, denominator): (Micros, Micros),
+) {
+    let scale = |scale: Micros| (u128::from(scale) * u128::from(numerator) / u128::from(denominator.max(1))) as Micros;
+    if numerator > 10 * MINUTE {
+        return;
+    }
+    for name in profile.timeout_settings {
+        update_setting(scenario, name, |value| match value {
+            Value::Duration(duration) => Value::Duration(scale(duration)),
+            Value::Range(low, high) => Value::Range(scale(low), scale(high)),
+            other => other,
+        });
+    }
+}

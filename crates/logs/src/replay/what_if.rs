@@ -1,0 +1,180 @@
+//! Replays the inferred faults in many simulated runs, with the observed settings or one change, and compares the time
+//! without a leader.
+
+use super::inferred_faults::FaultSchedule;
+use super::observed_run::ObservedRun;
+use super::scene::{MAX_DRAWN_MEMBERS, process_id};
+use super::to_scenario::{WARM_UP, scale_timeouts, update_setting};
+use conclave_engine::lab::statistics::quantile;
+use conclave_engine::playback::recording::UserAction;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::{Value, field_by_id};
+use conclave_engine::sim::faults::{Fault, Initiator, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::document::experiment::custom::CustomExperiment;
+use conclave_formats::url::{AppRoute, CUSTOM_EXPERIMENT_ID, LabRoute, Page};
+
+/// The number of runs per variant.
+pub const RUNS: u64 = 1000;
+
+/// How often to check whether the followers have given up on an isolated leader.
+const POLL_INTERVAL: Micros = 20 * MILLISECOND;
+
+/// A variant of the observed configuration.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum WhatIf {
+    Baseline,
+    /// Pre-vote enabled or disabled.
+    PreVote(bool),
+    HalfTimeouts,
+    Members(u8),
+}
+
+/// Simulates one variant with successive seeds.
+pub struct WhatIfRunner {
+    pub what_if: WhatIf,
+    simulation: Box<dyn Simulation>,
+    /// The actions that establish the first leader.
+    warm_up: Vec<UserAction>,
+    schedule: FaultSchedule,
+    /// The time without a leader in each run.
+    leaderless: Vec<Micros>,
+}
+
+/// The median and the central 95% range of the time without a leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LeaderlessStats {
+    pub low: Micros,
+    pub median: Micros,
+    pub high: Micros,
+}
+
+impl LeaderlessStats {
+    /// Whether `length` is within the simulated range, with some margin.
+    pub fn is_consistent_with(self, length: Micros) -> bool {
+        let margin = (self.median / 5).max(100 * MILLISECOND);
+        (self.low.saturating_sub(margin)..=self.high + margin).contains(&length)
+    }
+
+    /// How much longer the median is than `other`'s, or `None` if they are about equal.
+    pub fn significant_difference(self, other: LeaderlessStats) -> Option<i64> {
+        let difference = self.median as i64 - other.median as i64;
+        (difference.unsigned_abs() > (other.median / 10).max(50 * MILLISECOND)).then_some(difference)
+    }
+}
+
+impl ObservedRun {
+    /// The observed time without a leader since the first fault. `None` if nothing failed or no algorithm fits. The
+    /// algorithm's chunk must be loaded.
+    pub fn observed_leaderless(&self) -> Option<Micros> {
+        let (_, schedule) = self.warm_up_recording(self.members.len().min(MAX_DRAWN_MEMBERS) as u8)?;
+        (!schedule.faults.is_empty()).then_some(schedule.leaderless)
+    }
+
+    /// The variants that apply, each with the URL of a lab experiment that explores it further.
+    pub fn what_if_options(&self) -> Vec<(WhatIf, String)> {
+        let Some(profile) = self.simulation_profile() else { return Vec::new() };
+        let nodes = self.members.len().clamp(3, MAX_DRAWN_MEMBERS) as u8;
+        let larger = (nodes + 2).min(MAX_DRAWN_MEMBERS as u8);
+        let setting_path = |name: &str| format!("settings.{name}");
+        let lab_url = |vary: String, range: Option<(u8, u8)>| {
+            let a = (profile.algorithm_id.to_owned(), profile.preset.to_owned());
+            let mut experiment = CustomExperiment { a, nodes, vary, ..CustomExperiment::default() };
+            match range {
+                Some((from, to)) => {
+                    (experiment.from, experiment.to, experiment.steps) = (from.to_string(), to.to_string(), 2)
+                }
+                None => experiment.reset_range(),
+            }
+            let route = LabRoute {
+                experiment: CUSTOM_EXPERIMENT_ID.into(),
+                seeds: Some((1, 1000)),
+                overrides: Vec::new(),
+                custom: experiment,
+                show_table: false,
+            };
+            AppRoute::new(Page::Lab(route)).to_string()
+        };
+        let pre_vote = profile.pre_vote_setting.map(|name| {
+            let enabled = self.warm_up_recording(nodes).is_some_and(|(recording, _)| {
+                let field = field_by_id(recording.scenario.algorithm.fields(), name);
+                field.and_then(|field| recording.scenario.setting(field.key)) == Some(Value::Bool(true))
+            });
+            (WhatIf::PreVote(!enabled), lab_url(setting_path(name), None))
+        });
+        let timeouts =
+            profile.timeout_settings.first().map(|name| (WhatIf::HalfTimeouts, lab_url(setting_path(name), None)));
+        let members = (WhatIf::Members(larger), lab_url("nodes".into(), Some((nodes, larger))));
+        pre_vote.into_iter().chain(timeouts).chain([members]).collect()
+    }
+
+    /// Prepares the simulation of a variant. The algorithm's chunk must be loaded.
+    pub fn what_if_runner(&self, what_if: WhatIf) -> Option<WhatIfRunner> {
+        let profile = self.simulation_profile()?;
+        let nodes = match what_if {
+            WhatIf::Members(nodes) => nodes,
+            _ => self.members.len().min(MAX_DRAWN_MEMBERS) as u8,
+        };
+        let (mut recording, schedule) = self.warm_up_recording(nodes)?;
+        let scenario = &mut recording.scenario;
+        match what_if {
+            WhatIf::PreVote(enabled) => update_setting(scenario, profile.pre_vote_setting?, |_| Value::Bool(enabled)),
+            WhatIf::HalfTimeouts => scale_timeouts(scenario, &profile, (1, 2)),
+            WhatIf::Baseline | WhatIf::Members(_) => {}
+        }
+        let mut simulation = scenario.open().ok()?;
+        simulation.set_invariant_checks(false);
+        Some(WhatIfRunner { what_if, simulation, warm_up: recording.actions, schedule, leaderless: Vec::new() })
+    }
+}
+
+impl WhatIfRunner {
+    pub fn runs(&self) -> u64 {
+        self.leaderless.len() as u64
+    }
+
+    pub fn run_once(&mut self) {
+        let sim = self.simulation.as_mut();
+        sim.restart(self.leaderless.len() as u64 + 1);
+        for action in &self.warm_up {
+            sim.run_until(action.at);
+            sim.inject(Initiator::Script, &action.fault);
+        }
+        sim.run_until(WARM_UP);
+        let before = sim.kernel().metrics.majority_leaderless;
+        let mut isolated_time = 0;
+        let mut processes: Vec<ProcessId> = (0..usize::from(sim.kernel().topology.nodes)).map(process_id).collect();
+        for (index, inferred) in self.schedule.faults.iter().enumerate() {
+            let at = WARM_UP + inferred.at;
+            sim.run_until(at);
+            // The current simulated leader stands in for the observed leader.
+            let current_leader = sim.kernel().resolve(Target::Leader);
+            let current_index = processes.iter().position(|&process| Some(process) == current_leader);
+            if let (Some(observed_index), Some(current_index)) = (inferred.leader, current_index) {
+                processes.swap(observed_index, current_index);
+            }
+            let fault = inferred.to_fault(&processes);
+            sim.inject(Initiator::Script, &fault);
+            // The time until followers give up on an isolated leader also counts as leaderless.
+            if let (Fault::Isolate(Target::Process(process)), Some(leader)) = (fault, current_leader)
+                && process == leader
+            {
+                let next = WARM_UP + self.schedule.faults.get(index + 1).map_or(self.schedule.length, |next| next.at);
+                while sim.kernel().metrics.has_quorum_leader() && sim.now() < next {
+                    sim.run_until((sim.now() + POLL_INTERVAL).min(next));
+                }
+                isolated_time += sim.now() - at;
+            }
+        }
+        sim.run_until(WARM_UP + self.schedule.length);
+        self.leaderless.push(sim.kernel().metrics.majority_leaderless - before + isolated_time);
+    }
+
+    pub fn stats(&self) -> Option<LeaderlessStats> {
+        let mut sorted = self.leaderless.clone();
+        sorted.sort_unstable();
+        let quantile_at = |per_mille| quantile(&sorted, per_mille);
+        Some(LeaderlessStats { low: quantile_at(25)?, median: quantile_at(500)?, high: quantile_at(975)? })
+    }
+}

@@ -1,0 +1,162 @@
+//! Links each trace event to its cause, giving chains such as crash, lost leader, candidacy, vote, new leader.
+
+use super::trace::TraceEvent;
+use crate::analyze::cluster_log::ClusterLog;
+use crate::parse::event::{LogEventKind, StepDownReason};
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+use std::collections::BTreeMap;
+
+/// How long a shutdown request, fatal error or removal can explain later events.
+const SHUTDOWN_WINDOW: LogTime = 30 * SECOND;
+
+/// The index of the most recent event of each kind, per member where it is a map.
+#[derive(Default)]
+struct LatestEvents {
+    /// The member went down, became unresponsive or stepped down.
+    gone: BTreeMap<MemberId, usize>,
+    started: BTreeMap<MemberId, usize>,
+    /// A shutdown request, fatal error or removal from the cluster.
+    stopping: BTreeMap<MemberId, usize>,
+    lost_leader: BTreeMap<MemberId, usize>,
+    pre_vote: BTreeMap<MemberId, usize>,
+    candidacy: BTreeMap<MemberId, usize>,
+    voted_for: BTreeMap<MemberId, usize>,
+    became_leader: BTreeMap<MemberId, usize>,
+    /// The latest vote by any member since the last leader change.
+    any_vote: Option<usize>,
+    any_candidacy: Option<usize>,
+    handover: Option<usize>,
+    /// The latest store failure since the last leader change.
+    store_failed: Option<usize>,
+    /// The end of a tenure that has no successor yet.
+    vacancy: Option<usize>,
+    leader: Option<MemberId>,
+}
+
+/// For each event, the index of the event that caused it, if known.
+pub fn event_causes(log: &ClusterLog, events: &[(LogTime, MemberId, TraceEvent)]) -> Vec<Option<usize>> {
+    let mut latest = LatestEvents::default();
+    let mut causes = Vec::with_capacity(events.len());
+    for (index, (at, member, event)) in events.iter().enumerate() {
+        let is_recent = |&cause: &usize| at - events[cause].0 < SHUTDOWN_WINDOW;
+        causes.push(
+            latest
+                .cause(log, *at, *member, event)
+                .filter(|cause| is_recent(cause) || !precedes_shutdown(&events[*cause].2)),
+        );
+        latest.record(index, *member, event);
+    }
+    causes
+}
+
+fn precedes_shutdown(event: &TraceEvent) -> bool {
+    matches!(
+        event,
+        TraceEvent::Logged(LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left)
+    )
+}
+
+impl LatestEvents {
+    fn cause(&self, log: &ClusterLog, at: LogTime, member: MemberId, event: &TraceEvent) -> Option<usize> {
+        let latest = |indices: &BTreeMap<MemberId, usize>, id: MemberId| indices.get(&id).copied();
+        let has_sentinels = log.system.has_sentinels;
+        let rival =
+            || self.any_candidacy.filter(|&any_candidacy| Some(any_candidacy) != latest(&self.candidacy, member));
+        match event {
+            TraceEvent::TenureStart(tenure) if tenure.from.is_none() => None,
+            TraceEvent::TenureStart(tenure) if tenure.resumed => latest(&self.gone, member),
+            TraceEvent::TenureStart(_) => latest(&self.voted_for, member)
+                .or_else(|| latest(&self.candidacy, member))
+                .or(self.any_vote.filter(|_| has_sentinels))
+                .or(self.any_candidacy.filter(|_| has_sentinels))
+                .or(self.handover)
+                .or(self.vacancy),
+            TraceEvent::Down | TraceEvent::Unresponsive => latest(&self.stopping, member),
+            TraceEvent::Logged(kind) => match *kind {
+                LogEventKind::Voted { candidate, .. } | LogEventKind::RefusedVote { candidate, .. } => {
+                    latest(&self.candidacy, candidate).max(latest(&self.pre_vote, candidate)).or(self.handover)
+                }
+                LogEventKind::BecameCandidate { pre_vote, .. } => {
+                    let pre_vote_event = latest(&self.pre_vote, member).filter(|_| !pre_vote);
+                    let granted = pre_vote_event
+                        .and(latest(&self.voted_for, member))
+                        .filter(|&any_vote| Some(any_vote) > pre_vote_event);
+                    let lost = latest(&self.lost_leader, member);
+                    granted
+                        .or(pre_vote_event)
+                        .or(self.handover)
+                        .or(lost)
+                        .or(self.vacancy)
+                        .or_else(|| latest(&self.started, member))
+                }
+                LogEventKind::LostLeader { leader: Some(peer), .. } | LogEventKind::LostPeer { peer, .. } => {
+                    latest(&self.gone, peer)
+                }
+                LogEventKind::FoundPeer { peer } => latest(&self.started, peer),
+                LogEventKind::BecameFollower { leader: Some(leader), .. } | LogEventKind::SawLeader { leader, .. } => {
+                    latest(&self.became_leader, leader)
+                }
+                LogEventKind::BecameFollower { leader: None, .. } => latest(&self.started, member).max(rival()),
+                LogEventKind::SteppedDown(reason)
+                    if reason == StepDownReason::LostQuorum || log.lacks_quorum(self.gone.keys().copied(), at) =>
+                {
+                    self.gone.values().copied().max()
+                }
+                LogEventKind::SteppedDown(StepDownReason::StoreFailed) => self.store_failed,
+                LogEventKind::SteppedDown(_) => latest(&self.stopping, member).or(self.handover).or_else(rival),
+                LogEventKind::Handover { .. } => latest(&self.stopping, member),
+                _ => None,
+            },
+        }
+    }
+
+    fn record(&mut self, index: usize, member: MemberId, event: &TraceEvent) {
+        match event {
+            TraceEvent::TenureStart(_) => {
+                let became_leader = std::mem::take(&mut self.became_leader);
+                let (gone, started) = (std::mem::take(&mut self.gone), std::mem::take(&mut self.started));
+                *self = LatestEvents { became_leader, gone, started, leader: Some(member), ..LatestEvents::default() };
+                self.became_leader.insert(member, index);
+                self.gone.remove(&member);
+            }
+            TraceEvent::Down
+            | TraceEvent::Unresponsive
+            | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => {
+                self.gone.insert(member, index);
+                if self.leader == Some(member) {
+                    self.vacancy = Some(index);
+                }
+            }
+            TraceEvent::Logged(kind) => match *kind {
+                LogEventKind::Started => {
+                    self.started.insert(member, index);
+                    self.gone.remove(&member);
+                }
+                LogEventKind::ShutdownRequested | LogEventKind::FatalError { .. } | LogEventKind::Left => {
+                    self.stopping.insert(member, index);
+                }
+                LogEventKind::SteppedDown(_) => {
+                    self.gone.insert(member, index);
+                    self.vacancy = Some(index);
+                }
+                LogEventKind::LostLeader { .. } => drop(self.lost_leader.insert(member, index)),
+                LogEventKind::BecameCandidate { pre_vote: true, .. } => drop(self.pre_vote.insert(member, index)),
+                LogEventKind::BecameCandidate { .. } => {
+                    self.candidacy.insert(member, index);
+                    self.voted_for.remove(&member);
+                    self.pre_vote.remove(&member);
+                    self.any_candidacy = Some(index);
+                }
+                // Candidates always vote for themselves, so only other members' votes explain a win.
+                LogEventKind::Voted { candidate, .. } if candidate != member => {
+                    self.voted_for.insert(candidate, index);
+                    self.any_vote = Some(index);
+                }
+                LogEventKind::Handover { .. } => self.handover = Some(index),
+                LogEventKind::StoreFailed => self.store_failed = Some(index),
+                _ => {}
+            },
+        }
+    }
+}

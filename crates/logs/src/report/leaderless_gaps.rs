@@ -1,0 +1,179 @@
+//! Finds the periods without a leader and explains why they lasted as long as they did.
+
+use super::text::Reporter;
+use super::time_format::format_duration;
+use crate::analyze::cluster_log::ClusterLog;
+use crate::analyze::tenures::{Tenure, is_gap_observed};
+use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
+use crate::split::member_names::MemberId;
+use crate::split::timestamp::{LogTime, SECOND};
+use conclave_text::messages::log_report;
+use conclave_text::t;
+use std::collections::BTreeSet;
+
+/// Shorter gaps are not reported.
+const MIN_GAP: LogTime = SECOND / 20;
+
+#[derive(Clone, Copy)]
+pub struct Gap {
+    pub from: LogTime,
+    /// `None` if the gap lasts to the end of the logs.
+    pub until: Option<LogTime>,
+}
+
+/// The leaderless gap after each tenure, within the same shard.
+pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
+    let mut latest = LogTime::MIN;
+    let latest_ends: Vec<LogTime> = tenures
+        .iter()
+        .map(|tenure| {
+            latest = latest.max(tenure.until.unwrap_or(LogTime::MAX));
+            latest
+        })
+        .collect();
+    let gap_after = |(index, tenure): (usize, &Tenure)| {
+        let from = tenure.until?;
+        let until = if log.system.is_sharded {
+            Some(next_tenure(log, tenures, index)?.from?)
+        } else {
+            let started_count = tenures.partition_point(|other| other.from.is_none_or(|start| start <= from));
+            if latest_ends[started_count - 1] > from {
+                return None;
+            }
+            tenures.get(started_count).and_then(|next| next.from)
+        };
+        let end = until.unwrap_or(log.last);
+        (end - from > MIN_GAP && is_gap_observed(log, tenure, from, end)).then_some(Gap { from, until })
+    };
+    tenures.iter().enumerate().map(gap_after).collect()
+}
+
+/// The tenure that follows the one at `index` in the same shard.
+pub fn next_tenure<'a>(log: &ClusterLog, tenures: &'a [Tenure], index: usize) -> Option<&'a Tenure> {
+    tenures[index + 1..].iter().find(|next| match log.system.is_sharded {
+        true => next.replaces == Some(tenures[index].leader),
+        false => !next.resumed && next.leader_kind != LeaderKind::Configured,
+    })
+}
+
+impl Reporter<'_> {
+    /// Describes the gap after a tenure if it has a known reason or lasts to the end of the logs.
+    pub fn describe_gap(&self, index: usize) -> Option<String> {
+        let Gap { from, until } = self.gaps[index]?;
+        let is_planned = self.successor(index).is_some_and(|next| next.planned);
+        let reason = if is_planned { String::new() } else { self.explain_gap(from, until) };
+        match until {
+            None => Some(t!("report-leaderless-to-end", duration = format_duration(self.log.last - from)) + &reason),
+            Some(until) => (!reason.is_empty())
+                .then(|| t!("report-leaderless", duration = format_duration(until - from)) + &reason),
+        }
+    }
+
+    /// A clause with the length of the gap before `tenure`, unless that gap has its own sentence.
+    pub fn describe_preceding_gap(&self, tenure: &Tenure) -> String {
+        let ended = tenure.from.and_then(|from| self.tenure_by_gap_end.get(&from).copied());
+        let unreported = ended.filter(|&index| self.gap_sentences[index].is_none()).and_then(|index| self.gaps[index]);
+        match unreported.map(|gap| gap.from).zip(tenure.from) {
+            Some((from, until)) => log_report::leaderless_before(&format_duration(until - from)),
+            None => String::new(),
+        }
+    }
+
+    /// The reasons for a gap. `end` is `None` if it lasts to the end of the logs.
+    fn explain_gap(&self, from: LogTime, end: Option<LogTime>) -> String {
+        let until = end.unwrap_or(self.log.last);
+        let events = self.log.events_between(from, until);
+        let system = self.log.system;
+        if !system.uses_quorum {
+            let store_failed = events.iter().any(|event| event.kind == LogEventKind::StoreFailed);
+            if let Some((back_at, member)) = self.returning_sentinel(from, until) {
+                return log_report::voter_returned(self.name(member), &self.format_time(back_at));
+            }
+            if let Some(member) = self.failed_lock_holder(from, until) {
+                return log_report::lock_holder_failed(self.name(member));
+            }
+            return match (store_failed, system.uses_lock) {
+                (true, _) => log_report::store_unreachable(&self.vocab),
+                // A leader that steps down or shuts down releases its lock.
+                (false, true)
+                    if events.iter().any(|event| {
+                        matches!(event.kind, LogEventKind::ShutdownRequested | LogEventKind::SteppedDown(_))
+                    }) =>
+                {
+                    String::new()
+                }
+                (false, true) => t!("report-lease-expiry").into(),
+                (false, false) => String::new(),
+            };
+        }
+        let mut out = String::new();
+        let down =
+            |at: LogTime| self.outages.iter().filter(move |outage| outage.covers(at)).map(|outage| outage.member);
+        let lacks_quorum = |at: LogTime| self.log.lacks_quorum(down(at), at);
+        let back_at =
+            self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member))).find(|&(back_at, _)| {
+                let is_in_time = from < back_at && back_at <= until;
+                is_in_time && lacks_quorum(back_at - 1) && !lacks_quorum(back_at)
+            });
+        if let Some((back_at, member)) = back_at {
+            out += &log_report::quorum_restored(self.name(member), &self.format_time(back_at));
+        }
+        if end.is_none() && lacks_quorum(until) {
+            let missing: Vec<MemberId> =
+                down(until).filter(|&member| self.log.membership.is_voter(member, until)).collect();
+            out += &log_report::no_quorum(&self.names(&missing));
+        }
+        let winning_term = self.tenure_starting_at(until).and_then(|tenure| tenure.term);
+        let failed_elections: Vec<(MemberId, u64)> = events
+            .iter()
+            .filter_map(|event| match event.kind {
+                LogEventKind::BecameCandidate { term: Some(term), pre_vote: false } if Some(term) != winning_term => {
+                    Some((event.member, term))
+                }
+                _ => None,
+            })
+            .collect();
+        let terms = failed_elections.iter().map(|(_, term)| *term);
+        if let (Some(first), Some(last)) = (terms.clone().min(), terms.max()) {
+            let candidates: BTreeSet<MemberId> = failed_elections.iter().map(|(candidates, _)| *candidates).collect();
+            out += &log_report::failed_elections(
+                &self.names(&candidates.into_iter().collect::<Vec<MemberId>>()),
+                &self.vocab,
+                first,
+                last,
+            );
+        }
+        out
+    }
+
+    fn tenure_starting_at(&self, at: LogTime) -> Option<&Tenure> {
+        let first = self.tenures.partition_point(|tenure| tenure.from < Some(at));
+        self.tenures.get(first).filter(|tenure| tenure.from == Some(at))
+    }
+
+    /// The next leader, if it already held the lock during the gap but failed to start serving.
+    fn failed_lock_holder(&self, from: LogTime, until: LogTime) -> Option<MemberId> {
+        let next = self.tenure_starting_at(until)?.leader;
+        let fails = |event: &LogEvent| {
+            event.member == next
+                && matches!(
+                    event.kind,
+                    LogEventKind::FatalError { .. } | LogEventKind::SteppedDown(StepDownReason::NeverServed)
+                )
+        };
+        self.log.events_between(from + 1, until - 1).iter().any(fails).then_some(next)
+    }
+
+    /// The last voting sentinel that came back before the election, and when it did.
+    fn returning_sentinel(&self, from: LogTime, until: LogTime) -> Option<(LogTime, MemberId)> {
+        let events = self.log.events_between(from, until);
+        let election_at = events.iter().find(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }))?.at;
+        let voters: BTreeSet<MemberId> = events
+            .iter()
+            .filter(|event| matches!(event.kind, LogEventKind::Voted { .. }))
+            .map(|event| event.member)
+            .collect();
+        let back_at = self.outages.iter().filter_map(|outage| Some((outage.until?, outage.member)));
+        back_at.filter(|(back_at, member)| from < *back_at && *back_at < election_at && voters.contains(member)).max()
+    }
+}

@@ -1,0 +1,362 @@
+//! The incident report: about ten sentences on what happened and why.
+
+use super::leaderless_gaps::{Gap, find_gaps, next_tenure};
+use super::time_format::{format_clock, format_date, format_duration, has_date, same_day};
+use crate::analyze::cluster_log::{ClusterLog, SLACK};
+use crate::analyze::end_causes::{EndCause, StopKind, end_cause};
+use crate::analyze::isolation::Isolation;
+use crate::analyze::outages::{Outage, find_outages};
+use crate::analyze::tenures::Tenure;
+use crate::parse::event::{LeaderKind, LogEventKind};
+use crate::split::member_names::{MemberId, NameOrigin};
+use crate::split::timestamp::{LogTime, SECOND};
+use conclave_text::messages::log_report;
+use conclave_text::t;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// With more changes than this, the report omits those in the middle.
+const MAX_CHANGES: usize = 7;
+const MAX_CAUSES: usize = 20;
+/// How long before a win its votes may be logged.
+const ELECTION_WINDOW: LogTime = 10 * SECOND;
+
+pub struct Report {
+    /// Sentences on why leadership changed, or why it did not.
+    pub causes: Vec<String>,
+    /// When each of the `causes` took effect, or `None` if it applies throughout.
+    pub cause_times: Vec<Option<LogTime>>,
+    pub lines: Vec<String>,
+}
+
+pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
+    let gaps = find_gaps(log, tenures);
+    let tenure_by_gap_end = gaps.iter().enumerate().filter_map(|(index, gap)| Some(((*gap)?.until?, index))).collect();
+    let gap_sentences = Vec::new();
+    let mut reporter = Reporter {
+        log,
+        tenures,
+        outages: find_outages(log),
+        gaps,
+        tenure_by_gap_end,
+        vocab: log_report::vocabulary(log.system.id),
+        gap_sentences,
+    };
+    reporter.gap_sentences = (0..tenures.len()).map(|index| reporter.describe_gap(index)).collect();
+
+    let (mut causes, mut cause_times) = (Vec::new(), Vec::new());
+    let mut changes: Vec<(LogTime, String)> = Vec::new();
+    for (index, tenure) in tenures.iter().enumerate() {
+        changes.push((tenure.from.unwrap_or(LogTime::MIN), reporter.describe_start(tenure)));
+        let next = reporter.successor(index);
+        if let Some(sentence) = reporter.describe_end(tenure, next) {
+            causes.push(sentence.clone());
+            cause_times.push(tenure.until);
+            let planned = next.filter(|next| next.planned).and_then(|next| next.from);
+            changes.push((planned.or(tenure.until).unwrap_or(log.last) - 1, sentence));
+        }
+        if let Some(gap) = reporter.gap_sentences[index].clone() {
+            causes.push(gap.clone());
+            cause_times.push(tenure.until);
+            changes.push((tenure.until.unwrap_or(log.last) + 1, gap));
+        }
+    }
+    if let Some(sentence) = reporter.describe_split_brain() {
+        changes.push((LogTime::MAX, sentence));
+    }
+    if causes.is_empty() {
+        let sentence = reporter.describe_stable_leader();
+        causes.push(sentence.clone());
+        cause_times.push(None);
+        changes.push((LogTime::MAX, sentence));
+    }
+    let cause_count = causes.len();
+    if cause_count > MAX_CAUSES {
+        causes.truncate(MAX_CAUSES - 1);
+        causes.push(t!("report-omitted", count = cause_count + 1 - MAX_CAUSES));
+        cause_times.truncate(MAX_CAUSES - 1);
+        cause_times.push(None);
+    }
+    changes.sort_by_key(|(at, _)| *at);
+    let mut middle: Vec<String> = changes.into_iter().map(|(_, sentence)| sentence).collect();
+    if middle.len() > MAX_CHANGES {
+        let omitted = middle.len() - MAX_CHANGES + 1;
+        let rest = middle.split_off(MAX_CHANGES / 2);
+        middle.push(t!("report-omitted", count = omitted));
+        middle.extend(rest.into_iter().skip(omitted));
+    }
+    let mut lines = vec![reporter.introduction()];
+    lines.append(&mut middle);
+    lines.extend(reporter.describe_membership_changes());
+    lines.extend(reporter.caveats());
+    let has_terms = !log.system.uses_terms || tenures.iter().any(|tenure| tenure.term.is_some());
+    lines.push(log_report::limitations(&reporter.vocab, !has_terms));
+    Report { causes, cause_times, lines }
+}
+
+pub struct Reporter<'a> {
+    pub log: &'a ClusterLog,
+    pub tenures: &'a [Tenure],
+    pub outages: Vec<Outage>,
+    /// The leaderless gap after each tenure, if any.
+    pub gaps: Vec<Option<Gap>>,
+    /// The sentence that explains each gap, if any.
+    pub gap_sentences: Vec<Option<String>>,
+    /// Maps the end of each gap to the index of the tenure before it.
+    pub tenure_by_gap_end: BTreeMap<LogTime, usize>,
+    pub vocab: log_report::Vocabulary,
+}
+
+impl Reporter<'_> {
+    pub fn name(&self, id: MemberId) -> &str {
+        self.log.name(id)
+    }
+
+    pub fn names(&self, ids: &[MemberId]) -> Vec<&str> {
+        ids.iter().map(|&id| self.name(id)).collect()
+    }
+
+    /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.
+    pub fn format_time(&self, at: LogTime) -> String {
+        match same_day(self.log.first, self.log.last) {
+            true => format_clock(at),
+            false => format!("{}, {}", format_date(at), format_clock(at)),
+        }
+    }
+
+    fn introduction(&self) -> String {
+        let ClusterLog { first, last, .. } = *self.log;
+        let has_day = has_date(first) && same_day(first, last);
+        let date_suffix = if has_day { t!("logs-on-date", date = format_date(first)) } else { String::new() };
+        let (from, to) = (self.format_time(first), self.format_time(last));
+        log_report::introduction(&self.names(&self.log.members), &self.vocab, &from, &to, &date_suffix)
+    }
+
+    fn describe_start(&self, tenure: &Tenure) -> String {
+        let name = self.name(tenure.leader);
+        let Some(from) = tenure.from else { return log_report::leader_at_start(name, &self.vocab, tenure.term) };
+        let (at, until) = (self.format_time(from), tenure.until.map(|until| self.format_time(until)));
+        if tenure.resumed {
+            return log_report::stale_leader_resumed(&at, name, &self.vocab, until.as_deref());
+        }
+        if tenure.leader_kind == LeaderKind::Configured {
+            let until = until.filter(|_| self.is_returning_stale_leader(tenure));
+            return log_report::started_as_leader(&at, name, &self.vocab, tenure.term, until.as_deref());
+        }
+        let details = self.describe_votes(tenure, from) + &self.describe_preceding_gap(tenure);
+        if tenure.reported_by_peers {
+            return log_report::leader_reported_by_peers(&at, name, &self.vocab, tenure.term, &details);
+        }
+        log_report::became_leader(&at, name, &self.vocab, tenure.term, &details)
+    }
+
+    /// Lists the leader's voters and rivals, or the sentinel that was elected to promote it.
+    fn describe_votes(&self, tenure: &Tenure, from: LogTime) -> String {
+        let events = self.log.events_between(from - ELECTION_WINDOW, from + SLACK);
+        let is_same_term = |term: Option<u64>| term.is_none() || tenure.term.is_none() || term == tenure.term;
+        let voters_for = |nominee: MemberId| -> Vec<MemberId> {
+            let voters = events.iter().filter(|event| match event.kind {
+                LogEventKind::Voted { candidate, term, pre_vote: false } => {
+                    candidate == nominee && event.member != nominee && is_same_term(term)
+                }
+                _ => false,
+            });
+            voters.map(|event| event.member).collect::<BTreeSet<MemberId>>().into_iter().collect()
+        };
+        let rivals: BTreeSet<MemberId> = events
+            .iter()
+            .filter(|event| match event.kind {
+                LogEventKind::BecameCandidate { term, pre_vote: false } => {
+                    event.member != tenure.leader && term.is_some() && term == tenure.term
+                }
+                _ => false,
+            })
+            .map(|event| event.member)
+            .collect();
+        let voters = voters_for(tenure.leader);
+        if voters.is_empty() && !self.log.system.uses_terms {
+            let candidacies = events
+                .iter()
+                .filter(|event| matches!(event.kind, LogEventKind::BecameCandidate { .. }) && event.at <= from);
+            let promoter =
+                candidacies.map(|event| (voters_for(event.member), event)).max_by_key(|(voters, _)| voters.len());
+            return promoter.map_or(String::new(), |(voters, event)| {
+                let term = match event.kind {
+                    LogEventKind::BecameCandidate { term, .. } => term,
+                    _ => None,
+                };
+                log_report::promoted_by(self.name(event.member), &self.names(&voters), term)
+            });
+        }
+        let mut details = String::new();
+        if !voters.is_empty() {
+            details += &log_report::with_votes(&self.names(&voters));
+        }
+        if !rivals.is_empty() {
+            details += &log_report::other_candidates(&self.names(&rivals.into_iter().collect::<Vec<MemberId>>()));
+        }
+        details
+    }
+
+    pub fn successor(&self, index: usize) -> Option<&Tenure> {
+        next_tenure(self.log, self.tenures, index)
+    }
+
+    /// Whether a replaced leader restarted and does not know yet that it was replaced.
+    fn is_returning_stale_leader(&self, tenure: &Tenure) -> bool {
+        let is_later = tenure.from > self.tenures.first().and_then(|first| first.from);
+        tenure.leader_kind == LeaderKind::Configured && is_later && !self.log.system.is_sharded
+    }
+
+    fn describe_end(&self, tenure: &Tenure, next: Option<&Tenure>) -> Option<String> {
+        // `describe_start` already covers the end of a stale leader's tenure.
+        if tenure.resumed || self.is_returning_stale_leader(tenure) {
+            return None;
+        }
+        let at = self.format_time(tenure.until?);
+        let name = self.name(tenure.leader);
+        Some(match end_cause(self.log, &self.outages, tenure, next)? {
+            EndCause::HandedOver { to, requested_by, for_shutdown } => {
+                let at = next.and_then(|next| next.from).map_or(at, |from| self.format_time(from));
+                match for_shutdown {
+                    true => t!("report-handover-shutdown", at, from = name, to = self.name(to)),
+                    false => {
+                        log_report::handed_over(&at, requested_by.map(|id| self.name(id)), self.name(to), &self.vocab)
+                    }
+                }
+            }
+            EndCause::Stopped { back_at, stop_kind } => {
+                let back_at = back_at.map(|back_at| self.format_time(back_at));
+                match (stop_kind, back_at.as_deref()) {
+                    (StopKind::Crashed, _) => t!("report-crashed", at, who = name),
+                    (StopKind::Paused, _) => t!("report-paused", at, who = name),
+                    (StopKind::Requested, back_at) => log_report::shut_down(&at, name, back_at),
+                    (StopKind::LogMissing, back_at) => log_report::connections_lost(&at, name, back_at),
+                    (StopKind::LogGap, Some(back_at)) => t!("report-log-gap", at, who = name, back = back_at),
+                    (_, back_at) => log_report::stopped(&at, name, back_at),
+                }
+            }
+            EndCause::Silent { resumed_at } => log_report::unresponsive(
+                &at,
+                name,
+                resumed_at.map(|resumed_at| self.format_time(resumed_at)).as_deref(),
+            ),
+            EndCause::LostQuorum { missing, is_logged } => {
+                // Every member has a log and none of them stopped.
+                let has_all_logs = self.log.members.iter().all(|&member| self.log.has_log(member));
+                let none_stopped = missing.is_empty() && has_all_logs && self.log.members.len() > 2;
+                log_report::lost_quorum(&at, name, &self.names(&missing), is_logged, none_stopped)
+            }
+            EndCause::Isolated { isolation: Isolation { until, with }, is_logged } => {
+                let until = until.map(|until| self.format_time(until));
+                log_report::isolated(&at, name, until.as_deref(), with.map(|id| self.name(id)), is_logged)
+            }
+            EndCause::Deposed { by, missed_heartbeats: true, .. } => {
+                t!("report-missed-heartbeats", at, who = name, by = self.name(by))
+            }
+            EndCause::Deposed { by, back_at, .. } => log_report::deposed(
+                &at,
+                name,
+                self.name(by),
+                back_at.map(|back_at| self.format_time(back_at)).as_deref(),
+            ),
+            EndCause::FatalError { disk_full, back_at } => log_report::fatal_error(
+                &at,
+                name,
+                disk_full,
+                back_at.map(|back_at| self.format_time(back_at)).as_deref(),
+            ),
+            EndCause::Left => log_report::leader_removed(&at, name, &self.vocab),
+            EndCause::StoreFailed { from } => {
+                log_report::renewal_failed(&at, name, &self.vocab, &self.format_time(from))
+            }
+            EndCause::Unknown => t!("report-unknown-cause", at, who = name),
+        })
+    }
+
+    /// Describes the longest overlap of two leaders in a system that should have one.
+    fn describe_split_brain(&self) -> Option<String> {
+        if self.log.system.is_sharded {
+            return None;
+        }
+        let end = |tenure: &Tenure| tenure.until.unwrap_or(self.log.last);
+        let mut previous: Option<&Tenure> = None;
+        let mut overlaps: Vec<(LogTime, &Tenure, &Tenure)> = Vec::new();
+        for tenure in self.tenures {
+            if let Some(other) = previous.filter(|other| other.leader != tenure.leader) {
+                let overlap = end(tenure).min(end(other)) - tenure.from.unwrap_or(self.log.first);
+                overlaps.push((overlap, other, tenure));
+            }
+            previous = previous.filter(|other| end(other) > end(tenure)).or(Some(tenure));
+        }
+        let (longest, one, other) = overlaps.into_iter().max_by_key(|(length, ..)| *length)?;
+        (longest > SECOND / 2).then(|| {
+            log_report::two_leaders(&self.names(&[one.leader, other.leader]), &self.vocab, &format_duration(longest))
+        })
+    }
+
+    /// The sentence for logs in which leadership never changed.
+    fn describe_stable_leader(&self) -> String {
+        let Some(tenure) = self.tenures.last() else { return t!("report-leader-unknown").into() };
+        let down = self
+            .outages
+            .iter()
+            .filter(|outage| outage.member != tenure.leader && tenure.from.is_none_or(|from| from < outage.from));
+        let down: Vec<String> = down
+            .take(3)
+            .map(|outage| {
+                let until = outage.until.map(|until| self.format_time(until));
+                log_report::was_down(self.name(outage.member), &self.format_time(outage.from), until.as_deref())
+            })
+            .collect();
+        log_report::leader_stayed(self.name(tenure.leader), &self.vocab, &down)
+    }
+
+    fn caveats(&self) -> Vec<String> {
+        let skews = self.log.clock_skews.iter();
+        let mut caveats: Vec<String> = skews
+            .map(|clock| {
+                t!(
+                    "report-clock-skew",
+                    who = self.name(clock.member),
+                    offset = format_duration(clock.offset.abs()),
+                    ahead = clock.offset > 0
+                )
+            })
+            .collect();
+        let duplicates = self.log.duplicate_members.iter();
+        caveats.extend(
+            duplicates.take(2).map(|(one, other, id)| {
+                t!("report-duplicate-name", first = one, second = other, name = self.name(*id))
+            }),
+        );
+        let zones = self.log.time_zones.iter();
+        caveats.extend(
+            zones.map(|zone| log_report::time_zone_differs(self.name(zone.member), zone.offset / (60 * SECOND))),
+        );
+        let jumps = [
+            (&self.log.backward_jumps, log_report::clock_stepped_back as fn(&str, &str) -> String),
+            (&self.log.forward_jumps, log_report::clock_stepped_forward),
+        ];
+        for (clocks, describe) in jumps {
+            let of_members =
+                clocks.iter().filter(|clock| self.log.members.contains(&self.log.names.resolve(clock.member)));
+            caveats.extend(of_members.map(|clock| describe(self.name(clock.member), &format_duration(clock.offset))));
+        }
+        let unknown = &self.log.unknown_leaders;
+        if !unknown.is_empty() {
+            caveats.push(log_report::leader_is_unknown(&self.names(unknown)));
+        }
+        let guessed: BTreeSet<MemberId> = self
+            .tenures
+            .iter()
+            .map(|tenure| tenure.leader)
+            .filter(|id| self.log.names.origin(*id) == Some(NameOrigin::Elimination) && !unknown.contains(id))
+            .collect();
+        if !guessed.is_empty() {
+            caveats.push(log_report::identified_by_elimination(
+                &self.names(&guessed.into_iter().collect::<Vec<MemberId>>()),
+            ));
+        }
+        caveats
+    }
+}

@@ -1,0 +1,169 @@
+//! Attributes lines to members when several write to one file without a distinguishing prefix.
+
+use super::member_names::{MemberId, MemberNames};
+use super::timestamp::LogTime;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The clues that a line gives about its writer.
+pub struct WriterHints {
+    /// The source that the first pass assigned the line to.
+    pub source: usize,
+    pub at: LogTime,
+    /// The PID that the line starts with, and whether it belongs to a helper process.
+    pub pid: Option<(u32, bool)>,
+    /// The writer, if the line names it.
+    pub writer: Option<MemberId>,
+    pub leader_hint: Option<LeaderHint>,
+}
+
+/// A leadership-related line. Anonymous lines that only a leader writes are attributed to the latest winner.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LeaderHint {
+    WonElection,
+    BecameLeader,
+    Serving,
+    SteppedDown,
+    /// A follower gave up on its leader, which may still consider itself the leader.
+    LeaderTimedOut,
+    /// A follower timed out without knowing any leader.
+    NoLeader,
+}
+
+/// The writer of a line among the members that share a source.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Attribution {
+    /// The source has a single writer.
+    Sole,
+    Process(u32),
+    /// The member that was named most recently.
+    Member(u32),
+    /// The winner of an election, credited with all leader-only lines until the next election.
+    CurrentLeader(u32),
+    /// One of several members, before any line has named one.
+    Unknown,
+}
+
+/// Attributes each line to a writer, or returns `None` if no source has several. `mixed` holds the sources already
+/// known to have several.
+pub fn attribute_lines(
+    hints: &[Option<WriterHints>],
+    mut mixed: BTreeSet<usize>,
+    names: &MemberNames,
+) -> Option<Vec<Attribution>> {
+    let processes = process_spans(hints);
+    let multi_process = sources_with_concurrent_processes(&processes);
+    let mut members: BTreeMap<usize, BTreeSet<MemberId>> = BTreeMap::new();
+    for hints in hints.iter().flatten() {
+        members.entry(hints.source).or_default().extend(hints.writer.map(|id| names.resolve(id)));
+    }
+    mixed.extend(members.iter().filter(|(_, members)| members.len() > 1).map(|(source, _)| source));
+    if multi_process.is_empty() && mixed.is_empty() {
+        return None;
+    }
+    let numbers: BTreeMap<MemberId, u32> = members.values().flatten().copied().zip(1..).collect();
+    let mut last: BTreeMap<usize, Attribution> = BTreeMap::new();
+    let mut leaders = LeaderTracker::default();
+    let attribute = |hints: &Option<WriterHints>| {
+        let Some(hints) = hints else { return Attribution::Sole };
+        let is_mixed = multi_process.contains(&hints.source) || mixed.contains(&hints.source);
+        let last = last.entry(hints.source).or_insert(if is_mixed { Attribution::Unknown } else { Attribution::Sole });
+        if multi_process.contains(&hints.source) {
+            let main_process = hints.pid.filter(|(pid, _)| processes.contains_key(&(hints.source, *pid)));
+            *last = main_process.map_or(*last, |(pid, _)| Attribution::Process(pid));
+        } else if mixed.contains(&hints.source) {
+            if let Some(leader) = leaders.attribute(hints) {
+                return leader;
+            }
+            *last = hints.writer.map_or(*last, |id| Attribution::Member(numbers[&names.resolve(id)]));
+        }
+        *last
+    };
+    Some(hints.iter().map(attribute).collect())
+}
+
+/// Tracking stops after this many leaders, because each one costs time and adds little.
+const MAX_LEADERS: u32 = 300;
+
+/// Tracks the current leader of each source.
+#[derive(Default)]
+struct LeaderTracker {
+    last: BTreeMap<usize, CurrentLeader>,
+    /// The sources in which no member considers itself the leader.
+    vacant: BTreeSet<usize>,
+    count: u32,
+}
+
+#[derive(Clone, Copy)]
+struct CurrentLeader {
+    number: u32,
+    is_established: bool,
+    /// A previous leader may still consider itself the leader.
+    has_rival: bool,
+}
+
+impl LeaderTracker {
+    fn attribute(&mut self, hints: &WriterHints) -> Option<Attribution> {
+        let leader_hint = hints.leader_hint.filter(|_| self.count < MAX_LEADERS)?;
+        if leader_hint == LeaderHint::LeaderTimedOut {
+            self.vacant.remove(&hints.source);
+            return None;
+        }
+        if leader_hint == LeaderHint::NoLeader {
+            if !self.last.contains_key(&hints.source) {
+                self.vacant.insert(hints.source);
+            }
+            return None;
+        }
+        let last = self.last.get(&hints.source).copied();
+        if leader_hint == LeaderHint::WonElection
+            || leader_hint == LeaderHint::BecameLeader && last.is_none_or(|last| last.is_established)
+        {
+            self.count += 1;
+            let leader = CurrentLeader {
+                number: self.count,
+                is_established: false,
+                has_rival: !self.vacant.remove(&hints.source),
+            };
+            self.last.insert(hints.source, leader);
+        }
+        let leader = self.last.get_mut(&hints.source)?;
+        leader.is_established |= leader_hint != LeaderHint::WonElection;
+        let number = leader.number;
+        if leader_hint == LeaderHint::SteppedDown {
+            if std::mem::take(&mut leader.has_rival) {
+                return None;
+            }
+            self.last.remove(&hints.source);
+        }
+        Some(Attribution::CurrentLeader(number))
+    }
+}
+
+/// The time span of each (source, PID), excluding helper processes.
+fn process_spans(hints: &[Option<WriterHints>]) -> BTreeMap<(usize, u32), (LogTime, LogTime)> {
+    let mut spans = BTreeMap::new();
+    for hints in hints.iter().flatten() {
+        if let Some((pid, false)) = hints.pid {
+            let span: &mut (LogTime, LogTime) = spans.entry((hints.source, pid)).or_insert((hints.at, hints.at));
+            *span = (span.0.min(hints.at), span.1.max(hints.at));
+        }
+    }
+    spans
+}
+
+/// The sources in which two processes overlap in time, which rules out a restart.
+fn sources_with_concurrent_processes(processes: &BTreeMap<(usize, u32), (LogTime, LogTime)>) -> BTreeSet<usize> {
+    let mut spans: Vec<(usize, LogTime, LogTime)> =
+        processes.iter().map(|(&(source, _), &(from, until))| (source, from, until)).collect();
+    spans.sort_unstable();
+    let mut latest: BTreeMap<usize, LogTime> = BTreeMap::new();
+    let mut concurrent = BTreeSet::new();
+    for (source, from, until) in spans {
+        let latest = latest.entry(source).or_insert(from);
+        if from < *latest {
+            concurrent.insert(source);
+        }
+        *latest = until.max(*latest);
+    }
+    concurrent
+}

@@ -1,0 +1,49 @@
+//! The dimensions of exported images. Phones get their own size, because a scaled-down desktop image is unreadable.
+
+use super::snapshot::HEADER_HEIGHT_PX;
+use super::static_stage::{STAGE_HEIGHT_PX, STAGE_WIDTH_PX};
+use super::svg_document::FOOTER_HEIGHT_PX;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum ImageSize {
+    /// Matches the web app at 1280 × 800, with the ledger and the legend.
+    #[default]
+    Desktop,
+    /// Matches the web app on a phone, with only the nodes.
+    Phone,
+}
+
+impl ImageSize {
+    pub fn width(self) -> f64 {
+        self.choose(STAGE_WIDTH_PX, 375.0)
+    }
+
+    pub fn header_height(self) -> f64 {
+        self.choose(HEADER_HEIGHT_PX, 118.0)
+    }
+
+    pub fn stage_height(self) -> f64 {
+        self.choose(STAGE_HEIGHT_PX, 340.0)
+    }
+
+    /// Extra height below the stage for an animation's clock.
+    pub fn clock_height(self) -> f64 {
+        self.choose(0.0, 30.0)
+    }
+
+    pub fn footer_height(self) -> f64 {
+        self.choose(FOOTER_HEIGHT_PX, 66.0)
+    }
+
+    /// Characters per title line, characters per explanation line, and the total number of lines.
+    pub fn headline_limits(self) -> (usize, usize, usize) {
+        match self {
+            ImageSize::Desktop => (usize::MAX, 128, 3),
+            ImageSize::Phone => (22, 42, 5),
+        }
+    }
+
+    fn choose(self, desktop: f64, phone: f64) -> f64 {
+        if self == ImageSize::Desktop { desktop } else { phone }
+    }
+}

@@ -1,0 +1,176 @@
+//! Generates the CSS keyframes that show and hide markup in an animated SVG.
+
+use conclave_engine::sim::time::Micros;
+use std::fmt::Write;
+
+/// Maps simulated time to one loop of the animation, which plays `from..=to` and then holds the final frame.
+#[derive(Clone, Copy, Debug)]
+pub struct AnimationClock {
+    pub from: Micros,
+    pub to: Micros,
+    pub play_ms: u64,
+    pub hold_ms: u64,
+}
+
+impl AnimationClock {
+    /// The position of `at` in the loop, in thousandths of a percent.
+    fn offset(&self, at: Micros) -> u64 {
+        let elapsed = u128::from(at.clamp(self.from, self.to) - self.from);
+        let total = u128::from(self.to - self.from) * u128::from(self.play_ms + self.hold_ms);
+        (elapsed * u128::from(self.play_ms) * 100_000 / total.max(1)) as u64
+    }
+
+    /// The keyframe selector for `at`, such as `12.5%`.
+    pub fn percent(&self, at: Micros) -> String {
+        format_percent(self.offset(at))
+    }
+
+    /// The loop's duration as a CSS time, such as `9.5s`.
+    pub fn loop_duration(&self) -> String {
+        let total = self.play_ms + self.hold_ms;
+        let decimals = format!("{:03}", total % 1_000);
+        match decimals.trim_end_matches('0') {
+            "" => format!("{}s", total / 1_000),
+            decimals => format!("{}.{decimals}s", total / 1_000),
+        }
+    }
+
+    /// Keyframes that make an element visible only during `windows`. A window that reaches the end of the span lasts
+    /// through the hold.
+    pub fn visibility_keyframes(&self, windows: &[(Micros, Micros)]) -> String {
+        let mut css = String::new();
+        let starts_visible = windows.first().is_some_and(|&(start, _)| start <= self.from);
+        let _ = write!(css, "0%{{visibility:{}}}", if starts_visible { "visible" } else { "hidden" });
+        for &(start, end) in windows {
+            if start > self.from {
+                let _ = write!(css, "{}{{visibility:visible}}", self.percent(start));
+            }
+            if end < self.to {
+                let _ = write!(css, "{}{{visibility:hidden}}", self.percent(end));
+            }
+        }
+        css
+    }
+}
+
+fn format_percent(thousandths: u64) -> String {
+    let decimals = format!("{:03}", thousandths % 1_000);
+    match decimals.trim_end_matches('0') {
+        "" => format!("{}%", thousandths / 1_000),
+        decimals => format!("{}.{decimals}%", thousandths / 1_000),
+    }
+}
+
+/// A part of the image whose markup changes over time.
+#[derive(Default)]
+pub struct Layer {
+    states: Vec<(Micros, String)>,
+}
+
+impl Layer {
+    /// Records the markup from `at` onward. The last call for an instant wins.
+    pub fn record(&mut self, at: Micros, markup: String) {
+        if self.states.last().is_some_and(|(since, _)| *since == at) {
+            self.states.pop();
+        }
+        if self.states.last().is_none_or(|(_, old)| *old != markup) {
+            self.states.push((at, markup));
+        }
+    }
+
+    /// Each distinct, non-empty markup with the time windows in which it is visible.
+    pub fn variants(&self, to: Micros) -> Vec<(&str, Vec<(Micros, Micros)>)> {
+        let mut variants: Vec<(&str, Vec<(Micros, Micros)>)> = Vec::new();
+        for (index, (since, markup)) in self.states.iter().enumerate() {
+            let until = self.states.get(index + 1).map_or(to, |(next, _)| *next);
+            if markup.is_empty() {
+                continue;
+            }
+            match variants.iter_mut().find(|(existing, _)| existing == markup) {
+                Some((_, windows)) => windows.push((*since, until)),
+                None => variants.push((markup, vec![(*since, until)])),
+            }
+        }
+        variants
+    }
+}
+
+/// Writes animated markup and collects its keyframes.
+pub struct AnimationWriter {
+    pub clock: AnimationClock,
+    keyframes: String,
+    animation_count: usize,
+}
+
+impl AnimationWriter {
+    pub fn new(clock: AnimationClock) -> AnimationWriter {
+        AnimationWriter { clock, keyframes: String::new(), animation_count: 0 }
+    }
+
+    /// All keyframes, `extra_css`, and the rules that run the animation unless the viewer prefers reduced motion.
+    pub fn stylesheet(&self, extra_css: &str) -> String {
+        format!(
+            "{}{extra_css}@media (prefers-reduced-motion:no-preference){{.s,.m{{animation-duration:{};animation-iteration-count:infinite}}.s{{animation-timing-function:step-end}}.m{{animation-timing-function:linear}}}}\n",
+            self.keyframes,
+            self.clock.loop_duration()
+        )
+    }
+
+    /// Registers keyframes and returns the `style` attribute that applies them.
+    pub fn add_keyframes(&mut self, css: &str) -> String {
+        let name = format!("k{}", self.animation_count);
+        self.animation_count += 1;
+        let _ = writeln!(self.keyframes, "@keyframes {name}{{{css}}}");
+        format!("style=\"animation-name:{name}\"")
+    }
+
+    /// Writes markup that is visible only during `windows`. Without animation, it is shown if it is visible in the
+    /// final frame.
+    pub fn write_during(&mut self, body: &mut String, windows: &[(Micros, Micros)], markup: &str, attrs: &str) {
+        let always = windows.first().is_some_and(|&(from, until)| from <= self.clock.from && until >= self.clock.to);
+        if always {
+            let _ = writeln!(body, "<g{attrs}>{markup}</g>");
+            return;
+        }
+        let at_end = windows.last().is_some_and(|&(_, until)| until >= self.clock.to);
+        let animation_attr = self.add_keyframes(&self.clock.visibility_keyframes(windows));
+        let hidden = if at_end { "" } else { " visibility=\"hidden\"" };
+        let _ = writeln!(body, "<g class=\"s\" {animation_attr}{hidden}><g{attrs}>{markup}</g></g>");
+    }
+
+    pub fn layer(&mut self, body: &mut String, layer: &Layer) {
+        for (markup, windows) in layer.variants(self.clock.to) {
+            self.write_during(body, &windows, markup, "");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CLOCK: AnimationClock = AnimationClock { from: 1_000, to: 2_000, play_ms: 8_000, hold_ms: 2_000 };
+
+    #[test]
+    fn visibility_keyframes_match_windows() {
+        assert_eq!(
+            (CLOCK.percent(1_500), CLOCK.percent(2_000), CLOCK.loop_duration()),
+            ("40%".into(), "80%".into(), "10s".into())
+        );
+        let css = CLOCK.visibility_keyframes(&[(1_000, 1_250), (1_500, 2_000)]);
+        assert_eq!(css, "0%{visibility:visible}20%{visibility:hidden}40%{visibility:visible}");
+        assert_eq!(
+            CLOCK.visibility_keyframes(&[(1_001, 1_003)]),
+            "0%{visibility:hidden}0.08%{visibility:visible}0.24%{visibility:hidden}"
+        );
+    }
+
+    #[test]
+    fn layer_drops_transient_states_and_merges_repeats() {
+        let mut layer = Layer::default();
+        for (at, markup) in [(0, "a"), (5, "b"), (5, "a"), (7, "b"), (9, "a"), (9, ""), (12, "a")] {
+            layer.record(at, markup.to_owned());
+        }
+        assert_eq!(layer.variants(20), [("a", vec![(0, 7), (12, 20)]), ("b", vec![(7, 9)])]);
+    }
+}

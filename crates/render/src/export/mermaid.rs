@@ -1,0 +1,131 @@
+//! Exports a time span as a Mermaid sequence diagram, which GitHub and many wikis render.
+
+use super::sequence::{RowKind, SequenceDiagram};
+use super::span::TimeSpan;
+use super::svg_document::ExportContext;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::time::Micros;
+use conclave_text::formatting::format_instant;
+use conclave_text::messages::captions::{omitted_heartbeats, participant, time_range};
+use conclave_text::t;
+use std::fmt::Write;
+
+/// Formats `span` as Mermaid source.
+///
+/// # Errors
+/// Fails if `SequenceDiagram::from_recording` fails.
+pub fn export_mermaid(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let diagram = SequenceDiagram::from_recording(recording, span, context)?;
+    let title = format!("{}, {}", context.signature(), time_range(span.from, span.to));
+    let names: Vec<String> = diagram.participants.iter().map(|process| participant(*process)).collect();
+    Ok(format_mermaid(
+        &diagram,
+        &MermaidOptions { title: &title, names: &names, format_time: &format_time_ms, link: &context.link },
+    ))
+}
+
+/// The labels and the time format of a Mermaid diagram.
+pub struct MermaidOptions<'a> {
+    pub title: &'a str,
+    /// Display names of the participants.
+    pub names: &'a [String],
+    pub format_time: &'a dyn Fn(Micros) -> String,
+    pub link: &'a str,
+}
+
+pub fn format_mermaid(diagram: &SequenceDiagram, options: &MermaidOptions) -> String {
+    let time = options.format_time;
+    let mut text = format!("---\ntitle: \"{}\"\n---\nsequenceDiagram\n", escape_mermaid(options.title));
+    if !diagram.description.is_empty() {
+        let _ = writeln!(text, "    accDescr: {}", escape_mermaid(&diagram.description));
+    }
+    for (process, name) in diagram.participants.iter().zip(options.names) {
+        let id = participant(*process);
+        let alias = if *name == id { String::new() } else { format!(" as {}", escape_mermaid(name)) };
+        let _ = writeln!(text, "    participant {id}{alias}");
+    }
+    let all = match diagram.participants.as_slice() {
+        [first, .., last] => format!("{},{}", participant(*first), participant(*last)),
+        one => one.first().map_or_else(String::new, |process| participant(*process)),
+    };
+    for row in &diagram.rows {
+        match &row.kind {
+            RowKind::Note { process, text: note, .. } => {
+                let _ = writeln!(
+                    text,
+                    "    Note over {}: {}: {}",
+                    process.map_or_else(|| all.clone(), participant),
+                    time(row.at),
+                    escape_mermaid(note)
+                );
+            }
+            RowKind::Ended { message } => {
+                let arrow = &diagram.arrows[*message];
+                let sent = arrow.sent.map_or_else(|| t!("picture-sent-earlier").into(), time);
+                let arrowhead = if arrow.lost { "--x" } else { "->>" };
+                let when = if arrow.sent == Some(row.at) {
+                    sent
+                } else {
+                    t!("action-value-range", low = sent, high = time(row.at))
+                };
+                let (from, to) = (participant(arrow.from), participant(arrow.to));
+                let _ = writeln!(text, "    {from}{arrowhead}{to}: {} [{when}]", escape_mermaid(&arrow.label));
+            }
+            RowKind::Sent { message } => {
+                let arrow = &diagram.arrows[*message];
+                // Mermaid arrows are horizontal, so a message is listed when it ends. One that does not end in the span
+                // is listed when it is sent.
+                if arrow.ended.is_none() {
+                    let (arrowhead, suffix) =
+                        if arrow.lost { ("--x", "") } else { ("-)", t!("picture-still-in-flight")) };
+                    let _ = writeln!(
+                        text,
+                        "    {}{arrowhead}{}: {} [{}{suffix}]",
+                        participant(arrow.from),
+                        participant(arrow.to),
+                        escape_mermaid(&arrow.label),
+                        time(row.at)
+                    );
+                }
+            }
+        }
+    }
+    let omitted = omitted_heartbeats(diagram.omitted_heartbeats);
+    if !omitted.is_empty() {
+        let _ = writeln!(text, "    Note over {all}: {}", escape_mermaid(&omitted));
+    }
+    // Put the URL in a comment, because visible text would widen the diagram to its length.
+    if !options.link.is_empty() {
+        let _ = writeln!(text, "    %% {}", options.link.replace(['{', '}'], ""));
+    }
+    text
+}
+
+fn format_time_ms(at: Micros) -> String {
+    format!("{} ms", format_instant(at))
+}
+
+/// Replaces characters that are special in Mermaid or HTML with numeric entity codes.
+fn escape_mermaid(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for ch in text.chars() {
+        match ch {
+            '#' | ';' | '<' | '>' | '"' | '&' | '%' | '\\' | '`' => {
+                let _ = write!(out, "#{};", u32::from(ch));
+            }
+            '\n' | '\r' | '\t' => out.push(' '),
+            _ => out.push(ch),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn escapes_mermaid_and_html_syntax() {
+        assert_eq!(escape_mermaid("a;b #1 <i>\n\"x\""), "a#59;b #35;1 #60;i#62; #34;x#34;");
+    }
+}

@@ -1,0 +1,227 @@
+//! Builds a sequence diagram of the messages and notable events in a time span.
+
+use super::sequence_svg::{SequenceOptions, render_sequence};
+use super::span::{TimeSpan, replay_span};
+use super::svg_document::{ExportContext, render_document};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::network::message::{ABSENT, Purpose};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_text::event_text::{Topic, describe_event, loss_id, message_kind};
+use conclave_text::formatting::format_instant;
+use conclave_text::messages::captions::{alt_text, message_label, participant, time_range};
+use conclave_text::t;
+use std::collections::BTreeMap;
+
+/// The most rows in one diagram.
+const MAX_ROWS: usize = 240;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct SequenceRow {
+    pub at: Micros,
+    pub kind: RowKind,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum RowKind {
+    /// The message with this index in `arrows` is sent.
+    Sent { message: usize },
+    /// The message with this index in `arrows` is delivered or lost.
+    Ended { message: usize },
+    /// An event at one process, or a cluster-wide event if `process` is `None`.
+    Note { process: Option<ProcessId>, text: String, leader_term: Option<Term> },
+}
+
+/// A message in the diagram. `sent` and `ended` are `None` if they fall outside the span.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Arrow {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    pub label: String,
+    pub sent: Option<Micros>,
+    pub ended: Option<Micros>,
+    pub lost: bool,
+}
+
+/// The contents of a sequence diagram, independent of the output format.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct SequenceDiagram {
+    pub participants: Vec<ProcessId>,
+    pub arrows: Vec<Arrow>,
+    pub rows: Vec<SequenceRow>,
+    /// The number of heartbeats left out. Their responses are left out too.
+    pub omitted_heartbeats: usize,
+    /// The diagram's alt text.
+    pub description: String,
+}
+
+impl SequenceDiagram {
+    /// Replays `span` and collects its events.
+    ///
+    /// # Errors
+    /// Fails if `replay_span` fails or the diagram would have too many rows.
+    pub fn from_recording(
+        recording: &Recording,
+        span: TimeSpan,
+        context: &ExportContext,
+    ) -> Result<SequenceDiagram, String> {
+        let end = replay_span(recording, span, |_| {})?;
+        let mut diagram = SequenceDiagram::default();
+        let mut in_flight = BTreeMap::new();
+        for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
+            diagram.add_event(event, end.as_ref(), context, &mut in_flight);
+        }
+        if diagram.rows.len() > MAX_ROWS {
+            return Err(t!(
+                "picture-range-too-long",
+                items = t!("picture-limit-rows"),
+                count = diagram.rows.len(),
+                limit = MAX_ROWS
+            ));
+        }
+        let summary = conclave_text::headline::headline(&context.words, end.as_ref());
+        diagram.description =
+            alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+        diagram.participants = diagram.find_participants(end.as_ref());
+        Ok(diagram)
+    }
+
+    /// All nodes, plus the servers and the store if they appear in an arrow or a note.
+    fn find_participants(&self, sim: &dyn Simulation) -> Vec<ProcessId> {
+        let topology = sim.kernel().topology;
+        let all = topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)).chain([ProcessId::Store]);
+        let is_involved = |process: &ProcessId| {
+            self.arrows.iter().any(|arrow| arrow.from == *process || arrow.to == *process)
+                || self
+                    .rows
+                    .iter()
+                    .any(|row| matches!(&row.kind, RowKind::Note { process: Some(at), .. } if at == process))
+        };
+        all.filter(|process| process.is_node() || is_involved(process)).collect()
+    }
+
+    fn add_event(
+        &mut self,
+        event: &Event,
+        sim: &dyn Simulation,
+        context: &ExportContext,
+        in_flight: &mut BTreeMap<EventId, usize>,
+    ) {
+        let line = describe_event(&context.words, sim, event);
+        let at = event.at;
+        match event.kind {
+            EventKind::Sent { message, loss: lost, .. } => {
+                if is_heartbeat(sim, &message) {
+                    self.omitted_heartbeats += 1;
+                    return;
+                }
+                let index = self.arrows.len();
+                let label = arrow_label(context, sim, &message, lost.map(loss_id));
+                self.arrows.push(Arrow {
+                    from: message.from,
+                    to: message.to,
+                    label,
+                    sent: Some(at),
+                    ended: None,
+                    lost: lost.is_some(),
+                });
+                self.rows.push(SequenceRow { at, kind: RowKind::Sent { message: index } });
+                in_flight.insert(event.id, index);
+            }
+            EventKind::Delivered { message } | EventKind::Queued { message } | EventKind::Lost { message, .. } => {
+                if is_heartbeat(sim, &message) {
+                    return;
+                }
+                let lost = match event.kind {
+                    EventKind::Lost { reason, .. } => Some(loss_id(reason)),
+                    _ => None,
+                };
+                let existing = event.cause.and_then(|cause| in_flight.get(&cause)).copied();
+                let index = existing.unwrap_or_else(|| {
+                    let label = arrow_label(context, sim, &message, lost);
+                    self.arrows.push(Arrow {
+                        from: message.from,
+                        to: message.to,
+                        label,
+                        sent: None,
+                        ended: None,
+                        lost: lost.is_some(),
+                    });
+                    self.arrows.len() - 1
+                });
+                // A duplicated message ends only once in the diagram.
+                if self.arrows[index].ended.is_some() {
+                    return;
+                }
+                if let (Some(_), false) = (lost, self.arrows[index].lost) {
+                    self.arrows[index].label = arrow_label(context, sim, &message, lost);
+                }
+                self.arrows[index].ended = Some(at);
+                self.arrows[index].lost |= lost.is_some();
+                self.rows.push(SequenceRow { at, kind: RowKind::Ended { message: index } });
+            }
+            // The action that triggered this request already has a note.
+            EventKind::ClientRequest { .. } if is_caused_by_action(event, sim) => {}
+            _ if !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients) => {
+                let leader_term = match event.kind {
+                    EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => role_state.term,
+                    _ => None,
+                };
+                let is_cluster_wide =
+                    matches!(event.kind, EventKind::Action { .. }) && event.process == ProcessId::Store;
+                let process = (!is_cluster_wide).then_some(event.process);
+                let note = SequenceRow { at, kind: RowKind::Note { process, text: line.text, leader_term } };
+                // A role change causes the messages sent at the same instant, so list it before them.
+                let is_role_change = matches!(event.kind, EventKind::RoleChanged(_));
+                let sent_now = |row: &&SequenceRow| {
+                    row.at == at
+                        && matches!(row.kind, RowKind::Sent { message } | RowKind::Ended { message }
+                            if self.arrows[message].from == event.process && self.arrows[message].sent == Some(at))
+                };
+                let before = if is_role_change { self.rows.iter().rev().take_while(sent_now).count() } else { 0 };
+                self.rows.insert(self.rows.len() - before, note);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn is_caused_by_action(event: &Event, sim: &dyn Simulation) -> bool {
+    let cause = event.cause.and_then(|cause| sim.history().event(cause));
+    cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }))
+}
+
+fn is_heartbeat(sim: &dyn Simulation, message: &conclave_engine::sim::event::MessageRef) -> bool {
+    message_kind(sim, message.kind).is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat))
+}
+
+/// The label of a message arrow, such as `RequestVote (term 8)`.
+fn arrow_label(
+    context: &ExportContext,
+    sim: &dyn Simulation,
+    message: &conclave_engine::sim::event::MessageRef,
+    lost: Option<&str>,
+) -> String {
+    let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
+    let term_word = context.words.term_word();
+    let index = kind.fields.iter().position(|field| context.words.name("field", field) == term_word);
+    let number = index.map(|index| message.values[index]).filter(|&number| number != ABSENT);
+    message_label(&context.words, kind.id, number.map(|number| format!("{term_word} {number}")), lost)
+}
+
+/// Renders `span` as an SVG sequence diagram.
+///
+/// # Errors
+/// Fails if `SequenceDiagram::from_recording` fails.
+pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let diagram = SequenceDiagram::from_recording(recording, span, context)?;
+    let names = diagram.participants.iter().map(|process| participant(*process)).collect();
+    let (size, body) = render_sequence(
+        &diagram,
+        &SequenceOptions { left_margin: 76.0, names, format_time: &format_instant, unit: " ms" },
+    );
+    Ok(render_document(context, size, &time_range(span.from, span.to), &diagram.description, "", &body))
+}

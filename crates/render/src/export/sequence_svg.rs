@@ -1,0 +1,184 @@
+//! Draws a sequence diagram as SVG, with one lifeline per participant and time running downward.
+
+use super::sequence::{RowKind, SequenceDiagram};
+use super::svg_document::FOOTER_HEIGHT_PX;
+use crate::stage::geometry::{Point, fmt_num};
+use crate::stage::labels::{escape_xml, term_class, wrap_text};
+use crate::stage::links::render_arrowhead;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::time::Micros;
+use conclave_text::messages::captions::omitted_heartbeats;
+use std::fmt::Write;
+
+/// The labels and the time format of an SVG sequence diagram.
+pub struct SequenceOptions<'a> {
+    /// Width reserved for the time labels.
+    pub left_margin: f64,
+    /// Display names of the participants.
+    pub names: Vec<String>,
+    pub format_time: &'a dyn Fn(Micros) -> String,
+    /// The unit appended to the first time label.
+    pub unit: &'static str,
+}
+
+const COLUMN_WIDTH_PX: f64 = 150.0;
+const TOP_PX: f64 = 64.0;
+const ROW_HEIGHT_PX: f64 = 25.0;
+/// Extra space between rows with different times.
+const TIME_GAP_PX: f64 = 9.0;
+
+/// Returns the diagram's width and height, and its markup.
+pub fn render_sequence(diagram: &SequenceDiagram, options: &SequenceOptions) -> ((f64, f64), String) {
+    let left = options.left_margin;
+    let ys = row_positions(diagram);
+    let bottom = ys.last().copied().unwrap_or(TOP_PX) + 30.0;
+    let width = (left + COLUMN_WIDTH_PX * diagram.participants.len() as f64 + 40.0).max(560.0);
+    let omitted = omitted_heartbeats(diagram.omitted_heartbeats);
+    let height = bottom + if omitted.is_empty() { 12.0 } else { 34.0 } + FOOTER_HEIGHT_PX;
+    let mut body = String::new();
+    for (process, name) in diagram.participants.iter().zip(&options.names) {
+        let x = lifeline_x(diagram, left, *process);
+        let half_width = (4.5 * name.chars().count() as f64 + 8.0).max(32.0);
+        let _ = writeln!(
+            body,
+            "<path class=\"life\" d=\"M{0} 52V{1}\"/><rect class=\"head\" x=\"{2}\" y=\"20\" width=\"{4}\" height=\"32\" rx=\"6\"/><text class=\"bold mid\" x=\"{0}\" y=\"41\">{3}</text>",
+            fmt_num(x),
+            fmt_num(bottom),
+            fmt_num(x - half_width),
+            escape_xml(name),
+            fmt_num(2.0 * half_width)
+        );
+    }
+    for (index, row) in diagram.rows.iter().enumerate() {
+        let y = ys[index];
+        if index == 0 || (options.format_time)(diagram.rows[index - 1].at) != (options.format_time)(row.at) {
+            let _ = writeln!(
+                body,
+                "<text class=\"quiet end\" x=\"{}\" y=\"{}\">{}</text>",
+                fmt_num(left - 18.0),
+                fmt_num(y + 4.0),
+                (options.format_time)(row.at) + if index == 0 { options.unit } else { "" }
+            );
+        }
+    }
+    for index in 0..diagram.arrows.len() {
+        body.push_str(&render_arrow(diagram, index, &ys, (left, width, bottom)));
+    }
+    for (row, y) in diagram.rows.iter().zip(&ys) {
+        if let RowKind::Note { process, text, leader_term } = &row.kind {
+            let middle = left + COLUMN_WIDTH_PX * diagram.participants.len() as f64 / 2.0;
+            let x = process.map_or(middle, |process| lifeline_x(diagram, left, process));
+            body.push_str(&render_note((x, *y), text, *leader_term, (left, width)));
+        }
+    }
+    if !omitted.is_empty() {
+        let _ = writeln!(body, "<text class=\"quiet\" x=\"16\" y=\"{}\">{omitted}</text>", fmt_num(bottom + 22.0));
+    }
+    ((width, height), body)
+}
+
+fn lifeline_x(diagram: &SequenceDiagram, left: f64, process: ProcessId) -> f64 {
+    let index = diagram.participants.iter().position(|other| *other == process).unwrap_or(0);
+    left + COLUMN_WIDTH_PX * (index as f64 + 0.5)
+}
+
+/// The y coordinate of each row.
+fn row_positions(diagram: &SequenceDiagram) -> Vec<f64> {
+    let mut y = TOP_PX;
+    let mut ys = Vec::new();
+    let mut last = None;
+    for row in &diagram.rows {
+        if last.is_some_and(|last| last != row.at) {
+            y += TIME_GAP_PX;
+        }
+        last = Some(row.at);
+        let lines = match &row.kind {
+            RowKind::Note { text, .. } => wrap_text(text, NOTE_LINE_CHARS, 3).len(),
+            _ => 1,
+        };
+        y += ROW_HEIGHT_PX / 2.0 + 8.0 * (lines - 1) as f64;
+        ys.push(y);
+        y += ROW_HEIGHT_PX / 2.0 + 8.0 * (lines - 1) as f64;
+    }
+    ys
+}
+
+fn render_arrow(diagram: &SequenceDiagram, index: usize, ys: &[f64], (left, width, bottom): (f64, f64, f64)) -> String {
+    let arrow = &diagram.arrows[index];
+    let row = |kind: RowKind| diagram.rows.iter().position(|row| row.kind == kind).map(|row| ys[row]);
+    let (sent, ends) = (row(RowKind::Sent { message: index }), row(RowKind::Ended { message: index }));
+    let (x1, x2) = (lifeline_x(diagram, left, arrow.from), lifeline_x(diagram, left, arrow.to));
+    // The message may have been sent before the span, or still be in flight at its end.
+    let start = Point::new(x1, sent.unwrap_or(TOP_PX - 8.0));
+    let end = match (ends, arrow.lost) {
+        (Some(y), _) => Point::new(x2, y),
+        (None, true) => Point::new(x2, start.y + 18.0),
+        (None, false) => Point::new(x2, bottom - 4.0),
+    };
+    let tip = if arrow.lost { start.lerp(end, 0.72) } else { end };
+    let track = crate::stage::geometry::Track::new(start, 0.0, end, 0.0, 0.0);
+    let mut svg = format!(
+        "<path class=\"arrow{}\" d=\"M{} {}L{} {}\"/>",
+        if arrow.lost { " lost" } else { "" },
+        fmt_num(start.x),
+        fmt_num(start.y),
+        fmt_num(tip.x),
+        fmt_num(tip.y)
+    );
+    if arrow.lost {
+        let _ =
+            write!(svg, "<path class=\"bx\" d=\"M{} {}l8 8m0-8l-8 8\"/>", fmt_num(tip.x - 4.0), fmt_num(tip.y - 4.0));
+    } else if ends.is_some() {
+        svg.push_str(&render_arrowhead(end, track.degrees, "arrow-head"));
+    }
+    let to_right = x2 > x1;
+    let (x, y, is_left_aligned) = match sent {
+        Some(y) => (x1 + if to_right { 8.0 } else { -8.0 }, y, to_right),
+        None => (x2 + if to_right { -8.0 } else { 8.0 }, end.y, !to_right),
+    };
+    // Shift the label inward if it would cross the right edge or the time labels.
+    let label_width = 6.0 * arrow.label.chars().count() as f64;
+    let x = if is_left_aligned { x.min(width - 8.0 - label_width) } else { x.max(left - 10.0 + label_width) };
+    let _ = writeln!(
+        svg,
+        "<text class=\"quiet halo{}\" x=\"{}\" y=\"{}\">{}</text>",
+        if is_left_aligned { "" } else { " end" },
+        fmt_num(x),
+        fmt_num(y - 3.0),
+        escape_xml(&arrow.label)
+    );
+    svg
+}
+
+const NOTE_LINE_CHARS: usize = 34;
+
+fn render_note((x, y): (f64, f64), text: &str, leader_term: Option<Term>, (left, width): (f64, f64)) -> String {
+    let lines = wrap_text(text, NOTE_LINE_CHARS, 3);
+    let longest = lines.iter().map(|line| line.chars().count()).max().unwrap_or(0);
+    let (w, h) = (6.4 * longest as f64 + 18.0, 16.0 * lines.len() as f64 + 6.0);
+    let min_x = w / 2.0 + left - 10.0;
+    let x = x.clamp(min_x, (width - w / 2.0 - 8.0).max(min_x));
+    let (group, class) = match leader_term {
+        Some(term) => (format!("<g class=\"{}\">", term_class(Some(term))), "note lead"),
+        None => ("<g>".to_owned(), "note"),
+    };
+    let mut svg = format!(
+        "{group}<rect class=\"{class}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"4\"/></g>",
+        fmt_num(x - w / 2.0),
+        fmt_num(y - h / 2.0),
+        fmt_num(w),
+        fmt_num(h)
+    );
+    for (index, line) in lines.iter().enumerate() {
+        let _ = write!(
+            svg,
+            "<text class=\"quiet mid\" x=\"{}\" y=\"{}\">{}</text>",
+            fmt_num(x),
+            fmt_num(y - h / 2.0 + 15.0 + 16.0 * index as f64),
+            escape_xml(line)
+        );
+    }
+    svg.push('\n');
+    svg
+}

@@ -1,0 +1,76 @@
+//! Draws the right column of an exported image: the ledger or the recent events, and the legend.
+
+use crate::stage::features::StageFeatures;
+use crate::stage::geometry::{Rect, fmt_num};
+use crate::stage::labels::{escape_xml, wrap_text};
+use crate::stage::layout::Layout;
+use crate::stage::legend::legend_entries;
+use crate::stage::store_ledger::{render_ledger, render_text};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::event_text::{Topic, describe_event};
+use conclave_text::formatting::format_instant;
+use conclave_text::lookup::Words;
+use conclave_text::t;
+use std::fmt::Write;
+
+/// Draws the store's ledger if leaders write to it, or else the most recent events.
+pub fn render_side_column(words: &Words, sim: &dyn Simulation, layout: &Layout) -> String {
+    let Some(rect) = layout.store else { return String::new() };
+    let store = &sim.kernel().store;
+    match store.job {
+        Job::None => render_recent_events(words, sim, rect),
+        _ => render_ledger(store, rect),
+    }
+}
+
+fn render_recent_events(words: &Words, sim: &dyn Simulation, rect: Rect) -> String {
+    const MAX_EVENTS: usize = 5;
+    let is_notable = |topic: Topic| matches!(topic, Topic::Actions | Topic::Leadership | Topic::Clients);
+    let lines = sim.history().events().rev().map(|event| describe_event(words, sim, event));
+    let mut recent: Vec<_> = lines.filter(|line| !line.routine && is_notable(line.topic)).take(MAX_EVENTS).collect();
+    recent.reverse();
+    let rows: Vec<(String, Vec<String>)> =
+        recent.iter().map(|event| (format_instant(event.at), wrap_text(&event.text, 27, 3))).collect();
+    // Drop the oldest events until the rest fit.
+    let height =
+        |rows: &[(String, Vec<String>)]| rows.iter().map(|(_, text)| 17.0 * text.len() as f64 + 7.0).sum::<f64>();
+    let mut first = 0;
+    while first < rows.len() && height(&rows[first..]) > rect.h - 34.0 {
+        first += 1;
+    }
+    let mut svg = render_text("bold", rect.x, rect.y + 14.0, t!("picture-recent-events"));
+    let _ = write!(
+        svg,
+        "<path class=\"rule strong\" d=\"M{} {}H{}\"/>",
+        fmt_num(rect.x),
+        fmt_num(rect.y + 24.0),
+        fmt_num(rect.right())
+    );
+    let mut y = rect.y + 44.0;
+    for (at, text) in &rows[first..] {
+        svg.push_str(&render_text("quiet end", rect.x + 40.0, y, at));
+        for row_text in text {
+            svg.push_str(&render_text("small", rect.x + 50.0, y, row_text));
+            y += 17.0;
+        }
+        y += 7.0;
+    }
+    svg
+}
+
+pub fn render_legend(sim: &dyn Simulation, layout: &Layout) -> String {
+    let Some(rect) = layout.legend else { return String::new() };
+    let mut svg = render_text("small bold", rect.x, rect.y + 12.0, t!("picture-legend"));
+    for (index, (icon, label)) in legend_entries(StageFeatures::from_sim(sim)).into_iter().enumerate() {
+        let (x, y) = (rect.x + 116.0 * (index % 2) as f64, rect.y + 17.0 + 24.0 * (index / 2) as f64);
+        let _ = write!(
+            svg,
+            "<g transform=\"translate({} {})\">{icon}<text class=\"quiet\" x=\"37\" y=\"19\">{}</text></g>",
+            fmt_num(x),
+            fmt_num(y),
+            escape_xml(label)
+        );
+    }
+    svg
+}

@@ -1,0 +1,145 @@
+//! Exports a time span as an SVG space-time diagram, with one lane per process and time from left to right.
+
+use super::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
+use super::span::TimeSpan;
+use super::static_stage::STAGE_WIDTH_PX;
+use super::svg_document::{ExportContext, FOOTER_HEIGHT_PX, render_document};
+use crate::stage::geometry::fmt_num;
+use crate::stage::labels::escape_xml;
+use crate::timeline::client_lane::CLIENT_LANE;
+use crate::timeline::client_lane_registry::register_client_lane;
+use crate::timeline::display_list::{Anchor, Color, DisplayList, Paint, Path, Shape, Text};
+use crate::timeline::draw::{TimelineScene, draw_timeline};
+use crate::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::time::END_OF_TIME;
+use conclave_text::headline::headline;
+use conclave_text::messages::captions::{alt_text, time_range};
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use std::fmt::Write;
+
+/// The base font size of an exported diagram.
+pub const REM_PX: f64 = 16.0;
+const LANE_HEIGHT_PX: f64 = 36.0;
+/// Combined height of the markers above the lanes and the axis below them.
+const MARKERS_AND_AXIS_PX: f64 = 46.0;
+const MARGIN_PX: f64 = 12.0;
+
+/// Renders `span` as a space-time diagram.
+///
+/// # Errors
+/// Fails if the span is empty, its end is too far away, or the scenario is invalid.
+pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    if span.from >= span.to {
+        return Err(t!("picture-range-empty").into());
+    }
+    let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
+    if !player.seek_bounded(SeekTarget::At(span.to)) {
+        return Err(t!("url-seek-too-far").into());
+    }
+    let sim = player.sim();
+    register_client_lane(CLIENT_LANE);
+    let mut lanes = lanes_for(sim);
+    if player.timeline().clients.count() > 0 {
+        lanes.push(Lane::Clients);
+    }
+    let height = MARKERS_AND_AXIS_PX + LANE_HEIGHT_PX * lanes.len() as f64;
+    let window = TimeWindow { from: span.from as f64, length: (span.to - span.from) as f64 };
+    let label_width = lane_label_width(&lanes, REM_PX);
+    let layout = TimelineLayout {
+        width: STAGE_WIDTH_PX - 2.0 * MARGIN_PX,
+        height,
+        rem: REM_PX,
+        window,
+        lanes,
+        label_width,
+        slim: false,
+    };
+    let scene = TimelineScene {
+        words: &context.words,
+        sim,
+        index: player.timeline(),
+        milestones: player.milestones(),
+        layout: &layout,
+        // An export has no playhead, so nothing is dimmed.
+        now: END_OF_TIME,
+        latest: span.to,
+        selected: None,
+    };
+    let summary = headline(&context.words, sim);
+    let description = alt_text(&context.words, context.protocol, context.nodes, &summary.title, &summary.details);
+    let mut body = format!(
+        "{}\n<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\">\n",
+        render_desktop_headline(&summary),
+        fmt_num(MARGIN_PX),
+        fmt_num(HEADER_HEIGHT_PX),
+        fmt_num(layout.width),
+        fmt_num(height)
+    );
+    write_shapes(&mut body, &draw_timeline(&scene, false));
+    body.push_str("</svg>");
+    let size = (STAGE_WIDTH_PX, HEADER_HEIGHT_PX + height + FOOTER_HEIGHT_PX);
+    Ok(render_document(context, size, &time_range(span.from, span.to), &description, "", &body))
+}
+
+pub fn write_shapes(body: &mut String, list: &DisplayList) {
+    for shape in &list.shapes {
+        match shape {
+            Shape::Path(path) => write_path(body, path),
+            Shape::Text(text) => write_text(body, text),
+        }
+    }
+}
+
+/// The `class` attribute that sets the term color on the parent group, and the element's own class, such as
+/// `fill-ink-2`.
+fn color_classes(color: Color, prefix: &str) -> (String, String) {
+    match color {
+        Color::Term(0) => (" class=\"rn\"".into(), format!("{prefix}-wax")),
+        Color::Term(index) => (format!(" class=\"r{}\"", (index - 1) % 6 + 1), format!("{prefix}-wax")),
+        other => (String::new(), format!("{prefix}{}", &other.css_variable()[1..])),
+    }
+}
+
+fn write_path(body: &mut String, path: &Path) {
+    let (prefix, stroke_attrs) = match path.paint {
+        Paint::Fill => ("fill", String::new()),
+        Paint::Stroke(width, (dash, gap)) => {
+            let dashes = if gap > 0.0 {
+                format!(" stroke-dasharray=\"{} {}\"", fmt_num(dash), fmt_num(gap))
+            } else {
+                String::new()
+            };
+            ("line", format!(" stroke-width=\"{}\"{dashes}", fmt_num(width)))
+        }
+    };
+    let opacity_attr = if path.opacity < 100 {
+        format!(" opacity=\"{}\"", fmt_num(f64::from(path.opacity) / 100.0))
+    } else {
+        String::new()
+    };
+    let (term_class, class) = color_classes(path.color, prefix);
+    let _ =
+        writeln!(body, "<g{term_class}><path class=\"{class}\"{stroke_attrs}{opacity_attr} d=\"{}\"/></g>", path.data);
+}
+
+fn write_text(body: &mut String, text: &Text) {
+    let anchor = match text.anchor {
+        Anchor::Start => "",
+        Anchor::Middle => " mid",
+        Anchor::End => " end",
+    };
+    let bold = if text.bold { " bold" } else { "" };
+    let (term_class, class) = color_classes(text.color, "fill");
+    let _ = writeln!(
+        body,
+        "<g{term_class}><text class=\"{class}{anchor}{bold}\" font-size=\"{}\" x=\"{}\" y=\"{}\">{}</text></g>",
+        fmt_num(text.size),
+        fmt_num(text.at.0),
+        fmt_num(text.at.1),
+        escape_xml(&text.text)
+    );
+}

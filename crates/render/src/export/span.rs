@@ -1,0 +1,81 @@
+//! Selects and replays the time span that an export covers.
+
+use conclave_engine::playback::headless;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::sim::history::DEFAULT_CAPACITY;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+
+/// The most events in an exported span.
+const MAX_EVENTS: usize = 20_000;
+/// By default, an export shows the run this long after the first leader is elected.
+const DELAY_AFTER_FIRST_LEADER: Micros = 400 * MILLISECOND;
+/// The time shown for a run that has elected no leader by then.
+const LEADER_SEARCH_LIMIT: Micros = 10 * SECOND;
+/// The length of a span with a missing bound.
+const DEFAULT_LENGTH: Micros = SECOND;
+
+/// An inclusive range of simulated time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TimeSpan {
+    pub from: Micros,
+    pub to: Micros,
+}
+
+impl TimeSpan {
+    /// Fills in a missing bound from the other bound or from the `current` time.
+    pub fn with_defaults(from: Option<Micros>, to: Option<Micros>, current: Micros) -> TimeSpan {
+        let to = to.unwrap_or_else(|| from.map_or(current, |from| current.max(from + DEFAULT_LENGTH)));
+        TimeSpan { from: from.unwrap_or_else(|| to.saturating_sub(DEFAULT_LENGTH)), to }
+    }
+}
+
+/// The time to show if the user specifies none: shortly after the first leader is elected.
+///
+/// # Errors
+/// Fails if the scenario is invalid.
+pub fn default_time(recording: &Recording) -> Result<Micros, String> {
+    let mut at = None;
+    let mut sim = recording.scenario.open().map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    headless::run(sim.as_mut(), &mut scheduler, &recording.actions, LEADER_SEARCH_LIMIT, |sim| {
+        at = sim.kernel().metrics.tenures.first().map(|tenure| tenure.from);
+        at.is_none()
+    });
+    Ok(at.map_or(LEADER_SEARCH_LIMIT, |at| at + DELAY_AFTER_FIRST_LEADER))
+}
+
+/// Replays `span` and returns the simulation at its end. Calls `observe` at the start, after every event and at the
+/// end.
+///
+/// # Errors
+/// Fails if the scenario is invalid, the span is empty, or it has too many events.
+pub fn replay_span(
+    recording: &Recording,
+    span: TimeSpan,
+    mut observe: impl FnMut(&dyn Simulation),
+) -> Result<Box<dyn Simulation>, String> {
+    if span.from >= span.to {
+        return Err(t!("picture-range-empty").into());
+    }
+    let mut sim =
+        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+    let mut scheduler = Scheduler::new(recording);
+    let actions = &recording.actions;
+    headless::run_fast(sim.as_mut(), &mut scheduler, actions, span.from);
+    observe(sim.as_ref());
+    let mut count = 0;
+    headless::run(sim.as_mut(), &mut scheduler, actions, span.to, |sim| {
+        count += 1;
+        observe(sim);
+        count < MAX_EVENTS
+    });
+    if count >= MAX_EVENTS {
+        return Err(t!("picture-range-too-long", items = t!("picture-limit-events"), count, limit = MAX_EVENTS));
+    }
+    observe(sim.as_ref());
+    Ok(sim)
+}

@@ -1,0 +1,38 @@
+//! Exports a time span as a plain text transcript.
+
+use super::span::{TimeSpan, replay_span};
+use super::svg_document::ExportContext;
+use conclave_engine::playback::recording::Recording;
+use conclave_text::event_text::describe_event;
+use conclave_text::formatting::format_instant;
+use conclave_text::headline::headline;
+use conclave_text::messages::captions::{omitted_events, time_range};
+use std::fmt::Write;
+
+/// Lists the events in `span`, one per line. Routine events are only counted.
+///
+/// # Errors
+/// Fails if `replay_span` fails.
+pub fn export_transcript(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+    let end = replay_span(recording, span, |_| {})?;
+    let mut text = format!("{}, {}\n", context.signature(), time_range(span.from, span.to));
+    if !context.link.is_empty() {
+        text += &format!("{}\n", context.link);
+    }
+    text.push('\n');
+    let mut routine_count = 0;
+    for event in end.history().events().filter(|event| event.at >= span.from && event.at <= span.to) {
+        let line = describe_event(&context.words, end.as_ref(), event);
+        if line.routine {
+            routine_count += 1;
+            continue;
+        }
+        let _ = writeln!(text, "{:>9} ms  {}", format_instant(event.at), line.text);
+    }
+    let summary = headline(&context.words, end.as_ref());
+    let _ = writeln!(text, "\n{}. {}", summary.title, summary.details);
+    if routine_count > 0 {
+        let _ = writeln!(text, "{}", omitted_events(routine_count));
+    }
+    Ok(text)
+}

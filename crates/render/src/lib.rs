@@ -1,0 +1,7 @@
+//! Draws runs without a browser. The web app and exported images share this code.
+
+pub mod export;
+#[doc(hidden)]
+pub mod stage;
+pub mod theme;
+pub mod timeline;

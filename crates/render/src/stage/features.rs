@@ -1,0 +1,60 @@
+//! Determines which stage elements a protocol uses.
+
+use conclave_engine::protocols::LEGEND_MESSAGES;
+use conclave_engine::sim::network::message::{Purpose, Shape};
+use conclave_engine::sim::simulation::Simulation;
+
+/// The stage elements that a protocol uses, which determine the legend's entries.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct StageFeatures {
+    /// Nodes cast votes, which are drawn as slips.
+    pub votes: bool,
+    /// Nodes persist promises and accepted values, which are drawn as cards.
+    pub cards: bool,
+    /// Terms are numbered, and so have colors.
+    pub terms: bool,
+    /// The nodes form their own quorum, without a coordination service.
+    pub quorum: bool,
+    /// The cluster has non-voting members.
+    pub learners: bool,
+    /// Non-voting members are called observers, as in ZooKeeper.
+    pub observers: bool,
+    /// Some nodes are not members of the cluster.
+    pub non_members: bool,
+    /// The two message kinds that the legend names, with their shapes.
+    pub messages: Option<&'static [(&'static str, Shape); 2]>,
+}
+
+impl Default for StageFeatures {
+    fn default() -> StageFeatures {
+        StageFeatures {
+            votes: true,
+            cards: false,
+            terms: true,
+            quorum: true,
+            learners: false,
+            observers: false,
+            non_members: false,
+            messages: None,
+        }
+    }
+}
+
+impl StageFeatures {
+    pub fn from_sim(sim: &dyn Simulation) -> StageFeatures {
+        let has = |purpose: Purpose| sim.message_kinds().iter().any(|kind| kind.has_purpose(purpose));
+        let has_kind = |id: &str| sim.message_kinds().iter().any(|kind| kind.id == id);
+        let kernel = sim.kernel();
+        let has_no_service = kernel.topology.servers == 0;
+        StageFeatures {
+            votes: has(Purpose::Vote),
+            cards: has(Purpose::DurableVote) && !has(Purpose::Vote),
+            terms: kernel.has_fencing_tokens || !has_no_service,
+            quorum: kernel.has_fencing_tokens && has_no_service,
+            learners: !kernel.members.learners.is_empty(),
+            observers: kernel.role_states.iter().any(|role_state| role_state.label_id == "observing"),
+            non_members: kernel.members.all_nodes().len() < usize::from(kernel.topology.nodes),
+            messages: LEGEND_MESSAGES.iter().find(|pair| pair.iter().all(|(id, _)| has_kind(id))),
+        }
+    }
+}

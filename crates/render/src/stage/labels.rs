@@ -1,0 +1,292 @@
+//! Text on the stage: labels, captions, screen reader descriptions and formatting helpers.
+
+use super::model::{Membership, NodeModel};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::event::LossReason;
+use conclave_engine::sim::inspection::DisplayValue;
+use conclave_engine::sim::time::Micros;
+use conclave_text::catalog::{self, Message};
+use conclave_text::formatting::format_percent;
+use conclave_text::lookup::fallback_name;
+use conclave_text::t;
+
+/// The CSS class that sets a term's color, or gray without a term. The six colors repeat, with dashed lines on every
+/// second cycle.
+pub fn term_class(term: Option<Term>) -> &'static str {
+    const CLASSES: [&str; 12] =
+        ["r1", "r2", "r3", "r4", "r5", "r6", "r1 again", "r2 again", "r3 again", "r4 again", "r5 again", "r6 again"];
+    match term {
+        Some(term) if term.number > 0 => CLASSES[((term.number - 1) % 12) as usize],
+        _ => "rn",
+    }
+}
+
+/// Formats a term as `7`, or a ballot and its proposer as `7·4`.
+pub fn format_term(term: Option<Term>) -> String {
+    match term {
+        None => String::new(),
+        Some(Term { number, node: 0 }) => number.to_string(),
+        Some(Term { number, node: by }) => format!("{number}·{by}"),
+    }
+}
+
+pub fn escape_xml(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+pub fn process_name(process: ProcessId) -> String {
+    process.to_string()
+}
+
+pub fn format_processes(processes: &[ProcessId]) -> String {
+    processes.iter().map(|process| process_name(*process)).collect::<Vec<_>>().join(", ")
+}
+
+/// Shortens a name to `max_chars` by dropping its start, since long names tend to differ at the end.
+pub fn truncate_start(name: &str, max_chars: usize) -> String {
+    let count = name.chars().count();
+    match count > max_chars.max(3) {
+        true => format!("…{}", name.chars().skip(count + 1 - max_chars.max(3)).collect::<String>()),
+        false => name.to_owned(),
+    }
+}
+
+/// The catalog message `stage-GROUP-ID`. The groups are `message` and `bubble` (message kinds), `line` (inside a node),
+/// `caption` and `row` (next to a node), `value`, and `unit` (what a tally counts).
+pub fn stage_message(group: &str, id: &str) -> Option<Message> {
+    catalog::find(&["stage-", group, "-", id].concat())
+}
+
+/// A stage label without variables.
+pub fn stage_label(group: &str, id: &str) -> String {
+    stage_message(group, id).map_or_else(|| fallback_name(id), |message| message.text().into())
+}
+
+/// Formats a time in whole milliseconds, such as `1,520 ms`.
+pub fn format_ms(at: Micros) -> String {
+    conclave_text::formatting::format_instant(at) + " ms"
+}
+
+pub fn format_value(value: &DisplayValue) -> String {
+    match value {
+        DisplayValue::Number(number) => number.to_string(),
+        DisplayValue::Numbers(numbers) => numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
+        DisplayValue::Process(process) => process_name(*process),
+        DisplayValue::Processes(processes) => format_processes(processes),
+        DisplayValue::Term(term) => term.to_string(),
+        DisplayValue::Bool(flag) => if *flag { t!("stage-yes") } else { t!("stage-no") }.to_owned(),
+        DisplayValue::CatalogId(id) => stage_label("value", id),
+        DisplayValue::Text(text) => text.clone(),
+        DisplayValue::Empty => String::new(),
+    }
+}
+
+/// The second line inside a node, such as `term 8`. A small node shows only the value.
+pub fn node_subtitle(node: &NodeModel, is_small: bool) -> String {
+    let Some((id, value)) = &node.subtitle else { return String::new() };
+    // Do not repeat the node's own name.
+    if is_small && node.process.is_some_and(|process| *value == DisplayValue::Process(process)) {
+        return String::new();
+    }
+    let value = format_value(value);
+    if is_small && !value.is_empty() { value } else { label_with_value("line", id, &value) }
+}
+
+/// A stage label with its value, which may be empty.
+fn label_with_value(group: &str, id: &str, value: &str) -> String {
+    let mut text = match stage_message(group, id) {
+        Some(message) => message.format(|_| Some(value.into())),
+        None => format!("{} {value}", fallback_name(id)),
+    };
+    text.truncate(text.trim_end().len());
+    text
+}
+
+/// The caption next to a node: up to two notable things about its state.
+pub fn node_caption(node: &NodeModel) -> Option<String> {
+    if let Some(member) = &node.observed {
+        return Some(member.caption.clone()).filter(|text| !text.is_empty());
+    }
+    let mut parts: Vec<String> =
+        node.caption.iter().map(|(id, value)| label_with_value("caption", id, &format_value(value))).collect();
+    match node.status {
+        Status::Down if node.wiped => parts.push(t!("stage-node-disk-wiped-at", time = format_ms(node.since))),
+        Status::Down => parts.push(t!("stage-node-crashed-at", time = format_ms(node.since))),
+        Status::Paused if node.inbox_len > 0 => parts.push(t!("stage-node-paused-queued", count = node.inbox_len)),
+        Status::Paused => parts.push(t!("stage-node-paused-at", time = format_ms(node.since))),
+        Status::Up => {}
+    }
+    let is_alive = node.status != Status::Down;
+    if is_alive && node.membership != Membership::Voter && node.role_state.role == Role::Follower {
+        parts.push(role_label(node).to_owned());
+    }
+    if let Some(token) = node.token {
+        parts.push(t!("stage-node-token", token));
+    }
+    if node.isolated && node.status != Status::Down {
+        parts.push(t!("stage-node-isolated").to_owned());
+    }
+    if let (Some(followers), Status::Up) = (&node.followers, node.status) {
+        parts.push(match followers.as_slice() {
+            [] => t!("stage-node-no-followers").to_owned(),
+            [one] => t!("stage-node-one-follower", node = process_name(*one)),
+            some => t!("stage-node-followers", nodes = format_processes(some)),
+        });
+    }
+    if node.wiped && node.status != Status::Down {
+        parts.push(t!("stage-node-disk-wiped").to_owned());
+    }
+    if node.drift_ppm != 0 {
+        parts.push(t!(
+            "stage-node-clock-drift",
+            sign = if node.drift_ppm < 0 { "-" } else { "+" },
+            drift = format_percent(node.drift_ppm.unsigned_abs())
+        ));
+    }
+    parts.truncate(2);
+    (!parts.is_empty()).then(|| parts.join(", "))
+}
+
+pub fn role_label(node: &NodeModel) -> &'static str {
+    match node.role_state.role {
+        Role::Follower if node.membership == Membership::Learner => match node.role_state.label_id {
+            // ZooKeeper calls learners observers.
+            "observing" | "looking" => t!("stage-role-observer"),
+            _ => t!("stage-role-learner"),
+        },
+        Role::Follower if node.membership == Membership::NonMember => t!("stage-role-non-member"),
+        Role::Follower => t!("stage-role-follower"),
+        Role::Candidate => t!("stage-role-candidate"),
+        Role::Leader => t!("stage-role-leader"),
+    }
+}
+
+/// Wraps text into at most `max_lines` lines of `max_chars` characters, ending with an ellipsis if it does not fit.
+pub fn wrap_text(text: &str, max_chars: usize, max_lines: usize) -> Vec<String> {
+    let mut lines: Vec<String> = vec![String::new()];
+    for word in text.split(' ') {
+        let last = lines.len() - 1;
+        let fits = lines[last].chars().count() + 1 + word.chars().count() <= max_chars;
+        if lines[last].is_empty() {
+            lines[last] = word.to_owned();
+        } else if fits {
+            lines[last].push(' ');
+            lines[last].push_str(word);
+        } else if lines.len() == max_lines {
+            lines[last].push('…');
+            return lines;
+        } else {
+            lines.push(word.to_owned());
+        }
+    }
+    lines
+}
+
+/// Describes a node for screen readers: "N4, candidate, term 8, voted for itself, 2 of 3 votes".
+pub fn describe_node(node: &NodeModel, remaining: Option<Micros>) -> String {
+    let Some(process) = node.process else { return String::new() };
+    let mut parts = vec![process_name(process)];
+    match node.status {
+        Status::Down => {
+            parts.push(if node.wiped { t!("stage-spoken-crashed-wiped") } else { t!("stage-node-crashed") }.to_owned())
+        }
+        Status::Paused => parts.extend([t!("stage-spoken-paused").to_owned(), role_label(node).to_owned()]),
+        Status::Up => parts.push(role_label(node).to_owned()),
+    }
+    let subtitle = node_subtitle(node, false);
+    if !subtitle.is_empty() {
+        parts.push(subtitle);
+    }
+    if let Some(slip) = node.slip.filter(|slip| slip.binding) {
+        parts.push(if slip.candidate == process {
+            t!("stage-spoken-voted-for-itself").to_owned()
+        } else {
+            t!("stage-spoken-voted-for", node = process_name(slip.candidate))
+        });
+    }
+    match (&node.joint_tally, node.tally, node.role_state.role) {
+        (Some(joint_tally), ..) => parts.push(joint_tally.clone()),
+        (None, Some((votes, needed)), Role::Candidate) => parts.push(t!("stage-spoken-votes", count = votes, needed)),
+        _ => {}
+    }
+    if node.isolated {
+        parts.push(t!("stage-node-isolated").to_owned());
+    }
+    parts.extend(node.caption.iter().map(|(id, value)| label_with_value("caption", id, &format_value(value))));
+    if let [epoch, zxid, server] = node.strip.as_slice()
+        && epoch.prefix == 'e'
+    {
+        let (epoch, zxid, server) = (epoch.number, zxid.number, server.number);
+        parts.push(t!("stage-spoken-zab-vote", server, epoch, zxid));
+    } else if !node.strip.is_empty() && process.is_node() {
+        let entries = node.strip_hidden + node.strip.len() as u64;
+        let committed = node.strip_hidden + node.strip.iter().filter(|cell| cell.settled).count() as u64;
+        parts.push(t!("stage-spoken-log", count = entries, committed));
+    }
+    if let (Some(remaining), true) = (remaining, node.status != Status::Down) {
+        parts.push(t!("stage-spoken-timeout", milliseconds = remaining / 1_000));
+    }
+    parts.join(", ")
+}
+
+/// A short label that says why a message was lost.
+pub fn loss_label(reason: LossReason, to: ProcessId) -> String {
+    match reason {
+        LossReason::LinkCut => t!("stage-undelivered-link-down").to_owned(),
+        LossReason::Random => t!("stage-undelivered-packet-loss").to_owned(),
+        LossReason::Dropped => t!("stage-undelivered-dropped").to_owned(),
+        LossReason::ReceiverDown => t!("stage-undelivered-receiver-down", node = process_name(to)),
+        LossReason::ConnectionReset => t!("stage-undelivered-connection-lost").to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use conclave_engine::sim::inspection::CastVote;
+
+    fn candidate() -> NodeModel {
+        let mut node = NodeModel { process: Some(ProcessId::Node(4)), ..NodeModel::default() };
+        node.role_state.role = Role::Candidate;
+        node.subtitle = Some(("term", DisplayValue::Number(8)));
+        node.slip = Some(CastVote { candidate: ProcessId::Node(4), term: Term::new(8), binding: true });
+        node.tally = Some((2, 3));
+        node
+    }
+
+    #[test]
+    fn ballot_is_formatted_as_a_pair() {
+        assert_eq!(format_term(Some(Term::new(7))), "7");
+        assert_eq!(format_term(Some(Term { number: 7, node: 4 })), "7·4");
+    }
+
+    #[test]
+    fn node_description_lists_role_term_vote_and_timeout() {
+        let text = "N4, candidate, term 8, voted for itself, 2 of 3 votes, times out in 322 milliseconds";
+        assert_eq!(describe_node(&candidate(), Some(322_400)), text);
+    }
+
+    #[test]
+    fn term_colors_repeat_every_six_terms() {
+        let classes = [1, 2, 6, 7, 13].map(|number| term_class(Some(Term::new(number))));
+        assert_eq!(classes, ["r1", "r2", "r6", "r1 again", "r1"]);
+        assert_eq!(term_class(None), "rn");
+    }
+
+    #[test]
+    fn caption_mentions_only_unusual_state() {
+        assert_eq!(node_caption(&candidate()), None);
+        let down = NodeModel { status: Status::Down, since: 1_520_000, ..candidate() };
+        assert_eq!(node_caption(&down).as_deref(), Some("crashed at 1,520 ms"));
+        let isolated = NodeModel { isolated: true, drift_ppm: 200_000, ..candidate() };
+        assert_eq!(node_caption(&isolated).as_deref(), Some("isolated, clock +20%"));
+    }
+
+    #[test]
+    fn long_text_wraps_and_ends_with_ellipsis() {
+        assert_eq!(wrap_text("one two three", 7, 2), ["one two", "three"]);
+        assert_eq!(wrap_text("one two three four", 7, 2), ["one two", "three…"]);
+    }
+}

@@ -1,0 +1,232 @@
+//! A countdown bar that shows when the leader's lease or session expires.
+
+use super::geometry::{Point, fmt_num};
+use super::labels::term_class;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::inspection::{DisplayValue, Inspection};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_text::messages::captions::{countdown, successor_suffix};
+use conclave_text::t;
+use std::fmt::Write;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LeaderCountdown {
+    pub leader: ProcessId,
+    pub term: Option<Term>,
+    /// When the leader last renewed its lease or sent a heartbeat.
+    pub renewed_at: Micros,
+    pub expires_at: Micros,
+    /// Whether the leader must renew a lease. Otherwise, heartbeats are enough.
+    pub is_lease: bool,
+    /// The node that will be appointed on expiry, if that is certain.
+    pub successor: Option<ProcessId>,
+}
+
+/// A process with its status and its inspected state.
+pub type ProcessState<'a> = (ProcessId, Status, &'a Inspection);
+
+/// The start and end of the leader's timeout, as tracked by the running nodes and by `service_leader`. Only a process
+/// that has seen the `newest` record can take over, so the earliest of their deadlines counts. If none has seen it, the
+/// latest deadline is used.
+pub fn leader_deadline(
+    processes: &[ProcessState<'_>],
+    newest: &Inspection,
+    service_leader: Option<ProcessId>,
+) -> Option<(Micros, Micros)> {
+    let version =
+        |inspection: &Inspection| inspection.rows.iter().find(|row| row.id == "version").map(|row| row.value.clone());
+    let deadlines = || {
+        let up = processes.iter().filter(|(process, status, _)| {
+            *status == Status::Up && (process.is_node() || service_leader == Some(*process))
+        });
+        up.filter_map(|(_, _, inspection)| Some((inspection.leader_expiry?, version(inspection) == version(newest))))
+    };
+    let earliest_informed = deadlines()
+        .filter(|(_, is_current)| *is_current)
+        .map(|(interval, _)| interval)
+        .min_by_key(|(_, expires_at)| *expires_at);
+    earliest_informed.or_else(|| deadlines().map(|(interval, _)| interval).max_by_key(|(_, expires_at)| *expires_at))
+}
+
+/// The lease holder or appointed leader that a service has on record, its term, and whether it holds a lease.
+pub fn recorded_leader(inspection: &Inspection) -> Option<(ProcessId, Option<Term>, bool)> {
+    let row = |id: &str| inspection.rows.iter().find(|row| row.id == id).map(|row| &row.value);
+    let number = |id| if let Some(DisplayValue::Number(number)) = row(id) { Some(Term::new(*number)) } else { None };
+    match (row("holder"), row("leader")) {
+        (Some(DisplayValue::Process(holder)), _) => Some((*holder, number("transitions"), true)),
+        (_, Some(DisplayValue::Process(leader))) => Some((*leader, number("epoch"), false)),
+        _ => None,
+    }
+}
+
+/// The node that the controller would appoint if `leader` failed now: the first other in-sync replica. `None` until
+/// that node agrees that it is in sync, since it may be down or its previous incarnation may still be registered.
+pub fn predict_successor(
+    sim: &dyn Simulation,
+    processes: &[ProcessState<'_>],
+    newest: &Inspection,
+    leader: ProcessId,
+) -> Option<ProcessId> {
+    let Some(DisplayValue::Processes(in_sync)) =
+        newest.rows.iter().find(|row| row.id == "in_sync").map(|row| &row.value)
+    else {
+        return None;
+    };
+    let kernel = sim.kernel();
+    let first = *in_sync.iter().find(|&&process| process != leader)?;
+    let service = ProcessId::Server(1);
+    let is_connected = !kernel.network.is_cut(first, service) && !kernel.network.is_cut(service, first);
+    let confirms_in_sync = |(process, status, inspection): &ProcessState<'_>| {
+        *process == first && *status == Status::Up && inspection.role_state.label_id == "in_sync"
+    };
+    (is_connected && kernel.disabled_rules == 0 && processes.iter().any(confirms_in_sync)).then_some(first)
+}
+
+impl LeaderCountdown {
+    /// When the bar last changed. It shrinks in steps so that most frames need no redraw.
+    pub fn last_step_at(&self, now: Micros) -> Micros {
+        const STEPS: u64 = 50;
+        let total = self.expires_at.saturating_sub(self.renewed_at).max(1);
+        self.renewed_at + now.saturating_sub(self.renewed_at) * STEPS / total * total / STEPS
+    }
+
+    /// Draws the bar at `at`, with its label to the right. The bar is narrower than `width` if the two would exceed
+    /// `available`.
+    pub fn render(&self, at: Point, (width, available): (f64, f64), font_size: f64, now: Micros) -> String {
+        let (total, remaining) =
+            (self.expires_at.saturating_sub(self.renewed_at).max(1), self.expires_at.saturating_sub(now));
+        let fraction = remaining.min(total) as f64 / total as f64;
+        let height = 0.75 * font_size;
+        let bar = |width: f64| {
+            let [x, y, width, height] = [at.x, at.y - height / 2.0, width, height].map(fmt_num);
+            format!(
+                "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{}\"/>",
+                fmt_num(font_size / 4.0)
+            )
+        };
+        let (prefix, time) = match remaining {
+            0 if self.is_lease => (t!("stage-lease-expired", node = self.leader), String::new()),
+            _ => countdown(self.leader, remaining, self.is_lease),
+        };
+        let suffix = self.successor.map(successor_suffix).unwrap_or_default();
+        // Reserve a fixed six characters for the time so that the bar keeps its width.
+        let chars = 6 + prefix.chars().count() + suffix.chars().count();
+        let width = width.min(available - (0.8 + 0.52 * chars as f64) * font_size).max(0.0);
+        let mut svg = format!("<g class=\"{}\"><g class=\"country\">{}</g>", term_class(self.term), bar(width));
+        if remaining > 0 {
+            let _ = write!(svg, "<g class=\"cell\">{}</g>", bar(width * fraction));
+        }
+        let _ = write!(
+            svg,
+            "</g><text class=\"record\" x=\"{}\" y=\"{}\" style=\"font-size:{}px\">{prefix}<tspan class=\"record name\">{time}</tspan>{suffix}</text>",
+            fmt_num(at.x + width + 0.8 * font_size),
+            fmt_num(at.y + 0.35 * font_size),
+            fmt_num(font_size),
+        );
+        svg
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::scene::Scene;
+    use conclave_engine::scenarios::algorithm_registry::Algorithm;
+    use conclave_engine::scenarios::scenario::Scenario;
+    use conclave_engine::sim::faults::{Fault, Initiator, Target};
+    use conclave_engine::sim::time::SECOND;
+
+    #[test]
+    fn bar_shrinks_in_steps_and_empties_at_expiry() {
+        let bar = LeaderCountdown {
+            leader: ProcessId::Node(1),
+            term: None,
+            renewed_at: 1_000,
+            expires_at: 4_000,
+            is_lease: true,
+            successor: None,
+        };
+        assert_eq!(
+            [0, 1_000, 1_059, 1_060, 3_999, 4_000].map(|now| bar.last_step_at(now)),
+            [1_000, 1_000, 1_000, 1_060, 3_940, 4_000]
+        );
+    }
+
+    #[test]
+    fn crashed_service_shows_no_countdown() {
+        for protocol in ["lease", "appointed"] {
+            let mut sim = Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")).open().expect("opens");
+            sim.run_until(5 * SECOND);
+            assert!(!Scene::from_sim(sim.as_ref()).service.is_unavailable, "{protocol}");
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(ProcessId::Server(1))));
+            let queue = Scene::from_sim(sim.as_ref()).service;
+            assert!(queue.is_unavailable && queue.countdown.is_none(), "{protocol}: {:?}", queue.countdown);
+        }
+    }
+
+    #[test]
+    fn leader_does_not_change_before_countdown_expires() {
+        for (protocol, seed) in ["lease", "zookeeper", "appointed"]
+            .into_iter()
+            .flat_map(|protocol| (1..=3).map(move |seed| (protocol, seed)))
+        {
+            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")) };
+            let mut sim = scenario.open().expect("opens");
+            sim.run_until(20 * SECOND);
+            let first = Scene::from_sim(sim.as_ref()).service.countdown.expect("a leader");
+            assert!(first.renewed_at <= sim.now() && first.expires_at > sim.now(), "{protocol}, {seed}: {first:?}");
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(first.leader)));
+            let mut last = first;
+            while last.leader == first.leader {
+                assert!(sim.now() < 200 * SECOND, "{protocol}, {seed}: {last:?}");
+                sim.step();
+                let Some(current) = Scene::from_sim(sim.as_ref()).service.countdown else { continue };
+                assert!(
+                    current.leader == first.leader || sim.now() >= last.expires_at,
+                    "{protocol}, {seed}: {last:?} at {}",
+                    sim.now()
+                );
+                last = current;
+            }
+        }
+    }
+
+    #[test]
+    fn predicted_successor_becomes_leader() {
+        let mut predictions = 0;
+        for seed in 1..=12 {
+            let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("appointed").expect("a known protocol")) };
+            let mut sim = scenario.open().expect("opens");
+            let first = ProcessId::Node(2 + (seed % 3) as u8);
+            let fault = match seed % 4 {
+                0 => Fault::Crash(Target::Process(first)),
+                1 => Fault::Isolate(Target::Process(first)),
+                2 => Fault::Pause(Target::Process(first)),
+                _ => Fault::Heal,
+            };
+            sim.run_until(5 * SECOND);
+            sim.inject(Initiator::User, &fault);
+            // The node may restart before the controller declares it dead.
+            sim.run_until(sim.now() + seed * SECOND / 4);
+            sim.inject(Initiator::User, &Fault::Restart(Target::Process(first)));
+            sim.run_until(sim.now() + seed * SECOND / 8);
+            let Some(LeaderCountdown { leader, successor: Some(next), .. }) =
+                Scene::from_sim(sim.as_ref()).service.countdown
+            else {
+                continue;
+            };
+            predictions += 1;
+            sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+            while Scene::from_sim(sim.as_ref()).service.countdown.is_none_or(|countdown| countdown.leader == leader) {
+                assert!(sim.now() < 60 * SECOND, "seed {seed}: no successor to {leader}");
+                sim.step();
+            }
+            let countdown = Scene::from_sim(sim.as_ref()).service.countdown;
+            assert_eq!(countdown.map(|countdown| countdown.leader), Some(next), "seed {seed}");
+        }
+        assert!(predictions > 6, "{predictions} times");
+    }
+}

@@ -1,0 +1,176 @@
+//! Draws the network links between processes, with their faults and click targets.
+
+use super::geometry::{Point, Track, fmt_num};
+use super::labels::process_name;
+use super::layout::Layout;
+use super::model::LinkModel;
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_text::messages::stage;
+use conclave_text::t;
+use std::fmt::Write;
+
+/// The fraction of a cut link at which its barrier is drawn.
+pub const BARRIER_FRACTION: f64 = 0.2;
+
+/// Draws all links. In the ring layout, links that cross a partition have no barriers, because the partition line shows
+/// the cut.
+pub fn render_links(links: &[LinkModel], layout: &Layout, is_partitioned: bool) -> String {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
+    let mut svg = String::new();
+    for link in links {
+        let crosses_partition = is_partitioned && link.cut_a_to_b && link.cut_b_to_a;
+        let in_row = layout.config.servers > 0;
+        // Clients talk only to servers, so skip links within either group unless they were cut individually.
+        let is_irrelevant = in_row
+            && link.a.is_node() == link.b.is_node()
+            && (crosses_partition || !link.cut_a_to_b && !link.cut_b_to_a);
+        if is_irrelevant {
+            continue;
+        }
+        let spot = |process: ProcessId| layout.spots.get(topology.slot(process));
+        let (Some(from), Some(to)) = (spot(link.a), spot(link.b)) else { continue };
+        let straight = Track::new(from.center, from.outer_radius(), to.center, to.outer_radius(), 0.0);
+        let _ = write!(
+            svg,
+            "<g class=\"link{}\"{} data-a=\"{}\" data-b=\"{}\">{}<path class=\"hit\" d=\"{}\"/></g>",
+            link_class(link),
+            aria_attrs(link),
+            link.a.code(),
+            link.b.code(),
+            if crosses_partition && !in_row {
+                format!("<path class=\"lk parted\" d=\"{}\"/>", line_path(from.center, to.center))
+            } else {
+                render_link_line(link, from.center, to.center, &straight, from.outer_radius(), to.outer_radius())
+            },
+            line_path(straight.start, straight.end),
+        );
+    }
+    svg
+}
+
+fn link_class(link: &LinkModel) -> &'static str {
+    match (link.cut_a_to_b && link.cut_b_to_a, link.cut_a_to_b || link.cut_b_to_a, link.slow, link.lossy) {
+        (true, _, _, _) => " cut",
+        (_, true, _, _) => " one-way",
+        (_, _, true, _) => " slow",
+        (_, _, _, true) => " lossy",
+        _ => "",
+    }
+}
+
+/// ARIA attributes for a link. Healthy links are hidden from screen readers, since nine nodes have 36 of them.
+fn aria_attrs(link: &LinkModel) -> String {
+    let (a, b) = (process_name(link.a), process_name(link.b));
+    let text = match (link.cut_a_to_b, link.cut_b_to_a) {
+        (true, true) => t!("stage-link-cut", a, b),
+        (true, false) => stage::link_cut_one_way(&a, &b, [&a, &b]),
+        (false, true) => stage::link_cut_one_way(&a, &b, [&b, &a]),
+        _ if link.slow => t!("stage-link-slow", a, b),
+        _ if link.lossy => t!("stage-link-lossy", a, b),
+        _ => return " aria-hidden=\"true\"".into(),
+    };
+    format!(" role=\"img\" aria-label=\"{text}\"")
+}
+
+fn line_path(start: Point, end: Point) -> String {
+    format!("M{} {}L{} {}", fmt_num(start.x), fmt_num(start.y), fmt_num(end.x), fmt_num(end.y))
+}
+
+fn render_link_line(link: &LinkModel, a: Point, b: Point, straight: &Track, radius_a: f64, radius_b: f64) -> String {
+    match (link.cut_a_to_b, link.cut_b_to_a) {
+        (false, false) => format!("<path class=\"lk\" d=\"{}\"/>", line_path(a, b)),
+        (true, true) => {
+            // Draw a barrier near each end, where messages from that side stop.
+            let barriers =
+                [BARRIER_FRACTION, 1.0 - BARRIER_FRACTION].map(|fraction| straight.start.lerp(straight.end, fraction));
+            format!(
+                "<path class=\"lk\" d=\"{}{}\"/><path class=\"wall\" d=\"{}{}\"/>",
+                line_path(a, barriers[0]),
+                line_path(barriers[1], b),
+                barrier_path(barriers[0], straight.degrees),
+                barrier_path(barriers[1], straight.degrees)
+            )
+        }
+        (cut_a_to_b, _) => {
+            let (from, to, from_radius, to_radius) =
+                if cut_a_to_b { (a, b, radius_a, radius_b) } else { (b, a, radius_b, radius_a) };
+            let blocked = Track::new(from, from_radius, to, to_radius, 4.0);
+            let open = Track::new(to, to_radius, from, from_radius, 4.0);
+            let stop = blocked.start.lerp(blocked.end, BARRIER_FRACTION);
+            format!(
+                "<path class=\"lk\" d=\"{}\"/><path class=\"wall\" d=\"{}\"/><path class=\"lk open\" d=\"{}\"/>{}",
+                line_path(blocked.start, stop),
+                barrier_path(stop, blocked.degrees),
+                line_path(open.start, open.end),
+                render_arrowhead(open.end, open.degrees, "lk-head")
+            )
+        }
+    }
+}
+
+fn barrier_path(at: Point, degrees: f64) -> String {
+    let (above, below) = (at.on_ellipse(8.0, 8.0, degrees - 90.0), at.on_ellipse(8.0, 8.0, degrees + 90.0));
+    line_path(above, below)
+}
+
+/// Draws a triangle that points in the direction of `degrees`.
+pub fn render_arrowhead(tip: Point, degrees: f64, class: &str) -> String {
+    let back = tip.on_ellipse(9.0, 9.0, degrees + 180.0);
+    let (left, right) = (back.on_ellipse(4.0, 4.0, degrees - 90.0), back.on_ellipse(4.0, 4.0, degrees + 90.0));
+    format!(
+        "<path class=\"{class}\" d=\"M{} {}L{} {}L{} {}z\"/>",
+        fmt_num(tip.x),
+        fmt_num(tip.y),
+        fmt_num(left.x),
+        fmt_num(left.y),
+        fmt_num(right.x),
+        fmt_num(right.y)
+    )
+}
+
+/// Draws a thin arrow from each waiting process to the process that it waits for.
+pub fn render_wait_arrows(waits: &[(ProcessId, ProcessId)], layout: &Layout) -> String {
+    let topology = Topology { nodes: layout.config.nodes, servers: layout.config.servers };
+    let mut svg = String::new();
+    for &(from, to) in waits {
+        let (Some(from_spot), Some(to_spot)) =
+            (layout.spots.get(topology.slot(from)), layout.spots.get(topology.slot(to)))
+        else {
+            continue;
+        };
+        let track = Track::new(
+            from_spot.center,
+            from_spot.outer_radius() + 2.0,
+            to_spot.center,
+            to_spot.outer_radius() + 2.0,
+            0.0,
+        );
+        let _ = write!(
+            svg,
+            "<path class=\"waits\" d=\"{}\"/>{}",
+            line_path(track.start, track.end),
+            render_arrowhead(track.end, track.degrees, "waits-head")
+        );
+    }
+    svg
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_faulty_links_have_an_aria_label() {
+        let healthy = LinkModel {
+            a: ProcessId::Node(1),
+            b: ProcessId::Node(2),
+            cut_a_to_b: false,
+            cut_b_to_a: false,
+            slow: false,
+            lossy: false,
+        };
+        assert_eq!(aria_attrs(&healthy), " aria-hidden=\"true\"");
+        let one_way = LinkModel { cut_b_to_a: true, ..healthy };
+        assert_eq!(aria_attrs(&one_way), " role=\"img\" aria-label=\"Link between N1 and N2, N2 cannot reach N1\"");
+    }
+}

@@ -1,0 +1,101 @@
+//! View models of the nodes, links and partitions on the stage.
+
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::membership::Members;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{FencingToken, RoleState};
+use conclave_engine::sim::inspection::{CastVote, DisplayValue, InspectorRow, LogCell};
+use conclave_engine::sim::time::Micros;
+
+/// The most cells that a log strip shows. Older entries appear only as a count.
+pub const MAX_STRIP_CELLS: usize = 7;
+
+/// A node's place in the cluster configuration.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Membership {
+    #[default]
+    Voter,
+    /// Replicates the log but does not vote.
+    Learner,
+    NonMember,
+}
+
+impl Membership {
+    pub fn from_members(members: Members, process: ProcessId) -> Membership {
+        match process {
+            ProcessId::Node(_) if members.may_vote(process) => Membership::Voter,
+            ProcessId::Node(_) if members.learners.contains(process) => Membership::Learner,
+            ProcessId::Node(_) => Membership::NonMember,
+            _ => Membership::Voter,
+        }
+    }
+}
+
+/// Everything needed to draw one process.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct NodeModel {
+    pub process: Option<ProcessId>,
+    pub status: Status,
+    pub role_state: RoleState,
+    /// The second line inside the node, as a label id and a value, such as `("term", 8)`.
+    pub subtitle: Option<(&'static str, DisplayValue)>,
+    /// Protocol-specific caption parts, as label ids and values.
+    pub caption: Vec<(&'static str, DisplayValue)>,
+    pub slip: Option<CastVote>,
+    /// The most recent log cells, oldest first.
+    pub strip: Vec<LogCell>,
+    /// The number of older cells left out of `strip`.
+    pub strip_hidden: u64,
+    pub card: Vec<InspectorRow>,
+    pub waits_for: Vec<ProcessId>,
+    pub wiped: bool,
+    pub isolated: bool,
+    /// When the process crashed or was paused.
+    pub since: Micros,
+    /// Clock drift, in parts per million.
+    pub drift_ppm: i32,
+    /// The number of messages queued while the process is paused.
+    pub inbox_len: usize,
+    /// Set if the node is one of several leaders and not every voter follows it.
+    pub followers: Option<Vec<ProcessId>>,
+    /// Name of the timer that the timer ring shows.
+    pub timer: Option<&'static str>,
+    /// The fencing token of a leader that writes to the store.
+    pub token: Option<FencingToken>,
+    /// The votes that this node has received, and the number it needs.
+    pub tally: Option<(u8, u8)>,
+    /// The vote count as text during joint consensus, when two majorities are needed.
+    pub joint_tally: Option<String>,
+    pub membership: Membership,
+    /// Set if the node comes from the logs of a real cluster.
+    pub observed: Option<ObservedMember>,
+}
+
+/// A member of a real cluster, which has its own name and whose state may be only partly known.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ObservedMember {
+    pub name: String,
+    pub caption: String,
+    /// Whether the member's role is known.
+    pub has_role: bool,
+    /// Name of the member that it voted for.
+    pub vote: String,
+}
+
+/// The state of the link between two processes, where `a` is less than `b`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LinkModel {
+    pub a: ProcessId,
+    pub b: ProcessId,
+    pub cut_a_to_b: bool,
+    pub cut_b_to_a: bool,
+    pub slow: bool,
+    pub lossy: bool,
+}
+
+/// The groups of a network partition, and when it began.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct PartitionModel {
+    pub groups: Vec<Vec<ProcessId>>,
+    pub since: Option<Micros>,
+}

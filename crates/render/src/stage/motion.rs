@@ -1,0 +1,193 @@
+//! The parts of the stage that are functions of time: message positions and timer rings.
+
+use super::links::BARRIER_FRACTION;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::event::LossReason;
+use conclave_engine::sim::faults::MessageId;
+use conclave_engine::sim::inspection::TimerProgress;
+use conclave_engine::sim::kernel::Kernel;
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
+use conclave_engine::sim::network::message::Shape;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+
+/// The most messages drawn at once.
+const MAX_MESSAGES: usize = 120;
+
+/// The resolution of a timer ring, which is redrawn once per step.
+pub const RING_STEPS: u64 = 300;
+
+/// A message that is drawn on the stage: in flight, stalled or recently lost.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct VisibleMessage {
+    pub id: MessageId,
+    /// Distinguishes duplicates of the same message.
+    pub copy: u8,
+    pub kind: u8,
+    pub shape: Shape,
+    pub term: Option<Term>,
+    pub sent_at: Micros,
+    pub arrives_at: Micros,
+    pub delivery: Delivery,
+}
+
+/// Whether and where a message stops short of its receiver.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Delivery {
+    Arrives,
+    /// Lost at this position on the track, in thousandths.
+    Lost(LossReason, u16),
+    /// Queued at the barrier of a cut link.
+    Stalled,
+}
+
+impl VisibleMessage {
+    /// The fraction of the track covered at `now`, from 0 to 1.
+    pub fn progress(&self, now: Micros) -> f64 {
+        let elapsed = now.saturating_sub(self.sent_at) as f64 / self.duration() as f64;
+        let limit = match self.delivery {
+            Delivery::Arrives => 1.0,
+            Delivery::Lost(_, at) => f64::from(at) / 1_000.0,
+            Delivery::Stalled => BARRIER_FRACTION,
+        };
+        elapsed.min(limit)
+    }
+
+    /// Whether the message has reached the point where it is lost.
+    pub fn has_been_lost(&self, now: Micros) -> bool {
+        matches!(self.delivery, Delivery::Lost(_, at) if now.saturating_sub(self.sent_at) as f64 >= self.duration() as f64 * f64::from(at) / 1_000.0)
+    }
+
+    fn duration(&self) -> Micros {
+        match self.delivery {
+            Delivery::Stalled => 30 * MILLISECOND,
+            _ => self.arrives_at.saturating_sub(self.sent_at).max(1),
+        }
+    }
+
+    /// Whether the message is drawn at `now`. A lost message stays visible for one more transit time.
+    fn is_visible(&self, now: Micros) -> bool {
+        match self.delivery {
+            Delivery::Arrives => now < self.arrives_at,
+            Delivery::Stalled => true,
+            Delivery::Lost(_, at) => now <= self.sent_at + self.duration() * u64::from(at) / 1_000 + self.duration(),
+        }
+    }
+}
+
+/// Replaces the contents of `out` with the messages to draw at `now`, in a stable order.
+pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<VisibleMessage>) {
+    out.clear();
+    for flight in kernel.flights.iter().chain(&kernel.recently_lost) {
+        if out.len() == MAX_MESSAGES {
+            break;
+        }
+        let Some(mut message) = visible_message(flight) else { continue };
+        if !message.is_visible(now) {
+            continue;
+        }
+        let is_duplicate = |other: &&VisibleMessage| other.id == message.id;
+        let is_stalled_on_same_link = |other: &VisibleMessage| {
+            matches!((other.delivery, message.delivery), (Delivery::Stalled, Delivery::Stalled))
+                && (other.id.from, other.id.to) == (message.id.from, message.id.to)
+        };
+        // Draw only the first of the messages stalled on a link.
+        if out.iter().any(is_stalled_on_same_link) {
+            continue;
+        }
+        message.copy = out.iter().filter(is_duplicate).count() as u8;
+        out.push(message);
+    }
+}
+
+fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
+    let delivery = match flight.state {
+        FlightState::InFlight => Delivery::Arrives,
+        FlightState::Stalled => Delivery::Stalled,
+        FlightState::Lost(reason) => Delivery::Lost(reason, loss_position(flight, reason)),
+        FlightState::Free | FlightState::InInbox => return None,
+    };
+    let message = flight.message;
+    Some(VisibleMessage {
+        id: MessageId { from: message.from, to: message.to, nth: message.nth },
+        copy: 0,
+        kind: message.kind,
+        shape: flight.shape,
+        term: flight.term,
+        sent_at: flight.sent_at,
+        arrives_at: flight.arrives_at,
+        delivery,
+    })
+}
+
+/// Where a lost message stops, in thousandths of its track. A message dropped at send time gets a fixed position: the
+/// barrier for a cut link, or further along for other losses.
+fn loss_position(flight: &Flight, reason: LossReason) -> u16 {
+    let duration = flight.arrives_at.saturating_sub(flight.sent_at);
+    let elapsed = flight.lost_at.saturating_sub(flight.sent_at);
+    match reason {
+        // Stop just short of the node so that the loss marker is visible.
+        LossReason::ReceiverDown => 900,
+        _ if elapsed > 0 && duration > 0 => (elapsed * 1_000 / duration).min(1_000) as u16,
+        LossReason::LinkCut => (BARRIER_FRACTION * 1_000.0) as u16,
+        LossReason::Dropped => 360,
+        LossReason::Random | LossReason::ConnectionReset => 600,
+    }
+}
+
+/// The time left on a timer in ring steps, and whether that is less than 20%.
+pub fn ring_remaining(ring: &TimerProgress, now: Micros) -> (u64, bool) {
+    let total = ring.due_at.saturating_sub(ring.set_at).max(1);
+    let remaining = ring.due_at.saturating_sub(now).min(total);
+    let steps = (u128::from(remaining) * u128::from(RING_STEPS)).div_ceil(u128::from(total)) as u64;
+    (steps, steps * 5 < RING_STEPS)
+}
+
+/// The `stroke-dasharray` that fills `steps` of a ring whose `pathLength` is 100.
+pub fn ring_dasharray(steps: u64) -> String {
+    let tenths = steps * 1_000 / RING_STEPS;
+    format!("{}.{} 200", tenths / 10, tenths % 10)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use conclave_engine::sim::cluster::process_id::ProcessId;
+
+    fn message_with(delivery: Delivery) -> VisibleMessage {
+        let id = MessageId { from: ProcessId::Node(1), to: ProcessId::Node(2), nth: 1 };
+        VisibleMessage {
+            id,
+            copy: 0,
+            kind: 0,
+            shape: Shape::Request,
+            term: None,
+            sent_at: 1_000,
+            arrives_at: 3_000,
+            delivery,
+        }
+    }
+
+    #[test]
+    fn message_is_halfway_at_half_its_transit_time() {
+        assert_eq!(message_with(Delivery::Arrives).progress(2_000), 0.5);
+        assert!(!message_with(Delivery::Arrives).is_visible(3_000));
+    }
+
+    #[test]
+    fn lost_message_stops_and_stays_visible_for_a_while() {
+        let lost = message_with(Delivery::Lost(LossReason::LinkCut, 500));
+        assert_eq!(lost.progress(9_000), 0.5);
+        assert!(!lost.has_been_lost(1_900) && lost.has_been_lost(2_000));
+        assert!(lost.is_visible(4_000) && !lost.is_visible(4_001));
+    }
+
+    #[test]
+    fn ring_shows_remaining_time() {
+        let ring = TimerProgress { timer: 0, set_at: 0, due_at: 1_000 };
+        assert_eq!(ring_remaining(&ring, 0), (300, false));
+        assert_eq!(ring_remaining(&ring, 500), (150, false));
+        assert_eq!(ring_remaining(&ring, 810), (57, true));
+        assert_eq!(ring_remaining(&ring, 2_000), (0, true));
+        assert_eq!((ring_dasharray(300), ring_dasharray(150)), ("100.0 200".to_owned(), "50.0 200".to_owned()));
+    }
+}

@@ -1,0 +1,203 @@
+//! Draws the details next to a node: its vote slip, its caption, and its log strip or state card.
+
+use super::geometry::{Point, Rect, fmt_num};
+use super::labels::{escape_xml, format_value, node_caption, process_name, stage_label, term_class};
+use super::layout::{NodeSpot, Side};
+use super::model::{NodeModel, ObservedMember};
+use super::placement::{CAPTION_HEIGHT_PX, CARD_HEIGHT_PX, STRIP_HEIGHT_PX};
+use super::vote_slip::render_slip;
+use conclave_engine::sim::inspection::{DisplayValue, LogCell};
+use std::fmt::Write;
+
+const CELL_WIDTH_PX: f64 = 17.0;
+
+/// Draws a node's details, relative to the node's center.
+pub fn render_details(node: &NodeModel, spot: &NodeSpot) -> String {
+    let mut svg = String::new();
+    let is_caption_only = spot.block.is_some_and(|(rect, _)| rect.h <= CAPTION_HEIGHT_PX);
+    if let (Some(slip), true) = (node.slip, spot.radius >= 18.0 && spot.slip.w > 0.0) {
+        let class = if slip.binding { "full" } else { "outlined" };
+        let rect = relative_to(spot.slip, spot.center);
+        svg.push_str(&match &node.observed {
+            None => render_slip(rect, &process_name(slip.candidate), Some(slip.term), class),
+            Some(ObservedMember { vote, .. }) => {
+                let width = 7.4 * vote.chars().count() as f64 + 12.0;
+                render_slip(Rect { w: rect.w.max(width), ..rect }, vote, Some(slip.term), class)
+            }
+        });
+    }
+    let Some((rect, side)) = spot.block else { return svg };
+    let rect = relative_to(rect, spot.center);
+    let is_card = !node.card.is_empty();
+    let text = node_caption(node).filter(|_| !is_card || rect.h > CARD_HEIGHT_PX);
+    svg.push_str("<g class=\"beside\">");
+    let top_offset = match (&text, is_card, side) {
+        (Some(_), ..) => CAPTION_HEIGHT_PX,
+        (None, true, _) => 0.0,
+        (None, false, Side::Below) => 5.0,
+        (None, false, _) => 9.5,
+    };
+    if let Some(text) = &text {
+        let (x, anchor) = match side {
+            Side::Right => (rect.x, "start"),
+            Side::Left => (rect.right(), "end"),
+            _ => (rect.center().x, "middle"),
+        };
+        // Shrink the font to fit a long caption.
+        let size = (rect.w / (0.51 * text.chars().count() as f64)).min(13.0);
+        let _ = write!(
+            svg,
+            "<text class=\"cap\" x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" style=\"font-size:{}px\">{}</text>",
+            fmt_num(x),
+            fmt_num(rect.y + 12.0),
+            fmt_num(size),
+            escape_xml(text)
+        );
+    }
+    let top = rect.y + top_offset;
+    if is_caption_only {
+        // There is only room for the caption. The panels show the rest.
+    } else if is_card {
+        svg.push_str(&render_card(node, rect, top));
+    } else {
+        svg.push_str(&render_log_strip(node, rect, top, side));
+    }
+    svg.push_str("</g>");
+    svg
+}
+
+fn relative_to(rect: Rect, origin: Point) -> Rect {
+    Rect::new(rect.x - origin.x, rect.y - origin.y, rect.w, rect.h)
+}
+
+fn render_log_strip(node: &NodeModel, rect: Rect, top: f64, side: Side) -> String {
+    let has_letters = node.strip.iter().any(|cell| cell.prefix != ' ');
+    let width = if has_letters { 37.0 } else { CELL_WIDTH_PX };
+    let max_cells = (((rect.w - 26.0) / width).floor() as usize).max(1);
+    let skipped = node.strip.len().saturating_sub(max_cells);
+    let cells = &node.strip[skipped..];
+    let hidden = node.strip_hidden + skipped as u64;
+    if cells.is_empty() && hidden == 0 {
+        return String::new();
+    }
+    let overflow = if hidden > 0 && !has_letters { format!("+{hidden}") } else { String::new() };
+    let overflow_width = if overflow.is_empty() { 0.0 } else { 8.0 + 7.0 * overflow.len() as f64 };
+    let total = width * cells.len() as f64 + overflow_width;
+    let start = match side {
+        Side::Right => rect.x,
+        Side::Left => rect.right() - total,
+        _ => rect.center().x - total / 2.0,
+    };
+    let mut svg = String::new();
+    if !overflow.is_empty() {
+        let _ = write!(
+            svg,
+            "<text class=\"more\" x=\"{}\" y=\"{}\">{overflow}</text>",
+            fmt_num(start + overflow_width - 5.0),
+            fmt_num(top + 11.5)
+        );
+    }
+    for (index, cell) in cells.iter().enumerate() {
+        let x = start + overflow_width + width * index as f64;
+        svg.push_str(&render_cell(cell, Rect::new(x + 0.75, top, width - 1.5, STRIP_HEIGHT_PX)));
+    }
+    svg
+}
+
+fn render_cell(cell: &LogCell, rect: Rect) -> String {
+    let class = if cell.settled { "cell" } else { "cell un" };
+    let text = if cell.prefix == ' ' { cell.number.to_string() } else { format!("{} {}", cell.prefix, cell.number) };
+    let fit_attrs = if text.chars().count() as f64 * 6.0 > rect.w - 1.0 {
+        format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", fmt_num(rect.w - 3.0))
+    } else {
+        String::new()
+    };
+    format!(
+        "<g class=\"{class} {}\"><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"15\" rx=\"2\"/><text x=\"{}\" y=\"{}\"{fit_attrs}>{text}</text></g>",
+        term_class(Some(cell.term)),
+        fmt_num(rect.x),
+        fmt_num(rect.y),
+        fmt_num(rect.w),
+        fmt_num(rect.center().x),
+        fmt_num(rect.y + 11.5),
+    )
+}
+
+/// Draws up to two rows of node state in a small box, with terms in their term color.
+fn render_card(node: &NodeModel, rect: Rect, top: f64) -> String {
+    let width = rect.w.min(132.0);
+    let x = rect.center().x - width / 2.0;
+    let mut svg = format!(
+        "<rect class=\"card\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\"/>",
+        fmt_num(x),
+        fmt_num(top),
+        fmt_num(width),
+        fmt_num(CARD_HEIGHT_PX)
+    );
+    for (index, row) in node.card.iter().take(2).enumerate() {
+        let y = top + 12.5 + 15.0 * index as f64;
+        let class = match row.value {
+            DisplayValue::Term(term) => term_class(Some(term)),
+            _ => "plain",
+        };
+        let value = format_value(&row.value);
+        let value = if value.is_empty() { "–".to_owned() } else { value };
+        let _ = write!(
+            svg,
+            "<text class=\"card-label\" x=\"{}\" y=\"{y}\">{}</text><text class=\"card-value {class}\" x=\"{}\" y=\"{y}\">{}</text>",
+            fmt_num(x + 6.0),
+            escape_xml(&stage_label("row", row.id)),
+            fmt_num(x + width - 6.0),
+            escape_xml(&value),
+            y = fmt_num(y),
+        );
+    }
+    svg
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::layout::{Layout, StageConfig};
+    use conclave_engine::sim::checks::leadership_metrics::Status;
+    use conclave_engine::sim::cluster::process_id::ProcessId;
+    use conclave_engine::sim::cluster::term_and_role::Term;
+    use conclave_engine::sim::inspection::InspectorRow;
+
+    fn node_model(status: Status) -> NodeModel {
+        NodeModel { process: Some(ProcessId::Node(2)), status, ..NodeModel::default() }
+    }
+
+    fn default_config() -> StageConfig {
+        StageConfig { width: 936.0, height: 498.0, nodes: 5, ..StageConfig::default() }
+    }
+
+    #[test]
+    fn card_below_caption_fits_in_its_block() {
+        let mut node = node_model(Status::Down);
+        let row = |id| InspectorRow { id, value: DisplayValue::Empty, durable: true };
+        node.card = vec![row("promised"), row("accepted")];
+        let spot = Layout::new(StageConfig { cards: true, ..default_config() }).spots[2];
+        let svg = render_details(&node, &spot);
+        let card_attr = |name: &str| {
+            let card = svg.split("class=\"card\"").nth(1).expect("a card");
+            let text = card.split(&format!(" {name}=\"")).nth(1).and_then(|rest| rest.split('"').next());
+            text.and_then(|text| text.parse::<f64>().ok()).expect("a number")
+        };
+        assert!(svg.contains("class=\"cap\""), "a caption: {svg}");
+        let rect = relative_to(spot.block.expect("a details block").0, spot.center);
+        assert!(card_attr("y") + card_attr("height") <= rect.bottom(), "{svg}");
+    }
+
+    #[test]
+    fn log_strip_shows_count_of_hidden_entries() {
+        let mut node = node_model(Status::Up);
+        let cell = |settled| LogCell { number: 8, prefix: ' ', term: Term::new(8), settled };
+        node.strip = vec![cell(true), cell(true), cell(false)];
+        node.strip_hidden = 12;
+        let layout = Layout::new(StageConfig { store: true, headline: true, logs: true, ..default_config() });
+        let svg = render_details(&node, &layout.spots[1]);
+        assert!(svg.contains("+12"));
+        assert_eq!(svg.matches("cell un").count(), 1);
+    }
+}

@@ -1,0 +1,275 @@
+//! Captures what the stage shows of a simulation. A scene changes only when an event occurs. See `motion` for the parts
+//! that change continuously.
+
+use super::model::{LinkModel, MAX_STRIP_CELLS, Membership, NodeModel, PartitionModel};
+use super::tally::{Tallies, select_tallies};
+use super::znode_queue::{ServiceModel, service_model};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::inspection::{Inspection, TimerProgress};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::headline::notes;
+
+/// Everything on the stage at one instant, apart from messages.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Scene {
+    pub nodes: Vec<NodeModel>,
+    pub rings: Vec<Option<TimerProgress>>,
+    pub links: Vec<LinkModel>,
+    pub partition: PartitionModel,
+    pub tallies: Option<Tallies>,
+    pub service: ServiceModel,
+}
+
+impl Scene {
+    pub fn from_sim(sim: &dyn Simulation) -> Scene {
+        let inspections: Vec<Inspection> = all_processes(sim).map(|process| sim.inspect(process)).collect();
+        let nodes = all_processes(sim)
+            .zip(&inspections)
+            .map(|(process, inspection)| node_model(sim, process, inspection))
+            .collect();
+        let kernel = sim.kernel();
+        let states: Vec<_> = all_processes(sim)
+            .zip(&inspections)
+            .map(|(process, inspection)| (process, kernel.statuses[kernel.topology.slot(process)], inspection))
+            .collect();
+        Scene {
+            service: service_model(sim, &states),
+            nodes,
+            rings: inspections.iter().map(|inspection| inspection.timer_progress).collect(),
+            links: link_models(sim),
+            partition: partition_model(sim),
+            tallies: select_tallies(sim, &inspections),
+        }
+    }
+}
+
+/// All processes in slot order: nodes, then servers.
+pub fn all_processes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
+    let topology = sim.kernel().topology;
+    (0..topology.process_count()).map(move |slot| topology.process_at(slot))
+}
+
+pub fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection) -> NodeModel {
+    let kernel = sim.kernel();
+    let slot = kernel.topology.slot(process);
+    let (runtime, status) = (&kernel.runtimes[slot], kernel.statuses[slot]);
+    let hidden = inspection.log.len().saturating_sub(MAX_STRIP_CELLS);
+    let is_down = status == Status::Down;
+    NodeModel {
+        process: Some(process),
+        status,
+        role_state: if is_down {
+            RoleState { term: inspection.role_state.term, ..RoleState::default() }
+        } else {
+            inspection.role_state
+        },
+        subtitle: inspection.subtitle.clone(),
+        caption: if is_down { Vec::new() } else { inspection.caption.clone() },
+        slip: inspection.vote,
+        strip: inspection.log[hidden..].to_vec(),
+        strip_hidden: inspection.log_start.saturating_sub(1) + hidden as u64,
+        card: inspection.card.clone(),
+        waits_for: if is_down { Vec::new() } else { inspection.waits_for.clone() },
+        wiped: runtime.wiped,
+        isolated: is_isolated(sim, process),
+        since: if status == Status::Up { 0 } else { runtime.status_since },
+        drift_ppm: kernel.drift(slot),
+        inbox_len: runtime.inbox.len(),
+        followers: partial_followers(sim, process),
+        timer: inspection.timer_progress.and_then(|ring| sim.timer_names().get(usize::from(ring.timer)).copied()),
+        token: kernel.workers.get(slot).and_then(|worker| worker.token).filter(|_| is_writing(sim, slot)),
+        tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
+        joint_tally: notes::installed().and_then(|asides| (asides.joint_tally)(inspection)),
+        membership: Membership::from_members(kernel.members, process),
+        observed: None,
+    }
+}
+
+/// Whether the process is a leader that writes to the store.
+fn is_writing(sim: &dyn Simulation, slot: usize) -> bool {
+    let kernel = sim.kernel();
+    kernel.workload.job != Job::None
+        && kernel.statuses[slot] != Status::Down
+        && kernel.role_states[slot].role == Role::Leader
+}
+
+/// Whether all links to and from the process are cut.
+fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
+    let network = &sim.kernel().network;
+    let mut others = all_processes(sim).filter(|&other| other != process).peekable();
+    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
+}
+
+/// The followers of one of several leaders. `None` if all voters follow it, or if it is the only leader, which the
+/// headline covers.
+fn partial_followers(sim: &dyn Simulation, process: ProcessId) -> Option<Vec<ProcessId>> {
+    let kernel = sim.kernel();
+    let slot = kernel.topology.slot(process);
+    let is_leader =
+        |&slot: &usize| kernel.role_states[slot].role == Role::Leader && kernel.statuses[slot] != Status::Down;
+    // Clients of a coordination service wait their turn and follow no leader.
+    let is_one_of_several = || (0..usize::from(kernel.topology.nodes)).filter(is_leader).count() > 1;
+    if kernel.topology.servers > 0 || !process.is_node() || !is_leader(&slot) || !is_one_of_several() {
+        return None;
+    }
+    let follows = |other: &ProcessId| {
+        let other_slot = kernel.topology.slot(*other);
+        kernel.statuses[other_slot] == Status::Up
+            && !kernel.network.is_cut(process, *other)
+            && kernel.role_states[other_slot].leader == Some(process)
+            && kernel.role_states[other_slot].term == kernel.role_states[slot].term
+    };
+    let others = || kernel.topology.nodes().filter(|&other| other != process && kernel.members.may_vote(other));
+    let followers: Vec<ProcessId> = others().filter(follows).collect();
+    (followers.len() < others().count()).then_some(followers)
+}
+
+pub fn link_models(sim: &dyn Simulation) -> Vec<LinkModel> {
+    let kernel = sim.kernel();
+    let max_latency = kernel.network.config.latency.1;
+    let processes: Vec<ProcessId> = all_processes(sim).collect();
+    let mut links = Vec::new();
+    for (index, &a) in processes.iter().enumerate() {
+        for &b in &processes[index + 1..] {
+            let (a_to_b, b_to_a) = (kernel.network.link(a, b), kernel.network.link(b, a));
+            let is_slow = |network: conclave_engine::sim::faults::LinkConfig| {
+                network.latency.is_some_and(|(_, max)| max > max_latency)
+            };
+            let is_lossy =
+                |network: conclave_engine::sim::faults::LinkConfig| network.loss.is_some_and(|loss| loss > 0);
+            links.push(LinkModel {
+                a,
+                b,
+                cut_a_to_b: a_to_b.cut,
+                cut_b_to_a: b_to_a.cut,
+                slow: is_slow(a_to_b.overrides) || is_slow(b_to_a.overrides),
+                lossy: is_lossy(a_to_b.overrides) || is_lossy(b_to_a.overrides),
+            });
+        }
+    }
+    links
+}
+
+pub fn partition_model(sim: &dyn Simulation) -> PartitionModel {
+    let groups = sim.kernel().network.groups.clone();
+    if groups.is_empty() {
+        return PartitionModel::default();
+    }
+    let now = sim.now();
+    let actions = sim.history().actions.iter().rev();
+    let latest = actions.filter(|action| action.at <= now).find(|action| matches!(action.fault, Fault::Partition(_)));
+    PartitionModel { groups, since: latest.map(|action| action.at) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::tally::SeatState;
+    use conclave_engine::scenarios::algorithm_registry::Algorithm;
+    use conclave_engine::scenarios::scenario::Scenario;
+    use conclave_engine::sim::faults::{Initiator, LinkConfig, Target};
+    use conclave_engine::sim::time::{MILLISECOND, SECOND};
+
+    fn cluster_with_leader() -> (Box<dyn Simulation>, ProcessId) {
+        let raft = Algorithm::by_id("raft").expect("raft");
+        let mut sim = Scenario::new(raft).open_with_history(1_000).expect("opens");
+        sim.run_until(3 * SECOND);
+        let leader = sim.kernel().resolve(Target::Leader).expect("a leader");
+        (sim, leader)
+    }
+
+    fn find_node(scene: &Scene, process: ProcessId) -> &NodeModel {
+        scene.nodes.iter().find(|node| node.process == Some(process)).expect("that node")
+    }
+
+    #[test]
+    fn healthy_leader_has_a_quorum_and_no_follower_caption() {
+        let (sim, leader) = cluster_with_leader();
+        let scene = Scene::from_sim(sim.as_ref());
+        assert_eq!(find_node(&scene, leader).role_state.role, Role::Leader);
+        assert_eq!(find_node(&scene, leader).followers, None, "all nodes follow the leader");
+        let tallies = scene.tallies.expect("a tally");
+        assert_eq!((tallies.items.len(), tallies.items[0].owner, tallies.items[0].is_leader), (1, leader, true));
+        assert!(tallies.items[0].granted() >= 3);
+    }
+
+    #[test]
+    fn crashed_leader_keeps_its_log_and_loses_its_role() {
+        let (mut sim, leader) = cluster_with_leader();
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+        let scene = Scene::from_sim(sim.as_ref());
+        let crashed = find_node(&scene, leader);
+        assert_eq!(
+            (crashed.status, crashed.role_state.role, crashed.since),
+            (Status::Down, Role::Follower, 3 * SECOND)
+        );
+        assert!(!crashed.strip.is_empty(), "the log is on disk");
+        assert_eq!(scene.rings[sim.kernel().topology.slot(leader)], None);
+        sim.inject(Initiator::User, &Fault::Wipe(Target::Process(leader)));
+        let scene = Scene::from_sim(sim.as_ref());
+        assert!(find_node(&scene, leader).wiped && find_node(&scene, leader).strip.is_empty());
+    }
+
+    #[test]
+    fn partition_has_its_groups_and_start_time() {
+        let (mut sim, _) = cluster_with_leader();
+        let side = |numbers: &[u8]| numbers.iter().map(|&n| Target::Process(ProcessId::Node(n))).collect::<Vec<_>>();
+        sim.inject(Initiator::User, &Fault::Partition(vec![side(&[1, 2]), side(&[3, 4, 5])]));
+        sim.run_until(3 * SECOND + 5 * MILLISECOND);
+        let scene = Scene::from_sim(sim.as_ref());
+        assert_eq!((scene.partition.groups.len(), scene.partition.since), (2, Some(3 * SECOND)));
+        let cut = scene.links.iter().filter(|link| link.cut_a_to_b && link.cut_b_to_a).count();
+        assert_eq!(cut, 6);
+        sim.inject(Initiator::User, &Fault::Heal);
+        assert_eq!(Scene::from_sim(sim.as_ref()).partition, PartitionModel::default());
+    }
+
+    #[test]
+    fn distinguishes_one_way_cuts_slow_links_and_isolation() {
+        let (mut sim, _) = cluster_with_leader();
+        let (one, two, three) = (
+            Target::Process(ProcessId::Node(1)),
+            Target::Process(ProcessId::Node(2)),
+            Target::Process(ProcessId::Node(3)),
+        );
+        sim.inject(Initiator::User, &Fault::CutLink { from: two, to: one, both: false });
+        let network = LinkConfig { latency: Some((SECOND, SECOND)), loss: None };
+        sim.inject(Initiator::User, &Fault::ConfigureLink { from: one, to: three, both: true, config: network });
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(5))));
+        let scene = Scene::from_sim(sim.as_ref());
+        let link = |a, b| {
+            *scene
+                .links
+                .iter()
+                .find(|link| link.a == ProcessId::Node(a) && link.b == ProcessId::Node(b))
+                .expect("a link")
+        };
+        assert!(!link(1, 2).cut_a_to_b && link(1, 2).cut_b_to_a);
+        assert!(link(1, 3).slow && !link(1, 4).slow);
+        assert!(find_node(&scene, ProcessId::Node(5)).isolated && !find_node(&scene, ProcessId::Node(1)).isolated);
+    }
+
+    #[test]
+    fn election_tally_shows_in_flight_votes_and_crashed_voters() {
+        let (mut sim, leader) = cluster_with_leader();
+        sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
+        let mut saw_in_flight = false;
+        let mut saw_down = false;
+        for _ in 0..2_000 {
+            sim.step();
+            let Some(tallies) = Scene::from_sim(sim.as_ref()).tallies else { continue };
+            let tally = &tallies.items[0];
+            saw_in_flight |= tally.seats.iter().any(|(_, state)| *state == SeatState::InFlight);
+            saw_down |= tally.seats.contains(&(leader, SeatState::Down));
+            if tally.is_leader {
+                break;
+            }
+        }
+        assert!(saw_in_flight && saw_down);
+        assert!(sim.kernel().resolve(Target::Leader).is_some_and(|next| next != leader));
+    }
+}

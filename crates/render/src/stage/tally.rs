@@ -1,0 +1,170 @@
+//! Builds vote tallies and selects which ones the stage shows. `tally_view` draws them.
+
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::inspection::{Inspection, QuorumCount, ReceivedVote, VoterStatus};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::headline::is_isolated_candidate;
+
+/// The state of one voter in a tally.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum SeatState {
+    Granted,
+    /// The vote was granted, but the response has not arrived yet.
+    InFlight,
+    Rejected,
+    Pending,
+    Down,
+}
+
+/// The votes that one node has collected.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Tally {
+    pub owner: ProcessId,
+    pub term: Option<Term>,
+    /// Id of what is counted, such as `"votes"` or `"promises"`.
+    pub unit: &'static str,
+    pub binding: bool,
+    pub needed: u8,
+    /// Granted votes come first.
+    pub seats: Vec<(ProcessId, SeatState)>,
+    /// The old and the new voters during joint consensus, which needs a majority of each.
+    pub joint_voters: Option<[Vec<ProcessId>; 2]>,
+    /// Whether the owner has already won the election, regardless of the current responses.
+    pub is_leader: bool,
+    /// Whether the owner can reach too few running nodes to form a quorum.
+    pub lacks_quorum: bool,
+}
+
+impl Tally {
+    pub fn granted(&self) -> usize {
+        count_granted(&self.seats)
+    }
+
+    /// The seats and the quorum size of each required majority.
+    pub fn majorities(&self) -> Vec<(Vec<(ProcessId, SeatState)>, u8)> {
+        let Some(joint_voters) = &self.joint_voters else { return vec![(self.seats.clone(), self.needed)] };
+        let majority = |voters: &Vec<ProcessId>| {
+            let seats = self.seats.iter().copied().filter(|(process, _)| voters.contains(process)).collect();
+            (seats, voters.len() as u8 / 2 + 1)
+        };
+        joint_voters.iter().map(majority).collect()
+    }
+
+    pub(super) fn has_quorum(&self) -> bool {
+        self.majorities().iter().all(|(seats, needed)| count_granted(seats) >= usize::from(*needed))
+    }
+}
+
+pub(super) fn count_granted(seats: &[(ProcessId, SeatState)]) -> usize {
+    seats.iter().filter(|(_, state)| *state == SeatState::Granted).count()
+}
+
+/// The tallies to show: a single one, or one per candidate in a split vote, or one per leader.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Tallies {
+    pub items: Vec<Tally>,
+    /// The votes received by each Zab server in the LOOKING state.
+    pub vote_tables: Vec<(ProcessId, Vec<ReceivedVote>)>,
+}
+
+pub fn granted_votes(votes: &QuorumCount) -> u8 {
+    votes.voters.iter().filter(|(_, seat)| *seat == VoterStatus::Counted).count() as u8
+}
+
+/// Selects the newest candidate's tally, or the newest leader's if there is no election, along with those of its
+/// rivals.
+pub fn select_tallies(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<Tallies> {
+    let kernel = sim.kernel();
+    let mut tallies: Vec<Tally> = Vec::new();
+    for (slot, inspection) in inspections.iter().enumerate() {
+        let Some(votes) = inspection.quorum.as_ref().filter(|_| kernel.statuses[slot] != Status::Down) else {
+            continue;
+        };
+        let owner = kernel.topology.process_at(slot);
+        if inspection.role_state.role != Role::Candidate || !is_isolated_candidate(sim, owner) {
+            tallies.push(build_tally(sim, owner, inspection, votes));
+        }
+    }
+    // Candidates sort before leaders, because an election is more interesting.
+    insertion_sort_by_key(&mut tallies, |tally| {
+        let priority = (!tally.is_leader, tally.binding, tally.term, tally.granted());
+        std::cmp::Reverse((priority, std::cmp::Reverse(tally.owner)))
+    });
+    if tallies.iter().any(|tally| tally.is_leader) {
+        let newest = tallies.iter().filter(|tally| tally.is_leader).filter_map(|tally| tally.term).max();
+        // Ignore candidates whose term is not newer than the leader's.
+        tallies.retain(|tally| tally.is_leader || tally.term > newest || newest.is_none());
+    }
+    let first = tallies.first()?.clone();
+    let rivals = tallies.into_iter().skip(1).filter(|other| match first.is_leader {
+        true => other.is_leader,
+        // In joint consensus each side may hold one of the two majorities, so show both.
+        false if other.joint_voters.is_some() => true,
+        false => !other.is_leader && other.term == first.term && other.unit == first.unit && other.binding,
+    });
+    let mut shown = vec![first.clone()];
+    shown.extend(rivals);
+    if !first.is_leader && shown.iter().any(Tally::has_quorum) {
+        shown.truncate(1);
+    }
+    let has_table =
+        |slot: &usize| kernel.statuses[*slot] != Status::Down && !inspections[*slot].received_votes.is_empty();
+    let table = |slot: usize| (kernel.topology.process_at(slot), inspections[slot].received_votes.clone());
+    Some(Tallies { items: shown, vote_tables: (0..inspections.len()).filter(has_table).map(table).collect() })
+}
+
+fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, votes: &QuorumCount) -> Tally {
+    let kernel = sim.kernel();
+    let mut seats: Vec<(ProcessId, SeatState)> = votes
+        .voters
+        .iter()
+        .map(|&(process, seat)| {
+            let is_down = kernel.statuses[kernel.topology.slot(process)] == Status::Down;
+            let state = match seat {
+                VoterStatus::Counted => SeatState::Granted,
+                VoterStatus::Rejected => SeatState::Rejected,
+                VoterStatus::Pending if is_grant_in_flight(sim, process, owner) => SeatState::InFlight,
+                VoterStatus::Pending if is_down => SeatState::Down,
+                VoterStatus::Pending => SeatState::Pending,
+            };
+            (process, state)
+        })
+        .collect();
+    let rank = |process: ProcessId, state: SeatState| match state {
+        SeatState::Granted => (0, process != owner, process),
+        SeatState::InFlight => (1, true, process),
+        _ => (2, true, process),
+    };
+    insertion_sort_by_key(&mut seats, |&(process, state)| rank(process, state));
+    Tally {
+        owner,
+        term: inspection.role_state.term,
+        unit: votes.label_id,
+        binding: votes.binding,
+        needed: votes.needed,
+        seats,
+        joint_voters: inspection.joint_voters().map(|joint_voters| joint_voters.map(<[ProcessId]>::to_vec)),
+        is_leader: inspection.role_state.role == Role::Leader,
+        lacks_quorum: {
+            let is_reachable = |other: &ProcessId| {
+                kernel.statuses[kernel.topology.slot(*other)] == Status::Up && !kernel.network.is_cut(owner, *other)
+            };
+            let others = votes.voters.iter().map(|(process, _)| *process).filter(|other| *other != owner);
+            1 + others.filter(is_reachable).count() < usize::from(votes.needed)
+        },
+    }
+}
+
+/// Whether a granted vote is in flight, or queued in the receiver's inbox.
+fn is_grant_in_flight(sim: &dyn Simulation, from: ProcessId, to: ProcessId) -> bool {
+    use conclave_engine::sim::network::in_flight::FlightState::{InFlight, InInbox};
+    sim.kernel().flights.iter().any(|flight| {
+        matches!(flight.state, InFlight | InInbox)
+            && flight.shape == conclave_engine::sim::network::message::Shape::Grant
+            && flight.message.from == from
+            && flight.message.to == to
+    })
+}

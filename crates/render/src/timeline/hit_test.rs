@@ -1,0 +1,95 @@
+//! Finds the marker, message or client request under the pointer.
+
+use super::client_lane_registry::client_lane_renderer;
+use super::draw::TimelineScene;
+use super::layout::Lane;
+use super::markers::{marker_label, visible_markers};
+use super::messages;
+use conclave_engine::playback::timeline::messages::Segment;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::faults::MessageId;
+use conclave_text::event_text::describe_event;
+use conclave_text::lookup::sentence_case;
+use conclave_text::t;
+
+/// The maximum distance from the pointer to an arrow.
+const TOLERANCE_PX: f64 = 5.0;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Hit {
+    /// The event to seek to.
+    pub event: EventId,
+    /// Set if the target is a message.
+    pub message: Option<MessageId>,
+}
+
+/// The nearest target within the tolerance, if any.
+pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
+    let layout = scene.layout;
+    if y < layout.top() {
+        let markers = visible_markers(scene);
+        let nearest = markers.iter().min_by_key(|marker| ((marker.x - x).abs() * 10.0) as u64);
+        return nearest
+            .filter(|marker| (marker.x - x).abs() < 9.0)
+            .map(|marker| Hit { event: marker.milestone.event, message: None });
+    }
+    let row = ((y - layout.top()) / layout.lane_height()) as usize;
+    if let Some(renderer) = client_lane_renderer().filter(|_| layout.lanes.get(row) == Some(&Lane::Clients)) {
+        return (renderer.hit_test)(scene, x);
+    }
+    if layout.slim || x < layout.gutter() || !messages::shows_arrows(scene) {
+        return None;
+    }
+    let at = layout.time_at(x).max(0.0) as u64;
+    let tolerance = (layout.micros_per_px() * TOLERANCE_PX) as u64;
+    let in_flight = scene.index.messages.within(at.saturating_sub(tolerance), at + tolerance);
+    let candidates = in_flight.filter_map(|segment| Some((distance_to_arrow(scene, segment, (x, y))?, segment)));
+    let (_, segment) = candidates
+        .filter(|(distance, _)| *distance <= TOLERANCE_PX)
+        .min_by_key(|(distance, _)| (*distance * 100.0) as u64)?;
+    let topology = scene.sim.kernel().topology;
+    let (from, to) = (topology.process_at(usize::from(segment.from)), topology.process_at(usize::from(segment.to)));
+    Some(Hit { event: segment.sent_event, message: Some(MessageId { from, to, nth: segment.sequence }) })
+}
+
+/// Describes the target in one sentence.
+pub fn describe_hit(scene: &TimelineScene<'_>, hit: &Hit) -> String {
+    if let Some(text) =
+        client_lane_renderer().filter(|_| hit.message.is_none()).and_then(|renderer| (renderer.describe)(scene, hit))
+    {
+        return text;
+    }
+    if hit.message.is_none()
+        && let Some(milestone) = scene.milestones.iter().find(|milestone| milestone.event == hit.event)
+    {
+        return marker_label(scene, milestone) + ".";
+    }
+    if let Some(event) = scene.sim.history().event(hit.event) {
+        return describe_event(scene.words, scene.sim, event).text;
+    }
+    // The event has left the history or has not been replayed yet, so fall back to the less detailed index.
+    let segments = scene.index.messages.list();
+    let index = segments.partition_point(|segment| segment.sent_event < hit.event);
+    let kind = segments.get(index).and_then(|segment| conclave_text::event_text::message_kind(scene.sim, segment.kind));
+    let name = kind.map_or_else(|| "message".into(), |kind| scene.words.name("message", kind.id));
+    match hit.message {
+        Some(id) => {
+            format!("{}, {}.", sentence_case(&name), t!("panel-message-route", from = id.from, to = id.to))
+        }
+        None => sentence_case(&name) + ".",
+    }
+}
+
+/// The distance in pixels from a point to a message's arrow.
+fn distance_to_arrow(scene: &TimelineScene<'_>, segment: &Segment, (x, y): (f64, f64)) -> Option<f64> {
+    let (tail, tip) = messages::arrow_endpoints(scene, segment)?;
+    let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
+    let length_squared = dx * dx + dy * dy;
+    let fraction = if length_squared > 0.0 {
+        (((x - tail.0) * dx + (y - tail.1) * dy) / length_squared).clamp(0.0, 1.0)
+    } else {
+        0.0
+    };
+    let (ax, ay) = (tail.0 + dx * fraction - x, tail.1 + dy * fraction - y);
+    Some((ax * ax + ay * ay).sqrt())
+}

@@ -1,0 +1,159 @@
+//! The timeline's coordinate system: lanes from top to bottom, and time from left to right.
+
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
+use conclave_text::t;
+
+/// The visible time range, in fractional microseconds.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub struct TimeWindow {
+    pub from: f64,
+    pub length: f64,
+}
+
+impl TimeWindow {
+    pub fn end(self) -> f64 {
+        self.from + self.length
+    }
+
+    pub fn contains(self, at: Micros) -> bool {
+        let at = at as f64;
+        at >= self.from && at <= self.end()
+    }
+
+    /// Scales the window's length by `factor`, keeping the time `pivot` at the same position.
+    pub fn zoom(self, pivot: f64, factor: f64) -> TimeWindow {
+        TimeWindow { from: pivot - (pivot - self.from) * factor, length: self.length * factor }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Lane {
+    Node(u8),
+    /// One lane shared by all servers of the coordination service.
+    Service,
+    Store,
+    /// Client requests.
+    Clients,
+}
+
+impl Lane {
+    pub fn name(self) -> String {
+        match self {
+            Lane::Node(node) => ProcessId::Node(node).to_string(),
+            Lane::Service => t!("timeline-lane-service").into(),
+            Lane::Store => t!("timeline-lane-store").into(),
+            Lane::Clients => t!("timeline-lane-clients").into(),
+        }
+    }
+}
+
+/// One lane per node, followed by lanes for the service and the store if the simulation has them.
+pub fn lanes_for(sim: &dyn Simulation) -> Vec<Lane> {
+    let kernel = sim.kernel();
+    let nodes = (1..=kernel.topology.nodes).map(Lane::Node);
+    let service = (kernel.topology.servers > 0).then_some(Lane::Service);
+    let store = (kernel.workload.job != Job::None).then_some(Lane::Store);
+    nodes.chain(service).chain(store).collect()
+}
+
+const TICK_STEPS: [(Micros, &[u64]); 5] = [
+    (MILLISECOND / 10, &[1, 5]),
+    (MILLISECOND, &[1, 2, 5, 10, 20, 50, 100, 200, 500]),
+    (SECOND, &[1, 2, 5, 10, 15, 30]),
+    (MINUTE, &[1, 2, 5, 10, 30]),
+    (HOUR, &[1, 2, 6, 12, 24, 168]),
+];
+
+/// The width needed for the lane labels at font size `rem`.
+pub fn lane_label_width(lanes: &[Lane], rem: f64) -> f64 {
+    if lanes.contains(&Lane::Service) { 4.5 * rem } else { 3.6 * rem }
+}
+
+/// The timeline's size, lanes and visible time window. Lengths are in pixels.
+#[derive(Clone, PartialEq, Debug)]
+pub struct TimelineLayout {
+    pub width: f64,
+    pub height: f64,
+    /// The root font size, which is 16 by default.
+    pub rem: f64,
+    pub window: TimeWindow,
+    pub lanes: Vec<Lane>,
+    pub label_width: f64,
+    /// Whether to collapse the timeline into a single track without lane labels, arrows or an axis.
+    pub slim: bool,
+}
+
+impl TimelineLayout {
+    /// Whether a slim timeline is tall enough to label its leaders and markers.
+    pub fn is_band(&self) -> bool {
+        self.slim && self.height >= 4.0 * self.rem
+    }
+
+    /// The left edge of the lanes. Lane labels go to the left of it.
+    pub fn gutter(&self) -> f64 {
+        if self.slim { 0.0 } else { self.label_width }
+    }
+
+    /// The top edge of the lanes. Markers go above it.
+    pub fn top(&self) -> f64 {
+        if self.slim && !self.is_band() { 0.3 * self.height } else { 1.35 * self.rem }
+    }
+
+    /// The bottom edge of the lanes. The axis goes below it.
+    pub fn bottom(&self) -> f64 {
+        if self.slim && !self.is_band() { self.height } else { self.height - 1.5 * self.rem }
+    }
+
+    pub fn lane_height(&self) -> f64 {
+        let rows = if self.slim { 1 } else { self.lanes.len().max(1) };
+        (self.bottom() - self.top()) / rows as f64
+    }
+
+    /// The y coordinate of a row's center.
+    pub fn y(&self, row: usize) -> f64 {
+        let row = if self.slim { 0 } else { row };
+        self.top() + self.lane_height() * (row as f64 + 0.5)
+    }
+
+    pub fn x(&self, at: f64) -> f64 {
+        self.gutter() + (at - self.window.from) / self.window.length * (self.width - self.gutter())
+    }
+
+    /// The time at an x coordinate.
+    pub fn time_at(&self, x: f64) -> f64 {
+        self.window.from + (x - self.gutter()) / (self.width - self.gutter()).max(1.0) * self.window.length
+    }
+
+    pub fn micros_per_px(&self) -> f64 {
+        self.window.length / (self.width - self.gutter()).max(1.0)
+    }
+
+    /// The smallest round interval between ticks at which their labels do not overlap.
+    pub fn tick_step(&self) -> Micros {
+        let min_step = (self.micros_per_px() * 5.6 * self.rem) as Micros;
+        for (unit, counts) in TICK_STEPS {
+            if let Some(count) = counts.iter().find(|&count| unit * count >= min_step) {
+                return unit * count;
+            }
+        }
+        min_step
+    }
+
+    /// The row of the process in `slot`, if it has a lane.
+    pub fn row(&self, topology: Topology, slot: u8) -> Option<usize> {
+        let lane = match topology.process_at(usize::from(slot)) {
+            ProcessId::Node(node) => Lane::Node(node),
+            ProcessId::Server(_) => Lane::Service,
+            ProcessId::Store => Lane::Store,
+        };
+        self.lanes.iter().position(|&other| other == lane)
+    }
+
+    /// The start and end of the window, in whole microseconds.
+    pub fn time_range(&self) -> (Micros, Micros) {
+        (self.window.from.max(0.0) as Micros, self.window.end().max(0.0) as Micros)
+    }
+}

@@ -1,0 +1,136 @@
+//! Draws the markers above the lanes: actions, new leaders, rejected writes and invariant violations.
+
+use super::display_list::{Anchor, Color, DisplayList, PathBuilder, Text};
+use super::draw::TimelineScene;
+use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
+use conclave_engine::sim::faults::{Initiator, Target};
+use conclave_text::action_text::describe_fault;
+use conclave_text::lookup::sentence_case;
+use conclave_text::t;
+
+/// Markers closer than this would overlap.
+const MIN_SPACING_PX: f64 = 7.0;
+
+/// A milestone and its x coordinate.
+#[derive(Clone, Copy, Debug)]
+pub struct Marker<'a> {
+    pub x: f64,
+    pub milestone: &'a Milestone,
+}
+
+/// The markers in the window, from left to right. Of markers that would overlap, only the most severe is kept.
+pub fn visible_markers<'a>(scene: &TimelineScene<'a>) -> Vec<Marker<'a>> {
+    let (from, until) = scene.layout.time_range();
+    let first = scene.milestones.partition_point(|milestone| milestone.at < from);
+    let end = scene.milestones.partition_point(|milestone| milestone.at <= until);
+    let mut out: Vec<Marker<'a>> = Vec::new();
+    for milestone in scene.milestones[first.min(end)..end].iter().filter(|milestone| has_marker(scene, milestone)) {
+        let marker = Marker { x: scene.layout.x(milestone.at as f64), milestone };
+        match out.last_mut() {
+            Some(last) if marker.x - last.x < MIN_SPACING_PX => {
+                if severity(milestone.kind) > severity(last.milestone.kind) {
+                    *last = marker;
+                }
+            }
+            _ => out.push(marker),
+        }
+    }
+    out
+}
+
+fn severity(kind: MilestoneKind) -> u8 {
+    match kind {
+        MilestoneKind::Violation(_) => 5,
+        MilestoneKind::Corruption | MilestoneKind::WriteLost => 4,
+        MilestoneKind::Action(_) => 3,
+        MilestoneKind::Rejection => 2,
+        _ => 1,
+    }
+}
+
+fn is_alarm(kind: MilestoneKind) -> bool {
+    use MilestoneKind::{Corruption, Rejection, Violation, WriteLost};
+    matches!(kind, Rejection | Corruption | WriteLost | Violation(_))
+}
+
+/// Whether a milestone gets a marker. Scripted client requests and elections are too frequent, and the lanes already
+/// show them.
+fn has_marker(scene: &TimelineScene<'_>, milestone: &Milestone) -> bool {
+    match milestone.kind {
+        MilestoneKind::Action(index) => scene
+            .index
+            .actions
+            .get(index as usize)
+            .is_none_or(|action| action.initiator == Initiator::User || !action.fault.is_client_request()),
+        MilestoneKind::Leader | MilestoneKind::Pause => true,
+        kind => is_alarm(kind),
+    }
+}
+
+pub(super) fn draw_markers(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let r = layout.rem;
+    let (mut normal, mut alarm, mut stems) = (PathBuilder::default(), PathBuilder::default(), PathBuilder::default());
+    let mut free_from = layout.gutter();
+    let mut labels = Vec::new();
+    let markers = visible_markers(scene);
+    for (index, marker) in markers.iter().enumerate() {
+        let x = marker.x;
+        let is_alarm = is_alarm(marker.milestone.kind);
+        let path = if is_alarm { &mut alarm } else { &mut normal };
+        let small = marker.milestone.kind == MilestoneKind::Leader || layout.slim && !layout.is_band();
+        let (half, tip) = if small { (0.18 * r, 0.75 * r) } else { (0.27 * r, 0.95 * r) };
+        path.polygon(&[
+            (x - half, 0.2 * r),
+            (x + half, 0.2 * r),
+            (x + half, tip - 0.25 * r),
+            (x, tip),
+            (x - half, tip - 0.25 * r),
+        ]);
+        if layout.slim && !layout.is_band() {
+            continue;
+        }
+        stems.line((x, 0.95 * r), (x, layout.bottom()));
+        let text = marker_label(scene, marker.milestone);
+        let size = 0.75 * r;
+        let width = text.chars().count() as f64 * 0.54 * size;
+        let next = markers.get(index + 1).map_or(layout.width, |next| next.x - 0.4 * r);
+        if x - 0.3 * r >= free_from && x + 0.45 * r + width < next.min(layout.width) {
+            let at = (x + 0.45 * r, 0.86 * r);
+            let color = if is_alarm { Color::Alarm } else { Color::Primary };
+            labels.push(Text { text, at, anchor: Anchor::Start, size, bold: true, color: color });
+            free_from = x + 0.45 * r + width + 0.4 * r;
+        }
+    }
+    list.dashed(Color::Secondary, 1.0, (1.5, 3.5), stems);
+    list.fill(Color::Primary, normal);
+    list.fill(Color::Alarm, alarm);
+    labels.into_iter().for_each(|label| list.text(label));
+}
+
+pub fn marker_label(scene: &TimelineScene<'_>, milestone: &Milestone) -> String {
+    match milestone.kind {
+        MilestoneKind::Action(index) => match scene.index.actions.get(index as usize) {
+            Some(action) => {
+                let description =
+                    describe_fault(scene.words, scene.sim, &action.fault, action.target.map(Target::Process));
+                if action.initiator == Initiator::User {
+                    t!("timeline-marker-your-action", action = description)
+                } else {
+                    sentence_case(&description)
+                }
+            }
+            None => t!("timeline-marker-action").into(),
+        },
+        MilestoneKind::Leader => t!("timeline-marker-elected", node = milestone.process),
+        MilestoneKind::Election => t!("timeline-marker-candidate", node = milestone.process),
+        MilestoneKind::SteppedDown => t!("timeline-marker-steps-down", node = milestone.process),
+        MilestoneKind::Pause => t!("timeline-marker-pauses", node = milestone.process),
+        MilestoneKind::Rejection => t!("timeline-marker-write-rejected").into(),
+        MilestoneKind::Corruption => t!("timeline-marker-corruption").into(),
+        MilestoneKind::WriteLost => t!("timeline-marker-write-lost").into(),
+        MilestoneKind::Violation(_) => t!("timeline-marker-violation").into(),
+        MilestoneKind::VoteDenied => t!("timeline-marker-rejects", node = milestone.process),
+        MilestoneKind::Commit(number) => t!("timeline-marker-committed", number),
+    }
+}

@@ -1,0 +1,20 @@
+//! Titles and summaries of the built-in scenarios (`locales/*/scenarios.ftl`).
+
+use crate::catalog::{self, Message};
+use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_engine::scenarios::scenario::Scenario;
+
+/// The title and summary of the built-in scenario with this id.
+pub fn title_and_summary(id: &str) -> Option<(&'static str, &'static str)> {
+    let part = |part: &str| catalog::find(&format!("scenario-{id}-{part}")).map(Message::text);
+    Some((part("title")?, part("summary")?))
+}
+
+/// A built-in scenario with its title and summary filled in.
+pub fn localized_scenario(builtin: &BuiltinScenario) -> Scenario {
+    let mut scenario = builtin.scenario();
+    if let Some((title, summary)) = title_and_summary(builtin.id) {
+        (scenario.title, scenario.description) = (title.into(), summary.into());
+    }
+    scenario
+}

@@ -1,0 +1,138 @@
+//! Measurements and a short summary for two runs shown side by side.
+
+use crate::lookup::Words;
+use crate::messages::compare_results::{compare_leaderless, compare_split_brain, describe_store};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::fencing::store::{FencingMode, Job};
+use conclave_engine::sim::network::message::Purpose;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+/// The measurements of a run so far.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct ComparisonStats {
+    /// Time without a leader that a majority follows. For clients of a coordination service, time without any leader.
+    pub leaderless: Micros,
+    pub election_messages: u64,
+    pub election_messages_lost: u64,
+    pub two_leaders: Micros,
+    /// Stale writes that the store rejected.
+    pub rejected: u64,
+    /// All writes that arrived after the store had seen a newer token.
+    pub stale_writes: u64,
+    /// Accepted writes that were stale or overwrote another leader's data.
+    pub conflicting: u64,
+    pub accepted: u64,
+    /// Whether there is currently a leader.
+    pub has_leader: bool,
+    pub has_multiple_leaders: bool,
+    pub has_tokens: bool,
+    pub fenced: bool,
+}
+
+impl ComparisonStats {
+    pub fn from_simulation(sim: &dyn Simulation) -> ComparisonStats {
+        let kernel = sim.kernel();
+        let damage = kernel.store.stats;
+        let kinds = sim.message_kinds().iter().enumerate().filter(|(_, kind)| kind.has_purpose(Purpose::Election));
+        let (sent, lost) = kinds.fold((0, 0), |(sent, lost), (index, _)| {
+            let tally = kernel.message_counts(index as u8);
+            (sent + tally.sent, lost + tally.lost)
+        });
+        let has_tokens = kernel.has_fencing_tokens || kernel.store.config.grants_tokens;
+        ComparisonStats {
+            leaderless: kernel.metrics.majority_leaderless,
+            election_messages: sent,
+            election_messages_lost: lost,
+            two_leaders: kernel.metrics.multi_leader,
+            rejected: damage.rejected,
+            stale_writes: damage.rejected + damage.stale,
+            conflicting: damage.corrupted,
+            accepted: damage.accepted,
+            has_leader: kernel.role_states.iter().any(|role_state| role_state.role == Role::Leader),
+            has_multiple_leaders: kernel.metrics.has_multiple_leaders(),
+            has_tokens,
+            fenced: has_tokens && kernel.store.config.fencing != FencingMode::Off && kernel.workload.job != Job::None,
+        }
+    }
+}
+
+/// One of the two runs, with the name that the summary uses for it.
+pub struct Side<'a> {
+    pub name: &'a str,
+    pub words: Words,
+    pub stats: ComparisonStats,
+}
+
+/// A summary that a teacher can read aloud: the measurements, then the assumptions of each algorithm.
+pub fn summarize_comparison(left: &Side<'_>, right: &Side<'_>) -> Vec<String> {
+    let mut sentences = vec![compare_leaderless(left, right)];
+    sentences.push(compare_split_brain(left, right));
+    sentences.extend([left, right].map(describe_store));
+    let mut assumptions: Vec<&'static str> = Vec::new();
+    for side in [left, right] {
+        if let Some(assumption) =
+            side.words.find("algorithm.assumes").filter(|assumption| !assumptions.contains(assumption))
+        {
+            assumptions.push(assumption);
+            sentences.push(assumption.to_owned());
+        }
+    }
+    sentences
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::messages::compare_results::table_rows;
+
+    fn side(name: &str, stats: ComparisonStats) -> Side<'_> {
+        Side { name, words: Words::for_algorithm("none"), stats }
+    }
+
+    #[test]
+    fn summary_reports_the_measurements() {
+        let fenced = ComparisonStats {
+            leaderless: 393_000,
+            rejected: 1,
+            stale_writes: 1,
+            accepted: 4,
+            has_tokens: true,
+            fenced: true,
+            ..ComparisonStats::default()
+        };
+        let unfenced = ComparisonStats {
+            leaderless: 390_000,
+            two_leaders: 505_000,
+            has_multiple_leaders: true,
+            conflicting: 2,
+            accepted: 7,
+            ..ComparisonStats::default()
+        };
+        let sentences = summarize_comparison(&side("Raft", fenced), &side("Bully", unfenced));
+        assert_eq!(
+            sentences,
+            [
+                "Both clusters spent about the same time without a working leader: 393 ms and 390 ms.",
+                "Raft never had two leaders at once. Bully has had two leaders for 505 ms and still does.",
+                "Under Raft, the store had seen a newer fencing token and rejected 1 write from a stale leader.",
+                "Bully provides no fencing token, so the store accepted 2 conflicting writes.",
+            ]
+        );
+    }
+
+    #[test]
+    fn table_marks_only_an_ongoing_split_brain_as_so_far() {
+        let unfenced = ComparisonStats {
+            two_leaders: 505_000,
+            has_multiple_leaders: true,
+            rejected: 1,
+            stale_writes: 3,
+            ..ComparisonStats::default()
+        };
+        let table = table_rows(&unfenced);
+        assert_eq!(table[2].1, "505 ms so far");
+        assert_eq!(table[3].1, "1 of 3");
+        assert_eq!(table_rows(&ComparisonStats { has_multiple_leaders: false, ..unfenced })[2].1, "505 ms");
+    }
+}

@@ -1,0 +1,320 @@
+//! Describes each simulation event in one sentence, for the event log.
+
+use crate::action_text::describe_action;
+use crate::client_reads::read_value;
+use crate::formatting::format_number;
+use crate::lookup::{Words, fallback_name};
+use crate::t;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::event::{Event, EventId, EventKind, LossReason, MessageRef};
+use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
+use conclave_engine::sim::fencing::workload::WorkerStage;
+use conclave_engine::sim::network::message::{ABSENT, MessageKind, Purpose};
+use conclave_engine::sim::request::{Response, ShortText};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+/// The category of an event, used to filter the event log.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Topic {
+    /// Actions by the user or the script, and process boots, crashes and pauses.
+    Actions,
+    /// Role changes and elections.
+    Leadership,
+    /// Client requests, responses and commits.
+    Clients,
+    Messages,
+    /// Timers, disk writes and connection changes.
+    Internal,
+}
+
+/// One line of the event log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct EventLine {
+    pub event: EventId,
+    pub at: Micros,
+    pub topic: Topic,
+    /// Whether the event is common in a healthy cluster. The condensed log omits such events.
+    pub routine: bool,
+    pub text: String,
+}
+
+pub fn describe_event(words: &Words, sim: &dyn Simulation, event: &Event) -> EventLine {
+    let (topic, routine, text) = topic_and_text(words, sim, event);
+    EventLine { event: event.id, at: event.at, topic, routine, text }
+}
+
+/// The topic of an event, whether it is routine, and its description.
+fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic, bool, String) {
+    let process = event.process;
+    let simple = |id: &str| words.sentence("event", id, |key| (key == "at").then(|| process.to_string()));
+    match event.kind {
+        EventKind::Started { incarnation } => {
+            (Topic::Actions, incarnation <= 1, simple(if incarnation > 1 { "booted_again" } else { "booted" }))
+        }
+        EventKind::Crashed => (Topic::Actions, is_caused_by_action(sim, event), simple("crashed")),
+        EventKind::Wiped => (Topic::Actions, is_caused_by_action(sim, event), simple("wiped")),
+        EventKind::Paused { random: true } => (Topic::Actions, false, simple("paused_by_chance")),
+        EventKind::Paused { .. } => (Topic::Actions, true, simple("paused")),
+        EventKind::Resumed { timers_first: true } => (Topic::Actions, false, simple("resumed.timers_first")),
+        EventKind::Resumed { .. } => (Topic::Actions, false, simple("resumed.inbox_first")),
+        EventKind::Sent { message, loss: lost, .. } => {
+            let mut text = describe_message(words, sim, &message, "sent");
+            if let Some(reason) = lost {
+                text.pop();
+                text += &format!("; {}.", words.name("loss", loss_id(reason)));
+            }
+            (Topic::Messages, lost.is_none() || is_routine(sim, &message), text)
+        }
+        EventKind::Delivered { message } => {
+            (Topic::Messages, is_routine(sim, &message), describe_message(words, sim, &message, "delivered"))
+        }
+        EventKind::Queued { message } => (Topic::Messages, true, describe_message(words, sim, &message, "waits")),
+        EventKind::Lost { message, reason } => (
+            Topic::Messages,
+            is_routine(sim, &message),
+            describe_message(words, sim, &message, &format!("lost.{}", loss_id(reason))),
+        ),
+        EventKind::TimerFired { timer } => describe_timer(words, sim, event, timer),
+        EventKind::Persisted { .. } => (Topic::Internal, true, simple("saved")),
+        EventKind::LinkChanged { peer, up } => (
+            Topic::Internal,
+            true,
+            words.sentence("event", if up { "link_up" } else { "link_down" }, |key| match key {
+                "at" => Some(process.to_string()),
+                "peer" => Some(peer.to_string()),
+                _ => None,
+            }),
+        ),
+        EventKind::RoleChanged(role_state) => describe_role_change(words, sim, event, &role_state),
+        EventKind::Note(note) => (
+            Topic::Clients,
+            !is_leader(sim, process),
+            words.sentence("report", note.id, |key| numbered_argument(process, &note.numbers, key)),
+        ),
+        EventKind::StoreApplied => (Topic::Clients, true, simple("applies")),
+        EventKind::WorkloadStep { number, stage } => {
+            (Topic::Clients, true, describe_work(words, process, number, stage))
+        }
+        EventKind::ClientRequest { is_read: read, value, .. } => {
+            let id = if read { "asked_read" } else { "asked_write" };
+            (Topic::Clients, false, describe_request(words, process, id, value))
+        }
+        EventKind::ClientResponse { id, response } => {
+            let result = sim.kernel().clients.request(id).and_then(read_value);
+            (Topic::Clients, false, describe_response(words, process, response, result))
+        }
+        EventKind::WriteLost { value, is_leader: true, .. } => {
+            (Topic::Clients, false, describe_request(words, process, "write_lost.led", value))
+        }
+        EventKind::WriteLost { value, .. } => {
+            (Topic::Clients, false, describe_request(words, process, "write_lost", value))
+        }
+        EventKind::WriteRecovered { value, .. } => {
+            (Topic::Clients, false, describe_request(words, process, "write_found", value))
+        }
+        EventKind::Action { index: action } => match sim.history().actions.get(action as usize) {
+            Some(action) => (Topic::Actions, false, describe_action(words, sim, action)),
+            None => (Topic::Actions, false, t!("event-line-unknown-action").into()),
+        },
+        EventKind::ActionFailed => {
+            let reason_id = event.cause.and_then(|cause| sim.history().event(cause)).and_then(|event| event.reason);
+            let reason_text = reason_id
+                .map_or_else(|| t!("event-line-not-applicable").into(), |reason| words.name("reason", reason.0));
+            (
+                Topic::Actions,
+                false,
+                words.sentence("event", "not_acted", |key| (key == "why").then(|| reason_text.clone())),
+            )
+        }
+    }
+}
+
+/// Used to mark reports from followers as routine, because the leader has already reported the same thing.
+fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
+    let kernel = sim.kernel();
+    kernel.role_states[kernel.topology.slot(process)].role == Role::Leader
+}
+
+/// Whether an action on the same process caused the event, in which case the action's line already describes it.
+fn is_caused_by_action(sim: &dyn Simulation, event: &Event) -> bool {
+    let cause = event.cause.and_then(|cause| sim.history().event(cause));
+    cause.is_some_and(|cause| matches!(cause.kind, EventKind::Action { .. }) && cause.process == event.process)
+}
+
+/// Heartbeats are routine, and so is other periodic traffic unless it carries entries.
+fn is_routine(sim: &dyn Simulation, message: &MessageRef) -> bool {
+    let Some(kind) = message_kind(sim, message.kind) else { return false };
+    let has_entries = kind.fields.iter().zip(message.values).any(|(field, value)| *field == "count" && value > 0);
+    kind.has_purpose(Purpose::Heartbeat) || kind.has_purpose(Purpose::Routine) && !has_entries
+}
+
+fn describe_timer(words: &Words, sim: &dyn Simulation, event: &Event, timer: u8) -> (Topic, bool, String) {
+    let process = event.process;
+    let id = sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer");
+    let has_quorum = event.reason.is_some_and(|reason| reason.0 == "quorum_heard");
+    let routine = has_quorum || sim.routine_timers().contains(&id);
+    let value = |key: &str| match key {
+        "at" => Some(process.to_string()),
+        "timer" => Some(words.name("timer", id)),
+        _ => None,
+    };
+    let text = match words.message(&format!("timer.{id}.fired")) {
+        Some(message) => message.format(value),
+        None => words.sentence("event", "timer", value),
+    };
+    (Topic::Internal, routine, text)
+}
+
+fn describe_role_change(
+    words: &Words,
+    sim: &dyn Simulation,
+    event: &Event,
+    role_state: &RoleState,
+) -> (Topic, bool, String) {
+    let process = event.process;
+    let id = match role_state.role {
+        Role::Leader => "leader",
+        Role::Follower if role_state.leader.is_some_and(|leader| leader != process) => "follows",
+        // Zab: elected, but the new epoch is not established yet.
+        Role::Candidate if role_state.label_id == "leading" => "elected",
+        _ => "became",
+    };
+    let text = words.sentence("event", id, |key| match key {
+        "at" => Some(process.to_string()),
+        "leader" => role_state.leader.map(|leader| leader.to_string()),
+        "title" => Some(role_title(words, role_state)),
+        "in_term" => Some(words.in_term(role_state.term)),
+        _ => None,
+    });
+    let stepped_down = sim.kernel().metrics.tenure_ended_at(process, event.at).is_some();
+    (Topic::Leadership, role_state.role == Role::Follower && !stepped_down, text)
+}
+
+fn stage_id(stage: WorkerStage) -> &'static str {
+    match stage {
+        WorkerStage::Idle => "idle",
+        WorkerStage::RaisingFence => "raising_fence",
+        WorkerStage::Reading => "reading",
+        WorkerStage::Ready => "ready",
+        WorkerStage::Processing { .. } => "acting",
+        WorkerStage::AwaitingAck { .. } => "waiting",
+        WorkerStage::Fenced => "refused",
+    }
+}
+
+/// Looks up a message kind by number, among the protocol's kinds and the store's.
+pub fn message_kind(sim: &dyn Simulation, kind: u8) -> Option<&'static MessageKind> {
+    match kind.checked_sub(FIRST_STORE_KIND) {
+        Some(index) => STORE_KINDS.get(usize::from(index)),
+        None => sim.message_kinds().get(usize::from(kind)),
+    }
+}
+
+/// The protocol's name for a role, or else the generic one.
+pub fn role_title(words: &Words, role_state: &RoleState) -> String {
+    let common = match role_state.role {
+        Role::Follower => "follower",
+        Role::Candidate => "candidate",
+        Role::Leader => "leader",
+    };
+    let id = if role_state.label_id.is_empty() { common } else { role_state.label_id };
+    words.find(&format!("title.{id}")).map_or_else(|| fallback_name(id), Into::into)
+}
+
+fn describe_work(words: &Words, process: ProcessId, number: u64, stage: WorkerStage) -> String {
+    words.sentence("works", stage_id(stage), |key| match key {
+        "at" => Some(process.to_string()),
+        "number" => Some(format_number(number)),
+        _ => None,
+    })
+}
+
+/// Formats the event message `id` with the value that a client writes or reads.
+fn describe_request(words: &Words, process: ProcessId, id: &str, value: u64) -> String {
+    words.sentence("event", id, |key| match key {
+        "at" => Some(process.to_string()),
+        "value" => Some(ShortText::from_u64(value).to_string()),
+        _ => None,
+    })
+}
+
+/// `result` is the value that a read returned, if known.
+fn describe_response(words: &Words, process: ProcessId, response: Response, result: Option<String>) -> String {
+    let (id, index, reason_text) = match response {
+        Response::Written { index } => ("written", index, None),
+        Response::Read { as_of } => (if result.is_some() { "found" } else { "read" }, as_of, None),
+        Response::Rejected(reason) => ("refused", 0, Some(words.name("reason", reason.0))),
+        Response::Unknown(reason) => ("unknown", 0, Some(words.name("reason", reason.0))),
+    };
+    words.sentence("event", id, |key| match key {
+        "at" => Some(process.to_string()),
+        "index" => Some(format_number(index)),
+        "why" => reason_text.clone(),
+        "found" => result.clone(),
+        _ => None,
+    })
+}
+
+/// The value of the catalog variable `key` in a protocol report or a violation: the process, or one of its three
+/// numbers.
+pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> Option<String> {
+    match key {
+        "at" => Some(process.to_string()),
+        "0" | "1" | "2" => key.parse::<usize>().ok().map(|index| format_number(numbers[index])),
+        _ => None,
+    }
+}
+
+fn describe_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
+    let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
+    let field = |key: &str| format_field(kind.fields, &message.values, key).map(|(_, text)| text);
+    let value = |key: &str| match key {
+        "from" => Some(message.from.to_string()),
+        "to" => Some(message.to.to_string()),
+        "message" => Some(with_article(&words.name("message", kind.id))),
+        "name" => Some(words.name("message", kind.id)),
+        // A Paxos token is a whole ballot: the round and the proposer.
+        "token" | "seen" => field(key).map(|number| field("by").map_or(number.clone(), |by| format!("{number}·N{by}"))),
+        _ => field(key),
+    };
+    let lacks_token = kind.fields.contains(&"token") && value("token").is_none();
+    // A leader field of 0 means no leader.
+    let lacks_leader = field("leader").is_some_and(|leader| leader == "0");
+    let special = match field("leased").as_deref() {
+        Some("1") => Some("leased"),
+        _ => (lacks_token || lacks_leader).then_some("without"),
+    };
+    let special = special.and_then(|special| words.message(&format!("message.{}.{verb}.{special}", kind.id)));
+    match special.or_else(|| words.message(&format!("message.{}.{verb}", kind.id))) {
+        Some(template) => template.format(value),
+        None => crate::lookup::sentence_case(&words.sentence("event", verb, value)),
+    }
+}
+
+/// Adds the indefinite article: `a RequestVote`, `an AppendEntries`. A name that already has an article is left alone.
+fn with_article(name: &str) -> String {
+    if ["a ", "an ", "the "].iter().any(|article| name.starts_with(article)) {
+        return name.into();
+    }
+    let vowel = name.starts_with(|ch: char| "aeiou".contains(ch.to_ascii_lowercase()));
+    t!("event-line-message", name, vowel)
+}
+
+fn format_field(fields: &[&'static str], values: &[u64], key: &str) -> Option<(&'static str, String)> {
+    let index = fields.iter().position(|field| *field == key)?;
+    let number = *values.get(index)?;
+    (number != ABSENT).then(|| (fields[index], format_number(number)))
+}
+
+/// The catalog id of the reason that a message was lost.
+pub fn loss_id(loss: LossReason) -> &'static str {
+    match loss {
+        LossReason::LinkCut => "cut",
+        LossReason::Random => "chance",
+        LossReason::Dropped => "dropped",
+        LossReason::ReceiverDown => "receiver_down",
+        LossReason::ConnectionReset => "connection_broke",
+    }
+}

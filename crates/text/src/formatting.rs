@@ -1,0 +1,100 @@
+//! Formats numbers, durations, percentages and lists of nodes in the current language.
+
+use crate::{catalog, t};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+
+/// Formats an integer with the language's thousands separator: `1,046`.
+pub fn format_number(number: u64) -> String {
+    let digits = number.to_string();
+    if digits.len() <= 3 {
+        return digits;
+    }
+    let separator = t!("number-group-separator");
+    let mut out = String::with_capacity(digits.len() + digits.len() / 3 * 3);
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            out.push_str(separator);
+        }
+        out.push(digit);
+    }
+    out
+}
+
+pub fn decimal_separator() -> &'static str {
+    t!("number-decimal-point")
+}
+
+/// Formats a simulated time in whole milliseconds, without the unit: `1,046`.
+pub fn format_instant(at: Micros) -> String {
+    format_number(at / MILLISECOND)
+}
+
+/// Formats a duration with its unit: `96 ms`, `12.5 s`, `250 µs`.
+pub fn format_duration(duration: Micros) -> String {
+    if duration == 0 {
+        return "0 ms".into();
+    }
+    if duration < MILLISECOND {
+        return format!("{duration} µs");
+    }
+    if duration < 10 * SECOND {
+        let tenths = duration % MILLISECOND / 100;
+        return match tenths {
+            0 => format!("{} ms", format_number(duration / MILLISECOND)),
+            _ if duration < 10 * MILLISECOND => format!("{}{}{tenths} ms", duration / MILLISECOND, decimal_separator()),
+            _ => format!("{} ms", format_number(duration / MILLISECOND)),
+        };
+    }
+    match duration % SECOND / (100 * MILLISECOND) {
+        0 => format!("{} s", format_number(duration / SECOND)),
+        tenths => format!("{}{}{tenths} s", format_number(duration / SECOND), decimal_separator()),
+    }
+}
+
+/// Formats parts per million as a percentage: `30%`, `0.1%`.
+pub fn format_percent(ppm: u32) -> String {
+    let whole = ppm / 10_000;
+    let number = match ppm % 10_000 {
+        0 => whole.to_string(),
+        rest => format!("{whole}{}{}", decimal_separator(), format!("{rest:04}").trim_end_matches('0')),
+    };
+    t!("number-percent", number)
+}
+
+/// Formats a list of processes: `N1`, `N1 and N4`, `N1, N2 and N4`.
+pub fn format_nodes(processes: &[ProcessId]) -> String {
+    let names: Vec<String> = processes.iter().map(ProcessId::to_string).collect();
+    match names.as_slice() {
+        [] => t!("number-no-nodes").into(),
+        [one] => one.clone(),
+        [rest @ .., last] => t!("number-list-and", first = rest.join(", "), last),
+    }
+}
+
+/// Spells out a small count for the start of a sentence. Larger counts stay digits.
+pub fn spell_count(count: usize) -> String {
+    catalog::find(&format!("number-word-{count}")).map_or_else(|| count.to_string(), |word| word.text().into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn formats_times_and_percentages() {
+        assert_eq!(format_instant(1_046_300), "1,046");
+        assert_eq!(format_duration(96_000), "96 ms");
+        assert_eq!(format_duration(1_500), "1.5 ms");
+        assert_eq!(format_duration(12_500_000), "12.5 s");
+        assert_eq!(format_duration(250), "250 µs");
+        assert_eq!(format_percent(300_000), "30%");
+        assert_eq!(format_percent(1_000), "0.1%");
+    }
+
+    #[test]
+    fn lists_end_with_and() {
+        assert_eq!(format_nodes(&[ProcessId::Node(1), ProcessId::Node(2), ProcessId::Node(4)]), "N1, N2 and N4");
+        assert_eq!(format_nodes(&[]), "no node");
+    }
+}

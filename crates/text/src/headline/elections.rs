@@ -1,0 +1,133 @@
+//! Headlines for an election in progress: vote counts and split votes.
+
+use super::{ClusterView, Headline, append_sentence, granted_votes, is_isolated_candidate, normal_headline, notes};
+use crate::formatting::format_nodes;
+use crate::t;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::inspection::{DisplayValue, InspectorRow, VoterStatus};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::message::Shape;
+
+impl ClusterView<'_> {
+    pub(super) fn election(&self) -> Option<Headline> {
+        let mut candidates = self.live_nodes_with_role(Role::Candidate);
+        candidates.retain(|&node| !is_isolated_candidate(self.sim, node));
+        let newest_term = candidates.iter().map(|&node| self.inspection(node).role_state.term).max()?;
+        let leader =
+            self.live_nodes_with_role(Role::Leader).first().map(|&leader| self.inspection(leader).role_state.term);
+        let has_newer_leader = leader.is_some_and(|leader| leader >= newest_term);
+        let all_paused = candidates.iter().all(|&node| self.status(node) == Status::Paused);
+        if has_newer_leader || all_paused {
+            return None;
+        }
+        let contenders: Vec<ProcessId> =
+            candidates.into_iter().filter(|&node| self.inspection(node).role_state.term == newest_term).collect();
+        self.no_quorum()
+            .or_else(|| self.split_vote(newest_term, &contenders))
+            .or_else(|| self.vote_progress(newest_term, &contenders))
+    }
+
+    /// The headline for a split vote, in which no candidate can still win enough votes.
+    fn split_vote(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
+        let term = term?;
+        if contenders.len() < 2 {
+            return None;
+        }
+        let mut counts = Vec::new();
+        for &node in contenders {
+            let tally = self.inspection(node).quorum.as_ref().filter(|tally| tally.binding)?;
+            let possible = tally.voters.iter().filter(|&&(voter, vote)| self.may_still_vote(voter, vote, node, term));
+            if possible.count() >= usize::from(tally.needed) {
+                return None;
+            }
+            counts.push((granted_votes(self.inspection(node)), tally.needed));
+        }
+        let is_tied = counts.iter().all(|count| count.0 == counts[0].0);
+        let summary = match is_tied {
+            true => t!("headline-split-vote-tied", nodes = format_nodes(contenders), count = counts[0].0),
+            false => {
+                let shares = contenders
+                    .iter()
+                    .zip(&counts)
+                    .map(|(node, count)| t!("headline-split-vote-share", node, count = count.0));
+                shares.collect::<Vec<_>>().join(", ")
+            }
+        };
+        let details = t!("headline-split-vote-details", counts = summary, needed = counts[0].1);
+        Some(normal_headline(&t!("headline-split-vote", in_term = self.in_term(Some(term))), &details))
+    }
+
+    fn may_still_vote(&self, voter: ProcessId, vote: VoterStatus, candidate: ProcessId, term: Term) -> bool {
+        match vote {
+            VoterStatus::Counted => true,
+            VoterStatus::Rejected => false,
+            VoterStatus::Pending => {
+                let binding_vote =
+                    self.inspection(voter).vote.filter(|cast_vote| cast_vote.binding && cast_vote.term >= term);
+                self.status(voter) != Status::Down
+                    && binding_vote.is_none_or(|cast_vote| cast_vote.candidate == candidate && cast_vote.term == term)
+            }
+        }
+    }
+
+    fn vote_progress(&self, term: Option<Term>, contenders: &[ProcessId]) -> Option<Headline> {
+        let front_runner = contenders
+            .iter()
+            .copied()
+            .max_by_key(|&node| (granted_votes(self.inspection(node)), std::cmp::Reverse(node)))?;
+        let inspection = self.inspection(front_runner);
+        let title = match &inspection.quorum {
+            Some(tally) if tally.label_id == "pre_votes" => t!("headline-pre-vote", node = front_runner),
+            _ if self.is_single_decree() => t!("headline-proposing", node = front_runner, in_term = self.in_term(term)),
+            // A Zab candidate gets a new epoch only after it is elected.
+            _ if self.sim.kernel().metrics.tenures.iter().any(|tenure| tenure.term == term) => {
+                t!("headline-election").into()
+            }
+            _ => t!("headline-election-in-term", in_term = self.in_term(term)),
+        };
+        let Some(tally) = &inspection.quorum else {
+            return Some(normal_headline(
+                &title,
+                &t!("headline-candidates", nodes = format_nodes(contenders), count = contenders.len()),
+            ));
+        };
+        let unit = self.words.name("bench", tally.label_id);
+        // A Zab server counts votes for its preferred leader, which may be another server.
+        let choice = match inspection.rows.iter().find(|row| row.id == "vote" && tally.label_id == "same_votes") {
+            Some(InspectorRow { value: DisplayValue::Process(leader), .. }) => Some(*leader),
+            _ => None,
+        };
+        let for_leader = choice.map_or_else(String::new, |leader| t!("headline-vote-count-for", leader));
+        let settling = inspection.caption.iter().any(|(id, _)| *id == "settling");
+        let joint = notes::installed().and_then(|extras| (extras.joint_tally)(inspection));
+        let mut details = match (joint, choice) {
+            (Some(joint), _) => t!("headline-joint-vote-count", node = front_runner, counts = joint),
+            (None, Some(leader)) if settling => t!("headline-awaiting-better-vote", node = front_runner, leader),
+            _ if tally.label_id == "synced" => {
+                t!("headline-sync-count", node = front_runner, count = granted_votes(inspection), needed = tally.needed)
+            }
+            _ => t!(
+                "headline-vote-count",
+                node = front_runner,
+                count = granted_votes(inspection),
+                needed = tally.needed,
+                unit = unit,
+                for_leader = for_leader
+            ),
+        };
+        if let Some(voter) = self.grant_in_flight(front_runner) {
+            append_sentence(&mut details, &t!("headline-reply-in-flight", node = voter));
+        }
+        Some(normal_headline(&title, &details))
+    }
+
+    fn grant_in_flight(&self, to: ProcessId) -> Option<ProcessId> {
+        let flights = self.sim.kernel().flights.iter();
+        let mut grants = flights.filter(|flight| {
+            flight.state == FlightState::InFlight && flight.shape == Shape::Grant && flight.message.to == to
+        });
+        grants.next().map(|flight| flight.message.from)
+    }
+}

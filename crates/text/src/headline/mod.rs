@@ -1,0 +1,424 @@
+//! Summarizes the current state of a run as a title and a short explanation, using only facts that the run shows.
+
+pub mod elections;
+pub mod notes;
+pub mod store;
+
+use crate::event_text::numbered_argument;
+use crate::formatting::{format_duration, format_nodes, spell_count};
+use crate::lookup::Words;
+use crate::t;
+use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::faults::Target;
+use conclave_engine::sim::inspection::{DisplayValue, Inspection, VoterStatus};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Severity {
+    #[default]
+    Normal,
+    /// Two or more nodes act as leader.
+    SplitBrain,
+    /// A leader overwrote another leader's data in the store.
+    Corruption,
+    /// An invariant was violated.
+    Violation,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Headline {
+    pub severity: Severity,
+    pub title: String,
+    pub details: String,
+}
+
+/// The headline shown above a run. If several apply, the most severe one wins.
+pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
+    let cluster = ClusterView::new(words, sim);
+    let mut result = cluster
+        .invariant_violation()
+        .or_else(|| cluster.corrupted_store())
+        .or_else(|| cluster.all_nodes_down())
+        .or_else(|| cluster.multiple_leaders())
+        .or_else(|| cluster.election())
+        .or_else(|| cluster.single_leader())
+        .or_else(|| cluster.no_quorum())
+        .unwrap_or_else(|| cluster.no_leader())
+        .with_prefix(cluster.recent_rejection());
+    if let Some(extras) = notes::installed() {
+        if result.severity < Severity::Corruption {
+            append_sentence(&mut result.details, &(extras.cluster_notes)(words, sim, &cluster.inspections));
+        }
+        append_sentence(&mut result.details, &(extras.disabled_rules)(words, sim));
+    }
+    if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {
+        append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
+    }
+    let lost = sim.kernel().clients.write_counts().lost;
+    if lost > 0 {
+        append_sentence(&mut result.details, &t!("headline-acknowledged-writes-lost", count = lost));
+    }
+    result
+}
+
+/// Adds a sentence to a text, with a space between them. Either may be empty.
+pub(super) fn append_sentence(text: &mut String, sentence: &str) {
+    if !text.is_empty() && !sentence.is_empty() {
+        text.push(' ');
+    }
+    text.push_str(sentence);
+}
+
+impl Headline {
+    /// Prepends a sentence to the details.
+    fn with_prefix(mut self, prefix: Option<String>) -> Headline {
+        if let Some(prefix) = prefix {
+            self.details = format!("{prefix} {}", self.details);
+        }
+        self
+    }
+}
+
+struct ClusterView<'a> {
+    words: &'a Words,
+    sim: &'a dyn Simulation,
+    nodes: Vec<ProcessId>,
+    inspections: Vec<Inspection>,
+}
+
+impl<'a> ClusterView<'a> {
+    fn new(words: &'a Words, sim: &'a dyn Simulation) -> ClusterView<'a> {
+        let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+        let inspections = nodes.iter().map(|&node| sim.inspect(node)).collect();
+        ClusterView { words, sim, nodes, inspections }
+    }
+
+    fn status(&self, process: ProcessId) -> Status {
+        self.sim.kernel().statuses[self.sim.kernel().topology.slot(process)]
+    }
+
+    fn inspection(&self, node: ProcessId) -> &Inspection {
+        &self.inspections[self.sim.kernel().topology.slot(node)]
+    }
+
+    /// The size of a majority of the voters.
+    fn quorum(&self) -> usize {
+        self.sim.kernel().members.quorum()
+    }
+
+    fn voter_count(&self) -> usize {
+        self.sim.kernel().members.voters.len()
+    }
+
+    /// "nodes" if every node votes, otherwise "voters".
+    fn voter_noun(&self) -> &'static str {
+        if self.voter_count() == self.nodes.len() { t!("headline-nodes") } else { t!("headline-voters") }
+    }
+
+    fn live_nodes_with_role(&self, role: Role) -> Vec<ProcessId> {
+        let has_role =
+            |&node: &ProcessId| self.status(node) != Status::Down && self.inspection(node).role_state.role == role;
+        self.nodes.iter().copied().filter(has_role).collect()
+    }
+
+    fn running_voters(&self) -> usize {
+        let voters = self.sim.kernel().members.voters;
+        self.nodes.iter().filter(|&&node| self.status(node) == Status::Up && voters.contains(node)).count()
+    }
+
+    fn reachable_voters(&self, node: ProcessId) -> usize {
+        reachable_voters(self.sim, node)
+    }
+
+    fn in_term(&self, term: Option<Term>) -> String {
+        self.words.in_term(term)
+    }
+
+    fn invariant_violation(&self) -> Option<Headline> {
+        let violated =
+            self.sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
+        let title = t!("headline-violation", property = self.words.name("property", violated.invariant.id));
+        let details = violation_details(self.words, violated, find_violation(violated)?);
+        let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
+        Some(Headline { severity: Severity::Violation, title, details })
+    }
+
+    fn all_nodes_down(&self) -> Option<Headline> {
+        let all_down = self.nodes.iter().all(|&node| self.status(node) == Status::Down);
+        all_down.then(|| normal_headline(t!("headline-all-down"), t!("headline-all-down-hint")))
+    }
+
+    fn multiple_leaders(&self) -> Option<Headline> {
+        let leaders = self.live_nodes_with_role(Role::Leader);
+        if leaders.len() < 2 {
+            return None;
+        }
+        let title =
+            t!("headline-multiple-leaders", count = spell_count(leaders.len()), leaders = format_nodes(&leaders));
+        let mut details = self.describe_quorums(&leaders);
+        append_sentence(&mut details, &self.describe_store_risk(&leaders));
+        Some(Headline { severity: Severity::SplitBrain, title, details })
+    }
+
+    fn describe_quorums(&self, leaders: &[ProcessId]) -> String {
+        let terms: Vec<Option<Term>> = leaders.iter().map(|&node| self.inspection(node).role_state.term).collect();
+        let term_word = self.words.term_word();
+        let two = leaders.len() == 2;
+        let mut text = match terms.first() {
+            Some(Some(term)) if terms.iter().all(|other| *other == Some(*term)) => {
+                t!("headline-same-term", two, term_word, term = *term)
+            }
+            _ => String::new(),
+        };
+        if !self.words.requires_majority() {
+            append_sentence(&mut text, &t!("headline-no-quorum-required", two));
+            return text;
+        }
+        let with_quorum: Vec<ProcessId> = leaders
+            .iter()
+            .copied()
+            .filter(|&node| self.status(node) == Status::Up && self.reachable_voters(node) >= self.quorum())
+            .collect();
+        let quorum_note = match with_quorum.as_slice() {
+            [] if two => t!("headline-neither-has-quorum").into(),
+            [] => t!("headline-none-has-quorum").into(),
+            [one] => t!("headline-only-one-has-quorum", node = one),
+            _ => {
+                // Several leaders can reach a quorum, but the highest term wins as soon as its messages arrive.
+                let newest = self.sim.kernel().resolve(Target::Leader);
+                newest
+                    .map_or_else(String::new, |newest| t!("headline-highest-term-wins", node = newest, term_word, two))
+            }
+        };
+        append_sentence(&mut text, &quorum_note);
+        text
+    }
+
+    fn single_leader(&self) -> Option<Headline> {
+        let leader = *self.live_nodes_with_role(Role::Leader).first()?;
+        let role_state = self.inspection(leader).role_state;
+        let default_title = self.words.describe_leader(leader, role_state.term);
+        if self.status(leader) == Status::Paused {
+            let details = t!("headline-leader-paused", next = self.next_timeout());
+            return Some(normal_headline(&default_title, details.trim_end()));
+        }
+        let follows = |&node: &ProcessId| {
+            let kernel = self.sim.kernel();
+            let is_reachable = self.status(node) == Status::Up && !kernel.network.is_cut(leader, node);
+            // Learners get a note of their own.
+            let is_voter = kernel.members.may_vote(node);
+            node != leader && is_reachable && is_voter && self.inspection(node).role_state.leader == Some(leader)
+        };
+        let followers = self
+            .queued_behind(leader)
+            .unwrap_or_else(|| self.nodes.iter().copied().filter(follows).collect::<Vec<ProcessId>>());
+        let reachable = self.reachable_voters(leader);
+        // During joint consensus, a separate note explains both quorums.
+        let has_single_config = self.sim.kernel().members.outgoing_voters.is_empty();
+        if self.words.requires_majority() && has_single_config && reachable < self.quorum() {
+            let outbound_count = count_connected(self.sim, leader, [true, false]);
+            let inbound_count = count_connected(self.sim, leader, [false, true]);
+            let (total, members, quorum) = (self.voter_count(), self.voter_noun(), self.quorum());
+            let details = t!(
+                "headline-leader-lacks-quorum",
+                inbound = outbound_count > inbound_count,
+                count = reachable,
+                total,
+                members,
+                quorum
+            );
+            let title = match (outbound_count, inbound_count) {
+                (1, _) => t!("headline-leader-unreachable", leader),
+                (_, 1) => t!("headline-leader-receives-nothing", leader),
+                _ => default_title,
+            };
+            return Some(normal_headline(&title, &details));
+        }
+        let mut details = match followers.as_slice() {
+            [] => self.words.find("algorithm.no_followers").unwrap_or(t!("headline-no-followers")).into(),
+            followers => match self.words.message("algorithm.followers") {
+                Some(message) => message.format(|_| Some(format_nodes(followers))),
+                None => t!("headline-followers", nodes = format_nodes(followers), count = followers.len()),
+            },
+        };
+        // An isolated candidate with a higher term will depose the leader once it reconnects.
+        let is_disruptive = |&node: &ProcessId| {
+            let is_isolated = self.status(node) == Status::Up && is_isolated_candidate(self.sim, node);
+            is_isolated && self.inspection(node).role_state.term > role_state.term
+        };
+        if let Some(node) = self.live_nodes_with_role(Role::Candidate).into_iter().find(is_disruptive) {
+            append_sentence(
+                &mut details,
+                &t!("headline-isolated-candidate", node, in_term = self.in_term(self.inspection(node).role_state.term)),
+            );
+        }
+        Some(normal_headline(&default_title, &details))
+    }
+
+    /// The clients queued behind the leader in a coordination service, according to the live server with the highest
+    /// zxid.
+    fn queued_behind(&self, leader: ProcessId) -> Option<Vec<ProcessId>> {
+        let kernel = self.sim.kernel();
+        let servers = self.nodes.len()..kernel.topology.process_count();
+        let up = servers.filter(|&slot| kernel.statuses[slot] != Status::Down);
+        let read_queue = |slot| {
+            let inspection = self.sim.inspect(kernel.topology.process_at(slot));
+            let row_value = |id| inspection.rows.iter().find(|row| row.id == id).map(|row| row.value.clone());
+            let (DisplayValue::Number(zxid), DisplayValue::Processes(queue)) =
+                (row_value("zxid")?, row_value("queue")?)
+            else {
+                return None;
+            };
+            Some((zxid, queue))
+        };
+        let (_, queue) = up.filter_map(read_queue).max_by_key(|(zxid, _)| *zxid)?;
+        let position = queue.iter().position(|&client| client == leader).unwrap_or(queue.len());
+        Some(queue.into_iter().skip(position + 1).collect())
+    }
+
+    fn no_quorum(&self) -> Option<Headline> {
+        if !self.words.requires_majority() {
+            return None;
+        }
+        let (total, quorum, up) = (self.voter_count(), self.quorum(), self.running_voters());
+        if up < quorum {
+            return Some(normal_headline(
+                t!("headline-no-quorum"),
+                &t!("headline-too-few-up", up, total, members = self.voter_noun(), quorum),
+            ));
+        }
+        let best = self.nodes.iter().map(|&node| self.reachable_voters(node)).max().unwrap_or(0);
+        let details = || t!("headline-too-few-connected", count = best, total, quorum);
+        (best < quorum).then(|| normal_headline(t!("headline-no-quorum"), &details()))
+    }
+
+    /// Whether the nodes run single-decree Paxos, which chooses one value and elects no leader.
+    fn is_single_decree(&self) -> bool {
+        // Non-voters are learners in other protocols too, so only voters count.
+        let is_voter = |node: &ProcessId| self.sim.kernel().members.may_vote(*node);
+        let mut voters = self.nodes.iter().zip(&self.inspections).filter(|(node, _)| is_voter(node));
+        voters.any(|(_, inspection)| matches!(inspection.role_state.label_id, "acceptor" | "learner"))
+    }
+
+    fn single_decree_status(&self) -> Headline {
+        let chosen = self.inspections.iter().flat_map(|inspection| &inspection.rows).find_map(|row| match &row.value {
+            DisplayValue::Text(value) if row.id == "chosen" => Some(value),
+            _ => None,
+        });
+        match chosen {
+            Some(value) => normal_headline(&t!("headline-value-chosen", value), t!("headline-value-final")),
+            None => normal_headline(t!("headline-no-value"), t!("headline-no-value-hint")),
+        }
+    }
+
+    fn no_leader(&self) -> Headline {
+        if self.is_single_decree() {
+            return self.single_decree_status();
+        }
+        let followed = self.sim.kernel().resolve(Target::MostFollowed);
+        // Followers wait for a crashed leader only if no other leader has replaced it since.
+        let last = self.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
+        if let Some(crashed) = followed.filter(|&crashed| self.status(crashed) == Status::Down && last == Some(crashed))
+        {
+            let details = t!("headline-crash-undetected", next = self.next_timeout());
+            return normal_headline(&t!("headline-leader-crashed", leader = crashed), details.trim_end());
+        }
+        let had_leader = !self.sim.kernel().metrics.tenures.is_empty();
+        let title = match had_leader {
+            true => t!("headline-no-leader").into(),
+            false => t!("headline-no-leader-yet", count = spell_count(self.nodes.len())),
+        };
+        let details = self.next_timeout();
+        normal_headline(&title, if details.is_empty() { t!("headline-no-timers") } else { &details })
+    }
+
+    /// Describes the next timeout among the running nodes. Empty if no timer is pending.
+    fn next_timeout(&self) -> String {
+        let now = self.sim.now();
+        let waiting = self.nodes.iter().copied().filter(|&node| self.status(node) == Status::Up);
+        let deadlines =
+            waiting.filter_map(|node| self.inspection(node).timer_progress.map(|timer| (timer.due_at, node)));
+        match deadlines.filter(|&(due, _)| due >= now).min() {
+            Some((due, node)) => describe_next_timeout(self.words, self.sim, node, due - now),
+            None => String::new(),
+        }
+    }
+}
+
+/// Says which node times out next. Once there has been a leader, a heartbeat may still be in flight, so the sentence is
+/// conditional.
+pub fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: ProcessId, remaining: Micros) -> String {
+    let id = if sim.kernel().metrics.tenures.is_empty() { "waits" } else { "runs" };
+    words.sentence("headline", id, |key| match key {
+        "node" => Some(node.to_string()),
+        "span" => Some(format_duration(remaining)),
+        _ => None,
+    })
+}
+
+/// The number of running voters connected to `node` in both directions, including itself.
+pub fn reachable_voters(sim: &dyn Simulation, node: ProcessId) -> usize {
+    count_connected(sim, node, [true, true])
+}
+
+/// The number of running voters that `node` can send to (`outbound`), receive from (`inbound`), or both, including
+/// itself.
+fn count_connected(sim: &dyn Simulation, node: ProcessId, [outbound, inbound]: [bool; 2]) -> usize {
+    let kernel = sim.kernel();
+    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    let is_cut = |other: ProcessId| {
+        outbound && kernel.network.is_cut(node, other) || inbound && kernel.network.is_cut(other, node)
+    };
+    let voters = kernel.topology.nodes().filter(|&other| kernel.members.voters.contains(other));
+    voters.filter(|&other| other == node || is_up(other) && !is_cut(other)).count()
+}
+
+/// Whether a candidate cannot reach a quorum while another node leads one, so its election is irrelevant. Only outbound
+/// links count: a candidate that can send but not receive still deposes the leader.
+pub fn is_isolated_candidate(sim: &dyn Simulation, node: ProcessId) -> bool {
+    sim.kernel().metrics.has_quorum_leader()
+        && count_connected(sim, node, [true, false]) < sim.kernel().members.quorum()
+}
+
+/// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.
+pub fn describe_violation(words: &Words, invariant: &InvariantStatus) -> Option<String> {
+    let details = violation_details(words, invariant, find_violation(invariant)?);
+    let property = words.name("property", invariant.invariant.id);
+    Some(match details {
+        Some(details) => t!("headline-violation-line", property, details),
+        None => t!("headline-violation", property) + ".",
+    })
+}
+
+fn find_violation(invariant: &InvariantStatus) -> Option<Violation> {
+    match invariant.verdict {
+        Verdict::Violated(violation) => Some(violation),
+        Verdict::Voided { violation, .. } | Verdict::Suspended { violation, .. } => violation,
+        Verdict::Holds | Verdict::NotGuaranteed => None,
+    }
+}
+
+fn violation_details(words: &Words, invariant: &InvariantStatus, violation: Violation) -> Option<String> {
+    let process = |index: usize| violation.processes[index].map(|process| process.to_string());
+    let message = words.message(&format!("property.{}.violated", invariant.invariant.id))?;
+    Some(message.format(|key| match key {
+        "a" => process(0),
+        "b" => process(1),
+        _ => numbered_argument(violation.processes[0].unwrap_or(ProcessId::Store), &violation.numbers, key),
+    }))
+}
+
+fn granted_votes(inspection: &Inspection) -> usize {
+    inspection
+        .quorum
+        .as_ref()
+        .map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count())
+}
+
+fn normal_headline(title: &str, details: &str) -> Headline {
+    Headline { severity: Severity::Normal, title: title.into(), details: details.into() }
+}

@@ -1,0 +1,131 @@
+//! Notes appended to a headline: disabled rules, membership, joint consensus, snapshot installation and read results.
+//! The web app loads this code lazily with the full engines and then calls `install`.
+
+use super::append_sentence;
+use crate::client_reads::{describe_stale_read, read_value};
+use crate::formatting::format_nodes;
+use crate::lookup::Words;
+use crate::t;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Value, disabled_rule_ids};
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::inspection::{Inspection, VoterStatus};
+use conclave_engine::sim::request::Response;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{Micros, SECOND};
+use std::sync::OnceLock;
+
+/// The note generators, as function pointers so that they can live in a lazily loaded chunk.
+pub struct HeadlineNotes {
+    /// Describes the rules that are or were disabled. Empty if none ever was.
+    pub disabled_rules: fn(&Words, &dyn Simulation) -> String,
+    /// A node's vote counts in the old and new configurations. `None` outside joint consensus.
+    pub joint_tally: fn(&Inspection) -> Option<String>,
+    /// Describes membership, snapshot installation, and a stale or recent read. Empty if there is nothing to report.
+    pub cluster_notes: fn(&Words, &dyn Simulation, &[Inspection]) -> String,
+}
+
+pub static NOTES: HeadlineNotes = HeadlineNotes { disabled_rules, joint_tally, cluster_notes };
+
+static INSTALLED: OnceLock<&'static HeadlineNotes> = OnceLock::new();
+
+/// Makes the notes available. The code is linked into the chunk that calls this.
+pub fn install(notes: &'static HeadlineNotes) {
+    INSTALLED.get_or_init(|| notes);
+}
+
+pub fn installed() -> Option<&'static HeadlineNotes> {
+    if cfg!(feature = "split") { INSTALLED.get().copied() } else { Some(&NOTES) }
+}
+
+/// How long the result of a read stays in the headline.
+const RECENT_READ_WINDOW: Micros = SECOND;
+
+/// Above this many requests, the headline skips the linearizability check, which it would repeat on every update. The
+/// timeline still runs the check, once.
+const MAX_CHECKED_REQUESTS: u32 = 200;
+
+fn joint_tally(inspection: &Inspection) -> Option<String> {
+    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
+    let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
+        let needed = voters.len() / 2 + 1;
+        let granted =
+            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(voter));
+        (granted.count().min(needed), needed)
+    });
+    Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
+}
+
+fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
+    let kernel = sim.kernel();
+    if kernel.disabled_rules == 0 {
+        return String::new();
+    }
+    let disabled_on = |node: ProcessId| match sim.setting(node, DISABLED_RULES_KEY) {
+        Value::Count(bits) => bits,
+        _ => 0,
+    };
+    let disabled = kernel.topology.nodes().map(disabled_on).fold(0, |all, bits| all | bits);
+    match disabled_rule_ids(sim.switches(), disabled).collect::<Vec<_>>().as_slice() {
+        [] => t!("headline-rule-was-disabled").into(),
+        [rule] => {
+            let effect = words.find(&format!("without.{rule}")).unwrap_or_default();
+            t!("headline-rule-disabled", effect).trim_end().into()
+        }
+        several => t!("headline-rules-disabled", count = several.len()),
+    }
+}
+
+fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspection]) -> String {
+    let kernel = sim.kernel();
+    let members = kernel.members;
+    let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());
+    let mut text = String::new();
+    if !members.outgoing_voters.is_empty() {
+        let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
+            [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_set(all)));
+        append_sentence(&mut text, &t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes));
+    }
+    let learners = members.learners;
+    if !learners.is_empty() {
+        append_sentence(&mut text, &t!("headline-non-voting", nodes = format_set(learners), count = learners.len()));
+    }
+    let non_members = NodeSet::up_to(kernel.topology.nodes) - members.all_nodes();
+    if !non_members.is_empty() {
+        append_sentence(
+            &mut text,
+            &t!("headline-non-members", nodes = format_set(non_members), count = non_members.len()),
+        );
+    }
+    let is_loading =
+        |node: &ProcessId| inspections[kernel.topology.slot(*node)].rows.iter().any(|row| row.id == "loading");
+    let loading: Vec<ProcessId> = kernel.topology.nodes().filter(is_loading).collect();
+    if !loading.is_empty() {
+        append_sentence(
+            &mut text,
+            &t!("headline-installing-snapshot", nodes = format_nodes(&loading), count = loading.len()),
+        );
+    }
+    if kernel.clients.count() > MAX_CHECKED_REQUESTS {
+        return text;
+    }
+    if let Some(stale) = check_linearizability(&kernel.clients).stale_reads.first() {
+        append_sentence(&mut text, &describe_stale_read(&kernel.clients, stale));
+    } else if let Some((_, read)) = kernel.clients.all().filter(|(_, request)| request.is_read).last()
+        && let Some((at, event)) = read.completed
+        && at + RECENT_READ_WINDOW >= kernel.now
+    {
+        let kind = sim.history().event(event).map(|event| event.kind);
+        if let Some(value) = read_value(read) {
+            append_sentence(&mut text, &t!("headline-read-returned", node = read.process, value));
+        } else if let Some(EventKind::ClientResponse { response: Response::Rejected(reason), .. }) = kind {
+            append_sentence(
+                &mut text,
+                &t!("headline-read-rejected", node = read.process, reason = words.name("reason", reason.0)),
+            );
+        }
+    }
+    text
+}

@@ -1,0 +1,64 @@
+//! Headlines about the store: corruption, rejected writes and concurrent writers.
+
+use super::{ClusterView, Headline, Severity, append_sentence};
+use crate::{messages, store_writes, t};
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::fencing::store::{Job, WriteOutcome};
+use conclave_engine::sim::fencing::workload::WorkerStage;
+use conclave_engine::sim::time::{Micros, SECOND};
+
+/// How long a rejected write stays in the headline.
+const RECENT_REJECTION_WINDOW: Micros = SECOND;
+
+impl ClusterView<'_> {
+    /// The headline for recent corruption. Later headlines mention the corruption in a note.
+    pub(super) fn corrupted_store(&self) -> Option<Headline> {
+        let kernel = self.sim.kernel();
+        let worst = store_writes::recent_corruption(kernel)?;
+        let details = messages::store_writes::describe_corruption(kernel.workload.job, &worst)?;
+        Some(Headline { severity: Severity::Corruption, title: t!("headline-store-corrupted").into(), details })
+    }
+
+    /// Describes a recently rejected write: `The store rejected N1's write: token 7 is lower than 8.`
+    pub(super) fn recent_rejection(&self) -> Option<String> {
+        let kernel = self.sim.kernel();
+        let row = kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
+        let (Some(token), Some(newer)) = (row.token, row.newer_token) else { return None };
+        let is_recent = row.at + RECENT_REJECTION_WINDOW >= kernel.now;
+        is_recent.then(|| {
+            t!(
+                "headline-store-rejected",
+                node = row.writer,
+                comparison = messages::store_writes::compare_tokens(token, newer)
+            )
+        })
+    }
+
+    /// Says whether several leaders are writing and how the store is fenced. Empty if there is no workload.
+    pub(super) fn describe_store_risk(&self, leaders: &[ProcessId]) -> String {
+        let kernel = self.sim.kernel();
+        if kernel.workload.job == Job::None {
+            return String::new();
+        }
+        // Ignore writes that a stale leader made before its successor was elected.
+        let latest_tenure = kernel.metrics.tenures.last();
+        let is_writing = |&&leader: &&ProcessId| {
+            let has_written = |since| kernel.store.ledger.iter().any(|row| row.writer == leader && row.at >= since);
+            let is_active = match kernel.workers[kernel.topology.slot(leader)].stage {
+                WorkerStage::Idle | WorkerStage::Fenced => false,
+                WorkerStage::AwaitingAck { .. } if latest_tenure.is_some_and(|tenure| tenure.process == leader) => true,
+                _ => latest_tenure.is_some_and(|tenure| has_written(tenure.from)),
+            };
+            is_active && self.status(leader) == Status::Up && !kernel.network.is_cut(leader, ProcessId::Store)
+        };
+        let writers_note = match leaders.iter().filter(is_writing).count() {
+            0 | 1 => "",
+            _ if leaders.len() == 2 => t!("headline-both-writing"),
+            _ => t!("headline-several-writing"),
+        };
+        let mut text = writers_note.to_owned();
+        append_sentence(&mut text, messages::store_writes::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
+        text
+    }
+}

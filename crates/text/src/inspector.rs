@@ -1,0 +1,48 @@
+//! Formats values for the node inspector.
+
+use crate::formatting::{format_nodes, format_number};
+use crate::lookup::Words;
+use crate::t;
+use conclave_engine::sim::inspection::{DisplayValue, QuorumCount, VoterStatus};
+
+/// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
+pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
+    let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
+    t!(
+        "inspect-value-tally",
+        count = granted,
+        total = tally.voters.len(),
+        unit = words.name("bench", tally.label_id),
+        needed = tally.needed
+    )
+}
+
+pub fn format_value(words: &Words, value: &DisplayValue) -> String {
+    match value {
+        DisplayValue::Number(number) => format_number(*number),
+        DisplayValue::Numbers(numbers) if numbers.is_empty() => t!("inspect-value-none").into(),
+        DisplayValue::Numbers(numbers) => numbers.iter().map(|&n| format_number(n)).collect::<Vec<_>>().join(" "),
+        DisplayValue::Process(process) => process.to_string(),
+        DisplayValue::Processes(processes) => format_nodes(processes),
+        DisplayValue::Term(term) => term.to_string(),
+        DisplayValue::Bool(flag) => (if *flag { t!("inspect-value-yes") } else { t!("inspect-value-no") }).into(),
+        DisplayValue::CatalogId(id) => words.name("value", id),
+        DisplayValue::Text(text) => text.clone(),
+        DisplayValue::Empty => t!("inspect-value-none").into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use conclave_engine::sim::cluster::process_id::ProcessId;
+
+    #[test]
+    fn tally_shows_count_total_and_quorum() {
+        let votes = (1..=5)
+            .map(|node| (ProcessId::Node(node), if node < 5 { VoterStatus::Counted } else { VoterStatus::Pending }))
+            .collect();
+        let tally = QuorumCount { label_id: "heard", voters: votes, needed: 3, binding: true };
+        assert_eq!(format_tally(&Words::for_algorithm("raft"), &tally), "4 of 5 nodes responding, 3 needed");
+    }
+}

@@ -1,0 +1,157 @@
+//! Turns the ids that the engine emits into text: first from the algorithm's catalog, then from the common one.
+//!
+//! Ids are dotted, such as `message.vote_request.sent` or `setting.pre_vote.hint`. For Raft, the first of these is the
+//! Fluent message `raft-message-vote_request-sent`, or else `common-message-vote_request-sent`.
+
+use crate::catalog::{self, Message};
+use crate::rule_text::RuleText;
+use crate::{messages, t};
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::request::ELECTION_ONLY_REASONS;
+use conclave_engine::sim::rule::Rule;
+
+/// The vocabulary of one algorithm.
+#[derive(Clone, Copy, Debug)]
+pub struct Words {
+    algorithm: Option<&'static str>,
+}
+
+impl Words {
+    /// The vocabulary of the algorithm with this id. An unknown id gets only the common vocabulary.
+    pub fn for_algorithm(algorithm: &str) -> Words {
+        Words { algorithm: Algorithm::all().map(Algorithm::id).find(|id| *id == algorithm) }
+    }
+
+    pub fn message(&self, id: &str) -> Option<Message> {
+        let id = id.replace('.', "-");
+        let find_in = |catalog: &str| catalog::find(&[catalog, "-", &id].concat());
+        self.algorithm.and_then(find_in).or_else(|| find_in("common"))
+    }
+
+    /// The text of a message that has no variables.
+    pub fn find(&self, id: &str) -> Option<&'static str> {
+        self.message(id).map(Message::text)
+    }
+
+    /// The warning for a scenario that is valid but unlikely to behave as intended.
+    pub fn warning(&self, id: &str) -> String {
+        self.sentence("doubt", id, |_| None)
+    }
+
+    /// The message `group.id`, or else a name derived from the id.
+    pub fn name(&self, group: &str, id: &str) -> String {
+        self.find(&format!("{group}.{id}")).map_or_else(|| fallback_name(id), Into::into)
+    }
+
+    /// Formats the message `group.id`, asking `value` for each variable.
+    pub fn sentence(&self, group: &str, id: &str, value: impl Fn(&str) -> Option<String>) -> String {
+        match self.message(&format!("{group}.{id}")) {
+            Some(message) => message.format(value),
+            None => fallback_name(id),
+        }
+    }
+
+    pub fn rule(&self, rule: Rule) -> Option<RuleText> {
+        RuleText::find(rule)
+    }
+
+    /// The algorithm's word for a term: `term`, `epoch` or `ballot`.
+    pub fn term_word(&self) -> &'static str {
+        self.find("term").unwrap_or("term")
+    }
+
+    /// Formats a term with the algorithm's word for it: `term 8`.
+    pub fn term(&self, term: Term) -> String {
+        format!("{} {term}", self.term_word())
+    }
+
+    /// A suffix that names a term: ` in term 8` or ` with token 8`. Empty for `None`.
+    pub fn in_term(&self, term: Option<Term>) -> String {
+        let preposition = self.find("term.held");
+        term.map_or_else(String::new, |term| messages::leadership::in_term(preposition, &self.term(term)))
+    }
+
+    /// Names the leader and its term: `N1 leads term 8` or `N1 leads with token 8`.
+    pub fn describe_leader(&self, leader: ProcessId, term: Option<Term>) -> String {
+        match term {
+            None => t!("tenure-leader", leader),
+            Some(_) if self.find("term.held").is_some() => {
+                format!("{}{}", t!("tenure-leader", leader), self.in_term(term))
+            }
+            Some(term) => t!("tenure-leader-in-term", leader, term = self.term(term)),
+        }
+    }
+
+    /// The display name of any algorithm, even one whose own catalog is not loaded.
+    pub fn algorithm_name(&self, id: &str) -> String {
+        self.find(&format!("algorithm.{id}")).map_or_else(|| sentence_case(&fallback_name(id)), Into::into)
+    }
+
+    /// Why the algorithm does not support reads and writes, if it only elects a leader and stores no data.
+    pub fn election_only_reason(&self) -> Option<&'static str> {
+        ELECTION_ONLY_REASONS.iter().find_map(|reason| self.find(&format!("reason.{}", reason.0)))
+    }
+
+    /// Explains why an invariant is currently not guaranteed.
+    pub fn suspension_reason(&self, reason: &str) -> String {
+        self.find(&format!("risk.{reason}")).map_or_else(|| self.name("reason", reason), Into::into)
+    }
+
+    /// Whether a leader needs the support of a majority.
+    pub fn requires_majority(&self) -> bool {
+        self.find("algorithm.no_majority").is_none()
+    }
+}
+
+/// The display name of an id that has no more specific message: `name-ID`, or else the id with spaces for underscores.
+pub fn fallback_name(id: &str) -> String {
+    catalog::find(&format!("name-{id}")).map_or_else(|| id.replace('_', " "), |name| name.text().into())
+}
+
+/// Replaces each `{key}` in a template with its value. Unknown keys are left empty.
+pub fn fill_template(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
+    let mut out = String::with_capacity(template.len() + 16);
+    let mut rest = template;
+    while let Some((before, after)) = rest.split_once('{') {
+        out.push_str(before);
+        let Some((key, tail)) = after.split_once('}') else {
+            out.push('{');
+            rest = after;
+            break;
+        };
+        out.extend(value(key));
+        rest = tail;
+    }
+    out.push_str(rest);
+    out
+}
+
+/// Capitalizes the first letter if it is ASCII. Full Unicode case tables would enlarge the download.
+pub fn sentence_case(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fill_template_substitutes_known_keys_and_drops_unknown_ones() {
+        let value = |key: &str| (key == "at").then(|| "N1".to_owned());
+        assert_eq!(fill_template("{at} starts{odd}.", value), "N1 starts.");
+        assert_eq!(fill_template("half {open", value), "half {open");
+    }
+
+    #[test]
+    fn unknown_id_falls_back_to_a_readable_name() {
+        let words = Words::for_algorithm("no such family");
+        assert_eq!(words.name("reason", "never_heard_of"), "never heard of");
+        assert_eq!(words.name("loss", "cut"), "the link is down");
+    }
+}

@@ -1,0 +1,118 @@
+//! Captions of exported images and diagrams, and the text in the box of a lease service or Kafka controller.
+
+use crate::action_text::rule_effects;
+use crate::formatting::{format_duration, format_instant, format_number};
+use crate::lookup::Words;
+use crate::t;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+
+pub fn successor_suffix(node: ProcessId) -> String {
+    t!("stage-countdown-successor", node)
+}
+
+/// The attribution on an exported image: `Conclave, Raft, seed 4127`, followed by a note on disabled rules.
+pub fn signature(algorithm: &str, disabled: &[&str], seed: u64) -> String {
+    let words = Words::for_algorithm(algorithm);
+    let (algorithm, disabled) = (words.algorithm_name(algorithm), disabled_rules_note(&words, disabled));
+    t!("picture-signature", algorithm, seed, disabled)
+}
+
+/// A suffix that describes a single disabled rule, or counts several. Empty if no rule is disabled.
+pub fn disabled_rules_note(words: &Words, disabled: &[&str]) -> String {
+    match rule_effects(words, disabled).as_deref() {
+        Some([effect]) => t!("picture-rule-disabled", effect),
+        _ => disabled_rules_count(disabled),
+    }
+}
+
+/// A suffix such as ` (2 rules disabled)`. Empty if no rule is disabled.
+pub fn disabled_rules_count(disabled: &[&str]) -> String {
+    if disabled.is_empty() { String::new() } else { t!("picture-rules-disabled", count = disabled.len()) }
+}
+
+/// Formats `at 1,058 ms`.
+pub fn timestamp(at: Micros) -> String {
+    t!("picture-time", time = format_instant(at))
+}
+
+/// Formats `1,000 to 2,000 ms`.
+pub fn time_range(from: Micros, to: Micros) -> String {
+    t!("picture-time-range", from = format_instant(from), to = format_instant(to))
+}
+
+/// Formats `600 ms of simulated time, played in 7.5 s`.
+pub fn playback_speed(length: Micros, played: Micros) -> String {
+    let seconds = match (played / SECOND, played % SECOND / (100 * MILLISECOND)) {
+        (seconds, 0) => seconds.to_string(),
+        (seconds, tenths) => format!("{seconds}{}{tenths}", t!("number-decimal-point")),
+    };
+    t!("picture-playback-speed", length = format_duration(length), seconds)
+}
+
+/// Says how many heartbeats a diagram omits. Empty if it omits none.
+pub fn omitted_heartbeats(count: usize) -> String {
+    if count == 0 { String::new() } else { t!("picture-heartbeats-omitted", count = format_number(count as u64)) }
+}
+
+/// Says how many routine events a transcript omits.
+pub fn omitted_events(count: usize) -> String {
+    t!("picture-events-omitted", count = format_number(count as u64))
+}
+
+/// The two labeled values in the box of a lease service.
+pub fn lease_rows(holder: Option<ProcessId>, holders: u64, version: u64) -> [(&'static str, String); 2] {
+    let held = holder.map_or_else(|| t!("stage-lease-free").into(), |node| t!("stage-lease-held", node));
+    let counts = t!("stage-lease-counts", holders = format_number(holders), writes = format_number(version));
+    [(t!("stage-lease"), held), (t!("stage-lease-history"), counts)]
+}
+
+/// The two labeled values in the box of a Kafka controller. A large ISR is counted instead of listed.
+pub fn controller_rows(leader: Option<ProcessId>, epoch: u64, in_sync: &[ProcessId]) -> [(&'static str, String); 2] {
+    let epoch = format_number(epoch);
+    let leader = match leader {
+        Some(node) => t!("stage-controller-leader", node, epoch),
+        None => t!("stage-controller-no-leader", epoch),
+    };
+    let replicas = match in_sync.len() {
+        count @ 8.. => t!("stage-controller-brokers", count),
+        _ => in_sync.iter().map(ToString::to_string).collect::<Vec<String>>().join(" "),
+    };
+    [(t!("stage-controller"), leader), (t!("stage-controller-isr"), replicas)]
+}
+
+/// The countdown until a silent leader is replaced, in two parts so that the time can be styled: `The lease expires in
+/// `, `5.9 s`.
+pub fn countdown(node: ProcessId, remaining: Micros, renews: bool) -> (String, String) {
+    let time = match remaining / SECOND {
+        0 => format!("{} ms", remaining.div_ceil(10 * MILLISECOND) * 10),
+        seconds => format!("{seconds}{}{} s", t!("number-decimal-point"), remaining % SECOND / (100 * MILLISECOND)),
+    };
+    let prefix = if renews { t!("stage-countdown-renew").into() } else { t!("stage-countdown-heartbeat", node) };
+    (prefix, time)
+}
+
+/// The alternative text of an exported image.
+pub fn alt_text(words: &Words, algorithm: &str, count: u8, title: &str, details: &str) -> String {
+    t!("picture-alt-text", algorithm = words.algorithm_name(algorithm), count, title, details)
+}
+
+/// The label of an arrow in a sequence diagram: the message's name, its term and, if it was lost, the reason.
+pub fn message_label(words: &Words, kind: &str, term: Option<String>, lost: Option<&str>) -> String {
+    let mut message = words.name("message", kind);
+    if let Some(term) = term {
+        message += &format!(" ({term})");
+    }
+    match lost {
+        Some(reason) => t!("picture-message-lost", message, reason = words.name("loss", reason)),
+        None => message,
+    }
+}
+
+/// The name of a participant in a sequence diagram.
+pub fn participant(process: ProcessId) -> String {
+    match process {
+        ProcessId::Store => t!("picture-store").into(),
+        other => other.to_string(),
+    }
+}

@@ -1,0 +1,21 @@
+//! Column headings for the cheat sheet.
+
+use crate::t;
+
+/// The Lab experiment that reproduces the measured columns.
+pub const EXPERIMENT_URL: &str = "#/lab/cheat-sheet?seeds=1..100";
+
+pub fn columns() -> [&'static str; 10] {
+    [
+        t!("cheat-sheet-column-algorithm"),
+        t!("cheat-sheet-column-winner"),
+        t!("cheat-sheet-column-complexity"),
+        t!("cheat-sheet-column-consistency"),
+        t!("cheat-sheet-column-failover"),
+        t!("cheat-sheet-column-messages"),
+        t!("cheat-sheet-column-isolated"),
+        t!("cheat-sheet-column-paused"),
+        t!("cheat-sheet-column-token"),
+        t!("cheat-sheet-column-used-by"),
+    ]
+}

@@ -1,0 +1,64 @@
+//! Formats exercise goals and grading errors.
+
+use crate::{formatting, t};
+use conclave_engine::scenarios::condition::Condition;
+use conclave_engine::sim::time::{Micros, SECOND};
+
+/// Formats whole seconds as `5 s` rather than `5,000 ms`.
+fn format_goal_duration(duration: Micros) -> String {
+    if duration > 0 && duration.is_multiple_of(SECOND) {
+        format!("{} s", duration / SECOND)
+    } else {
+        formatting::format_duration(duration)
+    }
+}
+
+/// Describes a condition as a clause.
+pub fn describe_condition(condition: Condition) -> String {
+    match condition {
+        Condition::Elected => t!("goal-elected").into(),
+        Condition::Leader => t!("goal-leader").into(),
+        Condition::Leaderless => t!("goal-leaderless").into(),
+        Condition::TwoLeaders => t!("goal-two-leaders").into(),
+        Condition::QuorumFollows => t!("goal-followed").into(),
+        Condition::SplitVote => t!("goal-split-vote").into(),
+        Condition::Violation => t!("goal-violation").into(),
+        Condition::Working(writes) => t!("goal-writing", writes),
+        Condition::Quiet(duration) => t!("goal-stable", duration = format_goal_duration(duration)),
+    }
+}
+
+/// Describes the goal that a condition never occurs.
+pub fn describe_never(condition: Condition) -> String {
+    match condition {
+        Condition::Elected => t!("goal-never-elected").into(),
+        Condition::Leader => t!("goal-never-leader").into(),
+        Condition::Leaderless => t!("goal-never-leaderless").into(),
+        Condition::TwoLeaders => t!("goal-never-two-leaders").into(),
+        Condition::QuorumFollows => t!("goal-never-followed").into(),
+        Condition::SplitVote => t!("goal-never-split-vote").into(),
+        Condition::Violation => t!("goal-never-violation").into(),
+        Condition::Working(_) | Condition::Quiet(_) => t!("goal-never", goal = describe_condition(condition)),
+    }
+}
+
+pub fn for_duration(goal: &str, duration: Micros) -> String {
+    t!("goal-for-duration", goal, duration = format_goal_duration(duration))
+}
+
+pub fn failover_within(limit: Micros) -> String {
+    t!("goal-failover", limit = format_goal_duration(limit))
+}
+
+pub fn any_of(conditions: &[String]) -> String {
+    conditions.iter().cloned().reduce(|first, second| t!("goal-either", first, second)).unwrap_or_default()
+}
+
+pub fn to_sentence(goal: &str) -> String {
+    crate::lookup::sentence_case(goal) + "."
+}
+
+/// Identifies an unnamed answer in the grader's `same_as` column. This is CSV data, so it is not translated.
+pub fn row_label(number: usize) -> String {
+    format!("row {number}")
+}

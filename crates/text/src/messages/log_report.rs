@@ -1,0 +1,291 @@
+//! Formats the incident report for the logs of a real cluster.
+//!
+//! Functions that describe a detail of a preceding sentence return it with a leading space, ready to append.
+
+use crate::t;
+
+/// The vocabulary of one system.
+pub struct Vocabulary {
+    pub system: &'static str,
+    pub leader: &'static str,
+    /// The system's name for a term, such as "epoch".
+    pub term: &'static str,
+    pub term_plural: &'static str,
+    /// The service that holds the lock or lease.
+    pub store: &'static str,
+    /// A sentence about what the system's logs never record.
+    pub limits: &'static str,
+}
+
+pub fn vocabulary(system: &str) -> Vocabulary {
+    let (name, limits) = match system {
+        "etcd" => ("etcd", t!("report-limits-etcd")),
+        "zookeeper" => ("ZooKeeper", t!("report-limits-zookeeper")),
+        "hashicorp-raft" => ("hashicorp/raft", t!("report-limits-process-exit")),
+        "redis-sentinel" => (t!("logs-system-sentinel"), t!("report-limits-sentinel")),
+        "redis-cluster" => ("Redis Cluster", t!("report-limits-redis-cluster")),
+        "nats-jetstream" => ("NATS JetStream", t!("report-limits-process-exit")),
+        "patroni" => ("Patroni", t!("report-limits-patroni")),
+        "kubernetes-lease" => (t!("logs-system-kubernetes"), t!("report-limits-kubernetes")),
+        "etcd-raft-trace" => ("etcd-io/raft", t!("report-limits-process-exit")),
+        _ => ("Conclave", t!("report-limits-trace")),
+    };
+    let leader = match system {
+        "redis-sentinel" | "redis-cluster" => t!("logs-role-master"),
+        "nats-jetstream" => t!("logs-role-meta-leader"),
+        "patroni" => t!("logs-role-primary"),
+        _ => t!("logs-role-leader"),
+    };
+    let (term, term_plural) = match system {
+        "zookeeper" | "redis-sentinel" | "redis-cluster" => (t!("logs-epoch"), t!("logs-epochs")),
+        "patroni" => (t!("logs-timeline"), t!("logs-timelines")),
+        _ => (t!("logs-term"), t!("logs-terms")),
+    };
+    let store = if system == "kubernetes-lease" { t!("logs-store-kubernetes") } else { t!("logs-store-lock-service") };
+    Vocabulary { system: name, leader, term, term_plural, store, limits }
+}
+
+/// Formats `n1, n2 and n3`.
+pub fn format_names(names: &[&str]) -> String {
+    match names {
+        [] => String::new(),
+        [one] => (*one).into(),
+        [rest @ .., last] => t!("logs-list-and", rest = rest.join(", "), last),
+    }
+}
+
+pub fn format_duration_ms(milliseconds: i64) -> String {
+    match milliseconds {
+        ..1000 => format!("{milliseconds} ms"),
+        1000..120_000 => t!("logs-seconds", whole = milliseconds / 1000, tenths = milliseconds % 1000 / 100),
+        120_000..7_200_000 => format!("{} min", milliseconds / 60_000),
+        _ => format!("{} h", milliseconds / 3_600_000),
+    }
+}
+
+/// Prefixes a sentence with a space. Returns an empty string for `None`.
+fn detail(sentence: impl Into<Option<String>>) -> String {
+    sentence.into().map_or_else(String::new, |sentence| format!(" {sentence}"))
+}
+
+fn in_term(vocab: &Vocabulary, number: Option<u64>) -> String {
+    number.map_or_else(String::new, |number| t!("logs-in-term", term = vocab.term, number))
+}
+
+pub fn introduction(members: &[&str], vocab: &Vocabulary, from: &str, until: &str, on_date: &str) -> String {
+    let names = match members.len() {
+        ..=12 => format_names(members),
+        _ => t!("logs-list-and-others", names = members[..3].join(", ")),
+    };
+    // The message adds the word "cluster" itself, so avoid "Redis Cluster cluster".
+    let system = vocab.system.trim_end_matches(" Cluster");
+    t!("report-opening", system, count = members.len(), names, from, until, on_date)
+}
+
+pub fn leader_at_start(who: &str, vocab: &Vocabulary, term: Option<u64>) -> String {
+    t!("report-leader-at-start", who, role = vocab.leader, in_term = in_term(vocab, term))
+}
+
+pub fn became_leader(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, details: &str) -> String {
+    t!("report-became-leader", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
+}
+
+/// Reports a leader known only from other members' logs, so it may have been elected before `at`.
+pub fn leader_reported_by_peers(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, details: &str) -> String {
+    t!("report-leader-per-peers", at, who, role = vocab.leader, in_term = in_term(vocab, term)) + details
+}
+
+pub fn stale_leader_resumed(at: &str, who: &str, vocab: &Vocabulary, until: Option<&str>) -> String {
+    match until {
+        Some(until) => t!("report-stale-leader-until", at, who, role = vocab.leader, until),
+        None => t!("report-stale-leader", at, who, role = vocab.leader),
+    }
+}
+
+pub fn started_as_leader(at: &str, who: &str, vocab: &Vocabulary, term: Option<u64>, until: Option<&str>) -> String {
+    let (role, in_term) = (vocab.leader, in_term(vocab, term));
+    match until {
+        Some(until) => t!("report-configured-leader-until", at, who, role, in_term, until),
+        None => t!("report-configured-leader", at, who, role, in_term),
+    }
+}
+
+pub fn leaderless_before(duration: &str) -> String {
+    detail(t!("report-leaderless-before", duration))
+}
+
+pub fn with_votes(voters: &[&str]) -> String {
+    detail(t!("report-votes", count = voters.len(), voters = format_names(voters)))
+}
+
+pub fn other_candidates(rivals: &[&str]) -> String {
+    detail(t!("report-other-candidates", count = rivals.len(), rivals = format_names(rivals)))
+}
+
+pub fn promoted_by(promoter: &str, voters: &[&str], epoch: Option<u64>) -> String {
+    detail(match (voters, epoch) {
+        ([], _) => t!("report-promoted", promoter),
+        (_, None) => t!("report-promoted-with-votes", promoter, voters = format_names(voters)),
+        (_, Some(epoch)) => t!("report-promoted-in-epoch", promoter, epoch, voters = format_names(voters)),
+    })
+}
+
+pub fn handed_over(at: &str, from: Option<&str>, to: &str, vocab: &Vocabulary) -> String {
+    match from {
+        Some(from) => t!("report-handover", at, from, to),
+        None => t!("report-handover-requested", at, to, role = vocab.leader),
+    }
+}
+
+pub fn shut_down(at: &str, who: &str, back: Option<&str>) -> String {
+    match back {
+        Some(back) => t!("report-shut-down-restarted", at, who, back),
+        None => t!("report-shut-down", at, who),
+    }
+}
+
+pub fn stopped(at: &str, who: &str, back: Option<&str>) -> String {
+    match back {
+        Some(back) => t!("report-down-restarted", at, who, back),
+        None => t!("report-down", at, who),
+    }
+}
+
+pub fn connections_lost(at: &str, who: &str, back: Option<&str>) -> String {
+    match back {
+        Some(back) => t!("report-connections-restored", at, who, back),
+        None => t!("report-connections-lost", at, who),
+    }
+}
+
+pub fn unresponsive(at: &str, who: &str, back: Option<&str>) -> String {
+    match back {
+        Some(back) => t!("report-unresponsive-until", at, who, back),
+        None => t!("report-unresponsive", at, who),
+    }
+}
+
+/// Reports a quorum loss. `logged`: the leader logged the loss itself. `none_stopped`: every member's log shows that it
+/// kept running.
+pub fn lost_quorum(at: &str, who: &str, down: &[&str], logged: bool, none_stopped: bool) -> String {
+    let event = if logged { t!("report-quorum-lost", at, who) } else { t!("report-quorum-lost-inferred", at, who) };
+    let cause = match down {
+        [] => none_stopped.then(|| t!("report-quorum-lost-none-down").to_owned()),
+        _ => Some(t!("report-quorum-lost-members-down", names = format_names(down), count = down.len())),
+    };
+    event + &detail(cause)
+}
+
+/// Reports an isolated leader. `peer` is a member that could still reach it.
+pub fn isolated(at: &str, who: &str, until: Option<&str>, peer: Option<&str>, stepped_down: bool) -> String {
+    let evidence = match peer {
+        Some(peer) => t!("report-isolated-evidence-peer", peer, who),
+        None => t!("report-isolated-evidence-logs").into(),
+    };
+    let end = until.map(|until| t!("report-isolated-until", until));
+    t!("report-isolated", at, who, stepped_down) + &detail(evidence) + &detail(end)
+}
+
+pub fn deposed(at: &str, who: &str, by: &str, back: Option<&str>) -> String {
+    match back {
+        Some(back) => t!("report-disrupted-after-rejoin", at, who, by, back),
+        None => t!("report-disrupted", at, who, by),
+    }
+}
+
+pub fn renewal_failed(at: &str, who: &str, vocab: &Vocabulary, from: &str) -> String {
+    t!("report-renewal-failed", at, who, store = vocab.store, from)
+}
+
+pub fn fatal_error(at: &str, who: &str, disk_full: bool, back: Option<&str>) -> String {
+    t!("report-fatal-error", at, who, disk_full) + &detail(back.map(|back| t!("report-restarted", back)))
+}
+
+pub fn leader_removed(at: &str, who: &str, vocab: &Vocabulary) -> String {
+    t!("report-leader-removed", at, who, role = vocab.leader)
+}
+
+pub fn members_changed(changes: &[String]) -> Option<String> {
+    (!changes.is_empty()).then(|| t!("report-membership", changes = changes.join("; ")))
+}
+
+pub fn quorum_restored(who: &str, at: &str) -> String {
+    detail(t!("report-quorum-restored", who, at))
+}
+
+pub fn voter_returned(who: &str, at: &str) -> String {
+    detail(t!("report-voter-returned", who, at))
+}
+
+pub fn failed_elections(candidates: &[&str], vocab: &Vocabulary, first: u64, last: u64) -> String {
+    let (names, count) = (format_names(candidates), candidates.len());
+    detail(match first == last {
+        true => t!("report-failed-election", names, count, term = vocab.term, number = first),
+        false => t!("report-failed-elections", names, count, terms = vocab.term_plural, first, last),
+    })
+}
+
+pub fn lock_holder_failed(who: &str) -> String {
+    detail(t!("report-lock-holder-failed", who))
+}
+
+pub fn store_unreachable(vocab: &Vocabulary) -> String {
+    detail(t!("report-store-unreachable", store = vocab.store))
+}
+
+pub fn no_quorum(down: &[&str]) -> String {
+    detail(t!("report-no-quorum", names = format_names(down)))
+}
+
+pub fn two_leaders(names: &[&str], vocab: &Vocabulary, duration: &str) -> String {
+    t!("report-two-leaders", names = format_names(names), role = vocab.leader, duration)
+}
+
+/// Reports that the leader never changed. `outages` are sentences from `was_down` about the other members.
+pub fn leader_stayed(who: &str, vocab: &Vocabulary, outages: &[String]) -> String {
+    outages.iter().fold(t!("report-leader-stable", who, role = vocab.leader), |text, outage| text + " " + outage)
+}
+
+pub fn was_down(who: &str, from: &str, until: Option<&str>) -> String {
+    match until {
+        Some(until) => t!("report-member-down-until", who, from, until),
+        None => t!("report-member-down", who, from),
+    }
+}
+
+pub fn time_zone_differs(who: &str, minutes: i64) -> String {
+    let offset = match (minutes.abs() / 60, minutes.abs() % 60) {
+        (hours, 0) => format!("{hours} h"),
+        (hours, rest) => format!("{hours} h {rest} min"),
+    };
+    t!("report-time-zone", who, offset, ahead = minutes > 0)
+}
+
+pub fn identified_by_elimination(names: &[&str]) -> String {
+    t!("report-by-elimination", count = names.len(), names = format_names(names))
+}
+
+pub fn leader_is_unknown(names: &[&str]) -> String {
+    t!("report-ambiguous-leader", names = format_names(names))
+}
+
+/// Says what the logs cannot show. `lacks_terms`: the system normally logs terms and votes, but these logs have none.
+pub fn limitations(vocab: &Vocabulary, lacks_terms: bool) -> String {
+    vocab.limits.to_owned() + &detail(lacks_terms.then(|| t!("report-limits-no-terms", terms = vocab.term_plural)))
+}
+
+pub fn no_timestamps(system: &str) -> String {
+    t!("logs-error-no-timestamps", system = vocabulary(system).system)
+}
+
+pub fn no_leadership(system: &str) -> String {
+    t!("logs-error-no-leadership", system = vocabulary(system).system)
+}
+
+pub fn clock_stepped_back(who: &str, offset: &str) -> String {
+    t!("report-clock-stepped-back", who, offset)
+}
+
+pub fn clock_stepped_forward(who: &str, offset: &str) -> String {
+    t!("report-clock-stepped-forward", who, offset)
+}

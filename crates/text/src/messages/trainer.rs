@@ -1,0 +1,29 @@
+//! Formats text for the Trainer.
+
+use crate::t;
+
+/// The download name of exported progress.
+pub const FILE_NAME: &str = "conclave-trainer.json";
+
+pub fn columns() -> [&'static str; 4] {
+    [
+        t!("trainer-column-category"),
+        t!("trainer-column-seen"),
+        t!("trainer-column-correct"),
+        t!("trainer-column-missed"),
+    ]
+}
+
+/// The rows of the progress table: a prefix of the stored keys, and its label.
+pub fn rows() -> [(&'static str, &'static str); 4] {
+    [
+        ("interview/", t!("trainer-row-interview")),
+        ("practice/", t!("trainer-row-practice")),
+        ("exercise/", t!("trainer-row-exercises")),
+        ("lesson/", t!("trainer-row-lessons")),
+    ]
+}
+
+pub fn due_later(count: usize) -> String {
+    if count == 0 { String::new() } else { t!("trainer-due-later", count) }
+}

@@ -1,0 +1,255 @@
+//! Traces an event back through its causes: from a delivery to the step that sent the message, and from a timeout to
+//! the event that set the timer and the fault that blocked the next heartbeat.
+
+use super::explainer::{Explainer, MAX_STEPS, is_timer, message_of};
+use super::state_rules::RuleTopic;
+use crate::formatting::{format_duration, spell_count};
+use crate::messages::store_writes;
+use crate::t;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::event::{Event, EventId, EventKind, LossReason};
+use conclave_engine::sim::faults::Fault;
+use conclave_engine::sim::history::Action;
+use conclave_engine::sim::request::Response;
+
+/// The maximum number of votes listed in addition to the deciding one.
+const MAX_LISTED_VOTERS: usize = 5;
+
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_event(&mut self, id: EventId) {
+        let Some(event) = self.event(id) else { return self.note_truncated_history() };
+        if self.try_explain_rejection(event) {
+            return;
+        }
+        match event.kind {
+            EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => {
+                self.explain_election_win(event, &role_state)
+            }
+            EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => self.explain_candidacy(event),
+            EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. } => self.explain_message_loss(event),
+            EventKind::ClientResponse { id: read, response: Response::Read { .. } } => self.explain_read(event, read),
+            _ => self.trace_causes(Some(id)),
+        }
+    }
+
+    /// Explains the last corrupting write: the data it damaged, why the store accepted it, and its causes.
+    pub(super) fn explain_corruption(&mut self) {
+        let kernel = self.sim.kernel();
+        let Some(worst) = kernel.store.last_corruption else { return self.add_note(t!("why-store-intact")) };
+        self.add_note(store_writes::describe_corruption(kernel.workload.job, &worst).unwrap_or_default());
+        self.add_note(store_writes::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
+        self.trace_causes(Some(worst.event));
+    }
+
+    /// Adds an event and its chain of causes, stopping at an action or a timeout.
+    pub(super) fn trace_causes(&mut self, from: Option<EventId>) {
+        let mut next = from;
+        let mut arrived = false;
+        while let Some(id) = next {
+            if self.steps.len() >= MAX_STEPS {
+                return;
+            }
+            let Some(event) = self.event(id) else { return self.note_truncated_history() };
+            // Skip completed disk writes, and the sending of a message whose arrival or loss is already listed.
+            let is_redundant = arrived && matches!(event.kind, EventKind::Sent { .. })
+                || matches!(event.kind, EventKind::Persisted { .. });
+            if !is_redundant {
+                self.add_event(id);
+            }
+            arrived =
+                matches!(event.kind, EventKind::Delivered { .. } | EventKind::Queued { .. } | EventKind::Lost { .. });
+            match event.kind {
+                EventKind::Action { .. } => return,
+                EventKind::TimerFired { .. } => return self.explain_timeout(event),
+                _ => next = event.cause,
+            }
+        }
+    }
+
+    /// Explains a timeout: the event that set the timer, and why no heartbeat arrived in time.
+    fn explain_timeout(&mut self, fired: &'a Event) {
+        let Some(setter) = fired.cause.and_then(|cause| self.event(cause)) else { return };
+        if is_timer(Some(setter)) {
+            // A periodic timer needs no explanation.
+            return;
+        }
+        let waited = format_duration(fired.at - setter.at);
+        self.add_event_with_remark(setter.id, t!("why-timer-started", duration = waited));
+        let Some(leader) = self.last_followed_leader(fired.process, fired.id) else { return };
+        let mut lost: Option<&Event> = None;
+        let mut more_lost = 0;
+        for event in self.events_between(setter.id, fired.id) {
+            let went_down =
+                matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. }) && event.process == leader;
+            let stepped_down = event.process == leader
+                && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role != Role::Leader);
+            if went_down || stepped_down {
+                match self.causing_action(event) {
+                    Some(action) => self.add_event(action.id),
+                    None => self.add_event(event.id),
+                }
+            } else if is_lost(event, leader, fired.process) {
+                more_lost += usize::from(lost.is_some());
+                lost = lost.or(Some(event));
+            }
+        }
+        if let Some(event) = lost {
+            let remark = match more_lost {
+                0 => String::new(),
+                1 => t!("why-one-more-lost").into(),
+                count => t!("why-more-lost", count = spell_count(count)),
+            };
+            self.add_event_with_remark(event.id, remark);
+            self.add_loss_cause(event);
+            return;
+        }
+        self.add_earlier_outage(leader, setter.id);
+    }
+
+    /// Adds the crash or pause of a process that was already down or paused at `end`.
+    fn add_earlier_outage(&mut self, process: ProcessId, end: EventId) {
+        let last = self.find_last_before(end, |event| {
+            event.process == process
+                && matches!(
+                    event.kind,
+                    EventKind::Crashed
+                        | EventKind::Paused { .. }
+                        | EventKind::Started { .. }
+                        | EventKind::Resumed { .. }
+                )
+        });
+        if let Some(event) = last.filter(|event| matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })) {
+            match self.causing_action(event) {
+                Some(action) => self.add_event(action.id),
+                None => self.add_event(event.id),
+            }
+        }
+    }
+
+    /// The last leader other than itself that the process followed before `end`.
+    pub(super) fn last_followed_leader(&self, process: ProcessId, end: EventId) -> Option<ProcessId> {
+        let followed_leader = |event: &Event| match event.kind {
+            EventKind::RoleChanged(role_state) if event.process == process => {
+                role_state.leader.filter(|&leader| leader != process)
+            }
+            _ => None,
+        };
+        self.find_last_before(end, |event| followed_leader(event).is_some()).and_then(followed_leader)
+    }
+
+    /// The action event that directly caused `event`, if any.
+    pub(super) fn causing_action(&self, event: &Event) -> Option<&'a Event> {
+        event.cause.and_then(|cause| self.event(cause)).filter(|cause| matches!(cause.kind, EventKind::Action { .. }))
+    }
+
+    pub(super) fn explain_message_loss(&mut self, event: &'a Event) {
+        self.add_event(event.id);
+        self.add_loss_cause(event);
+        let sent = match event.kind {
+            EventKind::Lost { .. } => event.cause,
+            _ => Some(event.id),
+        };
+        self.trace_causes(sent.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
+    }
+
+    /// Adds the action or outage that caused a message to be lost.
+    fn add_loss_cause(&mut self, lost: &Event) {
+        let (Some(message), Some(loss)) = (message_of(lost), loss_of(lost)) else { return };
+        let (from, to) = (message.from, message.to);
+        let action = match loss {
+            LossReason::LinkCut | LossReason::ConnectionReset => self.last_partition(from, to, lost.id),
+            LossReason::Dropped => self.find_last_action(lost.id, |action| matches!(action.fault, Fault::Drop(_))),
+            LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),
+            LossReason::Random => None,
+        };
+        if let Some(action) = action {
+            self.add_event(action.id);
+        }
+    }
+
+    /// The latest action before `end` that isolated either process, partitioned the network or cut any link.
+    pub(super) fn last_partition(&self, one: ProcessId, other: ProcessId, end: EventId) -> Option<&'a Event> {
+        let separates = |action: &Action| match &action.fault {
+            Fault::Isolate(_) => action.target.is_some_and(|target| target == one || target == other),
+            Fault::Partition(_) | Fault::CutLink { .. } => true,
+            _ => false,
+        };
+        self.find_last_action(end, separates)
+    }
+
+    pub(super) fn find_last_action(&self, end: EventId, predicate: impl Fn(&Action) -> bool) -> Option<&'a Event> {
+        self.find_last_before(end, |event| self.action(event).is_some_and(&predicate))
+    }
+
+    /// Explains how a node became leader: the deciding event, the other votes and the cause of its candidacy.
+    pub(super) fn explain_election_win(&mut self, win: &'a Event, role_state: &RoleState) {
+        self.add_election_win(win);
+        let candidacy = self.candidacy_start(win.process, win.id);
+        let trigger = self.trigger_of(win);
+        if let Some(trigger) = trigger.filter(|trigger| !matches!(trigger.kind, EventKind::RoleChanged(_))) {
+            if matches!(trigger.kind, EventKind::Persisted { .. }) {
+                self.add_note(t!("why-disk-write-finished"));
+            } else {
+                self.add_event(trigger.id);
+            }
+            self.add_other_votes(trigger, candidacy.map_or(0, |candidacy| candidacy.id), role_state);
+        }
+        match candidacy {
+            Some(candidacy) => self.explain_candidacy(candidacy),
+            None => self.trace_causes(trigger.and_then(|trigger| trigger.cause)),
+        }
+    }
+
+    /// Adds an election win and cites the rule for winning. In Raft and Paxos the recorded rule is a later one, because
+    /// the new leader starts working in the same step.
+    pub(super) fn add_election_win(&mut self, win: &Event) {
+        let rule = self.rule_for(RuleTopic::Winning).filter(|rule| matches!(rule.prefix, 'R' | 'P'));
+        self.add_event_with_rule(win.id, rule);
+    }
+
+    fn add_other_votes(&mut self, deciding_event: &'a Event, since: EventId, role_state: &RoleState) {
+        let Some(decisive) = message_of(deciding_event) else { return };
+        let won_term = role_state.term.map(|won_term| won_term.number);
+        let is_grant = |event: &&Event| {
+            matches!(event.kind, EventKind::Delivered { .. }) && event.process == deciding_event.process && {
+                let message = message_of(event).unwrap_or(decisive);
+                let is_other_reply = message.kind == decisive.kind && message.from != decisive.from;
+                let is_granted = self.message_field(&message, "granted").is_none_or(|granted| granted == 1);
+                let is_same_term = self.message_field(&message, "term").is_none_or(|term| Some(term) == won_term);
+                is_other_reply
+                    && is_granted
+                    && is_same_term
+                    && event.reason.is_none_or(|reason| reason.0.starts_with("needs"))
+            }
+        };
+        let mut voters: Vec<(ProcessId, EventId)> = Vec::new();
+        for event in self.events_between(since, deciding_event.id).filter(is_grant) {
+            let from = message_of(event).map_or(event.process, |message| message.from);
+            if !voters.iter().any(|(voter, _)| *voter == from) {
+                voters.push((from, event.id));
+            }
+        }
+        for (_, event) in voters.into_iter().rev().take(MAX_LISTED_VOTERS) {
+            self.add_event(event);
+        }
+    }
+
+    /// Explains why a node started an election.
+    pub(super) fn explain_candidacy(&mut self, candidacy: &'a Event) {
+        self.add_event(candidacy.id);
+        self.trace_causes(candidacy.cause);
+    }
+}
+
+fn loss_of(event: &Event) -> Option<LossReason> {
+    match event.kind {
+        EventKind::Lost { reason: loss, .. } => Some(loss),
+        EventKind::Sent { loss: lost, .. } => lost,
+        _ => None,
+    }
+}
+
+fn is_lost(event: &Event, from: ProcessId, to: ProcessId) -> bool {
+    loss_of(event).is_some() && message_of(event).is_some_and(|message| message.from == from && message.to == to)
+}

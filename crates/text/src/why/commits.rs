@@ -1,0 +1,117 @@
+//! Explains why an entry is not committed: which nodes have it, why the others don't, and what else a commit requires.
+
+use super::explainer::{Explainer, message_of};
+use super::state_rules::RuleTopic;
+use crate::formatting::{format_duration, format_nodes, format_number};
+use crate::t;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Term;
+use conclave_engine::sim::event::{Event, EventKind};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::network::message::Purpose;
+
+impl<'a> Explainer<'a> {
+    /// Explains how far the entry at `index` (1-based) in the process's log is from being committed.
+    pub(super) fn explain_commit_status(&mut self, process: ProcessId, index: u64) {
+        let Some((term, is_committed)) = self.entry(process, index) else {
+            return self.add_note(t!("why-entry-gone", node = process, index = format_number(index)));
+        };
+        if is_committed {
+            return self.add_note_with_rule(
+                t!("why-entry-committed", node = process, index = format_number(index)),
+                self.rule_for(RuleTopic::Committing),
+            );
+        }
+        let has_entry = |node: &ProcessId| self.entry(*node, index).is_some_and(|(other_term, _)| other_term == term);
+        let members = self.sim.kernel().members;
+        let voters = self.nodes().filter(|&node| members.may_vote(node));
+        let (holders, others): (Vec<ProcessId>, Vec<ProcessId>) = voters.partition(has_entry);
+        let quorum = members.quorum();
+        self.add_note_with_rule(
+            t!(
+                "why-entry-replicas",
+                index = format_number(index),
+                term = self.words.term(term),
+                nodes = format_nodes(&holders),
+                count = holders.len(),
+                total = members.voters.len(),
+                quorum
+            ),
+            self.rule_for(RuleTopic::Committing),
+        );
+        if let Some(informed_node) = self.node_aware_of_commit(process, index) {
+            self.add_note(t!("why-commit-not-propagated", other = informed_node, node = process));
+        } else if members.is_majority(holders.iter().copied().collect()) {
+            self.explain_pending_commit(process, term);
+        }
+        for other in others {
+            self.explain_missing_entry(other, process);
+        }
+    }
+
+    /// A node that knows that the process's entry at `index` is committed.
+    pub(super) fn node_aware_of_commit(&self, process: ProcessId, index: u64) -> Option<ProcessId> {
+        let (term, _) = self.entry(process, index)?;
+        self.nodes().find(|&node| self.entry(node, index) == Some((term, true)))
+    }
+
+    /// The term of the process's entry at `index`, and whether the process knows that it is committed.
+    fn entry(&self, process: ProcessId, index: u64) -> Option<(Term, bool)> {
+        let inspection = self.sim.inspect(process);
+        let offset = usize::try_from(index.checked_sub(inspection.log_start)?).ok()?;
+        inspection.log.get(offset).filter(|cell| cell.prefix == ' ').map(|cell| (cell.term, cell.settled))
+    }
+
+    /// Explains why an entry that a majority has stored is not yet known to be committed.
+    fn explain_pending_commit(&mut self, process: ProcessId, term: Term) {
+        if !self.is_leader(process) {
+            return self.add_note(t!("why-follower-learns-commit", node = process));
+        }
+        let leader_term = self.role_state(process).term;
+        if leader_term.is_some_and(|leader_term| leader_term > term) {
+            let leader_term = leader_term.map_or_else(String::new, |leader_term| self.words.term(leader_term));
+            return self.add_note(t!(
+                "why-entry-from-earlier-term",
+                term_word = self.words.term_word(),
+                node = process,
+                leader_term = leader_term
+            ));
+        }
+        self.add_note(t!("why-too-few-acks", node = process));
+    }
+
+    /// Explains why `other` lacks an entry, based on the last message that `from` sent it.
+    fn explain_missing_entry(&mut self, other: ProcessId, from: ProcessId) {
+        if self.status(other) == Status::Down {
+            self.add_note(t!("why-node-down", node = other));
+            return;
+        }
+        let flights = self.sim.kernel().flights.iter();
+        let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight).find(|flight| {
+            flight.message.from == from
+                && flight.message.to == other
+                && self.has_purpose(&flight.message, Purpose::Replication)
+        });
+        if let Some(flight) = in_flight {
+            let remaining = format_duration(flight.arrives_at.saturating_sub(self.sim.now()));
+            return self.add_event_with_remark(flight.sent_event, t!("why-arrives-in", duration = remaining));
+        }
+        let lost = self.find_last(|event: &Event| {
+            matches!(event.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. })
+                && message_of(event).is_some_and(|message| message.from == from && message.to == other)
+        });
+        let is_cut = self.sim.kernel().network.is_cut(from, other);
+        match lost.filter(|_| is_cut) {
+            Some(lost) => {
+                self.add_event(lost.id);
+                if let Some(cut) = self.last_partition(from, other, lost.id) {
+                    self.add_event(cut.id);
+                }
+            }
+            None if is_cut => self.add_note(t!("why-link-cut", from, to = other)),
+            None if self.status(other) == Status::Paused => self.add_note(t!("why-node-paused", node = other)),
+            None => self.add_note(t!("why-entry-not-replicated", node = other)),
+        }
+    }
+}

@@ -1,0 +1,25 @@
+//! Explains why a running node is not eligible to lead: a configured limit excludes it.
+
+use super::explainer::Explainer;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::event::Event;
+use conclave_engine::sim::rule::Rule;
+
+/// The reason id of each limit, and the rule that imposes it.
+const LIMITS: [(&str, Rule); 2] = [("lags_too_far", Rule::new('L', 10)), ("too_few_answer", Rule::new('B', 10))];
+
+impl Explainer<'_> {
+    /// Adds the last time a limit blocked this process since the previous tenure ended.
+    pub(super) fn explain_ineligibility(&mut self, process: ProcessId) {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        let leaderless_since = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);
+        let find_limit =
+            |event: &Event| LIMITS.iter().find(|(id, _)| event.reason.is_some_and(|reason| reason.0 == *id));
+        let blocked = self
+            .find_last(|event| event.process == process && event.at >= leaderless_since && find_limit(event).is_some());
+        if let Some(blocked) = blocked.filter(|_| self.status(process) == Status::Up) {
+            self.add_event_with_rule(blocked.id, find_limit(blocked).map(|(_, rule)| *rule));
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! Builds an explanation step by step, and provides the history queries that all explanations share.
+
+use super::state_rules::RuleTopic;
+use crate::event_text::{describe_event, message_kind};
+use crate::lookup::{Words, sentence_case};
+use crate::rule_text::RuleText;
+use crate::t;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
+use conclave_engine::sim::fencing::store::FencingMode;
+use conclave_engine::sim::history::Action;
+use conclave_engine::sim::network::message::{ABSENT, Purpose};
+use conclave_engine::sim::rule::Rule;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+
+/// One step of an explanation. A step with an event links to that event; a step without one describes the current
+/// state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Step {
+    pub event: Option<EventId>,
+    pub at: Option<Micros>,
+    pub text: String,
+    pub rule: Option<RuleText>,
+}
+
+/// The answer to a question: the immediate cause first, then earlier causes.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Explanation {
+    pub question: String,
+    pub steps: Vec<Step>,
+}
+
+/// No events are added to an explanation that has this many steps, to keep it readable.
+pub(super) const MAX_STEPS: usize = 14;
+
+/// Collects the steps of one explanation.
+pub(super) struct Explainer<'a> {
+    pub words: &'a Words,
+    pub sim: &'a dyn Simulation,
+    pub steps: Vec<Step>,
+}
+
+impl<'a> Explainer<'a> {
+    pub fn new(words: &'a Words, sim: &'a dyn Simulation) -> Explainer<'a> {
+        Explainer { words, sim, steps: Vec::new() }
+    }
+
+    /// Adds a sentence about the current state.
+    pub fn add_note(&mut self, text: impl Into<String>) {
+        self.add_note_with_rule(text, None);
+    }
+
+    /// Adds a sentence about the current state and cites the rule behind it.
+    pub fn add_note_with_rule(&mut self, text: impl Into<String>, rule: Option<Rule>) {
+        let rule = self.cite(rule);
+        self.steps.push(Step { event: None, at: None, text: text.into(), rule });
+    }
+
+    /// Adds an event with its recorded reason and rule, unless the explanation already has it.
+    pub fn add_event(&mut self, id: EventId) {
+        self.add_event_with_remark(id, String::new());
+    }
+
+    /// Adds an event and cites `rule`, if given, instead of the last rule applied in the event's step.
+    pub fn add_event_with_rule(&mut self, id: EventId, rule: Option<Rule>) {
+        self.push_event(id, String::new(), rule);
+    }
+
+    /// Adds an event followed by a remark.
+    pub fn add_event_with_remark(&mut self, id: EventId, remark: String) {
+        self.push_event(id, remark, None);
+    }
+
+    fn push_event(&mut self, id: EventId, remark: String, rule: Option<Rule>) {
+        if self.steps.len() >= MAX_STEPS || self.has_event(id) {
+            return;
+        }
+        let Some(event) = self.event(id) else { return self.note_truncated_history() };
+        let mut text = describe_event(self.words, self.sim, event).text;
+        if let Some(reason) = event.reason {
+            text += &format!(" {}.", sentence_case(&self.words.name("reason", reason.0)));
+        }
+        if !remark.is_empty() {
+            text += &format!(" {remark}");
+        }
+        let deciding_rule = rule
+            .or_else(|| self.step_down_rule(event))
+            .or(event.rule)
+            .or_else(|| self.trigger_of(event).and_then(|trigger| trigger.rule));
+        // Without fencing the store accepts every write, so no fencing rule applies.
+        let fenced = self.sim.kernel().store.config.fencing != FencingMode::Off;
+        let rule = self.cite(deciding_rule.filter(|rule| rule.prefix != 'F' || fenced));
+        self.steps.push(Step { event: Some(id), at: Some(event.at), text, rule });
+    }
+
+    /// The rule that made a leader step down for a higher term. The recorded rule is a different one, because the node
+    /// goes on to reply in the same step.
+    fn step_down_rule(&self, event: &Event) -> Option<Rule> {
+        let EventKind::RoleChanged(role_state) = event.kind else { return None };
+        let ended = self.sim.kernel().metrics.tenure_ended_at(event.process, event.at)?;
+        self.rule_for(RuleTopic::SteppingDown)
+            .filter(|_| role_state.role != Role::Leader && role_state.term > ended.term)
+    }
+
+    pub fn has_event(&self, id: EventId) -> bool {
+        self.steps.iter().any(|step| step.event == Some(id))
+    }
+
+    /// Notes that the cause is older than the retained history.
+    pub fn note_truncated_history(&mut self) {
+        if self.steps.last().is_none_or(|step| step.text != t!("why-history-truncated")) {
+            self.add_note(t!("why-history-truncated"));
+        }
+    }
+
+    /// The text of a rule, unless the explanation already cites it.
+    fn cite(&self, rule: Option<Rule>) -> Option<RuleText> {
+        let text = self.words.rule(rule?)?;
+        let is_cited = self.steps.iter().any(|step| step.rule.is_some_and(|cited| cited.rule == text.rule));
+        (!is_cited).then_some(text)
+    }
+
+    pub fn event(&self, id: EventId) -> Option<&'a Event> {
+        self.sim.history().event(id)
+    }
+
+    /// The event that triggered the simulation step containing `event`.
+    pub fn trigger_of(&self, event: &'a Event) -> Option<&'a Event> {
+        if event.starts_step { Some(event) } else { event.cause.and_then(|cause| self.event(cause)) }
+    }
+
+    /// The latest matching event before `end`.
+    pub fn find_last_before(&self, end: EventId, predicate: impl Fn(&Event) -> bool) -> Option<&'a Event> {
+        let history = self.sim.history();
+        let newer_events = history.end().saturating_sub(end) as usize;
+        history.events().rev().skip(newer_events).find(|event| predicate(event))
+    }
+
+    /// The latest matching event in the history.
+    pub fn find_last(&self, predicate: impl Fn(&Event) -> bool) -> Option<&'a Event> {
+        self.find_last_before(EventId::MAX, predicate)
+    }
+
+    /// The events strictly between `from` and `end`, oldest first.
+    pub fn events_between(&self, from: EventId, end: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let history = self.sim.history();
+        (from.saturating_add(1).max(history.first())..end.min(history.end())).filter_map(move |id| history.event(id))
+    }
+
+    pub fn status(&self, process: ProcessId) -> Status {
+        self.sim.kernel().statuses[self.sim.kernel().topology.slot(process)]
+    }
+
+    pub fn role_state(&self, process: ProcessId) -> &'a RoleState {
+        &self.sim.kernel().role_states[self.sim.kernel().topology.slot(process)]
+    }
+
+    pub fn is_leader(&self, process: ProcessId) -> bool {
+        self.status(process) != Status::Down && self.role_state(process).role == Role::Leader
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        self.sim.kernel().topology.nodes()
+    }
+
+    /// The last event before `end` in which the process took on `role`.
+    pub fn last_role_change(&self, process: ProcessId, end: EventId, role: Role) -> Option<&'a Event> {
+        self.find_last_before(end, |event| {
+            event.process == process
+                && matches!(event.kind, EventKind::RoleChanged(role_state) if role_state.role == role)
+        })
+    }
+
+    /// The event that began the process's current tenure as leader.
+    pub fn leadership_start(&self, process: ProcessId) -> Option<&'a Event> {
+        let mut start: Option<&'a Event> = None;
+        for event in self.sim.history().events().rev().filter(|event| event.process == process) {
+            match event.kind {
+                EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => start = Some(event),
+                EventKind::RoleChanged(_) | EventKind::Started { .. } => break,
+                _ => {}
+            }
+        }
+        start
+    }
+
+    /// The event that began the process's last candidacy before `end`.
+    pub fn candidacy_start(&self, process: ProcessId, end: EventId) -> Option<&'a Event> {
+        let mut start: Option<&'a Event> = None;
+        let history = self.sim.history();
+        let newer_events = history.end().saturating_sub(end) as usize;
+        for event in history.events().rev().skip(newer_events).filter(|event| event.process == process) {
+            match event.kind {
+                EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
+                    // A candidacy triggered by another timeout counts as a new one.
+                    let is_retry = start.is_some_and(|later: &Event| is_timer(self.trigger_of(later)));
+                    if is_retry {
+                        break;
+                    }
+                    start = Some(event);
+                }
+                EventKind::RoleChanged(_) | EventKind::Started { .. } if start.is_some() => break,
+                _ => {}
+            }
+        }
+        start
+    }
+
+    /// The value of a message's field, if present.
+    pub fn message_field(&self, message: &MessageRef, name: &str) -> Option<u64> {
+        let kind = message_kind(self.sim, message.kind)?;
+        let index = kind.fields.iter().position(|field| *field == name)?;
+        message.values.get(index).copied().filter(|number| *number != ABSENT)
+    }
+
+    pub fn has_purpose(&self, message: &MessageRef, purpose: Purpose) -> bool {
+        message_kind(self.sim, message.kind).is_some_and(|kind| kind.has_purpose(purpose))
+    }
+
+    /// The action that an event records, if any.
+    pub fn action(&self, event: &Event) -> Option<&'a Action> {
+        match event.kind {
+            EventKind::Action { index } => self.sim.history().actions.get(index as usize),
+            _ => None,
+        }
+    }
+
+    /// The value of a Boolean setting on a process. `None` if the protocol has no such setting.
+    pub fn bool_setting(&self, process: ProcessId, id: &str) -> Option<bool> {
+        let field = self.sim.setting_fields().iter().find(|field| field.id == id)?;
+        match self.sim.setting(process, field.key) {
+            conclave_engine::sim::config::settings::Value::Bool(on) => Some(on),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn is_timer(event: Option<&Event>) -> bool {
+    event.is_some_and(|event| matches!(event.kind, EventKind::TimerFired { .. }))
+}
+
+/// The message that an event is about.
+pub(super) fn message_of(event: &Event) -> Option<MessageRef> {
+    match event.kind {
+        EventKind::Sent { message, .. }
+        | EventKind::Delivered { message }
+        | EventKind::Queued { message }
+        | EventKind::Lost { message, .. } => Some(message),
+        _ => None,
+    }
+}

@@ -1,0 +1,66 @@
+//! Explains why an invariant holds, was violated or is not guaranteed.
+
+use super::explainer::Explainer;
+use crate::formatting::format_number;
+use crate::headline::describe_violation;
+use crate::t;
+use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::EventKind;
+
+/// Says how often an invariant that holds has been checked.
+pub fn describe_checks(checks: u64) -> String {
+    match checks {
+        0 => t!("why-property-unchecked").into(),
+        1 => t!("why-property-checked-once").into(),
+        times => t!("why-property-checked", count = format_number(times)),
+    }
+}
+
+impl Explainer<'_> {
+    pub(super) fn explain_invariant(&mut self, index: usize) {
+        let Some(invariant) = self.sim.invariants().get(index).copied() else { return };
+        match invariant.verdict {
+            Verdict::Holds => self.add_note(describe_checks(invariant.checks)),
+            Verdict::NotGuaranteed => self.add_note(t!("why-property-never-guaranteed")),
+            Verdict::Violated(violation) => self.explain_violation(&invariant, violation),
+            Verdict::Voided { at, process, violation: later_violation } => {
+                self.add_note(t!("why-property-needs-durability", node = process));
+                let wipe = self
+                    .find_last(|event| event.at == at && event.process == process && event.kind == EventKind::Wiped);
+                if let Some(wipe) = wipe {
+                    self.trace_causes(Some(wipe.id));
+                }
+                if let Some(violation) = later_violation {
+                    self.explain_violation(&invariant, violation);
+                }
+            }
+            Verdict::Suspended { reason, violation: later_violation, .. } => {
+                self.add_note(t!("why-property-suspended", reason = self.words.suspension_reason(reason)));
+                if let Some(violation) = later_violation {
+                    self.explain_violation(&invariant, violation);
+                }
+            }
+        }
+    }
+
+    /// Adds the violating event, its causes, and the elections that the nodes involved had won.
+    fn explain_violation(&mut self, invariant: &InvariantStatus, violation: Violation) {
+        if let Some(line) = describe_violation(self.words, invariant) {
+            self.add_note(line);
+        }
+        let last = self.find_last_before(violation.event + 1, |event| event.at <= violation.at);
+        match last {
+            Some(event) => self.trace_causes(Some(event.id)),
+            None => self.note_truncated_history(),
+        }
+        let nodes: Vec<ProcessId> =
+            violation.processes.iter().flatten().copied().filter(|process| process.is_node()).collect();
+        for node in nodes {
+            if let Some(win) = self.last_role_change(node, violation.event + 1, Role::Leader) {
+                self.add_event(win.id);
+            }
+        }
+    }
+}

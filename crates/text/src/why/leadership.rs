@@ -1,0 +1,370 @@
+//! Explains why a node is or is not the leader, and why a cluster has no leader or several.
+
+use super::explainer::{Explainer, message_of};
+use super::state_rules::RuleTopic;
+use crate::formatting::{format_duration, format_nodes, spell_count};
+use crate::headline::{describe_next_timeout, headline, reachable_voters};
+use crate::t;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::inspection::{QuorumCount, VoterStatus};
+use conclave_engine::sim::network::in_flight::FlightState;
+
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_not_leader(&mut self, node: ProcessId) {
+        match self.status(node) {
+            Status::Down => {
+                self.add_note(t!("why-down-cannot-lead", node));
+                return self.add_outage(node);
+            }
+            Status::Paused => {
+                self.add_note(t!("why-paused-until-resumed", node));
+                self.add_outage(node);
+            }
+            Status::Up => self.explain_ineligibility(node),
+        }
+        match self.role_state(node).role {
+            Role::Candidate => self.explain_candidate(node),
+            _ => self.explain_follower(node),
+        }
+    }
+
+    /// Adds the node's last crash or pause, or the action that caused it.
+    fn add_outage(&mut self, node: ProcessId) {
+        let outage = self.find_last(|event| {
+            event.process == node && matches!(event.kind, EventKind::Crashed | EventKind::Paused { .. })
+        });
+        match outage {
+            Some(outage) => match self.causing_action(outage) {
+                Some(action) => self.add_event(action.id),
+                None => self.add_event(outage.id),
+            },
+            None => self.add_note(t!("why-history-no-crash", node)),
+        }
+    }
+
+    fn explain_follower(&mut self, node: ProcessId) {
+        let inspection = self.sim.inspect(node);
+        let role_state = *self.role_state(node);
+        match role_state.leader.filter(|&leader| leader != node) {
+            Some(leader) => {
+                let in_term = self.words.in_term(role_state.term);
+                self.add_note_with_rule(
+                    t!("why-follows-leader", node, leader, in_term = in_term),
+                    self.rule_for(RuleTopic::StartingElection),
+                );
+                let last_delivery = self.find_last(|event| {
+                    event.process == node
+                        && matches!(event.kind, EventKind::Delivered { message } if message.from == leader)
+                });
+                if let Some(last_delivery) = last_delivery {
+                    self.add_event(last_delivery.id);
+                }
+                if let Some(&predecessor) = inspection.waits_for.first() {
+                    self.add_note(t!("why-waits-for-predecessor", node = predecessor));
+                }
+            }
+            None => {
+                let text = match inspection.waits_for.first() {
+                    Some(predecessor) => t!("why-node-waits-for", node, other = predecessor),
+                    None => t!("why-no-known-leader", node),
+                };
+                self.add_note_with_rule(text, self.rule_for(RuleTopic::StartingElection));
+            }
+        }
+        if let Some(deadline) = inspection.timer_progress.filter(|deadline| deadline.due_at >= self.sim.now()) {
+            let timer = self.sim.timer_names().get(usize::from(deadline.timer)).copied().unwrap_or("timer");
+            let remaining = format_duration(deadline.due_at - self.sim.now());
+            self.add_note(t!("why-timer-expires", timer = self.words.name("timer", timer), duration = remaining));
+        }
+        // For a former leader or candidate, show when it became a follower.
+        let role_change =
+            self.find_last(|event| event.process == node && matches!(event.kind, EventKind::RoleChanged(_)));
+        if let Some(role_change) = role_change.filter(|role_change| !self.has_event(role_change.id)) {
+            self.add_event(role_change.id);
+            self.trace_causes(role_change.cause);
+        }
+    }
+
+    /// Explains a candidate's vote count and each vote that it is still missing.
+    fn explain_candidate(&mut self, node: ProcessId) {
+        let inspection = self.sim.inspect(node);
+        let Some(candidacy) = self.candidacy_start(node, EventId::MAX) else { return self.note_truncated_history() };
+        // The vote requests were sent in the same step, before the role change was recorded.
+        let since = self.trigger_of(candidacy).map_or(candidacy.id, |trigger| trigger.id);
+        match &inspection.quorum {
+            Some(tally) => {
+                let granted = tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count();
+                let unit = self.words.name("bench", tally.label_id);
+                self.add_note_with_rule(
+                    t!("why-vote-count", node, count = granted, needed = tally.needed, unit = unit),
+                    self.rule_for(RuleTopic::Winning),
+                );
+                self.explain_missing_votes(node, tally, since);
+            }
+            None => {
+                self.add_note_with_rule(t!("why-election-in-progress", node), self.rule_for(RuleTopic::Winning));
+                if let Some(&awaited) = inspection.waits_for.first() {
+                    self.add_note(t!("why-candidate-waits-for", node = awaited));
+                }
+            }
+        }
+        self.explain_candidacy(candidacy);
+    }
+
+    fn explain_missing_votes(&mut self, node: ProcessId, tally: &QuorumCount, since: EventId) {
+        for &(voter, vote) in &tally.voters {
+            if voter == node && vote != VoterStatus::Counted {
+                self.add_note(t!("why-own-vote-not-persisted"));
+            } else if voter != node && vote != VoterStatus::Counted {
+                self.explain_missing_vote(node, voter, since);
+            }
+        }
+    }
+
+    /// Explains a missing vote from the last request or reply between the candidate and the voter.
+    fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
+        let flights = self.sim.kernel().flights.iter();
+        let mut in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);
+        let between = |from, to| {
+            move |flight: &&conclave_engine::sim::network::in_flight::Flight| {
+                flight.message.from == from && flight.message.to == to
+            }
+        };
+        let now = self.sim.now();
+        if let Some(flight) = in_flight.clone().find(between(voter, node)) {
+            let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
+            return self.add_event_with_remark(flight.sent_event, remark);
+        }
+        if let Some(flight) = in_flight.find(between(node, voter)) {
+            let remark = t!("why-arrives-in", duration = format_duration(flight.arrives_at.saturating_sub(now)));
+            return self.add_event_with_remark(flight.sent_event, remark);
+        }
+        let is_exchanged = |event: &&Event| {
+            message_of(event).is_some_and(|message| {
+                message.from == node && message.to == voter || message.from == voter && message.to == node
+            })
+        };
+        let last = self.events_between(since, EventId::MAX).filter(is_exchanged).last();
+        let Some(last) = last else {
+            return self.add_note(t!("why-no-reply", node = voter));
+        };
+        let is_lost = matches!(last.kind, EventKind::Lost { .. } | EventKind::Sent { loss: Some(_), .. });
+        if self.status(voter) == Status::Down {
+            self.add_note(t!("why-node-down", node = voter));
+            self.add_outage(voter);
+        } else if is_lost {
+            self.add_event(last.id);
+            if let Some(message) = message_of(last)
+                && let Some(cut) = self.last_partition(message.from, message.to, last.id)
+                && self.sim.kernel().network.is_cut(message.from, message.to)
+            {
+                self.add_event(cut.id);
+            }
+        } else if let Some(rejection) = self.last_rejection_by(node, voter, since) {
+            let reason = self.reason_sentence(rejection);
+            let remark =
+                if reason.is_empty() { String::new() } else { t!("why-request-rejected", node = voter, reason) };
+            self.add_event_with_remark(rejection.id, remark);
+        } else {
+            self.add_event(last.id);
+        }
+    }
+
+    fn last_rejection_by(&self, candidate: ProcessId, voter: ProcessId, since: EventId) -> Option<&'a Event> {
+        self.events_between(since, EventId::MAX)
+            .filter(|event| event.process == voter && self.is_rejected_request(event))
+            .filter(|event| message_of(event).is_some_and(|message| message.from == candidate))
+            .last()
+    }
+
+    /// Explains how a node became leader and, if it is stale, why it has not stepped down.
+    pub(super) fn explain_leader(&mut self, node: ProcessId) {
+        let Some(win) = self.leadership_start(node) else { return self.note_truncated_history() };
+        let new_leader = self.nodes().filter(|&other| other != node && self.is_leader(other)).find(|&other| {
+            self.role_state(other).term > self.role_state(node).term
+                || self.leadership_start(other).is_some_and(|later| later.id > win.id)
+        });
+        if let Some(new_leader) = new_leader {
+            self.explain_stale_leader(node, new_leader, win);
+        }
+        if self.status(node) == Status::Paused {
+            self.add_note(t!("why-paused-unaware", node));
+            self.add_outage(node);
+        }
+        match win.kind {
+            EventKind::RoleChanged(role_state) if new_leader.is_none() => self.explain_election_win(win, &role_state),
+            _ => self.add_election_win(win),
+        }
+    }
+
+    fn explain_stale_leader(&mut self, node: ProcessId, new_leader: ProcessId, win: &'a Event) {
+        self.add_note_with_rule(
+            t!("why-unaware-of-new-leader", node, leader = new_leader),
+            self.rule_for(RuleTopic::StayingLeader),
+        );
+        if let Some(later) = self.leadership_start(new_leader) {
+            self.add_election_win(later);
+        }
+        let reachable_from: Vec<ProcessId> =
+            self.nodes().filter(|&other| other != node && self.can_send(other, node)).collect();
+        self.add_note(match reachable_from.as_slice() {
+            [] => t!("why-unreachable", node),
+            reachable_from => t!("why-still-reachable", node, others = format_nodes(reachable_from)),
+        });
+        match self.bool_setting(node, "check_quorum") {
+            Some(false) => self.add_note(t!("why-check-quorum-off")),
+            Some(true) => self.add_note(t!("why-check-quorum-on")),
+            None => {}
+        }
+        let cut = self
+            .last_partition(node, new_leader, EventId::MAX)
+            .filter(|cut| cut.id > win.id || !self.can_send(new_leader, node));
+        if let Some(cut) = cut.filter(|_| !self.can_send(new_leader, node)) {
+            self.add_event(cut.id);
+        }
+    }
+
+    fn can_send(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.status(from) == Status::Up && !self.sim.kernel().network.is_cut(from, to)
+    }
+
+    pub(super) fn explain_multiple_leaders(&mut self) {
+        let leaders: Vec<ProcessId> = self.nodes().filter(|&node| self.is_leader(node)).collect();
+        if leaders.len() < 2 {
+            return self.add_note(t!("why-at-most-one-leader"));
+        }
+        let summary = headline(self.words, self.sim);
+        self.add_note(t!(
+            "why-multiple-leaders",
+            count = spell_count(leaders.len()),
+            nodes = format_nodes(&leaders),
+            details = summary.details
+        ));
+        let mut by_age: Vec<(EventId, ProcessId)> =
+            leaders.iter().filter_map(|&leader| Some((self.leadership_start(leader)?.id, leader))).collect();
+        insertion_sort_by_key(&mut by_age, |&(event, _)| event);
+        let (Some(&(_, oldest)), Some(&(_, newest))) = (by_age.first(), by_age.last()) else {
+            return self.note_truncated_history();
+        };
+        if let Some(win) = self.leadership_start(oldest) {
+            self.explain_stale_leader(oldest, newest, win);
+            if self.status(oldest) == Status::Paused {
+                self.add_outage(oldest);
+            }
+            self.add_election_win(win);
+        }
+        if let Some(candidacy) = self.leadership_start(newest).and_then(|win| self.candidacy_start(newest, win.id)) {
+            self.explain_candidacy(candidacy);
+        }
+    }
+
+    pub(super) fn explain_no_leader(&mut self) {
+        let kernel = self.sim.kernel();
+        let voters = kernel.members.voters;
+        let total = voters.len();
+        let up = self.nodes().filter(|&node| self.status(node) == Status::Up && voters.contains(node)).count();
+        let best = self
+            .nodes()
+            .filter(|&node| self.status(node) == Status::Up)
+            .map(|node| reachable_voters(self.sim, node))
+            .max();
+        let quorum = kernel.members.quorum();
+        let needs_majority = self.words.requires_majority() && kernel.topology.servers == 0;
+        if needs_majority && up < quorum {
+            let members =
+                if total == usize::from(kernel.topology.nodes) { t!("headline-nodes") } else { t!("headline-voters") };
+            self.add_note_with_rule(
+                t!("why-too-few-up", up, total, members = members, quorum),
+                self.rule_for(RuleTopic::Winning),
+            );
+            let unavailable: Vec<ProcessId> =
+                self.nodes().filter(|&node| self.status(node) != Status::Up && voters.contains(node)).collect();
+            unavailable.into_iter().for_each(|node| self.add_outage(node));
+            return;
+        }
+        if needs_majority && let Some(best) = best.filter(|&best| best < quorum) {
+            self.add_note_with_rule(
+                t!("why-too-few-connected", count = best, total, quorum),
+                self.rule_for(RuleTopic::Winning),
+            );
+            let cut = self.find_last_action(EventId::MAX, |action| {
+                use conclave_engine::sim::faults::Fault;
+                matches!(action.fault, Fault::Isolate(_) | Fault::Partition(_) | Fault::CutLink { .. })
+            });
+            if let Some(cut) = cut {
+                self.add_event(cut.id);
+            }
+            return;
+        }
+        self.nodes().for_each(|node| self.explain_ineligibility(node));
+        if let Some(front_runner) = self.front_runner() {
+            self.explain_candidate(front_runner);
+        } else {
+            self.add_next_timeout();
+        }
+        self.explain_last_tenure_end();
+    }
+
+    /// The running candidate with the highest term and the most votes.
+    fn front_runner(&self) -> Option<ProcessId> {
+        let running = self
+            .nodes()
+            .filter(|&node| self.status(node) == Status::Up && self.role_state(node).role == Role::Candidate);
+        running.max_by_key(|&node| {
+            let tally = self.sim.inspect(node).quorum;
+            let granted =
+                tally.map_or(0, |tally| tally.voters.iter().filter(|(_, vote)| *vote == VoterStatus::Counted).count());
+            (self.role_state(node).term, granted, std::cmp::Reverse(node))
+        })
+    }
+
+    fn add_next_timeout(&mut self) {
+        let now = self.sim.now();
+        let up = self.nodes().filter(|&node| self.status(node) == Status::Up);
+        let deadlines =
+            up.filter_map(|node| self.sim.inspect(node).timer_progress.map(|deadline| (deadline.due_at, node)));
+        let first = deadlines.filter(|&(due, _)| due >= now).min();
+        match first {
+            Some((due, node)) => self.add_note_with_rule(
+                t!("why-no-candidate-yet", next = describe_next_timeout(self.words, self.sim, node, due - now)),
+                self.rule_for(RuleTopic::StartingElection),
+            ),
+            None => self.add_note(t!("why-no-candidate-or-timer")),
+        }
+    }
+
+    fn explain_last_tenure_end(&mut self) {
+        let tenures = &self.sim.kernel().metrics.tenures;
+        let ended = tenures.iter().rev().filter_map(|tenure| Some((tenure.until?, tenure.process))).max();
+        let Some((until, node)) = ended else {
+            let paused = self.nodes().find(|&node| self.is_leader(node) && self.status(node) == Status::Paused);
+            return match paused {
+                Some(paused) => {
+                    self.add_note(t!("why-leader-paused", node = paused));
+                    self.add_outage(paused);
+                }
+                None if tenures.is_empty() => self.add_note(t!("why-no-leader-so-far")),
+                None => {}
+            };
+        };
+        let ending = self.find_last(|event| {
+            event.at == until
+                && event.process == node
+                && matches!(event.kind, EventKind::Crashed | EventKind::RoleChanged(_))
+        });
+        if let Some(ending) = ending {
+            let action = self.causing_action(ending).filter(|_| ending.kind == EventKind::Crashed);
+            match action {
+                Some(action) => self.add_event(action.id),
+                None => {
+                    self.add_event(ending.id);
+                    self.trace_causes(ending.cause);
+                }
+            }
+        }
+    }
+}

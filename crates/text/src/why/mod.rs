@@ -1,0 +1,18 @@
+//! Answers "Why?" questions about a run with a chain of causes taken from its history.
+//! Each event records its cause and the rule that applied. States, such as "no leader" or "not committed", are
+//! explained from the requests, replies and network faults that led to them. Nothing here is specific to one scenario.
+
+pub mod causes;
+pub mod commits;
+pub mod eligibility;
+pub mod explainer;
+pub mod invariants;
+pub mod leadership;
+pub mod question;
+pub mod rejections;
+pub mod stale_reads;
+pub mod state_rules;
+
+pub use explainer::{Explanation, Step};
+pub use invariants::describe_checks;
+pub use question::{Question, explain, node_questions, question_text, run_question};

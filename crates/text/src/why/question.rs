@@ -1,0 +1,216 @@
+//! The questions that a user can ask about a run, a node, an event or an invariant, and the entry point that answers
+//! them.
+
+use super::explainer::{Explainer, Explanation};
+use crate::event_text::describe_event;
+use crate::formatting::format_number;
+use crate::lookup::Words;
+use crate::{store_writes, t};
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::{Event, EventId, EventKind};
+use conclave_engine::sim::simulation::Simulation;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Question {
+    /// Why the run is in the state that the headline describes.
+    Headline,
+    /// Why this event happened. For a message, use its send event.
+    Event(EventId),
+    /// Why there is no leader.
+    NoLeader,
+    /// Why the store's data is corrupted.
+    Corruption,
+    /// Why there are several leaders.
+    MultipleLeaders,
+    /// Why this node is not the leader.
+    NotLeader(ProcessId),
+    /// Why this node is, or still acts as, the leader.
+    Leader(ProcessId),
+    /// Why this node started its last election.
+    StartedElection(ProcessId),
+    /// Why this node last rejected a request.
+    Rejected(ProcessId),
+    /// Why the store last rejected a write from this node.
+    Fenced(ProcessId),
+    /// Why the entry at this index is not committed, or why this node does not know that it is.
+    NotCommitted(ProcessId, u64),
+    /// Why the invariant at this index holds, was violated or is not guaranteed.
+    Invariant(usize),
+}
+
+/// Answers a question from the run's history and current state.
+pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Explanation {
+    let question = if question == Question::Headline { headline_question(sim) } else { question };
+    let mut explainer = Explainer::new(words, sim);
+    match question {
+        Question::Headline => {}
+        Question::Event(event) => explainer.explain_event(event),
+        Question::Corruption => explainer.explain_corruption(),
+        Question::NoLeader => explainer.explain_no_leader(),
+        Question::MultipleLeaders => explainer.explain_multiple_leaders(),
+        Question::NotLeader(node) => explainer.explain_not_leader(node),
+        Question::Leader(node) => explainer.explain_leader(node),
+        Question::StartedElection(node) => match explainer.candidacy_start(node, EventId::MAX) {
+            Some(candidacy) => explainer.explain_candidacy(candidacy),
+            None => explainer.add_note(t!("why-history-no-election", node)),
+        },
+        Question::Rejected(node) => match explainer.last_rejection(node) {
+            Some(rejection) => explainer.explain_rejection(rejection),
+            None => explainer.add_note(t!("why-history-no-rejection", node)),
+        },
+        Question::Fenced(node) => match explainer.last_fenced_write(node) {
+            Some(fenced) => explainer.explain_event(fenced.id),
+            None => explainer.add_note(t!("why-history-no-store-rejection", node)),
+        },
+        Question::NotCommitted(node, index) => explainer.explain_commit_status(node, index),
+        Question::Invariant(index) => explainer.explain_invariant(index),
+    }
+    let question = question_text(words, sim, question);
+    Explanation { question, steps: explainer.steps }
+}
+
+/// Phrases a question for display.
+pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) -> String {
+    match question {
+        Question::Headline => question_text(words, sim, headline_question(sim)),
+        Question::Event(id) => match sim.history().event(id) {
+            Some(event) => event_question_text(words, sim, event),
+            None => t!("why-question-generic").into(),
+        },
+        Question::Corruption => t!("why-question-store-corrupted").into(),
+        Question::NoLeader => t!("why-question-no-leader").into(),
+        Question::MultipleLeaders => t!("why-question-multiple-leaders").into(),
+        Question::NotLeader(node) => {
+            let is_candidate = sim.kernel().role_states[sim.kernel().topology.slot(node)].role == Role::Candidate;
+            if is_candidate { t!("why-question-not-leader-yet", node) } else { t!("why-question-not-leader", node) }
+        }
+        Question::Leader(node) if is_stale_leader(sim, node) => t!("why-question-stale-leader", node),
+        Question::Leader(node) => t!("why-question-leader", node),
+        Question::StartedElection(node) => t!("why-question-started-election", node),
+        Question::Rejected(node) => t!("why-question-last-rejection", node),
+        Question::Fenced(node) => t!("why-question-store-rejected", node),
+        Question::NotCommitted(node, index) => match Explainer::new(words, sim).node_aware_of_commit(node, index) {
+            Some(_) => t!("why-question-commit-unknown", node, index = format_number(index)),
+            None => t!("why-question-not-committed", index = format_number(index)),
+        },
+        Question::Invariant(index) => match sim.invariants().get(index) {
+            Some(invariant) => {
+                let name = words.name("property", invariant.invariant.id);
+                match invariant.verdict {
+                    Verdict::Holds => t!("why-question-property-holds", property = name),
+                    Verdict::Violated(_) => t!("why-question-property-violated", property = name),
+                    _ => t!("why-question-property-not-guaranteed", property = name),
+                }
+            }
+            None => t!("why-question-unknown-property").into(),
+        },
+    }
+}
+
+fn event_question_text(words: &Words, sim: &dyn Simulation, event: &Event) -> String {
+    let explainer = Explainer::new(words, sim);
+    match event.kind {
+        EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => {
+            t!("why-question-became-leader", node = event.process)
+        }
+        EventKind::RoleChanged(role_state) if role_state.role == Role::Candidate => {
+            t!("why-question-started-election", node = event.process)
+        }
+        EventKind::Sent { message, .. } | EventKind::Delivered { message }
+            if conclave_engine::sim::fencing::leader_writes::is_store_rejection(message.kind) =>
+        {
+            t!("why-question-write-rejected", node = message.to)
+        }
+        EventKind::Sent { message, .. } | EventKind::Delivered { message } if explainer.is_rejection(&message) => {
+            t!("why-question-rejection", node = message.from, sender = message.to)
+        }
+        EventKind::Delivered { message } if explainer.is_rejected_request(event) => {
+            t!("why-question-rejection", node = event.process, sender = message.from)
+        }
+        _ => t!("why-question-event", event = describe_event(words, sim, event).text),
+    }
+}
+
+/// Whether another node became leader during this node's ongoing tenure.
+fn is_stale_leader(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let tenures = &sim.kernel().metrics.tenures;
+    let own = tenures.iter().rposition(|tenure| tenure.process == node && tenure.until.is_none());
+    own.is_some_and(|own| tenures[own + 1..].iter().any(|tenure| tenure.process != node))
+}
+
+/// The most relevant question about the current state of a run.
+pub fn run_question(sim: &dyn Simulation) -> Question {
+    let kernel = sim.kernel();
+    if let Some(violated) =
+        sim.invariants().iter().position(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))
+    {
+        return Question::Invariant(violated);
+    }
+    if store_writes::recent_corruption(kernel).is_some() {
+        return Question::Corruption;
+    }
+    let is_leader = |&node: &ProcessId| {
+        let slot = kernel.topology.slot(node);
+        kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader
+    };
+    let leaders: Vec<ProcessId> = kernel.topology.nodes().filter(is_leader).collect();
+    match leaders.as_slice() {
+        [] => Question::NoLeader,
+        [one] => Question::Leader(*one),
+        _ => Question::MultipleLeaders,
+    }
+}
+
+/// The question behind the headline. With a single leader and no other problem, a lost write or stale read takes
+/// priority.
+fn headline_question(sim: &dyn Simulation) -> Question {
+    let general = run_question(sim);
+    let clients = &sim.kernel().clients;
+    let is_loss = |event: &Event| matches!(event.kind, EventKind::WriteLost { .. });
+    let lost = || sim.history().events().rfind(|event| is_loss(event)).filter(|_| clients.write_counts().lost > 0);
+    let stale =
+        || check_linearizability(clients).stale_reads.first().and_then(|stale| clients.request(stale.read)?.completed);
+    match general {
+        Question::Leader(_) => {
+            let event_id = lost().map(|event| event.id).or_else(|| stale().map(|(_, event)| event));
+            event_id.filter(|&event| sim.history().event(event).is_some()).map_or(general, Question::Event)
+        }
+        _ => general,
+    }
+}
+
+/// The questions that apply to a node, most relevant first.
+pub fn node_questions(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Vec<Question> {
+    let kernel = sim.kernel();
+    if !node.is_node() {
+        return Vec::new();
+    }
+    let slot = kernel.topology.slot(node);
+    let explainer = Explainer::new(words, sim);
+    let mut questions = Vec::new();
+    questions.push(match explainer.is_leader(node) {
+        true => Question::Leader(node),
+        false => Question::NotLeader(node),
+    });
+    let inspection = sim.inspect(node);
+    let uncommitted = inspection.log.iter().rposition(|cell| !cell.settled && cell.prefix == ' ');
+    let commits_by_quorum =
+        kernel.topology.servers == 0 && words.requires_majority() && kernel.statuses[slot] != Status::Down;
+    if let Some(uncommitted) = uncommitted.filter(|_| commits_by_quorum) {
+        questions.push(Question::NotCommitted(node, inspection.log_start + uncommitted as u64));
+    }
+    if kernel.role_states[slot].role != Role::Candidate && explainer.candidacy_start(node, EventId::MAX).is_some() {
+        questions.push(Question::StartedElection(node));
+    }
+    if explainer.last_rejection(node).is_some() {
+        questions.push(Question::Rejected(node));
+    }
+    if explainer.last_fenced_write(node).is_some() {
+        questions.push(Question::Fenced(node));
+    }
+    questions
+}

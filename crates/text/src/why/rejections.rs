@@ -1,0 +1,206 @@
+//! Explains why a node or the store rejected a request: the request, the rule, and the earlier event that made the rule
+//! apply.
+
+use super::explainer::{Explainer, message_of};
+use crate::formatting::format_number;
+use crate::lookup::sentence_case;
+use crate::t;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::{Event, EventId, EventKind, MessageRef};
+use conclave_engine::sim::fencing::leader_writes::{FIRST_STORE_KIND, is_store_rejection};
+use conclave_engine::sim::network::message::Purpose;
+
+impl<'a> Explainer<'a> {
+    /// Whether a message is a negative reply from a node or the store.
+    pub(super) fn is_rejection(&self, message: &MessageRef) -> bool {
+        let granted = self.message_field(message, "granted").or_else(|| self.message_field(message, "success"));
+        is_store_rejection(message.kind) || granted == Some(0) || self.has_purpose(message, Purpose::Rejection)
+    }
+
+    /// Explains the event if it involves a rejection, and returns whether it does.
+    pub(super) fn try_explain_rejection(&mut self, event: &'a Event) -> bool {
+        let Some(message) = message_of(event) else { return false };
+        if is_store_rejection(message.kind) {
+            self.explain_fenced_write(event, &message);
+            return true;
+        }
+        if self.is_rejection(&message) {
+            let sent = if matches!(event.kind, EventKind::Sent { .. }) { Some(event.id) } else { event.cause };
+            let trigger = sent.and_then(|sent| self.event(sent)).and_then(|sent| self.trigger_of(sent));
+            self.add_event(event.id);
+            match trigger {
+                Some(trigger) => self.explain_rejection(trigger),
+                None => self.note_truncated_history(),
+            }
+            return true;
+        }
+        if matches!(event.kind, EventKind::Delivered { .. }) && self.is_rejected_request(event) {
+            self.explain_rejection(event);
+            return true;
+        }
+        false
+    }
+
+    /// Whether the event delivers a request that the receiver rejected.
+    pub(super) fn is_rejected_request(&self, arrival: &Event) -> bool {
+        let is_request = message_of(arrival).is_some_and(|message| {
+            self.has_purpose(&message, Purpose::Candidacy) || self.has_purpose(&message, Purpose::Request)
+        });
+        matches!(arrival.kind, EventKind::Delivered { .. }) && is_request && arrival.reason.is_some()
+    }
+
+    /// The last request that this process rejected.
+    pub(super) fn last_rejection(&self, process: ProcessId) -> Option<&'a Event> {
+        self.find_last(|event| event.process == process && self.is_rejected_request(event))
+    }
+
+    /// Explains a rejection. `request` is the event that triggered the step in which the rejection was sent.
+    pub(super) fn explain_rejection(&mut self, request: &'a Event) {
+        // If the reply had to wait for a disk write, the request is the cause of that write.
+        let request = match request.kind {
+            EventKind::Persisted { .. } => request.cause.and_then(|cause| self.event(cause)).unwrap_or(request),
+            _ => request,
+        };
+        let remark = message_of(request).map(|message| self.describe_fields(&message)).unwrap_or_default();
+        self.add_event_with_remark(request.id, remark);
+        if let Some(earlier) = self.rejection_cause(request) {
+            self.add_event(earlier);
+        }
+        self.trace_causes(request.cause.and_then(|sent| self.event(sent)).and_then(|sent| sent.cause));
+    }
+
+    /// Lists the fields of a request in a sentence. Empty if it has none.
+    fn describe_fields(&self, message: &MessageRef) -> String {
+        let Some(kind) = crate::event_text::message_kind(self.sim, message.kind) else { return String::new() };
+        let fields = kind.fields.iter().filter(|field| **field != "force");
+        let values: Vec<String> = fields
+            .filter_map(|field| {
+                let number = self.message_field(message, field)?;
+                Some(format!("{} {}", self.words.name("field", field), format_number(number)))
+            })
+            .collect();
+        if values.is_empty() { String::new() } else { t!("why-message-fields", fields = values.join(", ")) }
+    }
+
+    /// The earlier event on the same process that made it reject the request.
+    fn rejection_cause(&self, request: &Event) -> Option<EventId> {
+        let message = message_of(request)?;
+        let process = request.process;
+        let sent_message = |event: &Event| match event.kind {
+            EventKind::Sent { message, .. } if event.process == process => Some(message),
+            _ => None,
+        };
+        let found = match request.reason?.0 {
+            "voted_already" => {
+                let term = self.message_field(&message, "term");
+                let is_grant = |event: &Event| {
+                    sent_message(event).is_some_and(|sent| {
+                        self.message_field(&sent, "granted") == Some(1)
+                            && self.has_purpose(&sent, Purpose::DurableVote)
+                            && self.message_field(&sent, "term") == term
+                    })
+                };
+                // A candidate votes for itself when it starts an election.
+                self.find_last_before(request.id, is_grant).or_else(|| self.last_role_change(process, request.id, Role::Candidate))
+            }
+            "hears_a_leader" | "lease_granted" | "not_following" => {
+                let leader = self.role_state(process).leader.filter(|&leader| leader != process);
+                let leader = self.last_followed_leader(process, request.id).or(leader)?;
+                self.find_last_before(request.id, |event| {
+                    event.process == process
+                        && matches!(event.kind, EventKind::Delivered { message } if message.from == leader)
+                })
+            }
+            "promised_a_higher_ballot" | "promised_a_newer_epoch" => self.find_last_before(request.id, |event| {
+                sent_message(event).is_some_and(|sent| self.has_purpose(&sent, Purpose::DurableVote))
+            }),
+            "log_not_up_to_date" => self.find_last_before(request.id, |event| {
+                event.process == process
+                    && matches!(event.kind, EventKind::Delivered { message } if self.message_field(&message, "entries").unwrap_or(0) > 0)
+            }),
+            "old_term" => {
+                self.find_last_before(request.id, |event| event.process == process && matches!(event.kind, EventKind::RoleChanged(_)))
+            }
+            _ => None,
+        };
+        found.map(|event| event.id)
+    }
+
+    /// Explains why the store rejected a write: which leader had sent it a newer token, and why the writer kept
+    /// writing.
+    fn explain_fenced_write(&mut self, event: &'a Event, rejection: &MessageRef) {
+        let sent = match event.kind {
+            EventKind::Sent { .. } => Some(event),
+            _ => event.cause.and_then(|cause| self.event(cause)),
+        };
+        let Some(sent) = sent else { return self.note_truncated_history() };
+        let (writer, highest_token) = (rejection.to, rejection.values[1]);
+        if event.id != sent.id {
+            self.add_event(event.id);
+        }
+        self.add_event(sent.id);
+        let Some(write) = self.trigger_of(sent) else { return self.note_truncated_history() };
+        self.add_event(write.id);
+        let first_seen = self.first_with_token(highest_token, write.id);
+        if let Some(first_seen) = first_seen {
+            self.add_event_with_remark(first_seen.id, t!("why-store-saw-token", token = format_number(highest_token)));
+            if let Some(new_leader) = message_of(first_seen).map(|message| message.from) {
+                self.add_tenure_start(new_leader, first_seen.id);
+            }
+        }
+        self.add_tenure_start(writer, write.id);
+        if let Some(win) = self.last_role_change(writer, write.id, Role::Leader) {
+            let changed = self
+                .events_between(win.id, write.id)
+                .any(|event| event.process == writer && matches!(event.kind, EventKind::RoleChanged(_)));
+            if !changed {
+                self.add_note(t!("why-writer-unaware", node = writer));
+                let pause = self
+                    .events_between(win.id, write.id)
+                    .filter(|event| event.process == writer && matches!(event.kind, EventKind::Paused { .. }))
+                    .last();
+                if let Some(pause) = pause {
+                    self.add_event(pause.id);
+                }
+            }
+        }
+        if let Some(cut) =
+            self.last_partition(writer, writer, write.id).filter(|cut| self.is_still_cut(cut.id, write.id))
+        {
+            self.add_event(cut.id);
+        }
+    }
+
+    fn is_still_cut(&self, cut: EventId, until: EventId) -> bool {
+        use conclave_engine::sim::faults::Fault;
+        !self
+            .events_between(cut, until)
+            .any(|event| self.action(event).is_some_and(|action| action.fault == Fault::Heal))
+    }
+
+    fn add_tenure_start(&mut self, process: ProcessId, end: EventId) {
+        if let Some(win) = self.last_role_change(process, end, Role::Leader) {
+            self.add_event(win.id);
+        }
+    }
+
+    /// The first delivery to the store that carried this token.
+    fn first_with_token(&self, token: u64, end: EventId) -> Option<&'a Event> {
+        self.events_between(0, end).find(|event| {
+            event.process == ProcessId::Store
+                && matches!(event.kind, EventKind::Delivered { message }
+                    if message.kind >= FIRST_STORE_KIND && self.message_field(&message, "token") == Some(token))
+        })
+    }
+
+    /// The last rejection that the store sent to this writer.
+    pub(super) fn last_fenced_write(&self, writer: ProcessId) -> Option<&'a Event> {
+        self.find_last(|event| matches!(event.kind, EventKind::Sent { message, .. } if is_store_rejection(message.kind) && message.to == writer))
+    }
+
+    /// The event's reason as a sentence. Empty if it has none.
+    pub(super) fn reason_sentence(&self, event: &Event) -> String {
+        event.reason.map_or_else(String::new, |reason| sentence_case(&self.words.name("reason", reason.0)) + ".")
+    }
+}

@@ -1,0 +1,28 @@
+//! Explains the result of a read. For a stale read, shows the operation it contradicts and why the node was out of
+//! date.
+
+use super::explainer::Explainer;
+use crate::client_reads::describe_stale_read;
+use conclave_engine::sim::checks::linearizability::check_linearizability;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::event::Event;
+use conclave_engine::sim::request::RequestId;
+
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_read(&mut self, response: &'a Event, read: RequestId) {
+        let clients = &self.sim.kernel().clients;
+        let stale = check_linearizability(clients).stale_reads.into_iter().find(|stale| stale.read == read);
+        let Some(stale) = stale else { return self.trace_causes(Some(response.id)) };
+        self.add_note(describe_stale_read(clients, &stale));
+        self.add_event(response.id);
+        let contradicted = stale.witness.and_then(|id| clients.request(id)?.completed);
+        if let Some((_, event)) = contradicted {
+            self.add_event(event);
+        }
+        let win = self.last_role_change(response.process, response.id, Role::Leader);
+        let cut = self.last_partition(response.process, response.process, response.id);
+        for event in [cut, win].into_iter().flatten() {
+            self.add_event(event.id);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+//! Finds the protocol rule to cite for a state. Unlike events, states do not record a rule.
+
+use super::explainer::Explainer;
+use conclave_engine::sim::rule::Rule;
+
+/// An aspect of a protocol for which its catalog names a rule.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum RuleTopic {
+    /// How a node becomes leader.
+    Winning,
+    /// When a leader keeps or gives up leadership.
+    StayingLeader,
+    /// When a leader steps down for a higher term.
+    SteppingDown,
+    /// When an entry is committed.
+    Committing,
+    /// When a node starts an election.
+    StartingElection,
+}
+
+impl RuleTopic {
+    fn id(self) -> &'static str {
+        match self {
+            RuleTopic::Winning => "rule_on.winning",
+            RuleTopic::StayingLeader => "rule_on.staying",
+            RuleTopic::SteppingDown => "rule_on.yielding",
+            RuleTopic::Committing => "rule_on.committing",
+            RuleTopic::StartingElection => "rule_on.running",
+        }
+    }
+}
+
+impl Explainer<'_> {
+    /// The protocol's rule for this topic, if it has one.
+    pub(super) fn rule_for(&self, topic: RuleTopic) -> Option<Rule> {
+        let (prefix, number) = self.words.find(topic.id())?.split_once('-')?;
+        Some(Rule::new(prefix.chars().next()?, number.parse().ok()?))
+    }
+}

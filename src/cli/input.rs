@@ -1,0 +1,89 @@
+//! Reads input files and reports their problems.
+
+use crate::output::print_stderr;
+use conclave_formats::document::DocumentError;
+use conclave_formats::syntax::encoding_and_file_type;
+use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
+use conclave_text::t;
+use std::fs::File;
+use std::io;
+use std::io::Read;
+use std::process::ExitCode;
+
+/// Exit code for an invalid file or invalid arguments.
+pub const EXIT_BAD_INPUT: u8 = 2;
+
+/// Reads at most `limit` bytes from a file, or from standard input for `-`.
+fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    match file {
+        "-" => io::stdin().lock().take(limit).read_to_end(&mut bytes),
+        file => File::open(file)?.take(limit).read_to_end(&mut bytes),
+    }?;
+    Ok(bytes)
+}
+
+/// Reads and decodes a size-limited text file, such as a scenario file or a saved link.
+pub fn read_text(file: &str) -> Result<String, ReadError> {
+    // Allow for UTF-16, which takes two bytes per character plus a byte order mark.
+    let limit = 2 * MAX_INPUT_BYTES + 2;
+    let mut bytes = read_up_to(file, limit as u64 + 1).map_err(ReadError::Io)?;
+    let fits = bytes.len() <= limit;
+    bytes.truncate(if fits { limit } else { 4_000 });
+    let text = encoding_and_file_type::decode_text(bytes).map_err(ReadError::Content);
+    if fits {
+        return text;
+    }
+    let message = match text {
+        Err(ReadError::Content(problem)) if problem.line == 1 => problem.message,
+        text => match text.ok().and_then(|text| encoding_and_file_type::detect_text_format(&text)) {
+            Some(format) => t!("files-not-a-scenario", format),
+            None => t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20),
+        },
+    };
+    Err(ReadError::Content(DocumentError { line: 1, path: String::new(), message }))
+}
+
+/// Reads a whole file, or standard input for `-`.
+pub fn read_bytes(file: &str) -> Result<Vec<u8>, String> {
+    read_up_to(file, u64::MAX).map_err(|error| error.to_string())
+}
+
+/// Reads a UTF-8 file of any size, such as saved lab measurements.
+pub fn read_utf8(file: &str) -> Result<String, String> {
+    String::from_utf8(read_bytes(file)?).map_err(|_| t!("files-not-utf8").into())
+}
+
+pub enum ReadError {
+    Io(io::Error),
+    /// The content is not text or is too large.
+    Content(DocumentError),
+}
+
+impl std::fmt::Display for ReadError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            ReadError::Io(error) => error.fmt(f),
+            ReadError::Content(problem) => problem.fmt(f),
+        }
+    }
+}
+
+/// Formats a problem as `FILE:LINE: path: message` for editors and CI. `line_offset` is added to the line number.
+pub fn format_problem(file: &str, line_offset: u32, problem: &DocumentError) -> String {
+    let DocumentError { line, path, message } = problem;
+    let path_prefix = if path.is_empty() { String::new() } else { format!("{path}: ") };
+    format!("{file}:{}: {path_prefix}{message}", line_offset + line)
+}
+
+/// Formats a problem like `format_problem`, with a `warning:` prefix on the message.
+pub fn format_warning(file: &str, line_offset: u32, problem: &DocumentError) -> String {
+    let message = format!("warning: {}", problem.message);
+    format_problem(file, line_offset, &DocumentError { message, ..problem.clone() })
+}
+
+/// Prints each problem to standard error and returns `EXIT_BAD_INPUT`.
+pub fn report_errors(problems: &[impl std::fmt::Display]) -> ExitCode {
+    problems.iter().for_each(print_stderr);
+    ExitCode::from(EXIT_BAD_INPUT)
+}

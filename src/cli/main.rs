@@ -1,0 +1,69 @@
+//! The command-line interface.
+#![allow(clippy::disallowed_methods, reason = "the CLI reads files and the clock")]
+
+mod check;
+mod code_fences;
+mod export;
+mod grade;
+mod html;
+mod input;
+mod lab;
+mod link;
+mod log;
+mod mdbook;
+mod output;
+mod run;
+mod search;
+mod source;
+mod submission_columns;
+mod submissions;
+
+use clap::{Parser, Subcommand};
+use std::process::ExitCode;
+
+/// Simulate leader election, inject faults, and check safety properties.
+#[derive(Parser)]
+#[command(name = "conclave-cli", version)]
+struct Cli {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// Run a scenario and print a summary as JSON Lines.
+    Run(run::RunArgs),
+    /// Export a run as an SVG image, a diagram or a transcript.
+    Export(export::ExportArgs),
+    /// Run an experiment over many seeds in parallel and print the results as JSON Lines or CSV.
+    Lab(lab::LabArgs),
+    /// Search for a counterexample, such as a safety violation, and print it as a scenario file.
+    Search(search::SearchArgs),
+    /// Validate files and report problems as FILE:LINE: path: message.
+    Check(check::CheckArgs),
+    /// Print a URL that opens a scenario in the web app.
+    Link(link::LinkArgs),
+    /// Print HTML that embeds a scenario, with a fallback image and text, for use by site generators.
+    Html(html::HtmlArgs),
+    /// Run as an mdBook preprocessor that turns conclave code blocks into simulations.
+    Mdbook(mdbook::MdBookArgs),
+    /// Analyze a real cluster's logs and report each leader change and its cause, as JSON or text.
+    Log(log::LogArgs),
+    /// Grade students' answers to an exercise and print the results as CSV.
+    Grade(grade::GradeArgs),
+}
+
+fn main() -> ExitCode {
+    match Cli::parse().command {
+        Command::Run(args) => run::run(&args),
+        Command::Export(args) => export::export(&args),
+        Command::Lab(args) => lab::lab(&args),
+        Command::Search(args) => search::search(&args),
+        Command::Check(args) => check::check(&args),
+        Command::Link(args) => link::link(&args),
+        Command::Html(args) => html::html(&args),
+        Command::Mdbook(args) => mdbook::mdbook(&args),
+        Command::Log(args) => log::log(&args),
+        Command::Grade(args) => grade::grade(&args),
+    }
+}

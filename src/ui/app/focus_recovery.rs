@@ -1,0 +1,95 @@
+//! Moves keyboard focus to the nearest control when the focused element disappears.
+
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::piece::keep;
+use crate::ui::session::Session;
+use conclave_engine::sim::faults::Target;
+use leptos::prelude::*;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Event, HtmlElement};
+
+/// Excludes input fields, which would open the on-screen keyboard on a phone.
+const FOCUSABLE: &str = "button:not([tabindex='-1']),a[href],[tabindex='0']";
+/// The search for a nearby control stops at these ancestors and falls back to the stage.
+const SEARCH_BOUNDARY: &str = ":has(main),main,.embed,body";
+
+part! { keeping:
+    /// Starts tracking focus. `initial` is the element that has it now.
+    pub fn install_focus_recovery(session: Session, initial: Element) -> () {
+        // Record the focused element's ancestors now, because they can't be found after it is removed.
+        let path = Rc::new(RefCell::new(ancestors(initial)));
+        let last_path = path.clone();
+        let recover = Rc::new(move || {
+            let is_lost = document().active_element().is_none_or(|element| element.tag_name() == "BODY");
+            // If the element is still there, the user moved focus away on purpose.
+            let is_gone = last_path.borrow().first().is_some_and(|element| !is_focusable(element));
+            if is_lost && is_gone {
+                let next = recovery_button(session, &last_path.borrow()).or_else(|| nearest_focusable(&last_path.borrow()));
+                if let Some(next) = next {
+                    let _ = next.unchecked_ref::<HtmlElement>().focus();
+                }
+            }
+        });
+        let on_focus = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
+            if let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
+                *path.borrow_mut() = ancestors(target);
+            }
+        });
+        let recover_next_frame = {
+            let recover = recover.clone();
+            move || {
+                let recover = recover.clone();
+                request_animation_frame(move || recover());
+            }
+        };
+        let (deferred, recover_now) = (recover_next_frame.clone(), recover);
+        let on_blur_or_click = Closure::<dyn FnMut()>::new(deferred);
+        // Recover before a key press is handled, so that Tab continues from the right element.
+        let on_keydown = Closure::<dyn FnMut()>::new(move || recover_now());
+        let doc = document();
+        let _ = doc.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
+        let _ = doc.add_event_listener_with_callback("focusout", on_blur_or_click.as_ref().unchecked_ref());
+        let _ = doc.add_event_listener_with_callback("click", on_blur_or_click.as_ref().unchecked_ref());
+        let _ = doc.add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
+        on_focus.forget();
+        on_blur_or_click.forget();
+        on_keydown.forget();
+        // Some elements disappear only after the run has changed.
+        keep(move || {
+            session.panel_tick.track();
+            recover_next_frame();
+        });
+    }
+}
+
+fn ancestors(element: Element) -> Vec<Element> {
+    std::iter::successors(Some(element), |element| element.parent_element()).collect()
+}
+
+fn is_focusable(element: &Element) -> bool {
+    let style = window().get_computed_style(element).ok().flatten();
+    let is_visible = style.is_some_and(|style| style.get_property_value("visibility").as_deref() == Ok("visible"));
+    is_visible && element.is_connected() && element.get_bounding_client_rect().width() > 0.0
+}
+
+/// The button that reverses the last fault. Crashing a leader removes its action buttons, so focus moves here.
+fn recovery_button(session: Session, path: &[Element]) -> Option<Element> {
+    path.first().filter(|element| element.matches(".hand *").unwrap_or(false))?;
+    let Target::Process(process) = session.undoable_action.get_untracked()?.target()? else { return None };
+    let button = format!(".mends[data-of=\"{process}\"] .btn:not([hidden])");
+    document().query_selector(&button).ok().flatten().filter(is_focusable)
+}
+
+fn nearest_focusable(path: &[Element]) -> Option<Element> {
+    let containers = path.iter().skip(1).take_while(|ancestor| !ancestor.matches(SEARCH_BOUNDARY).unwrap_or(true));
+    let first_focusable = |ancestor: &Element| {
+        let candidates = ancestor.query_selector_all(FOCUSABLE).ok()?;
+        (0..candidates.length()).filter_map(|index| candidates.get(index)?.dyn_into().ok()).find(is_focusable)
+    };
+    containers
+        .filter(|ancestor| ancestor.is_connected())
+        .find_map(first_focusable)
+        .or_else(|| document().query_selector(".stage [data-slot][tabindex='0']").ok().flatten())
+}

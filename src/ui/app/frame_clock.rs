@@ -1,0 +1,70 @@
+//! Converts wall-clock time to simulated time and throttles UI updates.
+
+use conclave_engine::sim::time::Micros;
+use leptos::prelude::window;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// Time between panel updates, in tenths of a second.
+const PANEL_INTERVAL_TENTHS: u64 = 5;
+
+/// The value of `frame_tenth`.
+static FRAME_TENTH: AtomicU64 = AtomicU64::new(0);
+
+/// Scales wall-clock time without rounding drift, and decides how much of the UI each frame refreshes.
+#[derive(Default)]
+pub struct FrameThrottle {
+    remainder: u64,
+    last_tenth: u64,
+    last_panel_update: u64,
+}
+
+/// How much of the UI a frame refreshes. Messages in flight move in every frame.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Refresh {
+    AnimationOnly,
+    /// Slow-moving and textual elements too, such as the timeline and the clock.
+    Readouts,
+    /// Everything, including the panels.
+    All,
+}
+
+impl FrameThrottle {
+    /// Returns `wall_time * numerator / denominator`, carrying the remainder over to the next frame.
+    pub fn scale(&mut self, wall_time: Micros, numerator: u32, denominator: u32) -> Micros {
+        let total = wall_time * u64::from(numerator) + self.remainder;
+        self.remainder = total % u64::from(denominator);
+        total / u64::from(denominator)
+    }
+
+    pub fn next_refresh(&mut self, urgent: bool) -> Refresh {
+        let tenth = frame_tenth();
+        if urgent || tenth == 0 || tenth.abs_diff(self.last_panel_update) >= PANEL_INTERVAL_TENTHS {
+            (self.last_tenth, self.last_panel_update) = (tenth, tenth);
+            return Refresh::All;
+        }
+        match std::mem::replace(&mut self.last_tenth, tenth) == tenth {
+            true => Refresh::AnimationOnly,
+            false => Refresh::Readouts,
+        }
+    }
+}
+
+/// Milliseconds since the page loaded.
+pub fn wall_clock_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}
+
+/// Renders a frame with `frame_tenth` set from the frame's timestamp.
+pub fn with_frame_time(time_ms: f64, render: impl FnOnce()) {
+    FRAME_TENTH.store((time_ms / 100.0) as u64 + 1, Ordering::Relaxed);
+    render();
+    FRAME_TENTH.store(0, Ordering::Relaxed);
+}
+
+/// The tenth of a second that the current frame falls in, or 0 between frames, when anything may update.
+///
+/// Slow-moving elements and text all update in the frame where this value changes, because a frame with layout and
+/// paint costs as much as ten that only move messages.
+pub fn frame_tenth() -> u64 {
+    FRAME_TENTH.load(Ordering::Relaxed)
+}

@@ -1,0 +1,107 @@
+//! Glossary tooltips. Terms in elements marked `data-words` are underlined and show their definition when clicked.
+
+use crate::ui::piece::{Piece, html, keep};
+use conclave_render::stage::labels::escape_xml;
+use conclave_text::glossary::{Entry, Glossary};
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::closure::Closure;
+use std::sync::OnceLock;
+use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
+
+/// The most terms to underline in one element. More would make the text hard to read.
+const MAX_TERMS: usize = 2;
+
+/// Underlines terms now and whenever a signal that `changes` reads is updated. Returns the tooltip element.
+pub fn glossary_tooltips(changes: impl Fn() + 'static) -> Piece {
+    keep(move || {
+        changes();
+        // Wait until the new text has been rendered.
+        request_animation_frame(underline_all);
+    });
+    let popup = html("div", "word-note").with("role", "note").with("hidden", "");
+    let popup_element = popup.element().clone();
+    let hide = move || {
+        if popup_element.has_attribute("hidden") {
+            return false;
+        }
+        let _ = popup_element.set_attribute("hidden", "");
+        true
+    };
+    let (element, hide_first) = (popup.element().clone(), hide.clone());
+    let on_click = Closure::<dyn FnMut(MouseEvent)>::new(move |event: MouseEvent| {
+        let _ = hide_first();
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        // Read the attribute, because `className` is not a string on SVG elements.
+        let is_term = |target: &Element| target.get_attribute("class").as_deref() == Some("word");
+        let Some(term) = target.filter(is_term) else { return };
+        let form = term.text_content().unwrap_or_default();
+        let Some(entry) = glossary().and_then(|glossary| glossary.find(&form)) else { return };
+        let bounds = term.get_bounding_client_rect();
+        let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(360.0);
+        let left = bounds.left().min(width - 320.0).max(8.0) as i32;
+        element.set_inner_html(&tooltip_html(entry));
+        let _ = element.remove_attribute("hidden");
+        // Open upward if the tooltip would run off the bottom of the window.
+        let window_height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(640.0);
+        let height = element.get_bounding_client_rect().height();
+        let below = bounds.bottom() + 6.0;
+        let top = if below + height > window_height { (bounds.top() - 6.0 - height).max(8.0) } else { below } as i32;
+        let _ = element.set_attribute("style", &format!("left:{left}px;top:{top}px"));
+    });
+    let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+        if event.key() == "Escape" && hide() {
+            event.stop_propagation();
+        }
+    });
+    let _ = document().add_event_listener_with_callback("click", on_click.as_ref().unchecked_ref());
+    let _ = window().add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
+    on_click.forget();
+    on_keydown.forget();
+    popup
+}
+
+fn underline_all() {
+    let Ok(elements) = document().query_selector_all("[data-words]") else { return };
+    for index in 0..elements.length() {
+        let element = elements.get(index).and_then(|element| element.dyn_into::<HtmlElement>().ok());
+        if let Some(element) = element.filter(|element| element.child_element_count() == 0) {
+            let text = element.text_content().unwrap_or_default();
+            // A visual copy of screen-reader text must not add a second tab stop.
+            let is_visual_copy = element.closest("[aria-hidden]").ok().flatten().is_some();
+            if let Some(markup) = underline_terms(&text, if is_visual_copy { " tabindex=\"-1\"" } else { "" }) {
+                element.set_inner_html(&markup);
+            }
+        }
+    }
+}
+
+/// The text as HTML, with its first glossary terms as buttons that have these extra attributes. `None` if it has no terms.
+fn underline_terms(text: &str, attributes: &str) -> Option<String> {
+    let mut done = 0;
+    let mut markup = String::new();
+    for (range, _) in glossary()?.mentions(text).into_iter().take(MAX_TERMS) {
+        markup += &escape_xml(&text[done..range.start]);
+        done = range.end;
+        markup += &format!("<button class=\"word\"{attributes}>{}</button>", escape_xml(&text[range]));
+    }
+    (done > 0).then(|| markup + &escape_xml(&text[done..]))
+}
+
+/// The glossary, which is built once, as soon as its catalog is installed.
+fn glossary() -> Option<&'static Glossary> {
+    static GLOSSARY: OnceLock<Glossary> = OnceLock::new();
+    GLOSSARY.get().or_else(|| {
+        let loaded = Glossary::load();
+        (!loaded.entries.is_empty()).then(|| GLOSSARY.get_or_init(|| loaded))
+    })
+}
+
+/// The contents of an entry's tooltip.
+fn tooltip_html(entry: &Entry) -> String {
+    let mut markup = format!("<strong>{}</strong>{}", escape_xml(entry.name), escape_xml(entry.definition));
+    if let Some(equivalents) = &entry.equivalents {
+        markup += &format!("<small>{}</small>", escape_xml(equivalents));
+    }
+    markup
+}

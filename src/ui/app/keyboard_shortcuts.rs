@@ -1,0 +1,195 @@
+//! Global keyboard shortcuts. Input fields, dialogs and widgets with their own arrow keys take precedence.
+
+use super::focus_recovery::install_focus_recovery;
+use super::overlays::Overlays;
+use super::preferences::Preferences;
+use crate::ui::faults::network_toolbar::force_split_vote;
+use crate::ui::faults::node_actions::ButtonAction;
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use crate::ui::store::fencing::toggle_fencing;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
+
+/// Installs the shortcut handlers for the lifetime of the page. `locked` disables those that change the run.
+pub fn listen(session: Session, overlays: Overlays, preferences: Preferences, locked: bool) {
+    // True from the time Space is handled as a shortcut until it is released.
+    let is_space_held = Rc::new(Cell::new(false));
+    let space_held = is_space_held.clone();
+    let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+        if event.default_prevented() || is_handled_by_target(&event) || overlays.is_dialog_open() {
+            return;
+        }
+        if handle_key(&event, session, overlays, preferences, locked) {
+            event.prevent_default();
+            space_held.set(event.key() == " ");
+        }
+    });
+    // Browsers activate the focused button when Space is released.
+    let on_keyup = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+        if event.key() == " " && is_space_held.replace(false) {
+            event.prevent_default();
+        }
+    });
+    let on_change = Closure::<dyn FnMut(Event)>::new(|event: Event| {
+        let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
+        // After a selection by mouse or touch, drop focus so that shortcuts work again.
+        if let Some(select) = select.filter(|select| !select.matches(":focus-visible").unwrap_or(true)) {
+            let _ = select.blur();
+        }
+    });
+    let is_installed = Cell::new(false);
+    let on_focus = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        if let Some(target) = target.filter(|_| !is_installed.replace(true)) {
+            spawn_local(async move { drop(install_focus_recovery(session, target).await) });
+        }
+    });
+    let doc = document();
+    let _ = doc.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
+    let _ = doc.add_event_listener_with_callback("keydown", on_keydown.as_ref().unchecked_ref());
+    let _ = doc.add_event_listener_with_callback("keyup", on_keyup.as_ref().unchecked_ref());
+    let _ = doc.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
+    on_focus.forget();
+    on_keydown.forget();
+    on_keyup.forget();
+    on_change.forget();
+}
+
+/// Whether the focused element needs this key: text fields take every key, sliders take navigation keys, and checkboxes
+/// and menus take Space. On a button, Space still toggles playback and Enter activates the button.
+fn is_handled_by_target(event: &KeyboardEvent) -> bool {
+    let Some(target) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return false };
+    let is = |selector| target.matches(selector).unwrap_or(false);
+    let key = event.key();
+    let is_typing = is("textarea,select,input:not([type=checkbox],[type=range])");
+    let moves_slider =
+        is("[type=range]") && (key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End");
+    let activates_control =
+        key == " " && is("[type=checkbox],summary,.learn-text *,.menu *,.drop *,[role=radio],[role=tab]");
+    is_typing || moves_slider || activates_control || event.alt_key()
+}
+
+/// Runs the shortcut for a key. Returns whether there is one.
+fn handle_key(
+    event: &KeyboardEvent,
+    session: Session,
+    overlays: Overlays,
+    preferences: Preferences,
+    locked: bool,
+) -> bool {
+    let key = event.key();
+    let has_command_key = event.ctrl_key() || event.meta_key();
+    if has_command_key {
+        match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
+            _ if locked => return false,
+            ("z", false) => session.undo(),
+            ("z", true) | ("y", _) => session.redo(),
+            _ => return false,
+        }
+        return true;
+    }
+    match (key.as_str(), event.shift_key()) {
+        (" ", _) => session.toggle_playback(),
+        ("ArrowLeft", false) | ("PageUp", _) => session.step_back(),
+        ("ArrowRight", false) | ("PageDown", _) => session.step(),
+        ("ArrowLeft", true) => session.previous_milestone(),
+        ("ArrowRight", true) => session.next_milestone(),
+        ("Home", _) => session.seek(0),
+        ("End", _) => session.seek_to_latest(),
+        ("Escape", _) => return handle_escape(session, overlays),
+        _ => {
+            return preferences.single_key_shortcuts.get_untracked()
+                && handle_character(&key, session, overlays, preferences, locked);
+        }
+    }
+    true
+}
+
+/// Closes the topmost overlay, or clears the selection if none is open.
+fn handle_escape(session: Session, overlays: Overlays) -> bool {
+    if overlays.inspect_menu.get_untracked() || overlays.main_menu.get_untracked() {
+        overlays.inspect_menu.set(false);
+        overlays.main_menu.set(false);
+    } else if overlays.context_menu.get_untracked().is_some() {
+        overlays.context_menu.set(None);
+    } else if overlays.question.get_untracked().is_some() {
+        overlays.question.set(None);
+    } else if overlays.drawing_partition.get_untracked() {
+        overlays.drawing_partition.set(false);
+    } else if overlays.node_table.get_untracked() || overlays.node_logs.get_untracked() {
+        overlays.node_table.set(false);
+        overlays.node_logs.set(false);
+    } else {
+        session.select(None);
+    }
+    true
+}
+
+fn handle_character(key: &str, session: Session, overlays: Overlays, preferences: Preferences, locked: bool) -> bool {
+    let key = key.to_ascii_lowercase();
+    let is_page = |class| document().query_selector(class).ok().flatten().is_some();
+    // Embeds have no room for dialogs. Searching a string of keys instead would add kilobytes to the initial download.
+    if is_page(".embed")
+        && matches!(key.as_str(), "a" | "b" | "g" | "l" | "e" | "v" | "o" | "q" | "s" | "u" | "x" | "y" | "?")
+    {
+        return false;
+    }
+    // The Compare page has no fault dialogs, because they would affect only one side.
+    if is_page(".compare") && !matches!(key.as_str(), "[" | "]" | "d" | "s" | "?") {
+        return select_node(&key, session);
+    }
+    match key.as_str() {
+        "[" => session.set_speed(session.speed.get_untracked().saturating_sub(1)),
+        "]" => session.set_speed(session.speed.get_untracked() + 1),
+        "l" => overlays.network.set(true),
+        "e" => overlays.event_log.set(true),
+        "v" => overlays.node_table.update(|shown| *shown = !*shown),
+        "g" => overlays.node_logs.update(|shown| *shown = !*shown),
+        "a" => overlays.panels.toggle_all(),
+        "b" if !locked => force_split_vote(session),
+        "d" => preferences.cycle_theme(),
+        "j" => preferences.presentation.update(|on| *on = !*on),
+        "?" => overlays.shortcuts.set(true),
+        "o" => overlays.files.set(true),
+        "y" => overlays.editor.set(true),
+        "q" => overlays.question.set(Some(conclave_text::why::Question::Headline)),
+        "s" => overlays.share.set(true),
+        "u" if !locked => overlays.rules.set(true),
+        "f" if !locked => toggle_fencing(session),
+        "x" if !locked => overlays.partition.set(true),
+        _ => return select_node(&key, session) || !locked && handle_action_key(&key, session),
+    }
+    true
+}
+
+fn select_node(key: &str, session: Session) -> bool {
+    let Some(number) = key.parse::<u8>().ok().filter(|number| *number > 0) else { return false };
+    let process = ProcessId::Node(number);
+    let exists = session.with_sim(|sim| sim.kernel().topology.contains(process));
+    if exists {
+        session.select(Some(Selection::Process(process)));
+    }
+    exists
+}
+
+fn handle_action_key(key: &str, session: Session) -> bool {
+    let action = match key {
+        "k" => ButtonAction::CrashOrRestart,
+        "p" => ButtonAction::PauseOrResume,
+        "c" => ButtonAction::IsolateOrRejoin,
+        "t" => ButtonAction::TimeOutNow,
+        "w" => ButtonAction::Write,
+        "r" => ButtonAction::Read,
+        "h" => ButtonAction::Heal,
+        _ => return false,
+    };
+    action.perform(session, action.target(session));
+    true
+}

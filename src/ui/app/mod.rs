@@ -1,0 +1,27 @@
+//! The application shell: the root component, frame loop, keyboard shortcuts, preferences, crash screen and other state that every page shares.
+
+pub mod crash_screen;
+pub mod focus_recovery;
+pub mod font_size;
+pub mod frame_clock;
+pub mod frame_loop;
+pub mod glossary_tooltips;
+pub mod keyboard_shortcuts;
+pub mod open_panels;
+pub mod overlays;
+pub mod preferences;
+pub mod root;
+pub mod worker_entry;
+
+use crate::ui::lab::worker::is_main_thread;
+use leptos::prelude::*;
+
+/// Mounts the web app.
+pub fn start() {
+    // Lab workers load this same module only to call its functions, and have no DOM to mount into.
+    if !is_main_thread() {
+        return;
+    }
+    crash_screen::install_panic_hook();
+    mount_to_body(|| root::app().view());
+}

@@ -1,0 +1,110 @@
+//! Tracks which inspection panels are open, and remembers them between visits.
+
+use super::preferences::{read_setting, write_setting};
+use crate::ui::fact::Fact;
+use conclave_text::t;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Panel {
+    Events,
+    NodeState,
+    Invariants,
+    /// Each node's log, shown next to the node.
+    NodeLogs,
+    /// A message timeline with one lane per node.
+    Messages,
+    Legend,
+    Settings,
+}
+
+const STORAGE_KEY: &str = "conclave.panels";
+
+impl Panel {
+    pub const ALL: [Panel; 7] = [
+        Panel::Events,
+        Panel::NodeState,
+        Panel::Invariants,
+        Panel::NodeLogs,
+        Panel::Messages,
+        Panel::Legend,
+        Panel::Settings,
+    ];
+
+    /// The identifier used in local storage.
+    pub fn id(self) -> &'static str {
+        match self {
+            Panel::Events => "events",
+            Panel::NodeState => "node",
+            Panel::Invariants => "promises",
+            Panel::NodeLogs => "logs",
+            Panel::Messages => "messages",
+            Panel::Legend => "key",
+            Panel::Settings => "setup",
+        }
+    }
+
+    pub fn label(self) -> &'static str {
+        match self {
+            Panel::Events => t!("menu-events"),
+            Panel::NodeState => t!("menu-node-state"),
+            Panel::Invariants => t!("menu-safety-properties"),
+            Panel::NodeLogs => t!("menu-node-logs"),
+            Panel::Messages => t!("menu-messages"),
+            Panel::Legend => t!("menu-legend"),
+            Panel::Settings => t!("menu-settings"),
+        }
+    }
+}
+
+/// The set of open panels.
+#[derive(Clone, Copy)]
+pub struct OpenPanels(Fact<Vec<Panel>>);
+
+impl OpenPanels {
+    /// Loads the panels that were open on the last visit.
+    pub fn load() -> OpenPanels {
+        let stored = read_setting(STORAGE_KEY).unwrap_or_default();
+        OpenPanels(Fact::new(
+            Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id())).collect(),
+        ))
+    }
+
+    pub fn is_open(&self, panel: Panel) -> bool {
+        self.0.with(|open| open.contains(&panel))
+    }
+
+    pub fn set_open(&self, panel: Panel, is_open: bool) {
+        self.0.update(|open| {
+            open.retain(|other| *other != panel);
+            if is_open {
+                open.push(panel);
+            }
+        });
+        self.save();
+    }
+
+    pub fn toggle(&self, panel: Panel) {
+        self.set_open(panel, !self.0.with_untracked(|open| open.contains(&panel)));
+    }
+
+    /// Whether a panel that sits beside the stage is open.
+    pub fn any_side_panel(&self) -> bool {
+        self.0.with(|open| open.iter().any(|panel| !matches!(panel, Panel::NodeLogs | Panel::Messages | Panel::Legend)))
+    }
+
+    pub fn any_open(&self) -> bool {
+        self.0.with(|open| !open.is_empty())
+    }
+
+    /// Closes all panels if any is open, and otherwise opens them all.
+    pub fn toggle_all(&self) {
+        self.0.update(|open| *open = if open.is_empty() { Panel::ALL.into() } else { Vec::new() });
+        self.save();
+    }
+
+    fn save(&self) {
+        self.0.with_untracked(|open| {
+            write_setting(STORAGE_KEY, &open.iter().map(|panel| panel.id()).collect::<Vec<_>>().join(" "))
+        });
+    }
+}

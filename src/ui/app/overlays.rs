@@ -1,0 +1,142 @@
+//! Tracks which dialogs, menus and other overlays are open.
+
+use super::open_panels::OpenPanels;
+use crate::ui::fact::Fact;
+use crate::ui::session::selection::Selection;
+use conclave_text::t;
+use conclave_text::why::Question;
+use leptos::prelude::*;
+use std::ops::Deref;
+
+/// The section that a narrow screen shows below the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MobileTab {
+    Node,
+    Events,
+    Invariants,
+    Timeline,
+}
+
+impl MobileTab {
+    pub const ALL: [MobileTab; 4] = [MobileTab::Node, MobileTab::Events, MobileTab::Invariants, MobileTab::Timeline];
+
+    pub fn label(self) -> &'static str {
+        match self {
+            MobileTab::Node => t!("panel-column-node"),
+            MobileTab::Events => t!("menu-events"),
+            MobileTab::Invariants => t!("menu-safety-properties"),
+            MobileTab::Timeline => t!("timeline-title"),
+        }
+    }
+
+    pub fn id(self) -> &'static str {
+        match self {
+            MobileTab::Node => "node",
+            MobileTab::Events => "events",
+            MobileTab::Invariants => "promises",
+            MobileTab::Timeline => "timeline",
+        }
+    }
+}
+
+/// The subject of a context menu, and the menu's position in viewport pixels.
+pub type ContextMenuState = (Selection, Option<(i32, i32)>);
+
+/// A copyable handle to the overlay state, which lives as long as the page.
+#[derive(Clone, Copy)]
+pub struct Overlays(&'static OverlayState);
+
+impl Deref for Overlays {
+    type Target = OverlayState;
+
+    fn deref(&self) -> &OverlayState {
+        self.0
+    }
+}
+
+/// One signal per overlay. A `bool` signal is true while its overlay is open.
+pub struct OverlayState {
+    pub shortcuts: Fact<bool>,
+    pub event_log: Fact<bool>,
+    /// The dialog that lists links and messages.
+    pub network: Fact<bool>,
+    pub partition: Fact<bool>,
+    /// Whether the user is drawing a partition across the stage.
+    pub drawing_partition: Fact<bool>,
+    pub rules: Fact<bool>,
+    pub share: Fact<bool>,
+    /// The setup dialog, used on narrow screens.
+    pub setup: Fact<bool>,
+    pub node_table: Fact<bool>,
+    /// The side-by-side view of all node logs.
+    pub node_logs: Fact<bool>,
+    /// The menu of inspection panels.
+    pub inspect_menu: Fact<bool>,
+    pub main_menu: Fact<bool>,
+    pub panels: OpenPanels,
+    /// The import and export dialog.
+    pub files: Fact<bool>,
+    /// The scenario text editor.
+    pub editor: Fact<bool>,
+    /// The context menu of a node or link.
+    pub context_menu: Fact<Option<ContextMenuState>>,
+    pub tab: Fact<MobileTab>,
+    /// The question whose explanation is open.
+    pub question: Fact<Option<Question>>,
+}
+
+impl Overlays {
+    #[allow(clippy::new_without_default)]
+    pub fn new() -> Overlays {
+        let closed = || Fact::new(false);
+        Overlays(Box::leak(Box::new(OverlayState {
+            shortcuts: closed(),
+            event_log: closed(),
+            network: closed(),
+            partition: closed(),
+            drawing_partition: closed(),
+            rules: closed(),
+            share: closed(),
+            setup: closed(),
+            node_table: closed(),
+            node_logs: closed(),
+            inspect_menu: closed(),
+            main_menu: closed(),
+            panels: OpenPanels::load(),
+            files: closed(),
+            editor: closed(),
+            context_menu: Fact::new(None),
+            tab: Fact::new(MobileTab::Node),
+            question: Fact::new(None),
+        })))
+    }
+
+    pub fn from_context() -> Overlays {
+        use_context().expect("the page provides overlays")
+    }
+
+    /// Opens a context menu below the focused element.
+    pub fn open_context_menu(&self, selection: Selection) {
+        let focused = document().active_element().map(|element| element.get_bounding_client_rect());
+        let at = focused.map(|bounds| (bounds.left() as i32, bounds.bottom() as i32 + 4));
+        self.context_menu.set(Some((selection, at)));
+    }
+
+    /// Whether a dialog is open, which suspends the global shortcuts.
+    pub fn is_dialog_open(&self) -> bool {
+        [
+            self.shortcuts,
+            self.event_log,
+            self.network,
+            self.partition,
+            self.rules,
+            self.setup,
+            self.files,
+            self.editor,
+            self.share,
+        ]
+        .iter()
+        .any(|overlay| overlay.get_untracked())
+            || document().query_selector("dialog[open]").ok().flatten().is_some()
+    }
+}

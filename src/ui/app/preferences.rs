@@ -1,0 +1,115 @@
+//! User preferences, and media queries for system settings and screen size.
+
+use crate::ui::fact::Fact;
+use crate::ui::piece::keep;
+use conclave_render::theme::Theme;
+use leptos::prelude::*;
+
+#[derive(Clone, Copy)]
+pub struct Preferences {
+    pub theme: Fact<Theme>,
+    pub single_key_shortcuts: Fact<bool>,
+    /// Presentation mode, which shows only the stage, enlarged.
+    pub presentation: Fact<bool>,
+    /// The system color scheme, which can change during a visit.
+    system_is_dark: Fact<bool>,
+}
+
+const THEME_KEY: &str = "conclave.theme";
+const SHORTCUTS_KEY: &str = "conclave.letters";
+
+impl Preferences {
+    /// Loads the saved preferences. `theme` and `presentation` come from the URL and take precedence.
+    pub fn load(theme: Option<Theme>, presentation: bool, single_key_shortcuts: bool) -> Preferences {
+        let stored = read_setting(THEME_KEY).and_then(|name| Theme::from_name(&name));
+        let preferences = Preferences {
+            theme: Fact::new(theme.or(stored).unwrap_or(Theme::Auto)),
+            single_key_shortcuts: Fact::new(false),
+            presentation: Fact::new(presentation),
+            system_is_dark: Fact::new(prefers_dark()),
+        };
+        if single_key_shortcuts {
+            preferences.enable_shortcuts();
+        }
+        preferences.sync_theme();
+        preferences
+    }
+
+    pub fn from_context() -> Preferences {
+        use_context().expect("the page provides preferences")
+    }
+
+    /// Enables single-key shortcuts, unless the user has turned them off.
+    pub fn enable_shortcuts(&self) {
+        self.single_key_shortcuts.set(read_setting(SHORTCUTS_KEY).as_deref() != Some("off"));
+    }
+
+    pub fn cycle_theme(&self) {
+        self.theme.update(|theme| *theme = theme.next());
+        write_setting(THEME_KEY, self.theme.get_untracked().name());
+    }
+
+    pub fn set_single_key_shortcuts(&self, enabled: bool) {
+        self.single_key_shortcuts.set(enabled);
+        write_setting(SHORTCUTS_KEY, if enabled { "on" } else { "off" });
+    }
+
+    /// Subscribes the current effect to color changes, for code that paints on a canvas.
+    pub fn track_colors(&self) {
+        self.theme.track();
+        self.system_is_dark.track();
+    }
+
+    /// Keeps the document's `data-theme` in sync with the preference and the system color scheme.
+    fn sync_theme(self) {
+        let system = self.system_is_dark;
+        if let Ok(Some(query)) = window().match_media("(prefers-color-scheme: dark)") {
+            use wasm_bindgen::prelude::*;
+            let on_change = Closure::<dyn FnMut()>::new(move || system.set(prefers_dark()));
+            let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
+            on_change.forget();
+        }
+        keep(move || {
+            let dark = match self.theme.get() {
+                Theme::Auto => system.get(),
+                theme => theme == Theme::Dark,
+            };
+            if let Some(root) = document().document_element() {
+                let _ = root.set_attribute("data-theme", if dark { "dark" } else { "light" });
+            }
+        });
+    }
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Whether the narrow layout applies, with panels in a sheet below the stage. See `narrow.css`.
+pub fn is_narrow() -> bool {
+    matches_media("(max-width:63.9em)")
+}
+
+/// Whether the landscape phone layout applies, with buttons at the top right of the stage. See `narrow.css`.
+pub fn is_landscape_phone() -> bool {
+    matches_media("(max-height:35em) and (max-width:70em)")
+}
+
+fn prefers_dark() -> bool {
+    matches_media("(prefers-color-scheme: dark)")
+}
+
+fn matches_media(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Reads from local storage. If the storage is blocked or full, settings aren't remembered.
+pub(crate) fn read_setting(key: &str) -> Option<String> {
+    window().local_storage().ok()??.get_item(key).ok()?
+}
+
+pub(crate) fn write_setting(key: &str, value: &str) {
+    if let Ok(Some(storage)) = window().local_storage() {
+        let _ = storage.set_item(key, value);
+    }
+}

@@ -1,0 +1,31 @@
+//! The entry point for web workers, each of which runs its own instance of the app's module. See
+//! `assets/lab-worker.js`.
+
+use crate::ui::lab::worker::run_lab_job;
+use crate::ui::loading::catalogs;
+use crate::ui::loading::lazy_chunks::{load_all_protocols, rules};
+use crate::ui::logs::worker_task::run_log_task;
+use crate::ui::search::worker::run_search_round;
+use conclave_text::t;
+use js_sys::{Function, Reflect};
+use wasm_bindgen::prelude::*;
+
+/// Runs a batch of experiment trials, a search round or a log parse, and reports progress to `tell`.
+///
+/// # Errors
+/// Returns a one-sentence explanation if the task is invalid.
+#[wasm_bindgen]
+pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
+    catalogs::load_startup().await.map_err(|_| "the text catalogs could not be loaded")?;
+    let result = if Reflect::has(&task, &"logs".into())? {
+        run_log_task(task, tell).await
+    } else {
+        // Load every engine. Working out which ones the task needs would add code to the initial download.
+        match rules().await.and(load_all_protocols().await) {
+            Ok(()) if Reflect::has(&task, &"search".into())? => run_search_round(task, tell).await,
+            Ok(()) => run_lab_job(task).await,
+            Err(error) => Err(error),
+        }
+    };
+    result.unwrap_or_else(|_| Err(t!("notice-load-failed").into()))
+}

@@ -1,0 +1,77 @@
+//! Saves the user's first actions compactly, in case the page unloads before the autosave chunk has loaded.
+
+use crate::ui::app::preferences::prefers_reduced_motion;
+use crate::ui::routing::browser_url;
+use crate::ui::session::Session;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::descriptions::find_template;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::request::ShortText;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+
+/// Holds space-separated numbers: the current time, then each action's time, step count within that instant, type and
+/// target.
+const STORAGE_KEY: &str = "conclave.first";
+
+/// Saves actions on the default run when the page is hidden. Returns whether an earlier page load saved any.
+pub fn save_on_unload(session: Session) -> bool {
+    let Ok(Some(storage)) = window().session_storage() else { return false };
+    let has_saved = storage.get_item(STORAGE_KEY).is_ok_and(|encoded| encoded.is_some());
+    let save = Closure::<dyn FnMut()>::new(move || {
+        let actions = session.recording().actions;
+        if actions.is_empty() || browser_url::has_active_fragment() || session.generation.get_untracked() > 0 {
+            return;
+        }
+        let mut encoded = session.now.get_untracked().to_string();
+        for mut action in actions {
+            let target = if let Some(Target::Process(process)) = action.fault.target() { process.code() } else { 0 };
+            for number in [action.at, action.after_steps.into(), action.fault.describe().number.into(), target.into()] {
+                encoded += " ";
+                encoded += &number.to_string();
+            }
+        }
+        let _ = storage.set_item(STORAGE_KEY, &encoded);
+    });
+    // Mobile browsers may discard a hidden page without firing `pagehide`.
+    for event in ["pagehide", "visibilitychange"] {
+        let _ = window().add_event_listener_with_callback(event, save.as_ref().unchecked_ref());
+    }
+    save.forget();
+    has_saved
+}
+
+/// Replays the saved actions if the page was reloaded. On any other navigation, discards them.
+pub fn restore(session: Session) {
+    let Ok(Some(storage)) = window().session_storage() else { return };
+    let Ok(Some(encoded)) = storage.get_item(STORAGE_KEY) else { return };
+    let _ = storage.remove_item(STORAGE_KEY);
+    let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
+    let numbers: Vec<u64> = encoded.split(' ').filter_map(|number| number.parse().ok()).collect();
+    let Some((now, actions)) = numbers.split_first().filter(|_| is_reload && session.action_count() == 0) else {
+        return;
+    };
+    let mut user_actions: Vec<UserAction> = actions.chunks_exact(4).filter_map(decode_action).collect();
+    // Client data isn't saved, so regenerate it from the number of earlier requests.
+    for (index, action) in user_actions.iter_mut().filter(|action| action.fault.is_client_request()).enumerate() {
+        match &mut action.fault {
+            Fault::Write(text, _) => *text = ShortText::new(&format!("x{}", index + 1)).unwrap_or_default(),
+            Fault::Read(text, _) => *text = ShortText::new("x").unwrap_or_default(),
+            _ => {}
+        }
+    }
+    let scenario = session.setup.with_untracked(|setup| setup.scenario.clone());
+    if session.open_recording(Recording { scenario, actions: user_actions }, SeekTarget::At(*now)).is_ok() {
+        session.playing.set(!prefers_reduced_motion());
+    }
+}
+
+fn decode_action(numbers: &[u64]) -> Option<UserAction> {
+    let &[at, after, number, target] = numbers else { return None };
+    let action = find_template(|action| u64::from(action.number) == number)?;
+    let target = u16::try_from(target).ok().and_then(ProcessId::from_code);
+    let fault = target.map_or(action.clone(), |process| action.with_target(Target::Process(process)));
+    Some(UserAction { at, after_steps: after.try_into().ok()?, fault })
+}

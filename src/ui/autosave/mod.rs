@@ -1,0 +1,300 @@
+//! Autosave: keeps the current run in the URL, so that it survives a reload, a copied link or a crash.
+//!
+//! The URL is updated on pause and after each action, at most once a second. Session storage holds the rest: other
+//! branches, the position of a playing run, and actions that have not reached the URL yet.
+
+pub mod early_actions;
+
+use super::app::preferences::prefers_reduced_motion;
+use super::piece::keep as keep_true;
+use super::routing::{browser_url, router};
+use super::session::selection::Selection;
+use super::session::{SavedRun, SavedSession, Session};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::link::{LONG_LINK_CHARS, ShareLink};
+use conclave_formats::url::playback_parameters::format_url_time;
+use conclave_formats::url::{PageKind, fits_short_url, short_url as short};
+use conclave_text::messages::import_export;
+use gloo_timers::callback::Timeout;
+use leptos::prelude::*;
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+
+const URL_UPDATE_INTERVAL_MS: u32 = 1_000;
+
+/// Longer runs are saved only in session storage, because some browsers truncate long URLs.
+const MAX_URL_PAYLOAD_BYTES: usize = 16_000;
+
+const STORAGE_KEY: &str = "conclave.kept";
+
+/// The values that trigger a save when they change.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct SaveKey {
+    generation: u32,
+    run_number: u32,
+    action_count: usize,
+    paused_at: Option<Micros>,
+    selected: Option<Selection>,
+}
+
+thread_local! {
+    /// Appended to every fragment, such as `&theme=dark`.
+    static APPEARANCE_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+/// Calls `change`. If it replaces the run, adds a history entry so that Back returns to the previous run.
+pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R {
+    // Only the Play page keeps its run in the URL.
+    if router::current_page() != PageKind::Play {
+        return change();
+    }
+    write_url(session, &url_fragment(session));
+    let generation = session.generation.get_untracked();
+    let result = change();
+    if session.generation.get_untracked() != generation {
+        let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+        let fragment = short_form.filter(|_| session.action_count() == 0).unwrap_or_else(|| url_fragment(session));
+        let next = fragment + &APPEARANCE_QUERY.with_borrow(String::clone);
+        // Restarting the same run doesn't need a new entry.
+        if window().location().hash().is_ok_and(|current| current != next) {
+            browser_url::push(&next);
+        }
+    }
+    result
+}
+
+fn write_url(session: Session, fragment: &str) {
+    if browser_url::is_navigation_pending() {
+        return;
+    }
+    let fragment = fragment.to_owned() + &APPEARANCE_QUERY.with_borrow(String::clone);
+    let state = serialize(session, &fragment);
+    browser_url::replace_with_state(&fragment, &state);
+}
+
+/// Sets the appearance parameters, such as `&theme=dark`, that every saved URL keeps.
+pub fn set_appearance_query(query: String) {
+    APPEARANCE_QUERY.set(query);
+}
+
+/// Starts autosave at the first interaction with the default run. Until then, the URL stays unchanged.
+pub fn start_on_interaction(session: Session) {
+    let owner = Owner::current().unwrap_or_default();
+    let is_started = StoredValue::new(false);
+    keep_true(move || {
+        let is_changed = session.generation.get() > 0 || !session.playing.get();
+        let has_interacted =
+            is_changed || session.undoable_action.with(Option::is_some) || session.selected.with(Option::is_some);
+        if has_interacted && !is_started.get_value() {
+            is_started.set_value(true);
+            // Write the URL now, because the default URL never restores from session storage.
+            write_url(session, &url_fragment(session));
+            owner.with(|| untrack(|| start(session)));
+        }
+    });
+}
+
+/// Starts saving the session whenever it changes.
+pub fn start(session: Session) {
+    let last_key = StoredValue::new(None::<SaveKey>);
+    let timer = StoredValue::new_local(None::<Timeout>);
+    // Warn once when the URL becomes too long for some chat tools.
+    let warned_long = StoredValue::new(false);
+    if !browser_url::is_navigation_pending() {
+        browser_url::claim_entry();
+    }
+    keep_true(move || {
+        session.panel_tick.track();
+        let is_paused = !session.playing.get();
+        let key = SaveKey {
+            generation: session.generation.get(),
+            run_number: session.run_number(),
+            action_count: session.action_count(),
+            paused_at: is_paused.then(|| session.now.get_untracked()),
+            selected: session.selected.get(),
+        };
+        let previous = last_key.get_value();
+        if previous == Some(key) {
+            return;
+        }
+        last_key.set_value(Some(key));
+        if previous.is_none_or(|previous| {
+            (previous.generation, previous.run_number, previous.action_count)
+                != (key.generation, key.run_number, key.action_count)
+        }) {
+            update_crash_links(session);
+            // The tab may close before the next URL update.
+            if previous.is_some() {
+                save_to_storage(session);
+            }
+        }
+        // The first write normally changes nothing, but it removes any invalid parameters.
+        if timer.with_value(Option::is_none) {
+            let write = move || {
+                timer.set_value(None);
+                if browser_url::is_navigation_pending() {
+                    // Try again later, in case the pending navigation fails.
+                    return last_key.set_value(None);
+                }
+                let fragment = url_fragment(session);
+                write_url(session, &fragment);
+                let is_long = fragment.len() > LONG_LINK_CHARS;
+                if is_long && !warned_long.get_value() {
+                    session.show_notice(import_export::link_length(fragment.len(), LONG_LINK_CHARS));
+                }
+                warned_long.set_value(is_long);
+            };
+            timer.set_value(Some(Timeout::new(URL_UPDATE_INTERVAL_MS, write)));
+        }
+    });
+    let is_leaving = StoredValue::new(false);
+    add_window_listener("pagehide", move || {
+        is_leaving.set_value(true);
+        save_to_storage(session);
+    });
+    // Mobile browsers may discard a hidden page without firing `pagehide`.
+    add_window_listener("visibilitychange", move || {
+        if !document().hidden() {
+            is_leaving.set_value(false);
+        } else if !is_leaving.get_value() {
+            write_url(session, &url_fragment(session));
+            save_to_storage(session);
+        }
+    });
+}
+
+fn add_window_listener(event: &str, handler: impl FnMut() + 'static) {
+    let handler = Closure::<dyn FnMut()>::new(handler);
+    // Document events bubble up to the window.
+    let _ = window().add_event_listener_with_callback(event, handler.as_ref().unchecked_ref());
+    handler.forget();
+}
+
+/// The URL fragment for the current run: `#/play/raft?n=5&seed=17&timing=wide&t=858` if parameters can describe it,
+/// otherwise `#/play/raft?s=1...` with the encoded run.
+pub fn url_fragment(session: Session) -> String {
+    let is_paused = !session.playing.get_untracked();
+    let short_form = session.setup.with_untracked(|setup| fits_short_url(setup).then(|| short(setup)));
+    let is_unmodified = session.action_count() == 0
+        && session.is_live()
+        && session.selected.get_untracked().is_none()
+        && session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > sim.now()));
+    match short_form {
+        Some(short_form) if is_unmodified && is_paused => {
+            format!("{short_form}&t={}", format_url_time(session.now.get_untracked()))
+        }
+        Some(short_form) if is_unmodified => short_form,
+        short_form => {
+            let payload = session.link().encode();
+            if payload.len() > MAX_URL_PAYLOAD_BYTES {
+                return short_form.unwrap_or_else(|| "#/play".into());
+            }
+            encoded_fragment(session, &payload)
+        }
+    }
+}
+
+fn encoded_fragment(session: Session, payload: &str) -> String {
+    format!("#/play/{}?s={payload}", session.setup.with_untracked(|setup| setup.algorithm().id()))
+}
+
+/// Stores links to the run, with and without its actions, in DOM attributes for the crash screen. This is not
+/// throttled, because the next step may panic.
+fn update_crash_links(session: Session) {
+    let Some(root) = document().document_element() else { return };
+    let _ = root.set_attribute("data-address", &encoded_fragment(session, &session.link().encode()));
+    let without_actions =
+        ShareLink::from_recording(Recording::new(session.setup.with_untracked(|setup| setup.scenario.clone())), 0);
+    let _ = root.set_attribute("data-start", &encoded_fragment(session, &without_actions.encode()));
+}
+
+/// Prefix of the line that holds the redo stack.
+const UNDONE_PREFIX: &str = "undone\t";
+
+/// Saves the session to session storage, including changes that have not reached the URL.
+pub fn save_to_storage(session: Session) {
+    let Ok(Some(storage)) = window().session_storage() else { return };
+    // After a crash, the user chooses where to resume.
+    if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
+        return;
+    }
+    if browser_url::is_navigation_pending() {
+        // Saving under the new URL would restore the wrong run.
+        let _ = storage.remove_item(STORAGE_KEY);
+        let fragment = url_fragment(session) + &APPEARANCE_QUERY.with_borrow(String::clone);
+        return browser_url::defer_state(&serialize(session, &fragment));
+    }
+    browser_url::store_with_eviction(&storage, STORAGE_KEY, &serialize(session, &browser_url::hash()));
+}
+
+/// Serializes the session as lines: the fragment, the speed and play state, one line per run (number, link and name),
+/// and the redo stack.
+fn serialize(session: Session, fragment: &str) -> String {
+    let playing = if session.playing.get_untracked() { " playing" } else { "" };
+    let mut text = format!("{fragment}\n{}{playing}", session.speed.get_untracked());
+    let saved = session.save();
+    for run in saved.runs {
+        text += &format!("\n{}\t{}\t{}", run.number, run.link.encode(), run.name);
+    }
+    if let Some(link) = saved.undone {
+        text += &format!("\n{UNDONE_PREFIX}{}", link.encode());
+    }
+    text
+}
+
+fn read_storage() -> Option<String> {
+    window().session_storage().ok().flatten()?.get_item(STORAGE_KEY).ok().flatten()
+}
+
+/// Whether the state saved for this URL needs the full engine. For example, its redo stack may disable a rule.
+pub fn needs_full_engine() -> bool {
+    let link = |line: &str| line.split('\t').nth(1).is_some_and(|link| ShareLink::parse(link).is_err());
+    let hash = browser_url::hash();
+    let mut states = read_storage().into_iter().chain(browser_url::history_state());
+    states.any(|state| state.lines().next() == Some(&hash) && state.lines().skip(2).any(link))
+}
+
+/// Restores the saved session if the page was reloaded at the same URL. Returns whether it did.
+pub fn restore_after_reload(session: Session) -> bool {
+    let state = read_storage();
+    let is_reload = window().performance().is_some_and(|performance| performance.navigation().type_() != 0);
+    is_reload && (state.is_some_and(|state| restore(session, &state)) || restore_from_history(session))
+}
+
+/// Restores the session saved in the current history entry, after Back or Forward. Returns whether it did.
+pub fn restore_from_history(session: Session) -> bool {
+    browser_url::history_state().is_some_and(|state| restore(session, &state))
+}
+
+/// Restores serialized state if it belongs to the current URL.
+fn restore(session: Session, state: &str) -> bool {
+    let mut lines = state.lines();
+    let hash = browser_url::hash();
+    if lines.next() != Some(hash.as_str()) {
+        return false;
+    }
+    let (speed, playing) = lines.next().map_or(("", false), |line| match line.strip_suffix(" playing") {
+        Some(speed) => (speed, true),
+        None => (line, false),
+    });
+    let undone = lines.clone().find_map(|line| ShareLink::parse(line.strip_prefix(UNDONE_PREFIX)?).ok());
+    let saved = SavedSession { runs: lines.filter_map(parse_run).collect(), undone };
+    let Some(first) = saved.runs.first() else { return false };
+    if session.open_link(&first.link, None).is_err() {
+        return false;
+    }
+    if let Ok(speed) = speed.parse() {
+        session.set_speed(speed);
+    }
+    session.restore(saved);
+    session.playing.set(playing && !prefers_reduced_motion());
+    true
+}
+
+fn parse_run(line: &str) -> Option<SavedRun> {
+    let mut fields = line.splitn(3, '\t');
+    let number = fields.next()?.parse().ok()?;
+    let link = ShareLink::parse(fields.next()?).ok()?;
+    Some(SavedRun { number, link, name: fields.next().unwrap_or("").into() })
+}

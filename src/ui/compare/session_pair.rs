@@ -1,0 +1,167 @@
+//! Two sessions on a shared clock: advancing or seeking one also moves the other.
+
+use crate::ui::routing::{browser_url, navigation};
+use crate::ui::session::Session;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::link::ShareLink;
+use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
+use conclave_text::lookup::Words;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// Start time when playback begins paused (reduced motion), late enough for the faults to have had an effect.
+const PAUSED_START_TIME: Micros = 3_600 * MILLISECOND;
+
+/// The comparison that a URL requests.
+#[derive(Clone)]
+pub struct CompareRequest {
+    pub comparison: Comparison,
+    /// Recordings of both runs, including user actions, to open instead of new runs.
+    pub link: Option<ShareLink>,
+    pub view: ViewOptions,
+}
+
+#[derive(Clone, Copy)]
+pub struct SessionPair {
+    pub sides: [Session; 2],
+    /// For each side, the reason that the last action had no effect, or an empty string.
+    pub notes: [RwSignal<String>; 2],
+    pub comparison: RwSignal<Comparison>,
+}
+
+impl SessionPair {
+    /// Pairs the page's session (`left`) with a new one. Also returns any notices about the URL.
+    pub fn new(left: Session, request: CompareRequest) -> (SessionPair, Vec<String>) {
+        let comparison = request.comparison;
+        let right = Session::new(comparison.setup(1), false);
+        left.start_run(comparison.setup(0));
+        right.start_run(comparison.setup(1));
+        let pair = SessionPair {
+            sides: [left, right],
+            notes: [RwSignal::new(String::new()), RwSignal::new(String::new())],
+            comparison: RwSignal::new(comparison),
+        };
+        let mut notices = Vec::new();
+        let at = request.view.start;
+        if let Some(link) = &request.link {
+            for (side, session) in pair.sides.iter().enumerate() {
+                notices.extend(
+                    session.open_side(link, side, at).unwrap_or_else(|error| vec![describe_scenario_error(&error)]),
+                );
+            }
+            right.select(None);
+            notices.dedup();
+        } else if let Some(at) = at {
+            if !left.seek_bounded(at) {
+                notices.push(t!("url-seek-too-far").into());
+            }
+        } else if !left.playing.get_untracked() {
+            left.seek(PAUSED_START_TIME);
+        }
+        if let Some(speed) = request.view.speed {
+            left.set_nearest_speed(speed);
+        }
+        if let Some(stop) = request.view.stop {
+            navigation::pause_at(left, stop);
+        }
+        right.sync_to(left.now.get_untracked());
+        left.subscribe(move |sim, _| right.sync_to(sim.now()));
+        right.subscribe(move |sim, _| left.sync_to(sim.now()));
+        // A session throttles its updates only while playing, so mirror the playing state.
+        Effect::new(move |_| {
+            let playing = left.playing.get();
+            if right.playing.get_untracked() != playing {
+                right.playing.set(playing);
+            }
+        });
+        Effect::new(move |_| {
+            let speed = left.speed.get();
+            right.set_speed(speed);
+        });
+        (pair, notices)
+    }
+
+    /// A side's display name: the algorithm, plus the fencing setting if both sides run the same algorithm.
+    pub fn side_name(&self, side: usize) -> String {
+        self.comparison.with(|comparison| {
+            let (algorithm, fenced) = comparison.sides[side];
+            let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+            match comparison.sides[0].0 == comparison.sides[1].0 {
+                true => t!("compare-side-name", algorithm = algorithm_name, fenced),
+                false => algorithm_name,
+            }
+        })
+    }
+
+    /// Restarts both runs with a new comparison.
+    pub fn restart(&self, comparison: Comparison) {
+        browser_url::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());
+        self.comparison.set(comparison);
+        for (side, session) in self.sides.iter().enumerate() {
+            session.start_run(comparison.setup(side));
+            self.notes[side].set(String::new());
+        }
+    }
+
+    /// Injects a fault into both runs. A side on which `fault` finds no target shows `no_target_note` instead.
+    pub fn inject(&self, no_target_note: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
+        for (session, note) in self.sides.iter().zip(self.notes) {
+            let applicable = session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault)));
+            match applicable {
+                Some(fault) => {
+                    note.set(String::new());
+                    session.apply_action(fault);
+                }
+                None => note.set(no_target_note.to_owned()),
+            }
+        }
+    }
+
+    /// Undoes the latest action on each side that it applied to.
+    pub fn undo(&self) {
+        let last = self.sides.map(|session| session.recording().actions.last().map(|action| action.at));
+        let latest = last.into_iter().max().flatten();
+        for (session, last) in self.sides.iter().zip(last) {
+            if last.is_some() && last == latest {
+                session.undo();
+            }
+        }
+    }
+
+    /// The URL fragment for the current state: `#/compare/raft+bully/minority?fencing=on,on&t=2300`, or
+    /// `#/compare/raft+bully/minority?s=1...` with both recordings.
+    pub fn url_fragment(&self) -> String {
+        let comparison = self.comparison.get_untracked();
+        let [left, right] = self.sides;
+        let at = left.now.get_untracked();
+        let is_instant_complete =
+            self.sides.iter().all(|session| session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at)));
+        let is_unmodified =
+            comparison.schedule.is_some() && self.sides.iter().all(|session| session.action_count() == 0);
+        let route = match ShareLink::from_pair(left.link(), right.link(), is_instant_complete) {
+            Some(link) if !(is_unmodified && at.is_multiple_of(MILLISECOND) && is_instant_complete) => {
+                AppRoute::new(Page::Compare(comparison, Some(link)))
+            }
+            _ => {
+                let view = ViewOptions {
+                    start: Some(SeekTarget::At(at / MILLISECOND * MILLISECOND)),
+                    ..ViewOptions::default()
+                };
+                AppRoute { view, ..AppRoute::new(Page::Compare(comparison, None)) }
+            }
+        };
+        route.to_string()
+    }
+}
+
+fn has_target(sim: &dyn Simulation, fault: &Fault) -> bool {
+    let targets: Vec<Target> = match fault {
+        Fault::Partition(groups) => groups.iter().flatten().copied().collect(),
+        fault => fault.target().into_iter().collect(),
+    };
+    targets.into_iter().all(|target| sim.kernel().resolve(target).is_some())
+}

@@ -1,0 +1,88 @@
+//! One side of a comparison: its algorithm picker, headline, stage and timeline.
+
+use super::actions::SelectedMessageActions;
+use super::session_pair::SessionPair;
+use crate::ui::app::open_panels::Panel;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::pages::mount_stage::{StageMode, mount_stage};
+use crate::ui::panels::headline::headline_container;
+use crate::ui::piece::{Piece, html};
+use crate::ui::stage::StageSignals;
+use crate::ui::timeline::timeline;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_text::headline::Severity;
+use conclave_text::lookup::Words;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
+    let session = pair.sides[side];
+    let signals = StageSignals::new();
+    let headline = session.headline;
+    let has_warning = move || headline.with(|headline| headline.severity > Severity::Normal);
+    let update_side = move |edit: &dyn Fn(&mut (Algorithm, bool))| {
+        let mut comparison = pair.comparison.get_untracked();
+        edit(&mut comparison.sides[side]);
+        pair.restart(comparison);
+    };
+    let on_algorithm_change = move |event| {
+        if let Some(algorithm) = Algorithm::by_id(&event_target_value(&event)) {
+            update_side(&|side| side.0 = algorithm);
+        }
+    };
+    let on_fencing_change = move |event| {
+        let fenced = event_target_value(&event) == "on";
+        update_side(&|side| side.1 = fenced);
+    };
+    // Fencing cannot be enabled without tokens.
+    let has_tokens = move || session.with_sim_tracked(|sim| sim.kernel().has_fencing_tokens);
+    let option = |algorithm: Algorithm| {
+        let name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
+        view! { <option value=algorithm.id()>{name}</option> }
+    };
+    let side_id = if side == 0 { "left" } else { "right" };
+    let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
+    let note = pair.notes[side];
+    let panels = Overlays::from_context().panels;
+    let timeline_label = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
+    signals.headline_min_width.set(0.0);
+    let headline_element = headline_container(signals.layout)
+        .put(html("h2", "").says(move || headline.with(|headline| headline.title.clone())))
+        .put(html("p", "headline-why").says(move || headline.with(|headline| headline.details.clone())));
+    view! {
+        <section class="lane" class:alarmed=has_warning aria-label=t!("compare-side", side = side_label) data-side=side_id>
+            <header class="lane-head">
+                <div class="lane-picks">
+                    <select
+                        class="pick"
+                        data-act="Family"
+                        aria-label=t!("compare-side-algorithm", side = side_label)
+                        prop:value=move || pair.comparison.with(|comparison| comparison.sides[side].0.id())
+                        on:change=on_algorithm_change
+                    >
+                        {Algorithm::all().map(option).collect_view()}
+                    </select>
+                    <select
+                        class="pick"
+                        data-act="Fenced"
+                        aria-label=t!("compare-side-fencing", side = side_label)
+                        hidden=move || !has_tokens()
+                        prop:value=move || pair.comparison.with(|comparison| if comparison.sides[side].1 { "on" } else { "off" })
+                        on:change=on_fencing_change
+                    >
+                        <option value="on">{t!("compare-fencing-on")}</option>
+                        <option value="off">{t!("compare-fencing-off")}</option>
+                    </select>
+                </div>
+            </header>
+            <div class="lane-stage">
+                {headline_element.view()}
+                {mount_stage(session, signals, StageMode::ReadOnly, if side == 0 { "stage" } else { "stage-right" }).map(Piece::view)}
+            </div>
+            <p class="lane-note" role="status">{move || note.get()}</p>
+            <SelectedMessageActions session/>
+            {move || panels.is_open(Panel::Messages).then(|| timeline(session, timeline_label, true).view())}
+        </section>
+    }
+}

@@ -1,0 +1,75 @@
+//! Keeps the URL in sync with the comparison, so that it can be shared or reloaded. Updates on pause and after each
+//! action, at most once per second.
+
+use super::session_pair::SessionPair;
+use crate::ui::fact::Fact;
+use crate::ui::routing::browser_url;
+use crate::ui::share::common::write_clipboard;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::link::LONG_LINK_CHARS;
+use conclave_text::messages::links;
+use conclave_text::t;
+use gloo_timers::callback::Timeout;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::prelude::*;
+
+/// Minimum time between URL updates.
+const MIN_UPDATE_INTERVAL_MS: u32 = 1_000;
+
+/// Copies the URL whenever `overlay` is opened. This replaces the share dialog, which supports only a single run.
+pub fn copy_url_on_share(overlay: Fact<bool>, pair: SessionPair) {
+    Effect::new(move |_| {
+        if !overlay.get() {
+            return;
+        }
+        overlay.set(false);
+        browser_url::replace(&pair.url_fragment());
+        let url = window().location().href().unwrap_or_default();
+        spawn_local(async move {
+            let is_copied = write_clipboard(&url).await.is_ok();
+            let notice = if is_copied {
+                links::comparison_link_copied(url.len(), LONG_LINK_CHARS)
+            } else {
+                t!("url-copy-blocked").into()
+            };
+            pair.sides[0].show_notice(notice);
+        });
+    });
+}
+
+pub fn sync_url(pair: SessionPair) {
+    browser_url::claim_entry();
+    let on_page_hide = Closure::<dyn FnMut()>::new(move || {
+        if pair.sides.iter().any(|side| side.action_count() > 0) {
+            browser_url::defer_state(&pair.url_fragment());
+        }
+    });
+    let _ = window().add_event_listener_with_callback("pagehide", on_page_hide.as_ref().unchecked_ref());
+    on_page_hide.forget();
+    let last_state = StoredValue::new(None::<([usize; 2], Option<Micros>)>);
+    let timer = StoredValue::new_local(None::<Timeout>);
+    let [left, right] = pair.sides;
+    Effect::new(move |_| {
+        left.panel_tick.track();
+        right.panel_tick.track();
+        pair.comparison.track();
+        let paused_at = (!left.playing.get()).then(|| left.now.get_untracked());
+        let state = ([left.action_count(), right.action_count()], paused_at);
+        let previous = last_state.get_value();
+        if previous == Some(state) {
+            return;
+        }
+        last_state.set_value(Some(state));
+        // The URL already reflects the initial state.
+        if previous.is_some() && timer.with_value(Option::is_none) {
+            let write = move || {
+                timer.set_value(None);
+                if !browser_url::is_navigation_pending() {
+                    browser_url::replace(&pair.url_fragment());
+                }
+            };
+            timer.set_value(Some(Timeout::new(MIN_UPDATE_INTERVAL_MS, write)));
+        }
+    });
+}

@@ -1,0 +1,88 @@
+//! Fast-forwards through idle time after a fault, until shortly before the next role change. Repeats until a new leader
+//! is elected.
+
+use crate::ui::piece::{Piece, html, keep};
+use crate::ui::session::Session;
+use conclave_engine::playback::fast_forward::{FastForward, NORMAL_SPEED_HOLD, to_sim_time};
+use conclave_engine::sim::time::Micros;
+use conclave_formats::setup::SPEEDS;
+use conclave_text::t;
+use leptos::prelude::*;
+
+/// Runs the fast-forward logic and returns its indicator. All sessions follow the first one's clock, and no role change
+/// in any of them is skipped.
+pub fn fast_forward(sessions: Vec<Session>) -> Piece {
+    let session = sessions[0];
+    let seen_faults = StoredValue::new(0);
+    // Sessions that have not elected a new leader since the last fault.
+    let awaiting_leader = StoredValue::new(Vec::<Session>::new());
+    // When to look ahead next, and the time range being fast-forwarded.
+    let next_check = StoredValue::new(None::<Micros>);
+    let idle_range = StoredValue::new(0..0);
+    // Fast-forward only at the run's initial speed. A user who picks another wants to watch at that speed.
+    let default_speed = StoredValue::new(0);
+    keep(move || {
+        session.generation.track();
+        default_speed.set_value(session.speed.get_untracked());
+        next_check.set_value(None);
+    });
+    keep(move || {
+        session.panel_tick.track();
+        let (now, speed) = (session.now.get_untracked(), session.speed.get_untracked());
+        let count = sessions.iter().map(fault_count).sum();
+        if seen_faults.get_value() != count {
+            seen_faults.set_value(count);
+            idle_range.set_value(0..0);
+            awaiting_leader.set_value(sessions.clone());
+            next_check.set_value(Some(now + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
+        }
+        let is_due =
+            next_check.get_value().is_some_and(|next_check| now >= next_check) && session.playing.get_untracked();
+        if !is_due {
+            return;
+        }
+        next_check.set_value(None);
+        let change =
+            awaiting_leader.try_update_value(next_role_change).flatten().filter(|_| speed == default_speed.get_value());
+        let Some(change) = change else { return };
+        if let Some(plan) = FastForward::plan(now, change, SPEEDS[speed]) {
+            idle_range.set_value(now..plan.until);
+            session.fast_forward.renew(plan.factor);
+        }
+        // Look ahead again after this role change.
+        next_check.set_value(Some(change + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
+    });
+    keep(move || {
+        // Return before reading `now`, so that this effect does not run on normal frames.
+        if session.fast_forward.get() == 1 {
+            return;
+        }
+        let now = session.now.get();
+        let is_uninterrupted = session.playing.get() && session.speed.get() == default_speed.get_value();
+        if !is_uninterrupted || !idle_range.with_value(|idle_range| idle_range.contains(&now)) {
+            session.fast_forward.renew(1);
+        }
+    });
+    on_cleanup(move || session.fast_forward.renew(1));
+    html("p", "haste")
+        .only_while("hidden", move || session.fast_forward.get() == 1)
+        .says(move || t!("playback-fast-forward", factor = session.fast_forward.get()))
+}
+
+/// Number of scripted and user-injected faults so far, excluding client requests.
+fn fault_count(session: &Session) -> usize {
+    session.with_sim(|sim| sim.history().actions.iter().filter(|action| !action.fault.is_client_request()).count())
+}
+
+/// Time of the earliest upcoming role change in any session. Removes that session if the change gives it a new leader.
+fn next_role_change(awaiting_leader: &mut Vec<Session>) -> Option<Micros> {
+    let changes = awaiting_leader
+        .iter()
+        .enumerate()
+        .filter_map(|(index, session)| Some((session.next_leadership_event()?, index)));
+    let (change, index) = changes.min()?;
+    if change.has_new_leader {
+        awaiting_leader.remove(index);
+    }
+    Some(change.at)
+}

@@ -1,0 +1,68 @@
+//! A button that suggests the next fault to try, based on the run so far.
+
+use crate::ui::faults::network_toolbar::force_split_vote;
+use crate::ui::faults::node_actions::ButtonAction;
+use crate::ui::faults::suggestion::next_suggestion;
+use crate::ui::piece::Piece;
+use crate::ui::session::Session;
+use crate::ui::widgets::button::button;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_learn::suggestion::Suggestion;
+use conclave_text::t;
+
+/// The action that a suggestion performs, and its target.
+fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(ButtonAction, Option<ProcessId>)> {
+    let kernel = sim.kernel();
+    let leader = kernel.resolve(Target::Leader);
+    let crashed_node =
+        || kernel.topology.nodes().find(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Down);
+    match suggestion {
+        Suggestion::Crash => Some((ButtonAction::CrashOrRestart, leader)),
+        Suggestion::Restart => Some((ButtonAction::CrashOrRestart, crashed_node())),
+        Suggestion::Partition => Some((ButtonAction::IsolateOrRejoin, leader)),
+        Suggestion::Heal => Some((ButtonAction::Heal, None)),
+        Suggestion::Pause | Suggestion::Resume => {
+            Some((ButtonAction::PauseOrResume, kernel.resolve(Target::OldLeader).or(leader)))
+        }
+        _ => None,
+    }
+}
+
+fn was_partitioned(sim: &dyn Simulation) -> bool {
+    sim.kernel().history.actions.iter().any(|action| matches!(action.fault, Fault::Partition(_) | Fault::Isolate(_)))
+}
+
+/// The next suggestion, leaving out those that would start a new run while the user is reading.
+fn suggested(session: Session) -> Option<Suggestion> {
+    match next_suggestion(session) {
+        Suggestion::Watch | Suggestion::EnableFencing => None,
+        Suggestion::StartWorkload if !session.with_sim(was_partitioned) => Some(Suggestion::Partition),
+        Suggestion::StartWorkload => session.words().requires_majority().then_some(Suggestion::SplitVote),
+        suggestion => Some(suggestion),
+    }
+}
+
+/// A button that applies the suggested fault and resumes playback to show its effect.
+pub fn suggestion_button(session: Session) -> Piece {
+    let label = move || {
+        let Some(suggestion) = suggested(session) else { return String::new() };
+        let words = session.words();
+        let action_label = session
+            .with_sim(|sim| action_for(suggestion, sim).map(|(action, target)| action.label(&words, sim, target).full));
+        action_label.unwrap_or_else(|| t!("faults-split-vote").into())
+    };
+    let on_click = move || {
+        let Some(suggestion) = suggested(session) else { return };
+        match session.with_sim(|sim| action_for(suggestion, sim)) {
+            Some((action, target)) => action.perform(session, target),
+            None => force_split_vote(session),
+        }
+        session.playing.set(true);
+    };
+    button("btn primary embed-try", "Try", on_click)
+        .says(label)
+        .only_while("hidden", move || suggested(session).is_none())
+}

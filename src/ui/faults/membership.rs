@@ -1,0 +1,97 @@
+//! Membership changes offered in a node's context menu.
+
+use crate::ui::loading::chunk_macro::ChunkLoadError;
+use crate::ui::loading::lazy_chunks::rules;
+use crate::ui::search::dialog_state::RulesDialogState;
+use crate::ui::session::Session;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::membership::MembershipChange;
+use conclave_engine::sim::cluster::node_set::NodeSet;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::messages::fault_controls;
+use conclave_text::t;
+use leptos::task::spawn_local;
+
+/// The membership changes available for a node, with their labels. Empty if the protocol has static membership.
+pub fn membership_changes(session: Session, process: ProcessId) -> Vec<(String, Fault)> {
+    let protocol = session.setup.with_untracked(|setup| setup.algorithm());
+    // The minimal engine has no disableable rules and no membership changes, so offer them and load the full engine on
+    // use.
+    let may_change = protocol.supports_membership_changes() || protocol.switches().is_empty();
+    match process {
+        ProcessId::Node(_) if RulesDialogState::from_context().is_some() && may_change => {
+            session.with_sim(|sim| available_changes(sim, process, protocol.supports_removal()))
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// With `may_leave`, nodes can be removed entirely, and survivors can force a reconfiguration after losing quorum.
+fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) -> Vec<(String, Fault)> {
+    let kernel = sim.kernel();
+    let members = kernel.members;
+    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let steps: &[MembershipChange] = match process {
+        _ if members.may_vote(process) => &[MembershipChange::Remove],
+        _ if members.learners.contains(process) && may_leave => &[MembershipChange::Promote, MembershipChange::Remove],
+        _ if members.learners.contains(process) => &[MembershipChange::Promote],
+        _ => &[MembershipChange::Add, MembershipChange::AddLearner],
+    };
+    let label = |step: MembershipChange| {
+        if step == MembershipChange::Remove && !may_leave {
+            t!("faults-demote")
+        } else {
+            fault_controls::membership_change(step)
+        }
+    };
+    let to_change = |&to_change: &MembershipChange| {
+        (label(to_change).into(), Fault::ChangeMember(to_change, Target::Process(process), Target::Leader))
+    };
+    let mut changes: Vec<(String, Fault)> = steps.iter().map(to_change).collect();
+    // Offer to replace a voter through joint consensus: one that is not up, or else the last non-leader.
+    let leader = kernel.resolve(Target::Leader);
+    let others = || members.voters.nodes().filter(|&node| Some(node) != leader);
+    if !members.may_vote(process)
+        && let Some(replaced) = others().find(|node| !is_up(node)).or_else(|| others().last())
+    {
+        let voters = (members.voters - replaced.into()) | process.into();
+        changes.push((
+            t!("faults-replace-member", node = replaced),
+            Fault::SetVoters(MembershipChange::Replace, voters, Target::Leader),
+        ));
+    }
+    let survivors: NodeSet = members.voters.nodes().filter(is_up).collect();
+    if may_leave && !members.is_majority(survivors) && survivors.contains(process) {
+        changes.push((
+            t!("faults-force-reconfigure").into(),
+            Fault::SetVoters(MembershipChange::ForceReplace, survivors, Target::Process(process)),
+        ));
+    }
+    changes
+}
+
+/// Switches to the full engine, because the minimal one does not record the results of reads.
+pub fn enable_read_results(session: Session) {
+    if session.with_sim(|sim| sim.switches().is_empty()) {
+        spawn_local(async move {
+            if rules().await.is_ok() {
+                session.switch_to_full_engine();
+            }
+        });
+    }
+}
+
+/// Loads the full engine if necessary, then applies the membership change.
+pub fn apply_membership_change(session: Session, fault: Fault) {
+    spawn_local(async move {
+        match rules().await {
+            Ok(()) => {
+                session.switch_to_full_engine();
+                session.apply_action(fault);
+            }
+            Err(ChunkLoadError) => session.show_notice(t!("notice-load-failed").into()),
+        }
+    });
+}

@@ -1,0 +1,76 @@
+//! Faults that apply to one in-flight message.
+
+use crate::ui::piece::{Piece, html};
+use crate::ui::session::Session;
+use conclave_engine::sim::faults::{Fault, MessageId, MessageSelector};
+use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
+use conclave_engine::sim::network::in_flight::{Flight, FlightState};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_text::t;
+
+/// Latency that the Delay action adds, in microseconds.
+const DELAY_US: u64 = 100 * MILLISECOND;
+
+/// An action on one message. Variant names appear in the `data-message-act` attribute.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MessageAction {
+    Drop,
+    Delay,
+    Duplicate,
+    Deliver,
+}
+
+impl MessageAction {
+    pub const ALL: [MessageAction; 4] =
+        [MessageAction::Drop, MessageAction::Delay, MessageAction::Duplicate, MessageAction::Deliver];
+
+    pub fn label(self) -> &'static str {
+        match self {
+            MessageAction::Drop => t!("faults-message-drop"),
+            MessageAction::Delay => t!("faults-message-delay"),
+            MessageAction::Duplicate => t!("faults-message-duplicate"),
+            MessageAction::Deliver => t!("faults-message-deliver"),
+        }
+    }
+
+    pub fn fault(self, id: MessageId) -> Fault {
+        let selector = MessageSelector::One(id);
+        match self {
+            MessageAction::Drop => Fault::Drop(selector),
+            MessageAction::Delay => Fault::Delay(selector, DELAY_US),
+            MessageAction::Duplicate => Fault::Duplicate(selector),
+            MessageAction::Deliver => Fault::Deliver(selector),
+        }
+    }
+}
+
+pub fn message_id(flight: &Flight) -> MessageId {
+    MessageId { from: flight.message.from, to: flight.message.to, nth: flight.message.nth }
+}
+
+/// Messages that are in flight, stalled or queued, in order of arrival.
+pub fn pending_messages(sim: &dyn Simulation) -> Vec<Flight> {
+    let is_pending =
+        |flight: &&Flight| matches!(flight.state, FlightState::InFlight | FlightState::Stalled | FlightState::InInbox);
+    let mut flights: Vec<Flight> = sim.kernel().flights.iter().filter(is_pending).copied().collect();
+    insertion_sort_by_key(&mut flights, |flight| (flight.arrives_at, flight.sent_event));
+    flights
+}
+
+/// Looks up a message that is pending or was recently lost.
+pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
+    let kernel = sim.kernel();
+    let all =
+        kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).chain(kernel.recently_lost.iter());
+    all.into_iter().find(|flight| message_id(flight) == id).copied()
+}
+
+/// One button for each `MessageAction`.
+pub fn message_buttons(session: Session, id: MessageId) -> Piece {
+    let button = |action: MessageAction| {
+        let on_click = move || session.apply_action(action.fault(id));
+        html("button", "btn").with("data-message-act", &format!("{action:?}")).text(action.label()).on_click(on_click)
+    };
+    html("div", "acts").put_all(MessageAction::ALL.map(button))
+}

@@ -1,0 +1,183 @@
+//! Maps each action button to its fault, label and icon, based on the target node's state.
+
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use crate::ui::widgets::icon::Glyph;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
+use conclave_engine::sim::faults::slow_disk::DiskConfig;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::fencing::store::Job;
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_learn::suggestion::adapt_for_store;
+use conclave_text::lookup::{Words, fill_template};
+use conclave_text::t;
+
+/// An action button, identified by its name in `ACTIONS`. Its effect depends on the node's state.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ButtonAction(pub &'static str);
+
+/// Actions that have a dedicated button. The rest appear only in the node's context menu.
+#[allow(non_upper_case_globals)]
+impl ButtonAction {
+    pub const CrashOrRestart: ButtonAction = ButtonAction("CrashOrRestart");
+    pub const PauseOrResume: ButtonAction = ButtonAction("PauseOrResume");
+    pub const IsolateOrRejoin: ButtonAction = ButtonAction("CutOffOrRejoin");
+    pub const TimeOutNow: ButtonAction = ButtonAction("TimeOutNow");
+    pub const Write: ButtonAction = ButtonAction("Write");
+    pub const Read: ButtonAction = ButtonAction("Read");
+    pub const Heal: ButtonAction = ButtonAction("Heal");
+}
+
+/// The current appearance of an action button.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ButtonLabel {
+    pub icon: Glyph,
+    /// Text without the target: `Crash`.
+    pub verb: String,
+    /// Text with the target: `Crash N3`.
+    pub full: String,
+    pub enabled: bool,
+}
+
+impl ButtonAction {
+    /// All actions that target a single node, in menu order.
+    pub fn node_actions() -> Vec<ButtonAction> {
+        let mut actions: Vec<ButtonAction> = Vec::new();
+        for description in ACTIONS.iter().filter(|description| description.fault.target().is_some()) {
+            let action = description.button.map(|button| ButtonAction(button.name));
+            actions.extend(action.filter(|action| !actions.contains(action)));
+        }
+        actions
+    }
+
+    /// Picks the first of the button's faults that applies now, or else its first fault. Returns the fault, its label
+    /// ID and whether it applies.
+    fn current_variant(
+        self,
+        sim: &dyn Simulation,
+        target: Option<ProcessId>,
+    ) -> Option<(&'static Fault, &'static str, bool)> {
+        let applies = |fault: &Fault, condition: ButtonCondition| match target {
+            Some(process) => meets_condition(sim, process, condition),
+            None => fault.target().is_none(),
+        };
+        let if_this_button = |description: &'static descriptions::ActionTemplate| {
+            description.button.filter(|button| button.name == self.0).map(|button| (&description.fault, button))
+        };
+        let variants = ACTIONS.iter().filter_map(if_this_button);
+        let candidates = variants.map(|(fault, button)| (fault, button.label_id, applies(fault, button.condition)));
+        candidates.min_by_key(|&(.., enabled)| !enabled)
+    }
+
+    /// The button's label for `target`. Most actions are disabled without a target.
+    pub fn label(self, words: &Words, sim: &dyn Simulation, target: Option<ProcessId>) -> ButtonLabel {
+        let (_, label_id, enabled) = self.current_variant(sim, target).unwrap_or((&Fault::Heal, "", false));
+        let verb = words.name("button", label_id);
+        let target_name = |_: &str| target.map(|process| process.to_string());
+        let full = match (words.find(&format!("button.{label_id}.whom")), target) {
+            (Some(template), _) => fill_template(template, target_name).trim_end_matches([':', ' ']).to_owned(),
+            (None, Some(process)) => format!("{verb}: {process}"),
+            (None, None) => verb.clone(),
+        };
+        ButtonLabel { icon: glyph_for(label_id), verb, full, enabled }
+    }
+
+    /// The selected node, or else the leader. With no node selected, pause/resume prefers a paused stale leader.
+    pub fn target(self, session: Session) -> Option<ProcessId> {
+        let is_selected = matches!(session.selected.get_untracked(), Some(Selection::Process(_)));
+        let stale_leader = (self == ButtonAction::PauseOrResume && !is_selected)
+            .then(|| session.with_sim(paused_stale_leader))
+            .flatten();
+        stale_leader.or_else(|| session.target())
+    }
+
+    /// Explains why the protocol lacks this action: election-only protocols have no reads or writes.
+    pub fn unsupported_reason(self, words: &Words) -> Option<&'static str> {
+        if matches!(self, ButtonAction::Write | ButtonAction::Read) { words.election_only_reason() } else { None }
+    }
+
+    pub fn perform(self, session: Session, target: Option<ProcessId>) {
+        if let Some(reason) = self.unsupported_reason(&session.words()) {
+            session.show_notice(t!("notice-no-effect", reason));
+            return;
+        }
+        if target.is_none() && self != ButtonAction::Heal {
+            session.show_notice(t!("faults-select-node-first").into());
+            return;
+        }
+        let fault = session.with_sim(|sim| self.fault(sim, target));
+        session.apply_action(fault);
+    }
+
+    fn fault(self, sim: &dyn Simulation, target: Option<ProcessId>) -> Fault {
+        let fault = self.current_variant(sim, target).map_or(&Fault::Heal, |(fault, ..)| fault);
+        match target.map_or(fault.clone(), |process| fault.with_target(Target::Process(process))) {
+            Fault::Write(_, via) => Fault::Write(next_write_value(sim), via),
+            Fault::Read(_, via) => Fault::Read(ShortText::new("x").unwrap_or_default(), via),
+            fault if sim.kernel().workload.job != Job::None => adapt_for_store(fault),
+            fault => fault,
+        }
+    }
+}
+
+fn meets_condition(sim: &dyn Simulation, process: ProcessId, condition: ButtonCondition) -> bool {
+    // A button can briefly outlive its node.
+    if !sim.kernel().topology.contains(process) {
+        return false;
+    }
+    let status = sim.kernel().statuses[sim.kernel().topology.slot(process)];
+    match condition {
+        ButtonCondition::Always => true,
+        ButtonCondition::Up => status == Status::Up,
+        ButtonCondition::Paused => status == Status::Paused,
+        ButtonCondition::Down => status == Status::Down,
+        ButtonCondition::Alive => status != Status::Down,
+        ButtonCondition::CustomDisk => {
+            sim.kernel().runtimes[sim.kernel().topology.slot(process)].disk != DiskConfig::default()
+        }
+        ButtonCondition::Isolated => is_isolated(sim, process),
+    }
+}
+
+fn glyph_for(label_id: &str) -> Glyph {
+    match label_id {
+        "restart" => Glyph::Restart,
+        "crash" => Glyph::Crash,
+        "resume" => Glyph::Play,
+        "pause" => Glyph::Pause,
+        "rejoin" | "heal" => Glyph::Heal,
+        "isolate" => Glyph::Isolate,
+        "request" => Glyph::Write,
+        "read" => Glyph::Read,
+        "transfer" => Glyph::Transfer,
+        "resign" => Glyph::ChevronDown,
+        "forget_leader" => Glyph::DashedCircle,
+        "slow_disk" | "disk_right" => Glyph::Slow,
+        "wipe" => Glyph::Wipe,
+        _ => Glyph::Clock,
+    }
+}
+
+/// A paused leader that has been replaced without knowing it.
+fn paused_stale_leader(sim: &dyn Simulation) -> Option<ProcessId> {
+    let kernel = sim.kernel();
+    kernel
+        .resolve(Target::OldLeader)
+        .filter(|&stale_leader| kernel.statuses[kernel.topology.slot(stale_leader)] == Status::Paused)
+}
+
+/// Whether the links between `process` and all other nodes are cut in both directions.
+pub fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
+    let network = &sim.kernel().network;
+    let mut others = sim.kernel().topology.nodes().filter(|&other| other != process).peekable();
+    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
+}
+
+/// A distinct value for each write: `x1`, `x2` and so on.
+fn next_write_value(sim: &dyn Simulation) -> ShortText {
+    let number = sim.kernel().clients.count() + 1;
+    ShortText::new(&format!("x{number}")).unwrap_or_default()
+}

@@ -1,0 +1,29 @@
+//! The suggested next step for the user. Its button is highlighted, and the hint explains it.
+
+use crate::ui::session::Session;
+use conclave_learn::suggestion::{self, StoreSuggester, Suggestion};
+use conclave_text::lookup::Words;
+use std::cell::Cell;
+
+/// Functions that suggest a step involving the store and supply its hint. Registered when the store chunk loads.
+type StoreGuide = (StoreSuggester, fn(&Words, Suggestion) -> &'static str);
+
+thread_local! {
+    static STORE_GUIDE: Cell<StoreGuide> = const { Cell::new((|_, _| Some(Suggestion::Watch), |_, _| "")) };
+}
+
+pub fn register_store_guide(session: Session, guide: StoreGuide) {
+    STORE_GUIDE.set(guide);
+    session.panel_tick.update(|_| ());
+}
+
+/// The current suggestion, updated at the panel refresh rate.
+pub fn next_suggestion(session: Session) -> Suggestion {
+    let words = session.words();
+    let next = session.with_sim_tracked(|sim| suggestion::suggest_next(&words, sim, STORE_GUIDE.get().0));
+    if session.has_future_actions() { Suggestion::Watch } else { next }
+}
+
+pub fn store_hint(session: Session, suggestion: Suggestion) -> &'static str {
+    STORE_GUIDE.get().1(&session.words(), suggestion)
+}

@@ -1,0 +1,75 @@
+//! Imports files that are dropped anywhere on the page, and text that is pasted outside input fields.
+
+use super::import::{ImportSource, import};
+use super::log_detection;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::piece::{Piece, html};
+use crate::ui::routing::navigation::Alerts;
+use crate::ui::session::Session;
+use conclave_text::t;
+use js_sys::Reflect;
+use leptos::prelude::*;
+use wasm_bindgen::convert::FromWasmAbi;
+use wasm_bindgen::prelude::*;
+use web_sys::{DataTransfer, DragEvent, Element, Event};
+
+/// Installs the drop and paste handlers, and returns the overlay shown while a file is dragged over the page.
+pub fn drop_overlay(session: Session) -> Piece {
+    let is_dragging = RwSignal::new(false);
+    listen(session, Overlays::from_context(), Alerts::from_context(), is_dragging);
+    let overlay = html("div", "drop-veil").with("aria-hidden", "true").put(html("p", "").text(t!("files-drop")));
+    html("div", "held").holds(move || if is_dragging.get() { vec![overlay.clone()] } else { Vec::new() })
+}
+
+/// Installs the drop and paste handlers for the lifetime of the page.
+fn listen(session: Session, overlays: Overlays, alerts: Alerts, is_dragging: RwSignal<bool>) {
+    let on_dragover = move |event: DragEvent| {
+        if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
+            event.prevent_default();
+            is_dragging.set(true);
+        }
+    };
+    let on_dragleave = move |event: DragEvent| {
+        // `dragleave` also fires when the pointer moves between elements of the page.
+        if event.related_target().is_none() {
+            is_dragging.set(false);
+        }
+    };
+    let on_drop = move |event: DragEvent| {
+        is_dragging.set(false);
+        let Some(transfer) = event.data_transfer().filter(has_files) else { return };
+        event.prevent_default();
+        if log_detection::try_import_logs(session, alerts, &transfer) {
+            return;
+        }
+        if let Some(file) = transfer.files().and_then(|files| files.get(0)) {
+            import(session, overlays, alerts, ImportSource::File(file));
+        }
+    };
+    let on_paste = move |event: Event| {
+        let is_field = |target: Element| target.matches("input,textarea,select").unwrap_or(true);
+        let transfer = Reflect::get(&event, &"clipboardData".into()).map(JsCast::unchecked_into::<DataTransfer>);
+        if event.target().is_some_and(|target| target.dyn_into().is_ok_and(is_field)) {
+            return;
+        }
+        let text = transfer.and_then(|transfer| transfer.get_data("text")).unwrap_or_default();
+        if !text.trim().is_empty() {
+            import(session, overlays, alerts, ImportSource::Pasted(text));
+        }
+    };
+    add_document_listener("dragover", on_dragover);
+    add_document_listener("dragleave", on_dragleave);
+    add_document_listener("drop", on_drop);
+    add_document_listener("paste", on_paste);
+}
+
+pub fn has_files(transfer: &DataTransfer) -> bool {
+    transfer.types().includes(&"Files".into(), 0)
+}
+
+/// Adds an event listener to the document for the lifetime of the page.
+pub fn add_document_listener<E: FromWasmAbi + 'static>(event_type: &str, handler: impl FnMut(E) + 'static) {
+    let closure = Closure::<dyn FnMut(E)>::new(handler);
+    let _ = document().add_event_listener_with_callback(event_type, closure.as_ref().unchecked_ref());
+    closure.forget();
+}

@@ -1,0 +1,163 @@
+//! Imports a scenario file or a link, from a file or from pasted text.
+
+use super::{editor, log_detection};
+use crate::ui::app::overlays::Overlays;
+use crate::ui::app::preferences::prefers_reduced_motion;
+use crate::ui::autosave;
+use crate::ui::loading::chunk_macro::{self, part};
+use crate::ui::loading::lazy_chunks;
+use crate::ui::routing::navigation::Alerts;
+use crate::ui::session::Session;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_formats::document::warnings::validate_scenario;
+use conclave_formats::link::ShareLink;
+use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
+use conclave_formats::url::parser::Url;
+use conclave_formats::url::{AppRoute, Page, RunSpec};
+use conclave_learn::validate::{Document, validate};
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::prelude::*;
+use web_sys::File;
+
+const MAX_FILE_BYTES: f64 = 4.0 * 1_048_576.0;
+
+pub enum ImportSource {
+    File(File),
+    Pasted(String),
+}
+
+part! { text:
+    fn start_import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) -> () {
+        match source {
+            ImportSource::File(file) => read_file(session, overlays, alerts, &file),
+            ImportSource::Pasted(text) => import_bytes(session, overlays, alerts, t!("files-pasted-text").into(), text.into_bytes()),
+        }
+    }
+}
+
+/// Imports a file or pasted text. Errors appear in the dialog if it is open, and otherwise in the alert bar.
+pub fn import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) {
+    spawn_local(async move {
+        if start_import(session, overlays, alerts, source).await.is_err() {
+            session.show_notice(t!("notice-load-failed").into());
+        }
+    });
+}
+
+fn read_file(session: Session, overlays: Overlays, alerts: Alerts, file: &File) {
+    let name = file.name();
+    let error_list = if overlays.files.get_untracked() { alerts.file_dialog } else { alerts.page };
+    if file.size() > MAX_FILE_BYTES {
+        error_list.set(vec![t!("files-too-large", name)]);
+        return;
+    }
+    let name_for_error = name.clone();
+    let on_loaded = Closure::once_into_js(move |bytes: JsValue| {
+        import_bytes(session, overlays, alerts, name, js_sys::Uint8Array::new(&bytes).to_vec());
+    });
+    let on_error =
+        Closure::once_into_js(move |_: JsValue| error_list.set(vec![t!("files-unreadable", name = name_for_error)]));
+    let bytes = file.array_buffer();
+    if let Ok(then) = js_sys::Reflect::get(&bytes, &"then".into()) {
+        let _ = then.unchecked_into::<js_sys::Function>().call2(&bytes, &on_loaded, &on_error);
+    }
+}
+
+/// Detects the type of the content and opens it. Every import goes through this function.
+fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: String, bytes: Vec<u8>) {
+    let from_dialog = overlays.files.get_untracked();
+    let error_list = if from_dialog { alerts.file_dialog } else { alerts.page };
+    if log_detection::looks_like_log(&bytes) {
+        return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes));
+    }
+    spawn_local(async move {
+        let text = encoding_and_file_type::decode_text(bytes);
+        let loaded = lazy_chunks::load_all_engines().await;
+        let errors = match (&text, loaded) {
+            (Ok(text), Ok(())) => {
+                autosave::with_history_entry(session, || import_text(session, text)).err().unwrap_or_default()
+            }
+            (Ok(_), Err(chunk_macro::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
+            (Err(error), _) => vec![error.to_string()],
+        };
+        if errors.is_empty() {
+            overlays.files.set(false);
+            error_list.set(Vec::new());
+            session.show_notice(t!("files-imported", name));
+            if overlays.editor.get_untracked() {
+                editor::show(overlays, None);
+            }
+            return;
+        }
+        error_list.set(errors.iter().map(|error| format!("{name}: {error}")).collect());
+        // Offer an invalid scenario file in the editor, where errors appear next to their lines.
+        if let Ok(text) = text
+            && validate_scenario(&text).is_err()
+            && !Url::looks_like_url(&text)
+            && detect_text_format(&text).is_none()
+            && text.contains([':', '{'])
+        {
+            editor::remember_failed_import(text);
+            if !from_dialog {
+                editor::show_failed_import(overlays);
+            }
+        }
+    });
+}
+
+/// Replaces the current run with the scenario or link in `text`.
+fn import_text(session: Session, text: &str) -> Result<(), Vec<String>> {
+    let navigate = |fragment: &str| {
+        let _ = window().location().set_hash(fragment);
+        Ok(())
+    };
+    // The Compare page can't replace one of its runs, so it navigates to Play instead.
+    let is_compare_page = document().query_selector(".compare").ok().flatten().is_some();
+    if Url::looks_like_url(text) {
+        let route = AppRoute::parse(text);
+        let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
+        return match &route.page {
+            _ if !errors.is_empty() => Err(errors),
+            Page::Play(RunSpec::Shared(link)) if !is_compare_page => match session.open_link(link, route.view.start) {
+                Ok(warnings) if warnings.is_empty() => Ok(()),
+                Ok(warnings) => Err(warnings),
+                Err(error) => Err(vec![describe_scenario_error(&error)]),
+            },
+            _ => navigate(&route.to_string()),
+        };
+    }
+    let parsed = match validate(text) {
+        // Scenes for teaching open on their own page.
+        Ok((Document::Scenes(scenes), _)) => return navigate(&scenes.to_fragment()),
+        Ok(_) => validate_scenario(text),
+        Err(errors) => Err(errors),
+    };
+    // Text that names no algorithm isn't a scenario, but it may be a message that contains a link.
+    if parsed.is_err()
+        && !text.contains("algorithm")
+        && let Some(url) = Url::find_in_text(text)
+    {
+        return import_text(session, &url);
+    }
+    let (recording, warnings) =
+        parsed.map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<String>>())?;
+    if is_compare_page {
+        let last = recording.actions.last().map_or(0, |action| action.at);
+        return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
+    }
+    let has_actions = !recording.actions.is_empty();
+    let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
+    match session.open_recording(recording, at) {
+        Ok(true) => {
+            session.playing.set(!has_actions && !prefers_reduced_motion());
+            // The run opens despite any warnings, which are shown as alerts.
+            let warnings: Vec<String> = warnings.into_iter().map(|warning| warning.message).collect();
+            if warnings.is_empty() { Ok(()) } else { Err(warnings) }
+        }
+        Ok(false) => Err(vec![t!("url-seek-too-far").into()]),
+        Err(error) => Err(vec![describe_scenario_error(&error)]),
+    }
+}

@@ -1,0 +1,78 @@
+//! Recognizes log files among imported files and forwards them to the Logs page.
+
+use super::drag_and_drop;
+use crate::ui::logs::import::{file_list_to_vec, open_logs_page, open_logs_page_if_logs};
+use crate::ui::routing::navigation::Alerts;
+use crate::ui::session::Session;
+use conclave_text::t;
+use js_sys::{Array, Uint8Array};
+use leptos::task::spawn_local;
+use web_sys::{DataTransfer, DragEvent, File};
+
+/// How many lines `looks_like_log` examines, taken from the first `SAMPLE_BYTES` of a file.
+const SAMPLE_LINES: usize = 20;
+const SAMPLE_BYTES: usize = 16 << 10;
+/// A larger file can't be a scenario file, so it is treated as a log.
+const MAX_DOCUMENT_BYTES: f64 = 4.0 * 1_048_576.0;
+
+/// Starts importing the dropped files if their number, size or names suggest logs. Returns whether it did.
+pub fn try_import_logs(session: Session, alerts: Alerts, transfer: &DataTransfer) -> bool {
+    let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+    let is_log =
+        files.len() > 1 || files.iter().any(|file| file.size() > MAX_DOCUMENT_BYTES || is_log_file_name(&file.name()));
+    if is_log {
+        import_logs(session, alerts, files);
+    }
+    is_log
+}
+
+pub fn import_logs(session: Session, alerts: Alerts, files: Vec<File>) {
+    spawn_local(async move {
+        let on_error = Box::new(move |message: String| alerts.page.set(vec![message]));
+        if open_logs_page(session, files, on_error).await.is_err() {
+            session.show_notice(t!("notice-load-failed").into());
+        }
+    });
+}
+
+pub fn is_log_file_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    name.contains(".log")
+        || [".gz", ".jsonl", ".ndjson", ".out", ".journal"].iter().any(|extension| name.ends_with(extension))
+}
+
+/// Handles drops on pages that don't import files. Logs open on the Logs page. Other files are ignored, which keeps the
+/// browser from navigating to them.
+pub fn listen_for_dropped_logs() {
+    drag_and_drop::add_document_listener("dragover", |event: DragEvent| event.prevent_default());
+    drag_and_drop::add_document_listener("drop", |event: DragEvent| {
+        event.prevent_default();
+        let files = event
+            .data_transfer()
+            .and_then(|transfer| transfer.files())
+            .map_or_else(Vec::new, |files| file_list_to_vec(&files));
+        if !files.is_empty() {
+            spawn_local(async move { drop(open_logs_page_if_logs(files).await) });
+        }
+    });
+}
+
+/// Whether most of the first lines have timestamps, which distinguishes logs from scenario files.
+pub fn looks_like_log(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
+    let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES).collect();
+    let is_timestamp = |candidate: &[u8]| {
+        candidate.iter().enumerate().all(|(index, byte)| match index {
+            2 | 5 => *byte == b':',
+            _ => byte.is_ascii_digit(),
+        })
+    };
+    let has_time = |line: &&&str| line.contains("\"at_us\":") || line.as_bytes().windows(8).take(200).any(is_timestamp);
+    lines.len() > 1 && 2 * lines.iter().filter(has_time).count() > lines.len()
+}
+
+/// Wraps bytes that were already read in a one-element file list, as the Logs page expects.
+pub fn bytes_to_files(name: &str, bytes: &[u8]) -> Vec<File> {
+    let parts = Array::of1(&Uint8Array::from(bytes));
+    File::new_with_u8_array_sequence(&parts, name).into_iter().collect()
+}

@@ -1,0 +1,95 @@
+//! Splits an experiment's trials into jobs and tracks progress.
+
+use super::worker_pool::Job;
+
+/// Target duration of a job: short enough to stop promptly, and long enough to outweigh the messaging overhead.
+const TARGET_JOB_MS: f64 = 40.0;
+/// Trials per job until a case's cost has been measured.
+const INITIAL_JOB_SIZE: u64 = 10;
+/// Minimum time between redraws of the plot.
+const REDRAW_INTERVAL_MS: f64 = 180.0;
+
+/// The experiment's status. Browser tests match these variant names in `data-phase`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Phase {
+    #[default]
+    Idle,
+    Running,
+    Stopped,
+    Done,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub struct Progress {
+    pub phase: Phase,
+    pub done: u64,
+    pub total: u64,
+    /// Estimated time remaining, once every case's cost has been measured.
+    pub remaining_ms: Option<f64>,
+    pub elapsed_ms: f64,
+}
+
+#[derive(Default)]
+pub struct JobScheduler {
+    pub first_seed: u64,
+    pub trials: u64,
+    /// The number of seeds dispatched for each case.
+    pub dispatched: Vec<u64>,
+    /// Estimated time per trial for each case, or zero if unknown.
+    pub cost_ms: Vec<f64>,
+    pub done: u64,
+    pub started_ms: f64,
+    pub last_redraw_ms: f64,
+    pub running: bool,
+}
+
+impl JobScheduler {
+    /// Returns a job for the case with the fewest dispatched seeds.
+    pub fn next_job(&mut self) -> Option<Job> {
+        if !self.running {
+            return None;
+        }
+        let (case, &dispatched) = self.dispatched.iter().enumerate().min_by_key(|&(_, &dispatched)| dispatched)?;
+        let remaining = self.trials - dispatched;
+        if remaining == 0 {
+            return None;
+        }
+        let size = match self.cost_ms[case] {
+            cost_ms if cost_ms > 0.0 => (TARGET_JOB_MS / cost_ms) as u64,
+            _ => INITIAL_JOB_SIZE,
+        };
+        let count = size.clamp(1, 5_000).min(remaining);
+        self.dispatched[case] += count;
+        Some(Job { case, first_seed: self.first_seed + dispatched, count: count as u32 })
+    }
+
+    /// Records a finished job. Returns the progress and whether a redraw is due.
+    pub fn complete(&mut self, job: Job, elapsed_ms: f64, now: f64, worker_count: usize) -> (Progress, bool) {
+        let cost_ms = elapsed_ms / f64::from(job.count.max(1));
+        let estimate = &mut self.cost_ms[job.case];
+        *estimate = if *estimate > 0.0 { (*estimate + cost_ms) / 2.0 } else { cost_ms.max(1e-4) };
+        self.done += u64::from(job.count);
+        let total = self.trials * self.dispatched.len() as u64;
+        let is_done = self.done >= total;
+        let pending_ms: f64 = self
+            .dispatched
+            .iter()
+            .zip(&self.cost_ms)
+            .map(|(&dispatched, cost_ms)| (self.trials - dispatched) as f64 * cost_ms)
+            .sum();
+        let all_known = self.cost_ms.iter().all(|&cost_ms| cost_ms > 0.0);
+        self.running &= !is_done;
+        let should_redraw = now - self.last_redraw_ms > REDRAW_INTERVAL_MS;
+        if should_redraw {
+            self.last_redraw_ms = now;
+        }
+        let progress = Progress {
+            phase: if is_done { Phase::Done } else { Phase::Running },
+            done: self.done,
+            total,
+            remaining_ms: all_known.then_some(pending_ms / worker_count as f64),
+            elapsed_ms: now - self.started_ms,
+        };
+        (progress, should_redraw)
+    }
+}

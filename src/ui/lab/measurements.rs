@@ -1,0 +1,37 @@
+//! Loads times measured on real clusters, to plot next to the simulated ones.
+
+use super::fetch::fetch_text;
+use conclave_engine::lab::display_config::{DisplayConfig, ReferencePoints};
+
+/// Returns the sorted times for each reference, in order. References that aren't measurements get an empty list.
+pub async fn fetch_measurements(display: &DisplayConfig) -> Result<Vec<Vec<u64>>, String> {
+    let mut files: Vec<(String, String)> = Vec::new();
+    let mut times = Vec::new();
+    for reference in &display.references {
+        let ReferencePoints::Measured { file, run, column } = &reference.points else {
+            times.push(Vec::new());
+            continue;
+        };
+        let cached = files.iter().position(|(name, _)| name == file);
+        let index = match cached {
+            Some(index) => index,
+            None => {
+                files.push((file.clone(), fetch_text(&format!("measured/{file}")).await?));
+                files.len() - 1
+            }
+        };
+        times.push(parse_times(&files[index].1, run, column));
+    }
+    Ok(times)
+}
+
+fn parse_times(text: &str, run: &str, column: &str) -> Vec<u64> {
+    let mut lines = text.lines();
+    let Some(column_index) = lines.next().and_then(|header| header.split(',').position(|name| name == column)) else {
+        return Vec::new();
+    };
+    let rows = lines.filter(|line| line.split(',').next() == Some(run));
+    let mut times: Vec<u64> = rows.filter_map(|line| line.split(',').nth(column_index)?.parse().ok()).collect();
+    times.sort_unstable();
+    times
+}

@@ -1,0 +1,81 @@
+//! The input for one adjustable setting: a switch, or a text field with sliders.
+
+use super::setting_values::{FieldValue, current_value, input_to_json};
+use super::slider_value::{MAX_POSITION, SliderValue};
+use super::state::LabState;
+use conclave_engine::lab::display_config::AdjustableSetting;
+use conclave_text::messages::lab_metrics::slider_name;
+use leptos::prelude::*;
+
+#[component]
+pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView {
+    let path = StoredValue::new(setting.path);
+    let value = move || {
+        let loaded = lab.loaded.get()?;
+        Some(path.with_value(|path| current_value(&loaded.json, &loaded.experiment, path)))
+    };
+    let change =
+        move |value: Option<String>| path.with_value(|path| lab.navigate(|route| route.set_override(path, value)));
+    if let Some(FieldValue::Switch(_)) = untrack(value) {
+        let is_on = move || value() == Some(FieldValue::Switch(true));
+        let on_toggle = move |event| change(Some(event_target_checked(&event).to_string()));
+        return view! {
+            <label class="lab-field lab-switch">
+                <span>{setting.name}</span>
+                <input type="checkbox" role="switch" prop:checked=is_on on:change=on_toggle/>
+            </label>
+        }
+        .into_any();
+    }
+    // Holds the user's input until the experiment has reloaded with the new value.
+    let text = RwSignal::new(String::new());
+    let is_typing = StoredValue::new(false);
+    Effect::new(move |_| {
+        // Don't overwrite the user's typing when an earlier change finishes loading.
+        if let (Some(FieldValue::Text(current)), false) = (value(), is_typing.get_value()) {
+            text.set(current);
+        }
+    });
+    let on_change = move |event| {
+        is_typing.set_value(false);
+        let input = event_target_value(&event);
+        text.set(input.clone());
+        change((!input.trim().is_empty()).then(|| input_to_json(input.trim())));
+    };
+    let max = setting.max;
+    let slider = move || text.with(|text| SliderValue::parse(text, max?));
+    let thumb_count = Memo::new(move |_| slider().map_or(0, |slider| slider.values.len()));
+    let name = StoredValue::new(setting.name.clone());
+    let render_thumb = move |index: usize| {
+        let position =
+            move || slider().map_or(0, |slider| slider.position(index.min(slider.values.len() - 1))).to_string();
+        let on_slide = move |event| {
+            if let (Some(slider), Ok(position)) = (untrack(slider), event_target_value(&event).parse()) {
+                text.set(slider.with_position(index, position).to_text());
+            }
+        };
+        let on_release = move |_| change(Some(input_to_json(&text.get_untracked())));
+        view! {
+            <input
+                type="range"
+                min="0"
+                max=MAX_POSITION.to_string()
+                aria-label=move || name.with_value(|name| slider_name(name, index, thumb_count.get()))
+                aria-valuetext=text
+                prop:value=position
+                on:input=on_slide
+                on:change=on_release
+            />
+        }
+    };
+    view! {
+        <div class="lab-knob">
+            <label class="lab-field">
+                <span>{setting.name}</span>
+                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=on_change spellcheck="false" autocomplete="off"/>
+            </label>
+            {move || (0..thumb_count.get()).map(render_thumb).collect_view()}
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,76 @@
+//! Converts an experiment's adjustable settings to and from the text in their input fields.
+
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::sim::config::settings::{Settings, Value as Setting};
+use conclave_formats::document::{aliases, field_path};
+use conclave_formats::syntax::json_compact::to_json_line;
+use conclave_formats::syntax::parser::{Json, Value};
+use conclave_text::formatting::{format_duration, format_percent};
+
+/// A setting's value as its input field displays it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum FieldValue {
+    Switch(bool),
+    Text(String),
+}
+
+/// Returns the setting at `path` from the experiment file, or else the value that the first case uses.
+pub fn current_value(json: &Json, experiment: &Experiment, path: &str) -> FieldValue {
+    match field_path::find(json, &format!("base.{path}")) {
+        Some(node) => match &node.value {
+            Value::Bool(flag) => FieldValue::Switch(*flag),
+            value => FieldValue::Text(format_json_value(value)),
+        },
+        None => effective_value(experiment, path),
+    }
+}
+
+fn format_json_value(value: &Value) -> String {
+    match value {
+        Value::String(text) | Value::Number(text) => text.clone(),
+        Value::List(items) => items.iter().map(|item| format_json_value(&item.value)).collect::<Vec<_>>().join(" to "),
+        _ => String::new(),
+    }
+}
+
+/// Returns the first case's value for a setting that the experiment file omits.
+fn effective_value(experiment: &Experiment, path: &str) -> FieldValue {
+    let Some(case) = experiment.cases.first() else { return FieldValue::Text(String::new()) };
+    let path = aliases::original_path(path);
+    let (prefix, id) = path.split_once('.').unwrap_or(("", &path));
+    let id = id.replace("tail.", "tail_");
+    let value = match prefix {
+        "settings" => {
+            let field = case.scenario.algorithm.fields().iter().find(|field| aliases::means(&id, field.id));
+            field.and_then(|field| case.scenario.setting(field.key))
+        }
+        "wires" => setting_by_id(&case.scenario.network, &id),
+        "pauses" => setting_by_id(&case.scenario.pauses, &id),
+        _ => None,
+    };
+    match value {
+        Some(Setting::Bool(on)) => FieldValue::Switch(on),
+        Some(Setting::Duration(time)) => FieldValue::Text(format_duration(time)),
+        Some(Setting::Range(low, high)) if low == high => FieldValue::Text(format_duration(low)),
+        Some(Setting::Range(low, high)) => {
+            FieldValue::Text(format!("{} to {}", format_duration(low), format_duration(high)))
+        }
+        Some(Setting::Probability(probability)) => FieldValue::Text(format_percent(probability)),
+        Some(Setting::Count(count)) => FieldValue::Text(count.to_string()),
+        _ => FieldValue::Text(String::new()),
+    }
+}
+
+fn setting_by_id<S: Settings>(settings: &S, id: &str) -> Option<Setting> {
+    S::FIELDS.iter().find(|field| field.id == id).map(|field| settings.value(field.key))
+}
+
+/// Converts user input to JSON. `1ms to 3ms` becomes an array, digits become a number, and anything else a string.
+pub fn input_to_json(text: &str) -> String {
+    let parts: Vec<&str> = text.split(" to ").flat_map(|part| part.split('–')).map(str::trim).collect();
+    match parts.as_slice() {
+        [single] if !single.is_empty() && single.bytes().all(|byte| byte.is_ascii_digit()) => (*single).to_owned(),
+        [single] => to_json_line(single),
+        several => to_json_line(&several),
+    }
+}

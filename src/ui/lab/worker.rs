@@ -1,0 +1,92 @@
+//! The worker side of the lab. It caches the parsed experiment and its trial runners between jobs.
+
+use crate::ui::loading::chunk_macro::part;
+use conclave_engine::lab::batch::run_seeds;
+use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::metric::{CENSORED, NOT_STARTED};
+use conclave_engine::lab::trial::TrialRunner;
+use conclave_formats::document::parse_experiment;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use js_sys::{Float64Array, Reflect};
+use std::cell::RefCell;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
+
+struct WorkerState {
+    document: String,
+    experiment: Experiment,
+    runners: Vec<Option<TrialRunner>>,
+}
+
+thread_local! {
+    static STATE: RefCell<Option<WorkerState>> = const { RefCell::new(None) };
+}
+
+/// Results are sent as JavaScript numbers. These sentinels encode `CENSORED` and `NOT_STARTED`.
+pub const CENSORED_SENTINEL: f64 = -1.0;
+pub const NOT_STARTED_SENTINEL: f64 = -2.0;
+
+/// Returns false when called in a worker.
+pub fn is_main_thread() -> bool {
+    js_sys::global().dyn_into::<web_sys::Window>().is_ok()
+}
+
+part! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
+
+/// Runs the task's `count` seeds of one `case`, starting at `first`. Returns a flat array with one row of metrics per
+/// seed.
+fn run_task(task: &JsValue) -> Result<JsValue, JsValue> {
+    let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
+    let number = |name: &str| field(name).as_f64().unwrap_or(0.0);
+    let document = field("document").as_string().unwrap_or_default();
+    let values = run_trials(document, number("case") as usize, number("first") as u64, number("count") as u64)?;
+    Ok(Float64Array::from(values.as_slice()).into())
+}
+
+fn run_trials(document: String, case: usize, first_seed: u64, count: u64) -> Result<Vec<f64>, String> {
+    STATE.with_borrow_mut(|state| {
+        if state.as_ref().is_none_or(|state| state.document != document) {
+            *state = Some(WorkerState::new(document)?);
+        }
+        let Some(state) = state else { return Ok(Vec::new()) };
+        let runner = state.runners.get_mut(case).ok_or(t!("lab-error-no-case"))?;
+        let runner = match runner {
+            Some(runner) => runner,
+            None => runner.insert(
+                TrialRunner::new(&state.experiment.cases[case]).map_err(|error| describe_scenario_error(&error))?,
+            ),
+        };
+        let values = run_seeds(runner, &state.experiment, first_seed, count);
+        Ok(values.into_iter().map(encode_value).collect())
+    })
+}
+
+impl WorkerState {
+    fn new(document: String) -> Result<WorkerState, String> {
+        let experiment = parse_experiment(&document)
+            .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
+        let mut runners = Vec::new();
+        runners.resize_with(experiment.cases.len(), || None);
+        Ok(WorkerState { document, experiment, runners })
+    }
+}
+
+fn encode_value(value: u64) -> f64 {
+    match value {
+        CENSORED => CENSORED_SENTINEL,
+        NOT_STARTED => NOT_STARTED_SENTINEL,
+        value => value as f64,
+    }
+}
+
+/// Decodes a metric value that a worker sent as a JavaScript number.
+pub fn decode_value(number: f64) -> u64 {
+    if number == CENSORED_SENTINEL {
+        CENSORED
+    } else if number == NOT_STARTED_SENTINEL {
+        NOT_STARTED
+    } else {
+        number as u64
+    }
+}

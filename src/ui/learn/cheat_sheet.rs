@@ -1,0 +1,63 @@
+//! The printable one-page cheat sheet. A test checks that its measured columns match a lab experiment.
+
+use super::content_loader::{fetch, render_loaded};
+use super::linked_text::render_linked;
+use super::teacher_notes::print;
+use conclave_learn::interview::{Measurement, TradeOffRow, parse_index, parse_trade_offs};
+use conclave_text::messages::cheat_sheet;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn CheatSheetPage() -> impl IntoView {
+    let rows = fetch("interview/trade-off.json".into(), parse_trade_offs);
+    let index = fetch("interview/index.json".into(), parse_index);
+    let table = render_loaded(rows, |rows| {
+        // Each number links to the run that produced it.
+        let render_measurement = |Measurement { text, url }: Measurement| view! { <a href=url>{text}</a> };
+        let row = move |row: TradeOffRow| {
+            view! {
+                <tr>
+                    <th scope="row">{row.name}</th>
+                    <td>{row.idea}</td>
+                    <td>{row.complexity}</td>
+                    <td>{row.consistency}</td>
+                    <td class="num">{render_measurement(row.failover)}</td>
+                    <td class="num">{render_measurement(row.messages)}</td>
+                    <td class="num">{render_measurement(row.partition_damage)}</td>
+                    <td class="num">{render_measurement(row.pause_damage)}</td>
+                    <td>{row.fencing}</td>
+                    <td>{render_linked(&row.used_by)}</td>
+                </tr>
+            }
+        };
+        view! {
+            <div class="table-room" tabindex="0" role="group" aria-label=t!("cheat-sheet-table")>
+                <table class="trade">
+                    <thead><tr>
+                        {cheat_sheet::columns().map(|name| view! { <th scope="col">{name}</th> }).into_iter().collect_view()}
+                    </tr></thead>
+                    <tbody>{rows.into_iter().map(row).collect_view()}</tbody>
+                </table>
+            </div>
+        }
+        .into_any()
+    });
+    let facts = render_loaded(index, |index| {
+        let render_group = |(title, lines): (String, Vec<String>)| {
+            view! { <section><h2>{title}</h2><ul class="bullets">{lines.iter().map(|line| view! { <li>{render_linked(line)}</li> }).collect_view()}</ul></section> }
+        };
+        let reading = (t!("cheat-sheet-further-reading").to_owned(), index.further_reading);
+        view! { <div class="facts">{index.facts.into_iter().chain([reading]).map(render_group).collect_view()}</div> }
+            .into_any()
+    });
+    view! {
+        <article class="learn-paper sheet">
+            <p class="crumb no-print"><a href="#/learn">{t!("learn-all-lessons")}</a>" "<button class="linkish" on:click=|_| print()>{t!("learn-print")}</button></p>
+            <h1>{t!("cheat-sheet-title")}</h1>
+            {table}
+            <p class="src">{t!("cheat-sheet-method")}" "<a class="no-print" href=cheat_sheet::EXPERIMENT_URL>{t!("cheat-sheet-reproduce")}</a></p>
+            {facts}
+        </article>
+    }
+}

@@ -1,0 +1,83 @@
+//! The exercise editor. A teacher starts from a run that solves the exercise and selects the goals.
+
+use super::page::start_free_play;
+use crate::ui::files::export::save_file as save;
+use crate::ui::learn::content_loader::{load_local, render_loaded};
+use crate::ui::learn::guide::Guide;
+use crate::ui::share::common::{CopyField, app_base_url};
+use conclave_engine::playback::recording::Recording;
+use conclave_learn::exercise::Exercise;
+use conclave_learn::exercise::goal::{Criterion, Goal};
+use conclave_learn::exercise::submission::parse_submission;
+use conclave_text::messages::exercise_goals::to_sentence;
+use conclave_text::messages::exercise_page;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn NewExercisePage(run: String, guide: Guide) -> impl IntoView {
+    render_loaded(load_local(move || parse_submission(&run)), move |run| {
+        view! { <ExerciseEditor run guide/> }.into_any()
+    })
+}
+
+#[component]
+fn ExerciseEditor(run: Recording, guide: Guide) -> impl IntoView {
+    let session = guide.session;
+    let draft = Exercise::from_run(&run);
+    let goals = draft.suggested_goals();
+    let has_goals = !goals.is_empty();
+    let selected = RwSignal::new(goals.first().copied().into_iter().collect::<Vec<&'static str>>());
+    let title = RwSignal::new(draft.title.clone());
+    let description = RwSignal::new(String::new());
+    let draft = StoredValue::new(draft);
+    Effect::new(move |_| start_free_play(guide, run.clone(), draft.with_value(|draft| draft.until)));
+    let exercise = move || {
+        let mut exercise = selected.with(|selected| draft.with_value(|draft| draft.clone().with_goals(selected)));
+        (exercise.title, exercise.about) = (title.get(), description.get());
+        exercise
+    };
+    let goal = move |goal: &'static str| {
+        let said = Goal::parse(goal)
+            .unwrap_or_default()
+            .iter()
+            .map(|alternatives| to_sentence(&Criterion::describe_alternatives(alternatives)))
+            .collect::<String>();
+        let toggle = move |_| {
+            selected.update(|selected| match selected.iter().position(|other| *other == goal) {
+                Some(index) => drop(selected.remove(index)),
+                None => selected.push(goal),
+            });
+        };
+        let is_selected = move || selected.with(|selected| selected.contains(&goal));
+        view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{said}</span></label></li> }
+    };
+    let link =
+        Signal::derive(move || format!("{}#/learn/exercises/own?e={}", app_base_url(), exercise().to_url_payload()));
+    let on_export = move |_| save(session, exercise_page::FILE_NAME, &exercise().to_json(), "application/json");
+    let has_selection = move || selected.with(|selected| !selected.is_empty());
+    view! {
+        <article class="learn-column exercise">
+            <p class="crumb"><a href="#/learn/exercises">{t!("exercise-all")}</a></p>
+            <h1>{t!("exercise-new")}</h1>
+            <p>{if has_goals { t!("exercise-new-how") } else { t!("exercise-new-no-goals") }}</p>
+            <div class="made" class:away=!has_goals>
+                <label class="field"><span class="field-name">{t!("exercise-new-title")}</span>
+                    <input class="pick" type="text" maxlength="80" prop:value=title on:input=move |event| title.set(event_target_value(&event))/>
+                </label>
+                <label class="field"><span class="field-name">{t!("exercise-new-instructions")}</span>
+                    <textarea rows="3" maxlength="600" prop:value=description on:input=move |event| description.set(event_target_value(&event))></textarea>
+                </label>
+                <h2>{t!("exercise-new-goals")}</h2>
+                <ul class="points">{goals.into_iter().map(goal).collect_view()}</ul>
+                <div class:away=move || !has_selection()>
+                    <h2>{t!("exercise-share")}</h2>
+                    <CopyField text=link label=t!("exercise-share-link")/>
+                    <h2>{t!("exercise-grade")}</h2>
+                    <p>{t!("exercise-grade-how")}</p>
+                    <p class="go"><button class="btn" data-act="Save" on:click=on_export>{t!("exercise-export")}</button></p>
+                </div>
+            </div>
+        </article>
+    }
+}

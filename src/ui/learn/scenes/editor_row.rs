@@ -1,0 +1,64 @@
+//! One row of the scene editor: preview, text fields, and buttons to move or remove the scene.
+
+use super::editor::SceneList;
+use super::previews::ScenePreviews;
+use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_learn::scenes::{MAX_TEXT_CHARS, Scene};
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+
+#[component]
+pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previews: ScenePreviews) -> impl IntoView {
+    let number = index + 1;
+    let text_field = |name: &'static str,
+                      action: &'static str,
+                      value: String,
+                      rows: u32,
+                      set: fn(&mut Scene, String)| {
+        let on_input = move |event| list.edit(index, |scene| set(scene, event_target_value(&event)));
+        view! {
+            <label class="field"><span class="field-name">{name}</span>
+                <textarea rows=rows data-act=action maxlength=MAX_TEXT_CHARS prop:value=value on:input=on_input></textarea>
+            </label>
+        }
+    };
+    let on_unlock_change = move |event| list.edit(index, |scene| scene.is_interactive = event_target_checked(&event));
+    let move_to = move |action: &'static str, to: usize| {
+        move |_| {
+            if to < count {
+                list.restructure(String::new(), |list| list.scenes.swap(index, to));
+                refocus_button(action, to);
+            }
+        }
+    };
+    let remove = move |_| list.restructure(t!("scenes-removed").into(), |list| drop(list.scenes.remove(index)));
+    let play_url = format!("#/play?s={}", scene.link.encode());
+    view! {
+        <li class="scene-row" aria-label=t!("scenes-number", number)>
+            {previews.render(&scene)}
+            <div class="scene-words">
+                {text_field(t!("scenes-caption"), "Caption", scene.caption.clone(), 3, |scene, text| scene.caption = text)}
+                {text_field(t!("scenes-question"), "Question", scene.question.clone(), 2, |scene, text| scene.question = text)}
+                <label class="point"><input type="checkbox" data-act="Free" prop:checked=scene.is_interactive on:change=on_unlock_change/><span>{t!("scenes-unlock-controls")}</span></label>
+                <div class="scene-acts">
+                    <button class="btn icon" data-act="Up" aria-label=t!("scenes-move-up", number) title=t!("scenes-move-up", number) aria-disabled=(index == 0).to_string() on:click=move_to("Up", index.wrapping_sub(1))><Icon glyph=Glyph::ChevronUp/></button>
+                    <button class="btn icon" data-act="Down" aria-label=t!("scenes-move-down", number) title=t!("scenes-move-down", number) aria-disabled=(number == count).to_string() on:click=move_to("Down", number)><Icon glyph=Glyph::ChevronDown/></button>
+                    <a class="btn quiet" href=play_url>{t!("scenes-open-in-play")}</a>
+                    <button class="btn quiet" data-act="Remove" on:click=remove>{t!("scenes-remove")}</button>
+                </div>
+            </div>
+        </li>
+    }
+}
+
+/// Refocuses a moved scene's button after the rows have been rebuilt.
+fn refocus_button(action: &'static str, index: usize) {
+    request_animation_frame(move || {
+        let button = document().query_selector(&format!(".scene-row:nth-child({}) [data-act={action}]", index + 1));
+        if let Some(button) = button.ok().flatten().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok())
+        {
+            let _ = button.focus();
+        }
+    });
+}

@@ -1,0 +1,86 @@
+//! Presents scenes one at a time in the simulation pane.
+
+use super::storage;
+use crate::ui::learn::content_loader::{load_local, render_loaded};
+use crate::ui::learn::guide::Guide;
+use crate::ui::learn::lesson::sync_step_with_url;
+use crate::ui::learn::route::LearnRoute;
+use crate::ui::learn::stage_pane::FreePlayButton;
+use crate::ui::learn::step_navigation::{Pager, StepDots, StepText};
+use conclave_formats::url::LearnPage;
+use conclave_learn::scenes::Scenes;
+use conclave_learn::scenes::import::parse_url_payload;
+use conclave_learn::scenes::parse::parse_scenes;
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[component]
+pub fn PresentationPage(payload: Option<String>, guide: Guide, route: RwSignal<LearnRoute>) -> impl IntoView {
+    let page = LearnPage::Scenes(payload.clone());
+    let is_shared = payload.is_some();
+    render_loaded(load_local(move || load_scenes(payload)), move |scenes| {
+        view! { <PresentationView scenes is_shared guide route page=page.clone()/> }.into_any()
+    })
+}
+
+/// Loads the scenes from a URL payload, or from local storage if there is none. An empty list is an error.
+pub fn load_scenes(payload: Option<String>) -> Result<Scenes, String> {
+    let scenes = match (payload, storage::load()) {
+        (Some(encoded), _) => parse_url_payload(&encoded)?,
+        (None, Some(text)) => parse_scenes(&text).map_err(|errors| errors[0].to_string())?,
+        (None, None) => Scenes::default(),
+    };
+    if scenes.scenes.is_empty() { Err(t!("scenes-empty").into()) } else { Ok(scenes) }
+}
+
+#[component]
+fn PresentationView(
+    scenes: Scenes,
+    is_shared: bool,
+    guide: Guide,
+    route: RwSignal<LearnRoute>,
+    page: LearnPage,
+) -> impl IntoView {
+    let locked = route.with_untracked(|route| route.view.locked);
+    let title = if scenes.title.is_empty() { t!("scenes-untitled").to_owned() } else { scenes.title.clone() };
+    guide.title.set(title.clone());
+    let start_step = route.with_untracked(|route| route.step - 1);
+    let shared = scenes.clone();
+    let error = guide.start_scenes(scenes, start_step).err();
+    sync_step_with_url(guide, route, page);
+    let question = move || {
+        guide.stops.track();
+        guide.scene(guide.step.get()).map(|scene| scene.question).unwrap_or_default()
+    };
+    // Append the shared scenes to the user's own.
+    let on_save = move |_| {
+        let mut all = load_scenes(None).unwrap_or_default();
+        if all.title.is_empty() {
+            all.title.clone_from(&shared.title);
+        }
+        all.scenes.extend(shared.scenes.clone());
+        if storage::save(&all.to_json()) {
+            let _ = window().location().set_hash("/learn/scenes");
+        } else {
+            guide.session.show_notice(t!("scenes-storage-unavailable").into());
+        }
+    };
+    let exit_button = match is_shared {
+        true => {
+            view! { <button class="btn quiet" data-act="Keep" on:click=on_save>{t!("scenes-keep")}</button> }.into_any()
+        }
+        false => view! { <a class="btn quiet" data-act="List" href="#/learn/scenes">{t!("scenes-all")}</a> }.into_any(),
+    };
+    view! {
+        <article class="lesson">
+            <div class="sr"><h1>{title}</h1><StepText guide/></div>
+            {error.map(|error| view! { <p role="alert">{t!("learn-lesson-failed")}{error}"."</p> })}
+            <p class="scene-question">{question}</p>
+        </article>
+        <Pager guide>
+            <StepDots guide/>
+            {exit_button}
+            <FreePlayButton guide locked/>
+        </Pager>
+    }
+}

@@ -1,0 +1,42 @@
+//! Stores the user's scenes in local storage. They never leave the browser.
+
+use crate::ui::app::preferences;
+use crate::ui::session::Session;
+use conclave_learn::scenes::{MAX_SCENES, Scene, Scenes, append_scene};
+use conclave_text::t;
+use leptos::prelude::*;
+
+pub const STORAGE_KEY: &str = "conclave.scenes";
+
+pub fn load() -> Option<String> {
+    preferences::read_setting(STORAGE_KEY)
+}
+
+/// Saves the serialized scenes. Returns false if the browser didn't store them.
+pub fn save(text: &str) -> bool {
+    preferences::write_setting(STORAGE_KEY, text);
+    load().as_deref() == Some(text)
+}
+
+pub fn clear() {
+    if let Ok(Some(storage)) = window().local_storage() {
+        let _ = storage.remove_item(STORAGE_KEY);
+    }
+}
+
+/// Pauses the run and appends the current moment as a scene, with the headline as its caption.
+pub fn add_current_moment(session: Session) {
+    session.pause();
+    let caption = session.headline.with_untracked(|caption| format!("{}\n{}", caption.title, caption.details));
+    let scene = Scene::new(session.link(), caption);
+    let updated = match load() {
+        None => Some((Scenes { title: String::new(), scenes: vec![scene] }.to_json(), 1)),
+        Some(text) => append_scene(&text, &scene),
+    };
+    session.show_notice(match updated {
+        Some((_, count)) if count > MAX_SCENES => t!("scenes-limit-reached").into(),
+        Some((text, count)) if save(&text) => t!("scenes-added", count),
+        Some(_) => t!("scenes-storage-unavailable").into(),
+        None => t!("scenes-storage-unreadable").into(),
+    });
+}

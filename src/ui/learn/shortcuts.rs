@@ -1,0 +1,43 @@
+//! Keyboard shortcuts for Learn: Page Up and Page Down (as sent by presentation remotes) and Escape.
+
+use super::guide::{Guide, GuideMode};
+use super::route::LearnRoute;
+use conclave_formats::url::LearnPage;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use web_sys::KeyboardEvent;
+
+/// Installs a permanent key listener. Call this before installing the app-wide shortcuts, so that it takes precedence.
+pub fn listen(guide: Guide, route: RwSignal<LearnRoute>) {
+    let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+        if event.default_prevented() {
+            return;
+        }
+        let has_stage = route.with_untracked(|route| route.page.has_stage());
+        let is_playback_key = event.key().chars().count() == 1 || event.key().starts_with("Arrow");
+        if !has_stage {
+            // Suppress the playback shortcuts on pages without a simulation.
+            if is_playback_key || matches!(event.key().as_str(), "PageUp" | "PageDown" | "Home" | "End") {
+                event.stop_immediate_propagation();
+            }
+            return;
+        }
+        let is_guided =
+            guide.mode.get_untracked() != GuideMode::Idle && guide.stops.with_untracked(|stops| !stops.is_empty());
+        let in_dialog = document().query_selector("dialog[open],.menu").ok().flatten().is_some();
+        if in_dialog || !is_guided {
+            return;
+        }
+        match event.key().as_str() {
+            "PageDown" => guide.next(),
+            "PageUp" => guide.previous(),
+            "Escape" if route.with_untracked(|route| !matches!(route.page, LearnPage::Practice)) => {
+                guide.toggle_free_play()
+            }
+            _ => return,
+        }
+        event.prevent_default();
+    });
+    let _ = document().add_event_listener_with_callback("keydown", on_keydown.as_ref().unchecked_ref());
+    on_keydown.forget();
+}

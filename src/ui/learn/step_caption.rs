@@ -1,0 +1,40 @@
+//! Shows the current step's caption on the stage, or the run's headline during free play.
+//!
+//! It is hidden from screen readers, which get the same text from the text column.
+
+use super::guide::{Guide, GuideMode};
+use crate::ui::panels::headline::headline_container;
+use crate::ui::piece::{Piece, html};
+use crate::ui::stage::StageSignals;
+use conclave_text::t;
+use leptos::prelude::*;
+
+pub fn step_caption(guide: Guide, signals: StageSignals) -> Piece {
+    let headline = guide.session.headline;
+    let show_headline = move || guide.mode.get() == GuideMode::Free && !guide.is_caption_current();
+    let stop_text = move |field: fn(&conclave_learn::lesson::walkthrough::Stop) -> &String| {
+        let step = guide.step.get();
+        guide.stops.with(|stops| stops.get(step).map(field).cloned().unwrap_or_default())
+    };
+    let title = move || match show_headline() {
+        true => headline.with(|headline| headline.title.clone()),
+        false => stop_text(|stop| &stop.title),
+    };
+    let caption = move || match show_headline() {
+        true => headline.with(|headline| headline.details.clone()),
+        false => stop_text(|stop| &stop.caption),
+    };
+    let position = move || {
+        t!(
+            "learn-lesson-step",
+            lesson = guide.title.get(),
+            number = guide.step.get() + 1,
+            total = guide.last_step() + 1
+        ) + &guide.session.disabled_rules_suffix()
+    };
+    headline_container(signals.layout)
+        .with("aria-hidden", "true")
+        .put(html("p", "step-of").says(position))
+        .put(html("p", "step-title").says(title))
+        .put(html("p", "headline-why").with("data-words", "").says(caption))
+}

@@ -1,0 +1,113 @@
+//! Fetches the Fluent catalogs that a code chunk needs, in the page and in workers.
+
+use super::chunk_macro::ChunkLoadError;
+use conclave_text::catalog;
+use js_sys::{Promise, Reflect};
+use leptos::prelude::document;
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::Response;
+
+/// One line per chunk: `chunk: catalog catalog`.
+const CHUNKS: &str = include_str!("../../../locales/chunks.txt");
+
+#[wasm_bindgen]
+extern "C" {
+    /// The global `fetch`, which unlike `Window::fetch` also exists in workers.
+    fn fetch(url: &str) -> Promise;
+
+    #[wasm_bindgen(js_namespace = console, js_name = error)]
+    fn console_error(message: &str);
+}
+
+enum CatalogState {
+    /// Resolves to the response. Every chunk that needs the catalog waits for the same request.
+    Requested(Promise),
+    Installed,
+}
+
+thread_local! {
+    static CATALOGS: RefCell<Vec<(&'static str, CatalogState)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Loads the catalogs that are needed before anything is shown.
+pub async fn load_startup() -> Result<(), ChunkLoadError> {
+    catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
+    request("startup");
+    load("startup").await
+}
+
+/// Starts fetching the catalogs of a chunk, so that they download in parallel with its code.
+pub fn request(chunk: &str) {
+    CATALOGS.with_borrow_mut(|catalogs| {
+        for name in catalogs_for(chunk) {
+            if catalogs.iter().all(|(known, _)| *known != name) {
+                let response = fetch(&format!("{}/{name}.txt", folder()));
+                // Attaches a handler now. Otherwise a request that fails before `load` awaits it is an unhandled rejection.
+                drop(JsFuture::from(response.clone()));
+                catalogs.push((name, CatalogState::Requested(response)));
+            }
+        }
+    });
+}
+
+/// Waits for the catalogs that `request` asked for and installs them. After a failure, the next request tries again.
+pub async fn load(chunk: &str) -> Result<(), ChunkLoadError> {
+    let mut result = Ok(());
+    for name in catalogs_for(chunk) {
+        let source = match pending_request(name) {
+            Some(response) => response_text(response).await,
+            None => None,
+        };
+        result = result.and(settle(name, source));
+    }
+    result
+}
+
+fn catalogs_for(chunk: &str) -> impl Iterator<Item = &'static str> {
+    let line = CHUNKS.lines().find_map(|line| line.strip_prefix(chunk)?.strip_prefix(':'));
+    line.unwrap_or_default().split_ascii_whitespace()
+}
+
+fn pending_request(name: &str) -> Option<Promise> {
+    CATALOGS.with_borrow(|catalogs| {
+        catalogs.iter().find_map(|(known, state)| match state {
+            CatalogState::Requested(response) if *known == name => Some(response.clone()),
+            _ => None,
+        })
+    })
+}
+
+async fn response_text(response: Promise) -> Option<String> {
+    let response: Response = JsFuture::from(response).await.ok()?.unchecked_into();
+    // A body can be read only once, and another chunk may be waiting for the same response.
+    let body = response.ok().then(|| Response::clone(&response))?.ok()?.text().ok()?;
+    JsFuture::from(body).await.ok()?.as_string()
+}
+
+/// Installs a catalog that arrived, or forgets a request that failed.
+fn settle(name: &'static str, source: Option<String>) -> Result<(), ChunkLoadError> {
+    CATALOGS.with_borrow_mut(|catalogs| {
+        if catalogs.iter().any(|(known, state)| *known == name && matches!(state, CatalogState::Installed)) {
+            return Ok(());
+        }
+        catalogs.retain(|(known, _)| *known != name);
+        catalog::install(folder().rsplit('/').nth(1).unwrap_or("en"), source.ok_or(ChunkLoadError)?);
+        catalogs.push((name, CatalogState::Installed));
+        Ok(())
+    })
+}
+
+/// Where the catalogs are: `catalogs/LANGUAGE/HASH`, as scripts/site.mjs wrote it into the page. A worker cannot see the page,
+/// so it is started with this folder as its name.
+pub fn folder() -> String {
+    if !crate::ui::lab::worker::is_main_thread() {
+        return Reflect::get(&js_sys::global(), &"name".into())
+            .ok()
+            .and_then(|name| name.as_string())
+            .unwrap_or_default();
+    }
+    let meta = document().query_selector("meta[name=catalogs]").ok().flatten();
+    meta.and_then(|meta| meta.get_attribute("content")).unwrap_or_default()
+}

@@ -1,0 +1,53 @@
+//! Switching languages. Each language has its own folder of the site, which `<link rel="alternate">` tags in the page list.
+
+use crate::ui::autosave;
+use crate::ui::routing::browser_url;
+use crate::ui::session::Session;
+use leptos::prelude::{document, window};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+
+/// A translation of the site.
+#[derive(Clone)]
+pub struct Language {
+    /// A BCP 47 tag, such as `de`.
+    pub code: String,
+    /// The language's name for itself, such as `Deutsch`.
+    pub name: String,
+    /// The URL of its folder, relative to this page.
+    pub folder: String,
+}
+
+/// Every language of the site except the one being shown.
+pub fn alternatives() -> Vec<Language> {
+    let Ok(links) = document().query_selector_all("link[rel=alternate][hreflang]") else { return Vec::new() };
+    let language = |index| {
+        let link: Element = links.get(index)?.unchecked_into();
+        let attribute = |name| link.get_attribute(name);
+        Some(Language { code: attribute("hreflang")?, name: attribute("title")?, folder: attribute("href")? })
+    };
+    (0..links.length()).filter_map(language).collect()
+}
+
+/// Whether the site has been translated into the language with this tag.
+pub fn is_available(code: &str) -> bool {
+    let current = document().document_element().and_then(|root| root.get_attribute("lang"));
+    current.as_deref() == Some(code) || alternatives().iter().any(|language| language.code == code)
+}
+
+/// Continues the current run in another language.
+pub fn switch_to(language: &Language, session: Session) {
+    let _ = window().location().set_href(&format!("{}{}", language.folder, autosave::url_fragment(session)));
+}
+
+/// Redirects to the language that `lang=` asks for. Replaces the history entry, so that Back does not redirect again.
+pub fn redirect_to(code: &str) {
+    let Some(language) = alternatives().into_iter().find(|language| language.code == code) else { return };
+    let location = window().location();
+    let _ = location.replace(&format!(
+        "{}{}{}",
+        language.folder,
+        location.search().unwrap_or_default(),
+        browser_url::hash()
+    ));
+}

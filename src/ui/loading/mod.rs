@@ -1,0 +1,6 @@
+//! Lazy loading of code chunks, style sheets and text catalogs, and language switching.
+
+pub mod catalogs;
+pub mod chunk_macro;
+pub mod languages;
+pub mod lazy_chunks;

@@ -1,0 +1,93 @@
+//! The embedded Logs page. The host page supplies a saved trace and uses the same `postMessage` protocol as for
+//! simulated runs.
+
+use super::import::load_text;
+use super::state::{LoadState, LogViewer};
+use crate::ui::app::frame_clock::wall_clock_ms;
+use crate::ui::app::preferences::Preferences;
+use crate::ui::embed::post_message::{host_window, listen_for_commands, post_event};
+use crate::ui::routing::browser_url;
+use conclave_formats::embed::event_tracker::EventTracker;
+use conclave_formats::embed::protocol::{Command, Event};
+use conclave_formats::url::parser::Url;
+use conclave_logs::replay::ObservedRun;
+use conclave_logs::replay::embed_status::ObservedStatus;
+use conclave_render::theme::Theme;
+use conclave_text::t;
+use leptos::prelude::*;
+use std::cell::{Cell, RefCell};
+
+/// Time between `time` events during playback.
+const TIME_EVENT_INTERVAL_MS: f64 = 250.0;
+
+pub fn is_embedded() -> bool {
+    Url::parse(&browser_url::hash()).parameters.iter().any(|parameter| parameter.key == "frame")
+}
+
+/// Connects the viewer to the host page for the lifetime of the iframe.
+pub fn connect(viewer: LogViewer, preferences: Preferences) {
+    let Some(host) = host_window() else { return };
+    listen_for_commands(host, move |command, _| execute(command, viewer, preferences));
+    // `ready` is posted twice: when the embed can accept a trace, and when it has loaded one.
+    Effect::new(move |_| {
+        let ready = |title| Event::Ready { title, at: viewer.now.get_untracked() };
+        let event = viewer.state.with(|state| match state {
+            LoadState::Empty => Some(ready(document().title())),
+            LoadState::Parsing(..) => None,
+            LoadState::Failed(message) => Some(Event::Error { message: t!("embed-load-failed", reason = message) }),
+            LoadState::Loaded(incident) => Some(ready(incident.run.describe_cluster())),
+        });
+        event.iter().for_each(post_event);
+    });
+    Effect::new(move |_| {
+        post_event(&Event::StateChange { playing: viewer.playing.get(), at: viewer.now.get_untracked(), speed: None });
+    });
+    let last_posted = Cell::new(0.0);
+    Effect::new(move |_| {
+        let (at, wall_ms) = (viewer.now.get(), wall_clock_ms());
+        if !viewer.playing.get() || wall_ms - last_posted.get() >= TIME_EVENT_INTERVAL_MS {
+            last_posted.set(wall_ms);
+            post_event(&Event::Time { at });
+        }
+    });
+    let tracker = RefCell::new(EventTracker::default());
+    Effect::new(move |_| {
+        let states = viewer.member_states();
+        if let Some(incident) = viewer.incident() {
+            let moment = ObservedStatus { run: &incident.run, states: &states, now: viewer.now.get_untracked() };
+            tracker.borrow_mut().poll(&moment).iter().for_each(post_event);
+        }
+    });
+}
+
+fn execute(command: Command, viewer: LogViewer, preferences: Preferences) -> Result<(), String> {
+    match command {
+        Command::LoadTrace(text) if ObservedRun::parse(&text).is_some() => viewer.load_trace(text),
+        Command::LoadTrace(text) => load_text(viewer, &text),
+        Command::Play => viewer.playing.set(true),
+        Command::Pause => viewer.playing.set(false),
+        Command::StepForward => viewer.step(true),
+        Command::StepBackward => viewer.step(false),
+        Command::Seek(to) => viewer.seek(to),
+        Command::SeekEvent(event) => seek_event(viewer, event),
+        Command::SetTheme(name) => {
+            if let Some(theme) = Theme::from_name(name) {
+                preferences.theme.set(theme);
+            }
+        }
+        Command::SetSpeed(_) => return Err(t!("embed-speed-in-trace").into()),
+        Command::LoadScenario(_) | Command::LoadLink(_) | Command::LoadDocument(_) => {
+            return Err(t!("embed-load-failed", reason = t!("embed-traces-only")));
+        }
+    }
+    Ok(())
+}
+
+/// Seeks to just after the event with this 1-based number, or after the last event.
+fn seek_event(viewer: LogViewer, number: u64) {
+    let last = viewer.incident_untracked().map_or(0, |incident| incident.run.events.len());
+    match usize::try_from(number).unwrap_or(last).min(last).checked_sub(1) {
+        Some(event) => viewer.go_to_event(event),
+        None => viewer.seek(0),
+    }
+}

@@ -1,0 +1,139 @@
+//! Imports logs from chosen or dropped files and from pasted text.
+
+use super::state::LogViewer;
+use crate::ui::files::drag_and_drop::{add_document_listener, has_files};
+use crate::ui::files::log_detection::{is_log_file_name, looks_like_log};
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::session::Session;
+use conclave_text::messages::log_page;
+use conclave_text::t;
+use js_sys::{Array, Promise, Uint8Array};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{ClipboardEvent, DragEvent, File, FileList};
+
+/// Reads files into an array of alternating names and byte arrays.
+async fn read_entries(files: &[File]) -> Result<Array, JsValue> {
+    let entries = Array::new();
+    for file in files {
+        let bytes = JsFuture::from(Promise::from(JsValue::from(file.array_buffer()))).await?;
+        entries.push(&file.name().into());
+        entries.push(&Uint8Array::new(&bytes));
+    }
+    Ok(entries)
+}
+
+pub fn file_list_to_vec(files: &FileList) -> Vec<File> {
+    (0..files.length()).filter_map(|index| files.get(index)).collect()
+}
+
+pub fn load_files(viewer: LogViewer, files: Vec<File>) {
+    if files.is_empty() {
+        return;
+    }
+    let size = files.iter().map(|file| file.size()).sum::<f64>() as u64;
+    let description = log_page::file_size(files.len(), size);
+    spawn_local(async move {
+        match read_entries(&files).await {
+            Ok(entries) => viewer.parse(entries, description),
+            Err(_) => viewer.set_error(t!("logs-error-parser-stopped")),
+        }
+    });
+}
+
+pub fn load_text(viewer: LogViewer, text: &str) {
+    let entries = Array::of2(&"-".into(), &Uint8Array::from(text.as_bytes()));
+    viewer.parse(entries, log_page::file_size(1, text.len() as u64));
+}
+
+/// Treats anything dropped or pasted on the Logs page as a log.
+pub fn listen_for_drop_and_paste(viewer: LogViewer, is_dragging: RwSignal<bool>) {
+    add_document_listener("dragover", move |event: DragEvent| {
+        if event.data_transfer().is_some_and(|transfer| has_files(&transfer)) {
+            event.prevent_default();
+            is_dragging.set(true);
+        }
+    });
+    add_document_listener("dragleave", move |event: DragEvent| {
+        if event.related_target().is_none() {
+            is_dragging.set(false);
+        }
+    });
+    add_document_listener("drop", move |event: DragEvent| {
+        is_dragging.set(false);
+        if let Some(files) = event.data_transfer().filter(has_files).and_then(|transfer| transfer.files()) {
+            event.prevent_default();
+            load_files(viewer, file_list_to_vec(&files));
+        }
+    });
+    add_document_listener("paste", move |event: ClipboardEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+        let is_field = target.is_some_and(|target| target.matches("input,textarea").unwrap_or(false));
+        let Some(transfer) = event.clipboard_data() else { return };
+        let files = transfer.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+        if !files.is_empty() {
+            event.prevent_default();
+            return load_files(viewer, files);
+        }
+        match transfer.get_data("text/plain") {
+            Ok(text) if !is_field && text.trim().contains('\n') => {
+                event.prevent_default();
+                load_text(viewer, &text);
+            }
+            _ => {}
+        }
+    });
+}
+
+/// Receives the error message if the logs can't be analyzed.
+pub type ErrorCallback = Box<dyn FnOnce(String)>;
+
+part! { logs:
+    /// Parses logs that were imported on another page, then navigates to the Logs page.
+    pub fn open_logs_page(session: Session, files: Vec<File>, on_error: ErrorCallback) -> () {
+        session.show_notice(t!("logs-reading", input = log_page::file_size(files.len(), files.iter().map(|file| file.size()).sum::<f64>() as u64)));
+        spawn_local(async move {
+            match read_entries(&files).await {
+                Ok(entries) => parse_and_navigate(entries, on_error),
+                Err(_) => on_error(t!("logs-error-parser-stopped").into()),
+            }
+        });
+    }
+}
+
+part! { logs:
+    /// Opens the Logs page if any of the files is a log. Errors appear there, for callers that can't show them.
+    pub fn open_logs_page_if_logs(files: Vec<File>) -> () {
+        spawn_local(async move {
+            let Ok(entries) = read_entries(&files).await else { return };
+            let is_log_file = |index: u32| {
+                is_log_file_name(&files[index as usize].name()) || looks_like_log(&Uint8Array::new(&entries.get(2 * index + 1)).to_vec())
+            };
+            if (0..files.len() as u32).any(is_log_file) {
+                parse_and_navigate(entries, Box::new(|message| store_and_navigate(&message)));
+            }
+        });
+    }
+}
+
+fn parse_and_navigate(files: Array, on_error: ErrorCallback) {
+    let on_error = RefCell::new(Some(on_error));
+    super::worker_client::parse_logs(files, move |update| match update {
+        super::worker_client::ParseUpdate::Progress(_) => {}
+        super::worker_client::ParseUpdate::Done(Ok(text)) => store_and_navigate(&text),
+        super::worker_client::ParseUpdate::Done(Err(message)) => {
+            if let Some(on_error) = on_error.take() {
+                on_error(message);
+            }
+        }
+    });
+}
+
+/// Saves a trace or an error message for the Logs page, and navigates there.
+fn store_and_navigate(text: &str) {
+    super::state::save_trace(text);
+    let _ = window().location().set_hash("/logs");
+}

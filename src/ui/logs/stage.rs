@@ -1,0 +1,90 @@
+//! Draws the cluster and the headline for the current moment of an incident.
+
+use super::state::{Incident, LogViewer};
+use crate::ui::app::font_size::root_font_size;
+use crate::ui::fact::Fact;
+use crate::ui::panels::headline::headline_view;
+use crate::ui::piece::keep;
+use crate::ui::widgets::button::button;
+use conclave_render::export::static_stage::render_static_stage;
+use conclave_render::stage::layout::{Layout, StageConfig};
+use conclave_render::stage::svg_defs::SVG_DEFS;
+use conclave_text::headline::{Headline, Severity};
+use conclave_text::t;
+use conclave_text::why::Question;
+use leptos::html;
+use leptos::prelude::*;
+use std::sync::Arc;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, ResizeObserver};
+
+/// A signal with an element's size, in sixteenths of a rem.
+pub fn observe_size<E: html::ElementType>(element: NodeRef<E>, initial: (f64, f64)) -> RwSignal<(f64, f64)>
+where
+    E::Output: JsCast + Clone + 'static + AsRef<Element>,
+{
+    let size = RwSignal::new(initial);
+    Effect::new(move |_| {
+        let Some(element) = element.get() else { return };
+        let target: Element = AsRef::<Element>::as_ref(&element).clone();
+        let on_resize = Closure::<dyn FnMut()>::new(move || {
+            let unit = root_font_size() / 16.0;
+            let new_size = (f64::from(target.client_width()) / unit, f64::from(target.client_height()) / unit);
+            if new_size.0 > 1.0 && size.try_get_untracked().is_some_and(|old| old != new_size) {
+                size.set(new_size);
+            }
+        });
+        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(AsRef::<Element>::as_ref(&element));
+        }
+        on_resize.forget();
+    });
+    size
+}
+
+#[component]
+pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
+    let element: NodeRef<html::Section> = NodeRef::new();
+    let size = observe_size(element, (864.0, 470.0));
+    let nodes = u8::try_from(incident.run.members.len())
+        .unwrap_or(u8::MAX)
+        .min(conclave_logs::replay::scene::MAX_DRAWN_MEMBERS as u8);
+    let compute_layout = move || {
+        let (width, height) = size.get();
+        Layout::without_side_column(StageConfig { width, height, nodes, headline: true, ..StageConfig::default() })
+    };
+    let layout = Fact::new(untrack(compute_layout));
+    keep(move || layout.renew(compute_layout()));
+    let states = Memo::new(move |_| viewer.member_states());
+    let shared = Arc::clone(&incident);
+    let markup = move || {
+        let scene = states.with(|states| shared.run.scene(states));
+        layout.with(|layout| format!("<defs>{SVG_DEFS}</defs>{}", render_static_stage(&scene, layout).concat()))
+    };
+    let view_box = move || {
+        let (width, height) = size.get();
+        format!("0 0 {} {}", width as u32, height as u32)
+    };
+    let shared = Arc::clone(&incident);
+    let headline = Fact::new(Headline::default());
+    keep(move || headline.renew(states.with(|states| shared.run.headline(states, viewer.now.get()))));
+    let explain_button =
+        button("linkish why-ask", "Why", move || viewer.question.set(Some(Question::Headline))).text(t!("logs-why"));
+    // On a page that scrolls, keep the stage in view while the user steps through an explanation.
+    Effect::new(move |_| {
+        if let Some(main) = document().get_element_by_id("logs-main").filter(|_| viewer.question.with(Option::is_some))
+        {
+            main.scroll_into_view();
+        }
+    });
+    let has_margins = move || layout.with(|layout| layout.config.has_margins());
+    let aria_label = move || headline.with(|headline| headline.title.clone());
+    view! {
+        <section class="stage-area logs-sight" aria-label=t!("logs-stage") class:roomy=has_margins class:alarmed=move || headline.with(|headline| headline.severity > Severity::Normal)>
+            {headline_view(headline, layout, explain_button).view()}
+            <section class="stage" node_ref=element>
+                <svg class="scene" role="img" aria-label=aria_label viewBox=view_box inner_html=markup></svg>
+            </section>
+        </section>
+    }
+}

@@ -1,0 +1,108 @@
+//! The screens shown before logs are loaded: the import form with the supported systems, and the progress bar.
+
+use super::import::{file_list_to_vec, load_files, load_text};
+use super::state::{LoadState, LogViewer};
+use super::worker_client::{stop_warm_worker, warm_up_worker};
+use conclave_text::messages::log_page;
+use conclave_text::t;
+use js_sys::{Array, Uint8Array};
+use leptos::html;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+const EXAMPLE_PATH: &str = "logs/example.log";
+
+#[component]
+pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
+    let input: NodeRef<html::Input> = NodeRef::new();
+    let lines: NodeRef<html::Textarea> = NodeRef::new();
+    warm_up_worker();
+    on_cleanup(stop_warm_worker);
+    let open_picker = move |_| {
+        if let Some(input) = input.get_untracked() {
+            input.click();
+        }
+    };
+    let on_files_chosen = move |_| {
+        let Some(input) = input.get_untracked() else { return };
+        let files = input.files().map_or_else(Vec::new, |files| file_list_to_vec(&files));
+        load_files(viewer, files);
+        // Reset the input, so that the same files can be chosen again.
+        input.set_value("");
+    };
+    let load_example = move |_| {
+        spawn_local(async move {
+            match fetch_bytes(EXAMPLE_PATH).await {
+                Ok(bytes) => viewer.parse(Array::of2(&EXAMPLE_PATH.into(), &bytes), EXAMPLE_PATH.into()),
+                Err(_) => viewer.set_error(t!("logs-example-failed")),
+            }
+        });
+    };
+    let analyze_text = move |_| {
+        if let Some(text) =
+            lines.get_untracked().map(|textarea| textarea.value()).filter(|text| !text.trim().is_empty())
+        {
+            load_text(viewer, &text);
+        }
+    };
+    let error = move || {
+        viewer.state.with(|state| match state {
+            LoadState::Failed(message) => message.clone(),
+            _ => String::new(),
+        })
+    };
+    let system_item =
+        |&(name, description): &(&'static str, &'static str)| view! { <li><b>{name}</b>{description}</li> };
+    view! {
+        <main class="logs-ask" id="logs-main" tabindex="-1">
+            <div class="logs-door">
+                <h1>{t!("logs-heading")}</h1>
+                <p class="logs-lead">{t!("logs-intro")}</p>
+                <p class="logs-wrong" role="alert">{error}</p>
+                <div class="logs-acts">
+                    <button class="btn primary" data-act="OpenLogs" on:click=open_picker>{t!("logs-open-files")}</button>
+                    <button class="btn" data-act="Example" on:click=load_example>{t!("logs-show-example")}</button>
+                    <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=on_files_chosen/>
+                </div>
+                <label class="logs-paste">
+                    <span>{t!("logs-paste")}</span>
+                    <textarea node_ref=lines rows="4" spellcheck="false"></textarea>
+                </label>
+                <button class="btn" data-act="ReadLines" on:click=analyze_text>{t!("logs-analyze")}</button>
+                <p class="logs-private">{t!("logs-privacy")}</p>
+            </div>
+            <section class="logs-systems">
+                <h2>{t!("logs-supported")}</h2>
+                <ul>{log_page::supported_systems().iter().map(system_item).collect_view()}</ul>
+                <p>{t!("logs-supported-formats")}</p>
+            </section>
+        </main>
+    }
+}
+
+async fn fetch_bytes(path: &str) -> Result<Uint8Array, JsValue> {
+    let response: web_sys::Response = JsFuture::from(window().fetch_with_str(path)).await?.dyn_into()?;
+    if !response.ok() {
+        return Err(JsValue::NULL);
+    }
+    Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?))
+}
+
+#[component]
+pub fn ParseProgress(description: String, viewer: LogViewer) -> impl IntoView {
+    let part = move || {
+        viewer.state.with(|state| match state {
+            LoadState::Parsing(_, progress) => *progress,
+            _ => 1.0,
+        })
+    };
+    view! {
+        <main class="logs-reading" id="logs-main" tabindex="-1" role="status">
+            <p>{t!("logs-reading", input = description)}</p>
+            <progress class="lab-bar" max="1" prop:value=part></progress>
+        </main>
+    }
+}

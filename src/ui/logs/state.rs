@@ -1,0 +1,219 @@
+//! The state of the Logs page: the loaded incident and the playback position.
+
+use super::worker_client::{ParseUpdate, parse_logs};
+use crate::ui::panels::event_source::EventFilter;
+use conclave_engine::playback::timeline::lanes::Lanes;
+use conclave_engine::sim::time::Micros;
+use conclave_logs::replay::timeline::TimeRange;
+use conclave_logs::replay::{MemberState, ObservedRun};
+use conclave_text::t;
+use conclave_text::why::Question;
+use js_sys::Array;
+use leptos::prelude::*;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// The trace is saved in session storage, so that it survives a reload.
+const STORAGE_KEY: &str = "conclave.logs";
+
+#[derive(Clone, PartialEq, Default)]
+pub enum LoadState {
+    #[default]
+    Empty,
+    /// A description of the input, and the fraction parsed so far.
+    Parsing(String, f64),
+    /// The logs couldn't be analyzed, for this reason.
+    Failed(String),
+    Loaded(Arc<Incident>),
+}
+
+#[derive(PartialEq)]
+pub struct Incident {
+    pub run: ObservedRun,
+    pub lanes: Lanes,
+    /// The trace, as JSON Lines.
+    pub trace: String,
+}
+
+#[derive(Clone, Copy)]
+pub struct LogViewer {
+    pub state: RwSignal<LoadState>,
+    pub now: RwSignal<Micros>,
+    /// How many events have happened. Several can share a timestamp, so `now` isn't enough.
+    pub event_count: RwSignal<usize>,
+    pub playing: RwSignal<bool>,
+    pub window: RwSignal<TimeRange>,
+    pub tab: RwSignal<SidebarTab>,
+    pub filter: RwSignal<EventFilter>,
+    /// The question whose explanation is open.
+    pub question: RwSignal<Option<Question>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum SidebarTab {
+    Report,
+    Events,
+    Input,
+}
+
+impl LogViewer {
+    /// Creates the state and restores the saved trace, unless the page is embedded.
+    pub fn new(is_embedded: bool) -> LogViewer {
+        let viewer = LogViewer {
+            state: RwSignal::new(LoadState::Empty),
+            now: RwSignal::new(0),
+            event_count: RwSignal::new(0),
+            playing: RwSignal::new(false),
+            window: RwSignal::new(TimeRange::default()),
+            tab: RwSignal::new(SidebarTab::Report),
+            filter: RwSignal::new(EventFilter::default()),
+            question: RwSignal::new(None),
+        };
+        if let Some(text) =
+            session_storage().filter(|_| !is_embedded).and_then(|store| store.get_item(STORAGE_KEY).ok()?)
+        {
+            match text.starts_with('{') {
+                true => viewer.load_trace(text),
+                // Another page failed to parse dropped logs and left its error message here.
+                false => {
+                    viewer.clear();
+                    viewer.set_error(&text);
+                }
+            }
+        }
+        viewer
+    }
+
+    /// Starts parsing logs. `entries` alternates file names and byte arrays.
+    pub fn parse(self, entries: Array, description: String) {
+        self.playing.set(false);
+        self.state.set(LoadState::Parsing(description, 0.0));
+        parse_logs(entries, move |update| match update {
+            ParseUpdate::Progress(progress) => self.state.update(|state| {
+                if let LoadState::Parsing(_, current) = state {
+                    *current = progress;
+                }
+            }),
+            ParseUpdate::Done(Ok(text)) => {
+                self.load_trace(text);
+                // Render first, and save to storage afterward.
+                request_animation_frame(move || {
+                    let save = move || {
+                        if let Some(incident) = self.incident_untracked() {
+                            save_trace(&incident.trace);
+                        }
+                    };
+                    set_timeout(save, Duration::ZERO);
+                });
+            }
+            ParseUpdate::Done(Err(message)) => self.state.set(LoadState::Failed(message)),
+        });
+    }
+
+    pub fn set_error(self, message: &str) {
+        self.state.set(LoadState::Failed(message.into()));
+    }
+
+    pub fn clear(self) {
+        self.playing.set(false);
+        if let Some(store) = session_storage() {
+            let _ = store.remove_item(STORAGE_KEY);
+        }
+        self.state.set(LoadState::Empty);
+    }
+
+    pub fn load_trace(self, text: String) {
+        let Some(run) = ObservedRun::parse(&text) else { return self.set_error(t!("logs-error-parser-stopped")) };
+        self.window.set(run.initial_range());
+        let lanes = run.lanes();
+        let start = run.initial_time();
+        self.now.set(start);
+        self.event_count.set(run.events_until(start));
+        self.filter.set(EventFilter::default());
+        self.question.set(None);
+        self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));
+    }
+
+    pub fn incident(self) -> Option<Arc<Incident>> {
+        self.state.with(|state| match state {
+            LoadState::Loaded(incident) => Some(Arc::clone(incident)),
+            _ => None,
+        })
+    }
+
+    pub fn incident_untracked(self) -> Option<Arc<Incident>> {
+        untrack(|| self.incident())
+    }
+
+    pub fn member_states(self) -> Vec<MemberState> {
+        self.incident().map_or_else(Vec::new, |incident| incident.run.member_states(self.event_count.get()))
+    }
+
+    pub fn seek(self, at: Micros) {
+        let Some(incident) = self.incident_untracked() else { return };
+        let at = at.min(incident.run.length);
+        self.now.set(at);
+        let events = incident.run.events_until(at);
+        if self.event_count.get_untracked() != events {
+            self.event_count.set(events);
+        }
+        self.scroll_to(at);
+    }
+
+    /// Pauses just after the event with this index.
+    pub fn go_to_event(self, event: usize) {
+        let Some(incident) = self.incident_untracked() else { return };
+        let Some(log_event) = incident.run.events.get(event) else { return };
+        self.playing.set(false);
+        self.now.set(log_event.at);
+        self.event_count.set(event + 1);
+        self.scroll_to(log_event.at);
+    }
+
+    /// Moves to the next or previous event that isn't routine.
+    pub fn step(self, forward: bool) {
+        let Some(incident) = self.incident_untracked() else { return };
+        let run = &incident.run;
+        let current = self.event_count.get_untracked();
+        let is_notable = |&event: &usize| run.events.get(event).is_some_and(|event| !event.is_routine());
+        let to = match forward {
+            true => (current..run.events.len()).find(is_notable),
+            false => (0..current.saturating_sub(1)).rev().find(is_notable),
+        };
+        match to {
+            Some(event) => self.go_to_event(event),
+            None => {
+                self.playing.set(false);
+                self.seek(if forward { run.length } else { 0 });
+            }
+        }
+    }
+
+    /// Scrolls the timeline if `at` is out of view.
+    fn scroll_to(self, at: Micros) {
+        let Some(incident) = self.incident_untracked() else { return };
+        let window = self.window.get_untracked();
+        if at < window.from || at > window.until() {
+            self.window.set(TimeRange::around(at, window.length, incident.run.length));
+        }
+    }
+
+    /// Scales the visible time span by `halves / 2`.
+    pub fn zoom(self, halves: Micros) {
+        let Some(incident) = self.incident_untracked() else { return };
+        let length = self.window.get_untracked().length / 2 * halves;
+        self.window.set(TimeRange::around(self.now.get_untracked(), length, incident.run.length));
+    }
+}
+
+fn session_storage() -> Option<web_sys::Storage> {
+    window().session_storage().ok()?
+}
+
+/// Saves a trace in session storage, unless it exceeds the quota.
+pub fn save_trace(text: &str) {
+    if let Some(store) = session_storage() {
+        let _ = store.remove_item(STORAGE_KEY);
+        let _ = store.set_item(STORAGE_KEY, text);
+    }
+}

@@ -1,0 +1,51 @@
+//! The log parsing task that runs in a web worker.
+
+use crate::ui::loading::chunk_macro::part;
+use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress};
+use conclave_logs::replay::ObservedRun;
+use conclave_logs::replay::observed_run::render_trace;
+use conclave_text::messages::log_report;
+use conclave_text::t;
+use js_sys::{Array, Function, Reflect, Uint8Array};
+use wasm_bindgen::prelude::*;
+
+part! { logs: pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { handle_task(&task, &on_progress) } }
+
+/// Parses `task.logs`, which alternates file names and byte arrays. Returns a trace with its summary, or an empty
+/// string if there are no files.
+fn handle_task(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValue> {
+    let files: Array = Reflect::get(task, &"logs".into())?.unchecked_into();
+    if files.length() == 0 {
+        return Ok("".into());
+    }
+    Ok(logs_to_trace(&files, on_progress)?.into())
+}
+
+fn logs_to_trace(files: &Array, on_progress: &Function) -> Result<String, String> {
+    let contents: Vec<(String, Vec<u8>)> = (0..files.length() / 2)
+        .map(|index| {
+            let name = files.get(2 * index).as_string().unwrap_or_default();
+            (name, Uint8Array::new(&files.get(2 * index + 1)).to_vec())
+        })
+        .collect();
+    // An exported trace needs no further parsing.
+    if let [(_, bytes)] = contents.as_slice()
+        && (bytes.starts_with(b"{\"at_us\"") || bytes.starts_with(b"{\"kind\""))
+        && let Ok(text) = std::str::from_utf8(bytes)
+        && ObservedRun::parse(text).is_some()
+    {
+        return Ok(text.into());
+    }
+    let files: Vec<LogFile> = contents.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
+    let now = (js_sys::Date::now() * 1000.0) as i64;
+    let read = parse_logs_with_progress(&files, now, &mut |read, total| {
+        let progress = read as f64 / total.max(1) as f64;
+        let _ = on_progress.call1(&JsValue::NULL, &progress.min(1.0).into());
+    });
+    match read {
+        Ok(record) => Ok(render_trace(&record)),
+        Err(LogError::UnknownFormat) => Err(t!("logs-error-unrecognized").into()),
+        Err(LogError::NoTimestamps(system)) => Err(log_report::no_timestamps(system)),
+        Err(LogError::NoLeadership(system)) => Err(log_report::no_leadership(system)),
+    }
+}

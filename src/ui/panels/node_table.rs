@@ -1,0 +1,92 @@
+//! The nodes as a table: an accessible text alternative to the stage.
+
+use crate::ui::app::overlays::Overlays;
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_text::event_text::role_title;
+use conclave_text::formatting::format_duration;
+use conclave_text::headline::notes;
+use conclave_text::inspector::{format_tally, format_value};
+use conclave_text::lookup::{Words, sentence_case};
+use conclave_text::t;
+use leptos::prelude::*;
+
+#[derive(Clone, PartialEq, Eq)]
+struct NodeRow {
+    process: ProcessId,
+    cells: [String; 6],
+}
+
+#[component]
+pub fn NodeTableView(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    move || overlays.node_table.get().then(|| view! { <NodeTable session/> })
+}
+
+#[component]
+fn NodeTable(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let rows = Memo::new(move |_| session.with_sim_tracked(|sim| node_rows(&session.words(), sim)));
+    let term_heading = sentence_case(session.words().term_word());
+    let row = move |row: NodeRow| {
+        let process = row.process;
+        view! {
+            <tr>
+                <th scope="row">
+                    <button class="linkish" on:click=move |_| session.select(Some(Selection::Process(process)))>{process.to_string()}</button>
+                </th>
+                {row.cells.map(|cell| view! { <td>{cell}</td> }).collect_view()}
+            </tr>
+        }
+    };
+    view! {
+        <div class="table-view" role="region" aria-label=t!("menu-node-table") tabindex="0">
+            <button class="btn table-close" on:click=move |_| overlays.node_table.set(false)>{t!("panel-back-to-cluster")}</button>
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{t!("panel-column-node")}</th>
+                        <th scope="col">{t!("panel-column-state")}</th>
+                        <th scope="col">{term_heading}</th>
+                        <th scope="col">{t!("panel-column-follows")}</th>
+                        <th scope="col">{t!("panel-column-timer")}</th>
+                        <th scope="col">{t!("panel-column-tally")}</th>
+                        <th scope="col">{t!("panel-column-on-disk")}</th>
+                    </tr>
+                </thead>
+                <tbody>{move || rows.get().into_iter().map(row).collect_view()}</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
+    let kernel = sim.kernel();
+    let row = |slot: usize| {
+        let process = kernel.topology.process_at(slot);
+        let inspection = sim.inspect(process);
+        let role_state = kernel.role_states[slot];
+        let state = match kernel.statuses[slot] {
+            Status::Down => t!("panel-crashed").into(),
+            Status::Paused => t!("panel-paused", role = role_title(words, &role_state)),
+            Status::Up => role_title(words, &role_state),
+        };
+        let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
+            t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
+        });
+        let joint_tally = notes::installed().and_then(|extras| (extras.joint_tally)(&inspection));
+        let tally_text = joint_tally
+            .unwrap_or_else(|| inspection.quorum.map_or_else(String::new, |tally| format_tally(words, &tally)));
+        let disk = inspection.rows.iter().filter(|row| row.durable);
+        let disk = disk
+            .map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value)))
+            .collect::<Vec<_>>();
+        let term = role_state.term.map_or_else(String::new, |term| term.to_string());
+        let follows = role_state.leader.map_or_else(String::new, |leader| leader.to_string());
+        NodeRow { process, cells: [state, term, follows, timer, tally_text, disk.join("; ")] }
+    };
+    (0..kernel.topology.process_count()).map(row).collect()
+}

@@ -1,0 +1,49 @@
+//! Additions for presentation mode: a large subtitle and a ring around the pointer.
+
+use super::recent_events::recent_event_lines;
+use crate::ui::app::preferences::Preferences;
+use crate::ui::session::Session;
+use conclave_text::formatting::format_instant;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use web_sys::PointerEvent;
+
+/// The latest non-routine event, in large type below the stage.
+#[component]
+pub fn Subtitle(session: Session) -> impl IntoView {
+    let preferences = Preferences::from_context();
+    let newest = Memo::new(move |_| recent_event_lines(session, 1).pop().map(|line| (line.at, line.text)));
+    let content = move || {
+        newest.get().map(|(at, text)| {
+            view! {
+                <span class="subtitle-at">{format!("{} ms", format_instant(at))}</span>
+                <span>{text}</span>
+            }
+        })
+    };
+    move || preferences.presentation.get().then(|| view! { <p class="subtitle" data-panel="subtitle">{content}</p> })
+}
+
+/// A ring that makes the mouse pointer visible to an audience. Not shown for touch or pen input.
+#[component]
+pub fn PointerRing() -> impl IntoView {
+    let preferences = Preferences::from_context();
+    let position = RwSignal::new(None::<(i32, i32)>);
+    let on_pointer_move = Closure::<dyn FnMut(PointerEvent)>::new(move |event: PointerEvent| {
+        if preferences.presentation.get_untracked() {
+            let is_mouse = event.pointer_type() == "mouse";
+            position.set(is_mouse.then(|| (event.client_x(), event.client_y())));
+        }
+    });
+    let on_pointer_leave = Closure::<dyn FnMut()>::new(move || position.set(None));
+    let document = document();
+    let _ = document.add_event_listener_with_callback("pointermove", on_pointer_move.as_ref().unchecked_ref());
+    if let Some(root) = document.document_element() {
+        let _ = root.add_event_listener_with_callback("pointerleave", on_pointer_leave.as_ref().unchecked_ref());
+    }
+    on_pointer_move.forget();
+    on_pointer_leave.forget();
+    let style = move || position.get().map_or_else(String::new, |(x, y)| format!("transform:translate({x}px,{y}px)"));
+    let is_shown = Memo::new(move |_| preferences.presentation.get() && position.with(Option::is_some));
+    move || is_shown.get().then(|| view! { <div class="pointer-ring" aria-hidden="true" style=style></div> })
+}

@@ -1,0 +1,91 @@
+//! Implements `EventSource` for a simulated run.
+
+use super::event_source::{EventFilter, EventPage, EventSource};
+use crate::ui::app::overlays::Overlays;
+use crate::ui::session::Session;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::time::Micros;
+use conclave_text::event_text::{EventLine, Topic, describe_event};
+use conclave_text::formatting::format_instant;
+use conclave_text::messages::panels;
+use conclave_text::t;
+use conclave_text::why::{Explanation, Question, explain};
+use leptos::prelude::*;
+
+#[derive(Clone, Copy)]
+pub struct SimulatedRun {
+    session: Session,
+    overlays: Overlays,
+}
+
+impl SimulatedRun {
+    /// Wraps `session`, using the overlays from the reactive context.
+    pub fn new(session: Session) -> SimulatedRun {
+        SimulatedRun { session, overlays: Overlays::from_context() }
+    }
+}
+
+impl EventSource for SimulatedRun {
+    fn topics() -> Vec<(Topic, &'static str)> {
+        vec![
+            (Topic::Actions, t!("panel-filter-actions")),
+            (Topic::Leadership, t!("panel-filter-leadership")),
+            (Topic::Clients, t!("panel-filter-clients")),
+            (Topic::Messages, t!("menu-messages")),
+            (Topic::Internal, t!("panel-filter-timers")),
+        ]
+    }
+
+    fn routine_label() -> &'static str {
+        t!("panel-filter-routine")
+    }
+
+    /// Lists the newest events first.
+    fn filtered_events(self, filter: RwSignal<EventFilter>) -> Memo<EventPage> {
+        Memo::new(move |_| {
+            let (filter, words) = (filter.get(), self.session.words());
+            self.session.with_sim_tracked(|sim| {
+                let all_lines = sim.history().events().rev().map(|event| describe_event(&words, sim, event));
+                let matching = all_lines.filter(|line| filter.matches(line.topic, line.routine, || line.text.clone()));
+                let mut lines: Vec<EventLine> = matching.take(filter.limit + 1).collect();
+                let has_older = lines.len() > filter.limit;
+                lines.truncate(filter.limit);
+                let caption = match lines.len() {
+                    // After a long quiet period, the history retains only routine events.
+                    0 if filter.is_default() && sim.history().events().next().is_some() => {
+                        t!("panel-log-only-routine").into()
+                    }
+                    0 => t!("panel-log-no-matches").into(),
+                    count if has_older => panels::recent_events_caption(count as u64),
+                    count => panels::all_events_caption(count as u64),
+                };
+                EventPage { lines, caption, has_older, current: None }
+            })
+        })
+    }
+
+    fn event_count(self) -> EventId {
+        self.session.with_sim_tracked(|sim| sim.event_count())
+    }
+
+    fn format_time(self, at: Option<Micros>) -> String {
+        at.map_or_else(|| t!("panel-now").into(), format_instant)
+    }
+
+    fn go_to_event(self, event: EventId) {
+        self.session.go_to_event(event);
+    }
+
+    fn open_question(self) -> Option<Question> {
+        self.overlays.question.get()
+    }
+
+    fn set_question(self, question: Option<Question>) {
+        self.overlays.event_log.renew(false);
+        self.overlays.question.set(question);
+    }
+
+    fn explain(self, question: Question) -> Explanation {
+        self.session.with_sim(|sim| explain(&self.session.words(), sim, question))
+    }
+}

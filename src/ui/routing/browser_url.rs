@@ -1,0 +1,200 @@
+//! Reads and writes the browser's URL and history entries. The app keeps its whole route in the URL fragment.
+
+use crate::ui::autosave;
+use crate::ui::loading::chunk_macro::{ChunkLoadError, part};
+use crate::ui::loading::lazy_chunks;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec};
+use leptos::prelude::*;
+use std::cell::RefCell;
+use web_sys::Storage;
+
+/// Parses the current URL, including query parameters before the fragment (`?alg=raft&n=3`).
+pub fn current_route() -> AppRoute {
+    let search = window().location().search().unwrap_or_default();
+    let mut route = AppRoute::parse(&format!("{search}{}", hash()));
+    if let Some(code) = route.view.language.take_if(|code| !crate::ui::loading::languages::is_available(code)) {
+        route.errors.push(RouteError::invalid_parameter("lang", &code, "en"));
+    }
+    route
+}
+
+/// Whether the URL asks only for the default run, as it does on most visits.
+pub fn is_default_route() -> bool {
+    let search = window().location().search().unwrap_or_default();
+    search.is_empty() && matches!(hash().as_str(), "" | "#" | "#/" | "#/play" | "#/play/" | "#/play/raft")
+}
+
+/// An engine chunk that must be loaded before a route can be fully parsed.
+pub enum MissingEngine {
+    Protocol(Algorithm),
+    /// The default protocol's full engine, which can disable rules and change membership.
+    Full,
+    /// The link can't be decoded yet, and the rest of the URL doesn't name its protocol.
+    AllProtocols,
+}
+
+impl MissingEngine {
+    pub fn for_route(route: &AppRoute) -> Option<MissingEngine> {
+        let algorithm = match &route.page {
+            Page::Play(run) | Page::Embed(run) => run.algorithm(),
+            // These pages load every protocol anyway.
+            Page::Compare(..) | Page::Learn { .. } | Page::Lab(_) | Page::Logs => return None,
+        };
+        if !algorithm.is_loaded() {
+            return Some(MissingEngine::Protocol(algorithm));
+        }
+        let has_full_engine = !algorithm.switches().is_empty();
+        if let Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) = &route.page
+            && !has_full_engine
+            && !lazy_chunks::can_play(&setup.scenario)
+        {
+            return Some(MissingEngine::Full);
+        }
+        if matches!(route.page, Page::Play(_)) && !has_full_engine && autosave::needs_full_engine() {
+            return Some(MissingEngine::Full);
+        }
+        let has_unparsed_link = route.errors.iter().any(|error| matches!(error, RouteError::Link(_)));
+        if has_unparsed_link && !has_full_engine {
+            return Some(MissingEngine::Full);
+        }
+        (has_unparsed_link && !Algorithm::all().all(Algorithm::is_loaded)).then_some(MissingEngine::AllProtocols)
+    }
+
+    pub async fn load(self) -> Result<(), ChunkLoadError> {
+        match self {
+            MissingEngine::Protocol(algorithm) => lazy_chunks::family(algorithm).await,
+            MissingEngine::Full => lazy_chunks::rules().await,
+            MissingEngine::AllProtocols => lazy_chunks::load_all_protocols().await,
+        }
+    }
+}
+
+part! { address:
+    fn next_missing_engine() -> Option<MissingEngine> {
+        apply_deferred_state();
+        MissingEngine::for_route(&current_route())
+    }
+}
+
+/// Loads every engine that is needed to parse the current URL.
+pub async fn load_engines() -> Result<(), ChunkLoadError> {
+    while let Some(missing) = next_missing_engine().await? {
+        missing.load().await?;
+    }
+    Ok(())
+}
+
+thread_local! {
+    /// The fragment that the current run was opened from or last saved to.
+    static ACTIVE_FRAGMENT: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// The URL fragment, including the `#`.
+pub fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Records that the current URL is the one being shown, which allows autosave to overwrite it.
+pub fn mark_active() {
+    ACTIVE_FRAGMENT.set(Some(hash()));
+}
+
+/// Whether the current run was opened from a URL or has been saved to one.
+pub fn has_active_fragment() -> bool {
+    ACTIVE_FRAGMENT.with_borrow(Option::is_some)
+}
+
+/// Whether the URL has changed to a run that is still loading.
+pub fn is_navigation_pending() -> bool {
+    ACTIVE_FRAGMENT
+        .with_borrow(|active| active.as_ref().map_or_else(|| !is_default_route(), |active| *active != hash()))
+}
+
+/// Restores the URL of the current run after a navigation has failed.
+pub fn revert() {
+    let active = ACTIVE_FRAGMENT.with_borrow(|active| active.clone().unwrap_or_default());
+    // If the user went back to a saved run, don't overwrite that history entry.
+    let has_saved_state = window().history().is_ok_and(|history| history.state().is_ok_and(|state| state.is_string()));
+    if has_saved_state { push(&active) } else { replace(&active) }
+}
+
+/// Replaces everything after the URL's path with `fragment`, without adding a history entry.
+pub fn replace(fragment: &str) {
+    replace_with_state(fragment, "");
+}
+
+/// Replaces the URL fragment and stores `state` in the current history entry.
+pub fn replace_with_state(fragment: &str, state: &str) {
+    let path = window().location().pathname().unwrap_or_default() + fragment;
+    if let Ok(history) = window().history() {
+        // The browser may reject state that is too large.
+        if history.replace_state_with_url(&state.into(), "", Some(&path)).is_err() {
+            let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&path));
+        }
+    }
+    mark_active();
+}
+
+/// Adds a history entry with this fragment.
+pub fn push(fragment: &str) {
+    let path = window().location().pathname().unwrap_or_default() + fragment;
+    if let Ok(history) = window().history() {
+        let _ = history.push_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&path));
+    }
+    mark_active();
+}
+
+/// Prefix of the session storage keys that `defer_state` writes. The history entry's fragment follows it.
+const DEFERRED_KEY_PREFIX: &str = "conclave.left";
+
+/// Marks the current history entry as the app's own, in case the user leaves it before its state is saved.
+pub fn claim_entry() {
+    if let Ok(history) = window().history()
+        && history.state().is_ok_and(|state| state.is_null())
+    {
+        let _ = history.replace_state_with_url(&"".into(), "", None);
+    }
+}
+
+/// Saves the state of a history entry that can no longer be written because the user is leaving it. The first line of
+/// `state` is the entry's new fragment. `apply_deferred_state` applies it if the user returns.
+pub fn defer_state(state: &str) {
+    let active = ACTIVE_FRAGMENT.with_borrow(Clone::clone);
+    if let (Some(active), Ok(Some(storage))) = (active, window().session_storage()) {
+        store_with_eviction(&storage, &format!("{DEFERRED_KEY_PREFIX}{active}"), state);
+    }
+}
+
+/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again.
+pub fn store_with_eviction(storage: &Storage, key: &str, text: &str) {
+    if storage.set_item(key, text).is_ok() {
+        return;
+    }
+    let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok().flatten());
+    for old_key in keys.filter(|key| key.starts_with(DEFERRED_KEY_PREFIX)).collect::<Vec<_>>() {
+        let _ = storage.remove_item(&old_key);
+    }
+    let _ = storage.set_item(key, text);
+}
+
+/// Updates the current history entry with the state that `defer_state` saved for it. Does not open its run.
+pub fn apply_deferred_state() {
+    let Ok(history) = window().history() else { return };
+    // A fresh entry with the same URL must start from scratch.
+    if !history.state().is_ok_and(|state| state.is_string()) {
+        return;
+    }
+    let key = format!("{DEFERRED_KEY_PREFIX}{}", hash());
+    let Ok(Some(storage)) = window().session_storage() else { return };
+    if let Ok(Some(state)) = storage.get_item(&key) {
+        let _ = storage.remove_item(&key);
+        let path = window().location().pathname().unwrap_or_default() + state.lines().next().unwrap_or_default();
+        let _ = history.replace_state_with_url(&state.as_str().into(), "", Some(&path));
+    }
+}
+
+/// The state stored in the current history entry.
+pub fn history_state() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string().filter(|state| !state.is_empty())
+}

@@ -1,0 +1,85 @@
+//! Opens the page and run that a non-default URL names.
+
+use super::browser_url;
+use super::navigation::{self, Alerts};
+use crate::ui::app::overlays::Overlays;
+use crate::ui::app::preferences::{Preferences, prefers_reduced_motion};
+use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
+use crate::ui::autosave;
+use crate::ui::compare::session_pair::CompareRequest;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::pages::compare::lazy_compare_page;
+use crate::ui::pages::embed::lazy_embed_page;
+use crate::ui::pages::lab;
+use crate::ui::pages::logs::lazy_logs_page;
+use crate::ui::pages::play::{PlayOptions, play_page};
+use crate::ui::panels::announcer::live_regions;
+use crate::ui::piece::Piece;
+use crate::ui::session::Session;
+use conclave_formats::url::{AppRoute, Page, RunSpec};
+use conclave_render::theme::Theme;
+use leptos::prelude::*;
+
+part! { address:
+    /// Builds the page for the current URL and opens its run. The engines that it needs must be loaded.
+    pub fn open_page() -> Vec<Piece> {
+        browser_url::apply_deferred_state();
+        build_page(browser_url::current_route())
+    }
+}
+
+fn build_page(route: AppRoute) -> Vec<Piece> {
+    // A lab trial loads asynchronously, and its URL must not be overwritten until then.
+    if !matches!(route.page, Page::Play(RunSpec::Trial(..))) {
+        browser_url::mark_active();
+    }
+    let (is_embed, is_play) = (matches!(route.page, Page::Embed(_)), matches!(route.page, Page::Play(_)));
+    let (setup, is_shared) = match &route.page {
+        Page::Play(run) | Page::Embed(run) => (run.setup(), matches!(run, RunSpec::Shared(_))),
+        Page::Compare(comparison, link) => (comparison.setup(0), link.is_some()),
+        // The root component mounts these pages directly.
+        Page::Learn { .. } | Page::Lab(_) => return Vec::new(),
+        Page::Logs => return vec![lazy_logs_page()],
+    };
+    let view = route.view.clone();
+    let autoplay = !prefers_reduced_motion() && (!is_embed || view.autoplay);
+    let session = Session::new(setup, autoplay || view.start.is_some() || is_shared);
+    // Enable the timeline before seeking, so that it covers the skipped events.
+    session.enable_timeline();
+    let alerts = Alerts::new();
+    let is_restored = is_play && autosave::restore_after_reload(session);
+    if !is_restored {
+        alerts.page.set(navigation::apply_route(session, &route));
+        if view.autoplay && autoplay {
+            session.playing.set(true);
+        }
+    }
+    // An embed ignores the user's saved theme.
+    let theme = view.theme.or(is_embed.then_some(Theme::Auto));
+    let preferences = Preferences::load(theme, view.presentation, !is_embed);
+    if let Page::Play(run) = route.page {
+        match run {
+            RunSpec::Trial(_, lab, trial) if !is_restored => lab::open_trial(session, lab, trial),
+            _ => browser_url::mark_active(),
+        }
+        let (appearance_query, locked) = (navigation::appearance_query(&view), view.locked);
+        return play_page(
+            session,
+            PlayOptions { preferences, alerts, appearance_query, locked, is_default_route: false },
+        );
+    }
+    let overlays = Overlays::new();
+    provide_context(overlays);
+    provide_context(preferences);
+    provide_context(alerts);
+    navigation::listen(session, alerts, false);
+    // Disable fault shortcuts in a comparison, where they would affect only one side.
+    keyboard_shortcuts::listen(session, overlays, preferences, view.locked || !is_embed);
+    crash_screen::track_run(session);
+    let page = match route.page {
+        Page::Compare(comparison, link) => lazy_compare_page(session, CompareRequest { comparison, link, view }),
+        _ => lazy_embed_page(session, view),
+    };
+    frame_loop::start(session, "stage");
+    std::iter::once(page).chain(live_regions(session.announcer)).collect()
+}

@@ -1,0 +1,7 @@
+//! URL handling: reads the route from the URL fragment, opens the page and run that it names, and manages the browser history.
+
+pub mod browser_url;
+pub mod deep_link;
+pub mod navigation;
+pub mod reload;
+pub mod router;

@@ -1,0 +1,64 @@
+//! Chooses the page from the URL, and reloads when the URL names a different page.
+
+use super::browser_url;
+use super::reload::reload_if_online;
+use crate::ui::files::log_detection;
+use crate::ui::loading::chunk_macro::{ChunkLoadError, part};
+use crate::ui::loading::languages;
+use conclave_formats::url::PageKind;
+use conclave_formats::url::parser::Url;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::cell::Cell;
+use wasm_bindgen::prelude::*;
+
+thread_local! {
+    static CURRENT_PAGE: Cell<PageKind> = const { Cell::new(PageKind::Play) };
+}
+
+pub fn current_page() -> PageKind {
+    CURRENT_PAGE.get()
+}
+
+/// The page that the URL names.
+pub fn requested_page() -> PageKind {
+    PageKind::from_url(&Url::parse(&browser_url::hash()))
+}
+
+part! { address:
+    /// Returns the page that the URL names, and reloads if that differs from `current`.
+    fn resolve_page(current: Option<PageKind>) -> PageKind {
+        // After a reload, deferred history state may point to a different page than the URL does.
+        if current.is_none() {
+            browser_url::apply_deferred_state();
+        }
+        let page = requested_page();
+        if let Some(code) = browser_url::current_route().view.language {
+            languages::redirect_to(&code);
+        }
+        match current {
+            Some(current) if current != page => reload_if_online(),
+            // The other pages have their own drop handlers.
+            None if matches!(page, PageKind::Learn | PageKind::Lab) => log_detection::listen_for_dropped_logs(),
+            _ => {}
+        }
+        page
+    }
+}
+
+/// Returns the page to mount and starts watching the URL. Switching pages reloads the app, so each starts with clean
+/// state.
+pub async fn start() -> Result<PageKind, ChunkLoadError> {
+    let page = if browser_url::is_default_route() { PageKind::Play } else { resolve_page(None).await? };
+    CURRENT_PAGE.set(page);
+    let on_hashchange = Closure::<dyn FnMut()>::new(move || {
+        spawn_local(async move {
+            if page != PageKind::Play || !browser_url::is_default_route() {
+                drop(resolve_page(Some(page)).await);
+            }
+        });
+    });
+    let _ = window().add_event_listener_with_callback("hashchange", on_hashchange.as_ref().unchecked_ref());
+    on_hashchange.forget();
+    Ok(page)
+}

@@ -1,0 +1,65 @@
+//! Open/closed state of the search and rules dialogs, shared through context.
+
+use crate::ui::fact::Fact;
+use conclave_engine::search::turning_point::Likelihood;
+use conclave_engine::sim::time::Micros;
+use leptos::prelude::*;
+
+/// Whether the dialog for disabling rules is open.
+#[derive(Clone, Copy)]
+pub struct RulesDialogState(pub Fact<bool>);
+
+impl RulesDialogState {
+    /// Creates the state and provides it as context.
+    pub fn provide() -> RulesDialogState {
+        let state = RulesDialogState(Fact::new(false));
+        provide_context(state);
+        state
+    }
+
+    /// Returns `None` on pages where rules can't be disabled, such as Compare.
+    pub fn from_context() -> Option<RulesDialogState> {
+        use_context()
+    }
+}
+
+/// State of the search dialog and its result. Provided only on pages whose run can be replaced.
+#[derive(Clone, Copy)]
+pub struct SearchDialogState {
+    pub open: Fact<bool>,
+    /// Starts the search as soon as the dialog opens.
+    pub auto_start: Fact<bool>,
+    pub counterexample: Fact<Option<Counterexample>>,
+}
+
+impl SearchDialogState {
+    /// Creates the state and provides it as context.
+    pub fn provide() -> SearchDialogState {
+        let state =
+            SearchDialogState { open: Fact::new(false), auto_start: Fact::new(false), counterexample: Fact::new(None) };
+        provide_context(state);
+        state
+    }
+
+    pub fn from_context() -> Option<SearchDialogState> {
+        use_context()
+    }
+}
+
+/// A run that the search found, with a step-by-step explanation.
+#[derive(Clone, Debug)]
+pub struct Counterexample {
+    pub title: String,
+    pub steps: Vec<CounterexampleStep>,
+    /// The time at which the goal is reached.
+    pub end: Micros,
+    pub conclusion: String,
+    pub likelihoods: Vec<Likelihood>,
+}
+
+#[derive(Clone, Debug)]
+pub struct CounterexampleStep {
+    pub event: u64,
+    pub at: Micros,
+    pub text: String,
+}

@@ -1,0 +1,194 @@
+//! Coordinates a search. Each worker runs rounds until one finds a counterexample, time runs out or the user stops it.
+
+use super::dialog_state::SearchDialogState;
+use super::saved_result::{parse_result, save_result};
+use super::worker::FOUND_SENTINEL;
+use crate::ui::autosave;
+use crate::ui::lab::worker_pool::{MAX_WORKERS, js_object, spawn_worker};
+use crate::ui::session::Session;
+use conclave_engine::playback::bounded_seek::SeekTarget;
+use conclave_engine::playback::recording::Recording;
+use conclave_formats::document::format_scenario_json;
+use conclave_formats::document::search_goal::{parse_search_goal, why_unreachable};
+use conclave_text::messages::search;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+use js_sys::Reflect;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+use web_sys::Worker;
+
+/// Time limit for one search. The user can extend it by the same amount.
+const SEARCH_BUDGET_MS: f64 = 60_000.0;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum SearchPhase {
+    Idle,
+    Searching,
+    /// A worker found a counterexample and is minimizing it.
+    Minimizing,
+    /// The time limit expired.
+    NotFound,
+    Failed(String),
+}
+
+/// The scenario, goal and allowed faults that are sent to the workers.
+#[derive(Clone, Default)]
+struct SearchTask {
+    document: String,
+    goal: String,
+    faults: String,
+}
+
+/// A copyable handle to the state of a search.
+#[derive(Clone, Copy)]
+pub struct SearchState {
+    session: Session,
+    dialog: SearchDialogState,
+    pub phase: RwSignal<SearchPhase>,
+    /// The number of runs tried and the elapsed milliseconds.
+    pub progress: RwSignal<(u64, f64)>,
+    /// The condition to search for, in scenario file syntax.
+    pub goal: RwSignal<String>,
+    /// Comma-separated actions that the search may inject. Empty allows all.
+    pub faults: RwSignal<String>,
+    workers: StoredValue<Vec<Worker>, LocalStorage>,
+    task: StoredValue<SearchTask>,
+    next_round: StoredValue<u64>,
+    started_ms: StoredValue<f64>,
+    /// The time limit, measured from `started_ms`.
+    deadline_ms: StoredValue<f64>,
+}
+
+impl SearchState {
+    pub fn new(session: Session, dialog: SearchDialogState) -> SearchState {
+        SearchState {
+            session,
+            dialog,
+            phase: RwSignal::new(SearchPhase::Idle),
+            progress: RwSignal::new((0, 0.0)),
+            goal: RwSignal::new(search::goals()[0].0.to_owned()),
+            faults: RwSignal::new(String::new()),
+            workers: StoredValue::new_local(Vec::new()),
+            task: StoredValue::new(SearchTask::default()),
+            next_round: StoredValue::new(0),
+            started_ms: StoredValue::new(0.0),
+            deadline_ms: StoredValue::new(0.0),
+        }
+    }
+
+    /// Starts searching for the selected goal, using the cluster's current settings.
+    pub fn start(&self) {
+        let goal = self.goal.get_untracked();
+        let unreachable = parse_search_goal(&goal).map(|goal| why_unreachable(goal, &self.session.words()));
+        if let Some(error) = unreachable.unwrap_or_else(Some) {
+            return self.phase.set(SearchPhase::Failed(error));
+        }
+        let document = format_scenario_json(&Recording::new(self.session.recording().tuned_scenario()));
+        self.task.set_value(SearchTask { document, goal, faults: self.faults.get_untracked() });
+        self.next_round.set_value(0);
+        self.progress.set((0, 0.0));
+        self.resume();
+    }
+
+    /// Continues the search from the next round, with a fresh time limit.
+    pub fn resume(&self) {
+        self.terminate_workers();
+        let search = *self;
+        let elapsed_ms = self.progress.get_untracked().1;
+        self.started_ms.set_value(js_sys::Date::now() - elapsed_ms);
+        self.deadline_ms.set_value(elapsed_ms + SEARCH_BUDGET_MS);
+        self.phase.set(SearchPhase::Searching);
+        let cores = window().navigator().hardware_concurrency() as usize;
+        for index in 0..cores.clamp(1, MAX_WORKERS) {
+            let on_failure = move || search.finish(SearchPhase::Failed(t!("search-no-workers").into()));
+            match spawn_worker(move |data| search.on_message(index, &data), on_failure) {
+                Ok(worker) => self.workers.update_value(|workers| workers.push(worker)),
+                Err(_) => return self.finish(SearchPhase::Failed(t!("search-no-workers").into())),
+            }
+        }
+    }
+
+    pub fn stop(&self) {
+        self.finish(SearchPhase::Idle);
+    }
+
+    fn finish(&self, phase: SearchPhase) {
+        self.terminate_workers();
+        let _ = self.phase.try_set(phase);
+    }
+
+    fn terminate_workers(&self) {
+        let _ = self.workers.try_update_value(|workers| workers.drain(..).for_each(|worker| worker.terminate()));
+    }
+
+    fn on_message(&self, index: usize, data: &JsValue) {
+        let field = |name: &str| Reflect::get(data, &name.into()).unwrap_or_default();
+        if let Some(tried) = field("part").as_f64() {
+            self.on_progress(index, tried);
+        } else if let Some(error) = field("error").as_string() {
+            self.finish(SearchPhase::Failed(error));
+        } else {
+            match field("text").as_string() {
+                Some(reply) if !reply.is_empty() => self.open_counterexample(&reply),
+                // The worker is ready for a round.
+                _ => self.send_round(index),
+            }
+        }
+    }
+
+    fn on_progress(&self, index: usize, tried: f64) {
+        if tried == FOUND_SENTINEL {
+            self.phase.set(SearchPhase::Minimizing);
+            // The worker that found the counterexample minimizes it alone.
+            self.workers.update_value(|workers| {
+                workers
+                    .iter()
+                    .enumerate()
+                    .filter(|&(other, _)| other != index)
+                    .for_each(|(_, other)| other.terminate());
+            });
+            return;
+        }
+        let elapsed_ms = js_sys::Date::now() - self.started_ms.get_value();
+        self.progress.update(|(total, time)| (*total, *time) = (*total + tried as u64, elapsed_ms));
+        if elapsed_ms > self.deadline_ms.get_value() && self.phase.get_untracked() == SearchPhase::Searching {
+            self.finish(SearchPhase::NotFound);
+        }
+    }
+
+    fn send_round(&self, index: usize) {
+        let round = self.next_round.try_update_value(|next| {
+            *next += 1;
+            *next - 1
+        });
+        let Some(task) = self.task.try_get_value() else { return };
+        let message = js_object(&[
+            ("search", task.goal.into()),
+            ("document", task.document.into()),
+            ("faults", task.faults.into()),
+            ("seed", 1.into()),
+            ("round", (round.unwrap_or(0) as f64).into()),
+        ]);
+        self.workers.with_value(|workers| workers.get(index).map(|worker| worker.post_message(&message)));
+    }
+
+    /// Replaces the current run with the counterexample and opens its panel.
+    fn open_counterexample(&self, reply: &str) {
+        self.finish(SearchPhase::Idle);
+        let goal = self.task.with_value(|task| task.goal.clone());
+        let opened = parse_result(&goal, reply).and_then(|(counterexample, recording)| {
+            autosave::with_history_entry(self.session, || self.session.open_recording(recording, SeekTarget::START))
+                .map_err(|error| describe_scenario_error(&error))?;
+            Ok(counterexample)
+        });
+        match opened {
+            Ok(counterexample) => {
+                save_result(&goal, reply);
+                self.dialog.open.set(false);
+                self.dialog.counterexample.set(Some(counterexample));
+            }
+            Err(error) => self.phase.set(SearchPhase::Failed(error)),
+        }
+    }
+}

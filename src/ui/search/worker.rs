@@ -1,0 +1,57 @@
+//! The worker side of a search. It runs one round, minimizes any counterexample and estimates when the outcome became
+//! unavoidable.
+
+use crate::ui::loading::chunk_macro::part;
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::search::explore::Search;
+use conclave_engine::search::turning_point::estimate_likelihoods;
+use conclave_formats::document::search_goal::{parse_search_faults, parse_search_goal};
+use conclave_formats::document::{format_scenario_json, parse_scenario};
+use js_sys::{Date, Function, Reflect};
+use std::cell::Cell;
+use std::fmt::Write;
+use wasm_bindgen::prelude::*;
+
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
+/// The number of runs that a round tries between calls to its callback.
+const RUNS_PER_CALLBACK: f64 = 64.0;
+/// Reported instead of a run count when a counterexample has been found.
+pub const FOUND_SENTINEL: f64 = -1.0;
+
+part! { search: pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { run_round(&task, &on_progress) } }
+
+/// Runs one round, and returns an empty string if it finds nothing. Otherwise it returns a line of numbers followed by
+/// a scenario file. The line holds the time at which the goal is reached, then pairs of a time and its rollout hits.
+fn run_round(task: &JsValue, on_progress: &Function) -> Result<JsValue, JsValue> {
+    let field = |name: &str| Reflect::get(task, &name.into()).unwrap_or_default();
+    let text = |name: &str| field(name).as_string().unwrap_or_default();
+    let number = |name: &str| field(name).as_f64().unwrap_or(0.0) as u64;
+    let first_error = |errors: Vec<conclave_formats::document::DocumentError>| {
+        errors.first().map(ToString::to_string).unwrap_or_default()
+    };
+    let scenario = parse_scenario(&text("document")).map_err(first_error)?.scenario;
+    let goal = parse_search_goal(&text("search"))?;
+    let faults = match text("faults").as_str() {
+        "" => Vec::new(),
+        list => parse_search_faults(&format!("faults: [{list}]")).map_err(first_error)?,
+    };
+    let report = |number: f64| drop(on_progress.call1(&JsValue::NULL, &number.into()));
+    let (tried, reported_at) = (Cell::new(0.0), Cell::new(Date::now()));
+    let should_continue = || {
+        tried.set(tried.get() + RUNS_PER_CALLBACK);
+        if Date::now() - reported_at.get() > PROGRESS_INTERVAL_MS {
+            reported_at.set(Date::now());
+            report(tried.take());
+        }
+        true
+    };
+    let search = Search::new(scenario, goal, faults, number("seed"));
+    let Some(counterexample) = search.round(number("round"), &should_continue) else { return Ok("".into()) };
+    report(FOUND_SENTINEL);
+    let (minimized, at) = search.minimize(counterexample);
+    let mut reply = at.to_string();
+    for likelihood in estimate_likelihoods(&minimized, goal, at) {
+        let _ = write!(reply, " {} {}", likelihood.at, likelihood.hits);
+    }
+    Ok(format!("{reply}\n{}", format_scenario_json(&Recording::new(minimized))).into())
+}

@@ -1,0 +1,377 @@
+//! Owns the current run and every operation on it. This is the only module that uses the `Player`.
+//!
+//! Components copy the `Session` handle, read its signals and call its methods.
+
+pub mod playback;
+pub mod runs;
+pub mod selection;
+
+pub use runs::{RunSummary, SavedRun, SavedSession};
+
+use super::app::frame_clock::{FrameThrottle, Refresh};
+use super::fact::Fact;
+use super::panels::announcer::Announcer;
+use conclave_engine::playback::milestone_navigation::MilestoneFilter;
+use conclave_engine::playback::milestones::Milestone;
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::recording::{Recording, UserAction};
+use conclave_engine::sim::changes::Changes;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::faults::{Fault, SettingScope, Target};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_formats::setup::Setup;
+use conclave_render::timeline::draw::TimelineScene;
+use conclave_render::timeline::layout::TimelineLayout;
+use conclave_text::action_text::describe_fault;
+use conclave_text::headline::{Headline, Severity, headline};
+use conclave_text::lookup::Words;
+use conclave_text::messages::run_status;
+use conclave_text::t;
+use leptos::prelude::*;
+use selection::Selection;
+use std::ops::Deref;
+
+/// An undo or redo step that replaces the whole run.
+type UndoHook = fn(Session);
+
+/// Called after every update with the simulation and what changed.
+type Subscriber = Box<dyn Fn(&dyn Simulation, Changes)>;
+
+/// A handle to the current run, which lives as long as the page. It is pointer-sized because so many closures capture
+/// it.
+#[derive(Clone, Copy)]
+pub struct Session(&'static SessionState);
+
+impl Deref for Session {
+    type Target = SessionState;
+
+    fn deref(&self) -> &SessionState {
+        self.0
+    }
+}
+
+pub struct SessionState {
+    player: StoredValue<Player, LocalStorage>,
+    subscribers: StoredValue<Vec<Subscriber>, LocalStorage>,
+    /// Makes a player index its run for the timeline. `None` until a timeline is shown.
+    timeline_indexer: StoredValue<Option<fn(&mut Player)>>,
+    /// Milestones before this event have been announced.
+    announced_until: StoredValue<EventId>,
+    throttle: StoredValue<FrameThrottle, LocalStorage>,
+    pub announcer: Announcer,
+    pub setup: Fact<Setup>,
+    pub playing: Fact<bool>,
+    /// The simulated time, updated on every frame during playback.
+    pub now: Fact<Micros>,
+    /// The simulated time, updated ten times a second for the timeline and the clock.
+    pub coarse_now: Fact<Micros>,
+    /// The simulated time, updated for panels twice a second and after important changes.
+    pub panel_tick: Fact<Micros>,
+    /// Incremented whenever the run is replaced.
+    pub generation: Fact<u32>,
+    /// The furthest simulated time that playback has reached.
+    pub latest_time: Fact<Micros>,
+    /// Index into `SPEEDS`.
+    pub speed: Fact<usize>,
+    /// An extra speed multiplier that skips the quiet time after an action.
+    pub fast_forward: Fact<u32>,
+    pub selected: Fact<Option<Selection>>,
+    /// Where the milestone buttons stop. `None` means at any milestone.
+    pub milestone_filter: Fact<Option<MilestoneFilter>>,
+    pub headline: Fact<Headline>,
+    /// The action that undo would remove.
+    pub undoable_action: Fact<Option<Fault>>,
+    pub can_redo: Fact<bool>,
+    /// Overrides for undo and redo, set when the latest change was a text edit rather than an action.
+    pub undo_hooks: Fact<[Option<UndoHook>; 2]>,
+    /// A message that disappears automatically.
+    pub notice: Fact<Option<String>>,
+}
+
+impl Session {
+    /// Starts a session. If not `playing`, as with reduced motion, it opens paused at a representative moment.
+    pub fn new(setup: Setup, playing: bool) -> Session {
+        let player = new_player(&setup);
+        let session = Session(Box::leak(Box::new(SessionState {
+            player: StoredValue::new_local(player),
+            subscribers: StoredValue::new_local(Vec::new()),
+            timeline_indexer: StoredValue::new(None),
+            announced_until: StoredValue::new(0),
+            throttle: StoredValue::new_local(FrameThrottle::default()),
+            announcer: Announcer::new(),
+            speed: Fact::new(setup.default_speed()),
+            setup: Fact::new(setup),
+            playing: Fact::new(playing),
+            now: Fact::new(0),
+            coarse_now: Fact::new(0),
+            panel_tick: Fact::new(0),
+            generation: Fact::new(0),
+            latest_time: Fact::new(0),
+            fast_forward: Fact::new(1),
+            selected: Fact::new(None),
+            milestone_filter: Fact::new(None),
+            headline: Fact::new(Headline::default()),
+            undoable_action: Fact::new(None),
+            can_redo: Fact::new(false),
+            undo_hooks: Fact::new([None; 2]),
+            notice: Fact::new(None),
+        })));
+        if playing {
+            session.publish(Changes::all());
+        } else {
+            session.seek_to_preview();
+        }
+        session
+    }
+
+    /// Reads the simulation without subscribing to changes.
+    pub fn with_sim<R>(&self, f: impl FnOnce(&dyn Simulation) -> R) -> R {
+        self.player.with_value(|player| f(player.sim()))
+    }
+
+    /// Reads the simulation and subscribes the caller to `panel_tick`.
+    pub fn with_sim_tracked<R>(&self, f: impl FnOnce(&dyn Simulation) -> R) -> R {
+        self.panel_tick.track();
+        self.with_sim(f)
+    }
+
+    pub fn words(&self) -> Words {
+        Words::for_algorithm(self.setup.with_untracked(|setup| setup.algorithm().id()))
+    }
+
+    /// Reads the timeline's scene for the given viewport.
+    pub fn with_timeline_scene<R>(&self, frame: &TimelineLayout, f: impl FnOnce(&TimelineScene<'_>) -> R) -> R {
+        let (words, selected) = (self.words(), self.target());
+        self.player.with_value(|player| {
+            let (sim, now) = (player.sim(), player.now());
+            let (index, marks) = (player.timeline(), player.milestones());
+            f(&TimelineScene {
+                words: &words,
+                sim,
+                index,
+                milestones: marks,
+                layout: frame,
+                now,
+                latest: player.furthest_time().max(now),
+                selected,
+            })
+        })
+    }
+
+    pub fn has_client_requests(&self) -> bool {
+        self.player.with_value(|player| player.timeline().clients.count() > 0)
+    }
+
+    /// Starts indexing this run and all later ones for the timeline.
+    pub fn enable_timeline(&self) {
+        self.timeline_indexer.set_value(Some(Player::enable_timeline));
+        self.player.update_value(Player::enable_timeline);
+    }
+
+    /// Calls `subscriber` after every update, and once now with everything marked as changed.
+    pub fn subscribe(&self, subscriber: impl Fn(&dyn Simulation, Changes) + 'static) {
+        self.with_sim(|sim| subscriber(sim, Changes::all()));
+        self.subscribers.update_value(|subscribers| subscribers.push(Box::new(subscriber)));
+    }
+
+    /// The leader with the highest term, if any.
+    pub fn leader(&self) -> Option<ProcessId> {
+        self.with_sim(|sim| sim.kernel().resolve(Target::Leader))
+    }
+
+    /// The target of the action buttons: the selected process, or else the leader.
+    pub fn target(&self) -> Option<ProcessId> {
+        match self.selected.get_untracked() {
+            Some(Selection::Process(process)) if process != ProcessId::Store => Some(process),
+            _ => self.leader(),
+        }
+    }
+
+    /// Whether the recording has user actions after the current moment.
+    pub fn has_future_actions(&self) -> bool {
+        self.player.with_value(Player::has_pending_actions)
+    }
+
+    pub fn is_live(&self) -> bool {
+        self.now.get_untracked() >= self.latest_time.get_untracked()
+    }
+
+    /// Applies a user action now. Acting in the past starts a new branch.
+    pub fn apply_action(&self, fault: Fault) {
+        let words = self.words();
+        let announcement = self.with_sim(|sim| {
+            let target = fault.target().and_then(|target| sim.kernel().resolve(target)).map(Target::Process);
+            t!("announce-user-action", action = describe_fault(&words, sim, &fault, target))
+        });
+        self.rewind_announcements();
+        let outcome = self.player.try_update_value(|player| player.apply_action(fault));
+        self.publish(Changes::all());
+        let Some(outcome) = outcome else { return };
+        match outcome.rejection {
+            Some(reason) => self.show_notice(t!("notice-no-effect", reason = words.name("reason", reason.0))),
+            None => self.announcer.announce(&announcement),
+        }
+        if outcome.previous_branch.is_some() {
+            // Name the branch that was just left.
+            let name = self
+                .player
+                .with_value(|player| player.branches().last().map(|fork| run_status::run_name(&fork.name, fork.number)))
+                .unwrap_or_default();
+            self.show_notice(t!("notice-run-branched", name));
+        }
+    }
+
+    pub fn undo(&self) {
+        if let [Some(hook), _] = self.undo_hooks.get_untracked() {
+            return hook(*self);
+        }
+        if self.undoable_action.get_untracked().is_none() {
+            return;
+        }
+        self.update_player(|player| {
+            player.undo();
+        });
+        self.rewind_announcements();
+        self.announcer.announce(t!("announce-undone"));
+    }
+
+    pub fn redo(&self) {
+        if let [_, Some(hook)] = self.undo_hooks.get_untracked() {
+            return hook(*self);
+        }
+        if !self.can_redo.get_untracked() {
+            return;
+        }
+        self.update_player(|player| {
+            player.redo();
+        });
+        self.rewind_announcements();
+        self.announcer.announce(t!("announce-redone"));
+    }
+
+    /// Shows a temporary message and announces it to screen readers.
+    pub fn show_notice(&self, text: String) {
+        self.announcer.announce(&text);
+        self.notice.set(Some(text));
+    }
+
+    pub fn select(&self, selection: Option<Selection>) {
+        self.selected.renew(selection);
+    }
+
+    pub fn start_run(&self, setup: Setup) {
+        let reset_speed = self
+            .setup
+            .with_untracked(|old| old.algorithm() != setup.algorithm() || old.scenario.preset != setup.scenario.preset);
+        if reset_speed {
+            self.speed.set(setup.default_speed());
+        }
+        self.replace_run(new_player(&setup), setup);
+    }
+
+    fn replace_run(&self, mut player: Player, setup: Setup) {
+        if let Some(index) = self.timeline_indexer.get_value() {
+            index(&mut player);
+        }
+        self.player.set_value(player);
+        self.announced_until.set_value(0);
+        self.selected.set(None);
+        self.setup.set(setup);
+        self.generation.update(|generation| *generation += 1);
+        self.publish(Changes::all());
+    }
+
+    /// Replays the user's actions, except changes to the store, in another scenario, and plays from time `from`.
+    pub fn replay_with_setup(&self, setup: Setup, from: Micros) {
+        let is_preserved = |action: &UserAction| !matches!(action.fault, Fault::ChangeSetting(SettingScope::Store, ..));
+        let actions = self.player.with_value(|player| player.recording().actions.clone());
+        let recording =
+            Recording { scenario: setup.scenario.clone(), actions: actions.into_iter().filter(is_preserved).collect() };
+        let Ok(player) = Player::new(recording) else { return };
+        self.replace_run(player, setup);
+        self.seek(from);
+        self.play();
+    }
+
+    /// Restarts the run without the user's actions.
+    pub fn reset(&self) {
+        self.start_run(self.setup.get_untracked());
+        self.announcer.announce(t!("announce-new-run"));
+    }
+
+    fn update_player(&self, f: impl FnOnce(&mut Player)) {
+        self.player.update_value(f);
+        self.publish(Changes::all());
+    }
+
+    /// Notifies subscribers and updates the signals that are due.
+    fn publish(&self, changes: Changes) {
+        self.player.with_value(|player| {
+            let sim = player.sim();
+            self.now.renew(sim.now());
+            self.subscribers
+                .with_value(|subscribers| subscribers.iter().for_each(|subscriber| subscriber(sim, changes)));
+            if changes.steps > 0 || changes.role_states {
+                self.announce_milestones(player);
+            }
+            let urgent = changes.role_states || changes.verdicts || !self.playing.get_untracked();
+            let refresh =
+                self.throttle.try_update_value(|throttle| throttle.next_refresh(urgent)).unwrap_or(Refresh::All);
+            if refresh == Refresh::All {
+                self.update_panels(player);
+            }
+            if refresh >= Refresh::Readouts {
+                self.coarse_now.renew(sim.now());
+            }
+        });
+    }
+
+    fn update_panels(&self, player: &Player) {
+        let sim = player.sim();
+        let before = self.headline.with_untracked(|before| before.severity);
+        let next = headline(&self.words(), sim);
+        if next.severity > before {
+            self.announcer.alert(&t!("announce-warning", title = next.title, detail = next.details));
+            if next.severity == Severity::Violation {
+                self.playing.set(false);
+            }
+        }
+        self.headline.renew(next);
+        self.latest_time.renew(player.furthest_time().max(sim.now()));
+        self.undoable_action.renew(player.last_action().cloned());
+        self.can_redo.renew(player.can_redo());
+        self.panel_tick.set(sim.now());
+    }
+
+    /// Announces each new election and leader to screen readers once.
+    fn announce_milestones(&self, player: &Player) {
+        let (announced_until, events) = (self.announced_until.get_value(), player.sim().event_count());
+        if events <= announced_until {
+            return;
+        }
+        self.announced_until.set_value(events);
+        let marks = player.milestones();
+        let range = marks.partition_point(|mark| mark.event < announced_until)
+            ..marks.partition_point(|mark| mark.event < events);
+        let unannounced: &[Milestone] = marks.get(range).unwrap_or_default();
+        self.announcer.announce_milestones(&self.words(), unannounced);
+    }
+
+    /// Marks later events as unannounced, because the run diverges at this point.
+    fn rewind_announcements(&self) {
+        let events = self.with_sim(|sim| sim.event_count());
+        self.announced_until.update_value(|announced_until| *announced_until = events.min(*announced_until));
+    }
+}
+
+/// Creates a player. Setups from the app's own controls are always valid, but this falls back to the default just in
+/// case.
+fn new_player(setup: &Setup) -> Player {
+    let fallback = || Player::without_timeline(Setup::default_for(setup.algorithm()).recording());
+    let Ok(player) = Player::without_timeline(setup.recording()).or_else(|_| fallback()) else {
+        panic!("the default setup is invalid")
+    };
+    player
+}

@@ -1,0 +1,157 @@
+//! Playback: playing, pausing, stepping and seeking.
+
+use super::Session;
+use crate::ui::loading::chunk_macro::part;
+use conclave_engine::sim::changes::Changes;
+use conclave_engine::sim::event::EventId;
+use conclave_engine::sim::time::{MILLISECOND, Micros};
+use conclave_formats::setup::{SPEEDS, Setup};
+use conclave_text::event_text::describe_event;
+use conclave_text::messages::run_status;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+impl Session {
+    pub fn play(&self) {
+        if !self.playing.get_untracked() {
+            self.playing.set(true);
+            let (numerator, denominator) = SPEEDS[self.speed.get_untracked()];
+            self.announcer.announce(&t!("announce-playing", speed = run_status::speed(numerator, denominator)));
+        }
+    }
+
+    pub fn pause(&self) {
+        if self.playing.get_untracked() {
+            self.playing.set(false);
+            self.publish(Changes::default());
+            self.announcer.announce(&t!("announce-paused", ms = self.now.get_untracked() / MILLISECOND));
+        }
+    }
+
+    pub fn toggle_playback(&self) {
+        if self.playing.get_untracked() { self.pause() } else { self.play() }
+    }
+
+    /// Advances the run by this much wall-clock time at the current speed. Only the frame loop calls this.
+    pub fn advance(&self, wall_time: Micros) {
+        let (numerator, denominator) = SPEEDS[self.speed.get_untracked()];
+        let wall_time = wall_time * u64::from(self.fast_forward.get_untracked());
+        let delta =
+            self.throttle.try_update_value(|throttle| throttle.scale(wall_time, numerator, denominator)).unwrap_or(0);
+        let changes = self.player.try_update_value(|player| player.advance(delta)).unwrap_or_default();
+        self.publish(changes);
+    }
+
+    pub fn step(&self) {
+        self.playing.set(false);
+        self.update_player(|player| {
+            player.step();
+        });
+        self.announce_last_event();
+    }
+
+    pub fn step_back(&self) {
+        self.playing.set(false);
+        self.update_player(|player| {
+            player.step_back();
+        });
+        self.announce_last_event();
+    }
+
+    /// Seeks to the next milestone that matches `milestone_filter`.
+    pub fn next_milestone(&self) {
+        self.seek_milestone(true);
+    }
+
+    pub fn previous_milestone(&self) {
+        self.seek_milestone(false);
+    }
+
+    fn seek_milestone(self, forward: bool) {
+        self.playing.set(false);
+        spawn_local(async move { drop(seek_milestone(self, forward).await) });
+    }
+
+    pub fn seek(&self, to: Micros) {
+        self.update_player(|player| {
+            player.seek(to);
+        });
+    }
+
+    /// Pauses just after an event.
+    pub fn go_to_event(&self, event: EventId) {
+        self.playing.set(false);
+        self.update_player(|player| {
+            player.seek_event(event);
+        });
+        self.announce_last_event();
+    }
+
+    pub fn seek_to_latest(&self) {
+        let latest = self.latest_time.get_untracked();
+        self.seek(latest);
+        self.announcer.announce(t!("announce-live"));
+    }
+
+    /// Moves to time `to`, to keep in step with the other side of a comparison.
+    pub fn sync_to(&self, to: Micros) {
+        let now = self.now.get_untracked();
+        if to > now {
+            let changes = self.player.try_update_value(|player| player.advance(to - now)).unwrap_or_default();
+            self.publish(changes);
+        } else if to < now {
+            self.seek(to);
+        }
+    }
+
+    pub fn set_speed(&self, index: usize) {
+        self.speed.set(index.min(SPEEDS.len() - 1));
+    }
+
+    /// Seeks to a representative moment, for a run that opens paused.
+    pub(super) fn seek_to_preview(&self) {
+        let at = self.setup.with_untracked(Setup::preview_time);
+        self.seek(at);
+    }
+
+    /// Announces the latest event. If its chunk fails to load, the announcement is silently skipped.
+    fn announce_last_event(&self) {
+        let session = *self;
+        spawn_local(async move { drop(announce_last_event(session).await) });
+    }
+}
+
+part! { controls:
+    /// Seeks to the next or previous milestone.
+    fn seek_milestone(session: Session, forward: bool) -> () {
+        let stop = session.milestone_filter.get_untracked();
+        let mut found = false;
+        session.update_player(|player| {
+            found = match (stop, forward) {
+                (Some(stop), true) => player.seek_next(stop),
+                (Some(stop), false) => player.seek_previous(stop),
+                (None, true) => player.next_milestone(),
+                (None, false) => player.previous_milestone(),
+            }
+        });
+        if found {
+            session.announce_last_event();
+        } else {
+            session.show_notice(t!("notice-no-milestone").into());
+        }
+    }
+}
+
+part! { controls:
+    /// Announces the latest event to screen readers.
+    fn announce_last_event(session: Session) -> () {
+        session.with_sim(|sim| {
+            let last = sim.history().events().rev().find(|event| event.starts_step);
+            if let Some(event) = last {
+                let line = describe_event(&session.words(), sim, event);
+                session.announcer.announce(&t!("announce-event", ms = sim.now() / MILLISECOND, event = line.text));
+            }
+        });
+    }
+}

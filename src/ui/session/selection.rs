@@ -1,0 +1,20 @@
+//! The user's selection: one process, link or message at a time.
+
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::MessageId;
+
+/// The selected object, shared by the stage, sidebar, lists and menus.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Selection {
+    Process(ProcessId),
+    /// Both directions between two processes, with the lower ID first.
+    Link(ProcessId, ProcessId),
+    Message(MessageId),
+}
+
+impl Selection {
+    /// Selects the link between two processes, given in either order.
+    pub fn link(a: ProcessId, b: ProcessId) -> Selection {
+        Selection::Link(a.min(b), a.max(b))
+    }
+}

@@ -1,0 +1,168 @@
+//! The Image tab, which exports the run as a still image, an animation, a diagram or a transcript.
+
+use super::base_url::BaseUrl;
+use super::common::{CopyButton, download_url, file_stem, now_ms, svg_data_url};
+use super::png_export::save_svg_as_png;
+use super::style_sheets::AppStyles;
+use crate::ui::session::Session;
+use conclave_engine::sim::time::MILLISECOND;
+use conclave_render::export::animation::export_animation;
+use conclave_render::export::image_size::ImageSize;
+use conclave_render::export::mermaid::export_mermaid;
+use conclave_render::export::sequence::export_sequence;
+use conclave_render::export::snapshot::export_snapshot;
+use conclave_render::export::spacetime_diagram::export_spacetime;
+use conclave_render::export::span::TimeSpan;
+use conclave_render::export::svg_document::ExportContext;
+use conclave_render::export::transcript::export_transcript;
+use conclave_render::theme::Theme;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ImageKind {
+    Still,
+    Animation,
+    Sequence,
+    SpaceTime,
+    Transcript,
+}
+
+fn image_kinds() -> [(ImageKind, &'static str); 5] {
+    [
+        (ImageKind::Still, t!("share-image-still")),
+        (ImageKind::Animation, t!("share-image-animation")),
+        (ImageKind::Sequence, t!("share-image-sequence")),
+        (ImageKind::SpaceTime, t!("share-image-space-time")),
+        (ImageKind::Transcript, t!("share-image-transcript")),
+    ]
+}
+const MIN_SPAN_MS: u64 = 300;
+const MAX_ACTION_AGE_MS: u64 = 3_000;
+const LEAD_IN_MS: u64 = 50;
+
+/// The default start of the exported span: just before the last action if that was recent, and at least `MIN_SPAN_MS`
+/// ago.
+fn default_start_ms(session: Session) -> u64 {
+    let now = now_ms(session);
+    let last = session.with_sim(|sim| sim.history().actions.last().map(|action| action.at / MILLISECOND));
+    let since =
+        last.filter(|&at| now.saturating_sub(at) <= MAX_ACTION_AGE_MS).map_or(now, |at| at.saturating_sub(LEAD_IN_MS));
+    since.min(now.saturating_sub(MIN_SPAN_MS))
+}
+
+#[component]
+pub fn ImageTab(session: Session, base_url: BaseUrl) -> impl IntoView {
+    let sheets = RwSignal::new(None::<AppStyles>);
+    spawn_local(async move {
+        let styles = AppStyles::load().await;
+        let _ = sheets.try_set(Some(styles));
+    });
+    let kind = RwSignal::new(ImageKind::Still);
+    let theme = RwSignal::new(Theme::Auto);
+    let format = RwSignal::new(ImageSize::Desktop);
+    let to = RwSignal::new(now_ms(session));
+    let from = RwSignal::new(default_start_ms(session));
+    let is_range_invalid = RwSignal::new(false);
+    let span = move || TimeSpan { from: from.get() * MILLISECOND, to: to.get() * MILLISECOND };
+    let recording = StoredValue::new(session.recording());
+    // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
+    let render = move |kind: Option<ImageKind>| -> Option<Result<String, String>> {
+        sheets.with(|sheets| {
+            let context = sheets.as_ref()?.export_context(session, theme.get(), base_url.url.get());
+            let context = ExportContext { image_size: format.get(), ..context };
+            Some(recording.with_value(|recording| match kind {
+                Some(ImageKind::Still) => Ok(session.with_sim(|sim| export_snapshot(sim, &context))),
+                Some(ImageKind::Animation) => export_animation(recording, span(), &context),
+                Some(ImageKind::Sequence) => export_sequence(recording, span(), &context),
+                Some(ImageKind::SpaceTime) => export_spacetime(recording, span(), &context),
+                Some(ImageKind::Transcript) => export_transcript(recording, span(), &context),
+                None => export_mermaid(recording, span(), &context),
+            }))
+        })
+    };
+    let output = Memo::new(move |_| render(Some(kind.get())));
+    let mermaid_text =
+        Signal::derive(move || render(None).unwrap_or_else(|| Ok(String::new())).unwrap_or_else(|error| error));
+    let transcript_text =
+        Signal::derive(move || output.with(|output| output.clone().and_then(Result::ok).unwrap_or_default()));
+    let kind_buttons = image_kinds().into_iter().map(|(option, name)| {
+        view! {
+            <button class="chip-button" data-kind=name aria-pressed=move || (kind.get() == option).to_string() on:click=move |_| kind.set(option)>{name}</button>
+        }
+    });
+    let field = |name: &'static str, value: RwSignal<u64>| {
+        let on_change = move |event| {
+            let typed = event_target_value(&event).trim().parse::<u64>();
+            is_range_invalid.set(typed.is_err());
+            if let Ok(ms) = typed {
+                value.set(ms.min(3_600_000));
+            }
+        };
+        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=move || value.get().to_string() on:change=on_change/> }
+    };
+    let svg = move || output.with(|output| output.clone().and_then(Result::ok));
+    let save_text = move |_| {
+        if let Some(text) = svg() {
+            let data_url = format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(&text));
+            download_url(&data_url, &(file_stem(session) + ".txt"));
+        }
+    };
+    let save_svg = move |_| {
+        if let Some(svg) = svg() {
+            download_url(&svg_data_url(&svg), &(file_stem(session) + ".svg"));
+        }
+    };
+    let save_png = move |_| {
+        if let Some(svg) = svg() {
+            save_svg_as_png(&svg, file_stem(session) + ".png");
+        }
+    };
+    view! {
+        <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
+        <div class="share-options">
+            <div class="field" class:gone=move || kind.get() == ImageKind::Still role="group" aria-label=t!("share-range")>
+                {t!("share-range")} {field(t!("share-range-start"), from)} {field(t!("share-range-end"), to)}
+            </div>
+            <label class="field" class:gone=move || kind.get() == ImageKind::Transcript>{t!("share-theme")}
+                <select class="pick" data-act="Look" on:change=move |event| theme.set(Theme::from_name(&event_target_value(&event)).unwrap_or_default())>
+                    <option value="auto">{t!("share-theme-auto")}</option>
+                    <option value="light">{t!("share-theme-light")}</option>
+                    <option value="dark">{t!("share-theme-dark")}</option>
+                </select>
+            </label>
+            <label class="field" class:gone=move || !matches!(kind.get(), ImageKind::Still | ImageKind::Animation)>{t!("share-size")}
+                <select class="pick" data-act="Format" on:change=move |event| format.set(if event_target_value(&event) == "phone" { ImageSize::Phone } else { ImageSize::Desktop })>
+                    <option value="page">{t!("share-image-desktop")}</option>
+                    <option value="phone">{t!("share-image-phone")}</option>
+                </select>
+            </label>
+        </div>
+        <p class="hint wrong" role="status">{move || if is_range_invalid.get() { t!("share-range-invalid") } else { "" }}</p>
+        <div class="share-picture" role="group" aria-label=t!("share-preview") tabindex="0">
+            {move || output.with(|output| match output {
+                None => ().into_any(),
+                Some(Ok(text)) if kind.get() == ImageKind::Transcript => view! { <pre>{text.clone()}</pre> }.into_any(),
+                Some(Ok(svg)) => view! { <img alt=t!("share-preview") src=svg_data_url(svg)/> }.into_any(),
+                Some(Err(error)) => view! { <p role="alert">{t!("share-image-failed", reason = error)}</p> }.into_any(),
+            })}
+        </div>
+        <p class="hint">{move || if kind.get() == ImageKind::Animation { t!("share-animation-hint") } else { "" }}</p>
+        <div class="dialog-foot">
+            {move || (kind.get() == ImageKind::Sequence).then(|| view! { <CopyButton text=mermaid_text label=t!("share-copy-mermaid")/> })}
+            {move || match kind.get() {
+                ImageKind::Transcript => view! {
+                    <CopyButton text=transcript_text label=t!("share-copy")/>
+                    <button class="btn primary" data-act="SaveText" on:click=save_text>{t!("share-save-transcript")}</button>
+                }
+                .into_any(),
+                kind => view! {
+                    {(kind != ImageKind::Animation).then(|| view! { <button class="btn" data-act="SavePng" on:click=save_png>{t!("share-save-png")}</button> })}
+                    <button class="btn primary" data-act="SaveSvg" on:click=save_svg>{t!("share-save-svg")}</button>
+                }
+                .into_any(),
+            }}
+        </div>
+    }
+}

@@ -1,0 +1,148 @@
+//! A node as an interactive control, with focus, selection, dragging and arrow key navigation.
+
+use super::pointer_input::{StageContext, pointer_position};
+use crate::ui::app::font_size::root_font_size;
+use crate::ui::fact::Fact;
+use crate::ui::piece::{Piece, keep, svg};
+use crate::ui::session::selection::Selection;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_render::stage::geometry::{Point, fmt_num};
+use conclave_render::stage::labels::describe_node;
+use conclave_render::stage::layout::{MINI_SERVER_RADIUS_PX, NodeSpot};
+use conclave_render::stage::model::NodeModel;
+use conclave_render::stage::node_body::render_node_body;
+use conclave_render::stage::node_details::render_details;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
+
+/// Distance that Alt plus an arrow key moves a node, in layout units.
+const NUDGE_DISTANCE: f64 = 16.0;
+
+/// Renders `process`, which occupies `slot` in the topology.
+pub fn node_control(slot: usize, process: ProcessId, model: Fact<NodeModel>, ctx: StageContext) -> Piece {
+    let signals = ctx.signals;
+    let spot = move || signals.layout.with(|layout| layout.spots.get(slot).copied());
+    let layer = move |render: fn(&NodeModel, &NodeSpot) -> String| {
+        move || spot().map(|spot| model.with(|model| render(model, &spot))).unwrap_or_default()
+    };
+    let label = Fact::new(String::new());
+    keep(move || label.renew(model.with(|model| describe_node(model, None))));
+    // On focus, the accessible label also gives the time left on the node's timer.
+    let on_focus = move |_: Event| {
+        ctx.tab_stop_slot.set(slot);
+        label.set(model.with_untracked(|model| describe_node(model, signals.time_left(slot))));
+    };
+
+    let selection = Selection::Process(process);
+    let is_selected = move || ctx.session.selected.get() == Some(selection);
+    let radius = move || spot().map_or(40.0, |spot| spot.radius);
+    let circle = |class: &str, padding: f64| svg("circle", class).keep("r", move || fmt_num(radius() + padding));
+    let has_no_ring = move || model.with(|model| model.timer.is_none() || model.status == Status::Down);
+    let ring = circle("ring", 8.0).with("pathLength", "100").with("transform", "rotate(-90)");
+    signals.frame.update_value(|frame| {
+        frame.painter.set_ring_element(slot, ring.element().clone());
+        frame.painter.paint(frame.painter.now);
+    });
+
+    // The pointer position and the node's offset at the time of the press.
+    let drag_start = StoredValue::new(None::<(Point, Point)>);
+    let dragged = StoredValue::new(false);
+    let on_press = move |event: PointerEvent| {
+        dragged.set_value(false);
+        if ctx.movable && process.is_node() && event.button() == 0 {
+            drag_start.set_value(Some((pointer_position(&event), signals.node_offset(slot))));
+        }
+    };
+    let on_drag = move |event: PointerEvent| {
+        let Some((start, start_offset)) = drag_start.get_value() else { return };
+        let position = pointer_position(&event);
+        if !dragged.get_value() {
+            if start.distance(position) < 5.0 {
+                return;
+            }
+            dragged.set_value(true);
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            if let Some(target) = target {
+                let _ = target.set_pointer_capture(event.pointer_id());
+            }
+        }
+        let scale = 16.0 / root_font_size();
+        signals.move_node(slot, start_offset.offset((position.x - start.x) * scale, (position.y - start.y) * scale));
+    };
+    let on_release = move |_: Event| drag_start.set_value(None);
+
+    let activate = move |event: &Event| {
+        ctx.tab_stop_slot.set(slot);
+        ctx.select_and_open_menu(selection, event);
+    };
+    let on_click = move |event: MouseEvent| {
+        event.stop_propagation();
+        if !dragged.get_value() {
+            activate(&event);
+        }
+        dragged.set_value(false);
+    };
+    let on_context_menu = move |event: MouseEvent| {
+        event.prevent_default();
+        event.stop_propagation();
+        activate(&event);
+    };
+    let on_key = move |event: KeyboardEvent| {
+        let nudges = event.alt_key() && ctx.movable && process.is_node();
+        let nudge = |x: f64, y: f64| {
+            signals.move_node(slot, signals.node_offset(slot).offset(x * NUDGE_DISTANCE, y * NUDGE_DISTANCE))
+        };
+        match event.key().as_str() {
+            "ArrowRight" if nudges => nudge(1.0, 0.0),
+            "ArrowLeft" if nudges => nudge(-1.0, 0.0),
+            "ArrowDown" if nudges => nudge(0.0, 1.0),
+            "ArrowUp" if nudges => nudge(0.0, -1.0),
+            "Enter" | " " => activate(&event),
+            "ArrowRight" | "ArrowDown" => ctx.move_focus(&event, slot, 1),
+            "ArrowLeft" | "ArrowUp" => ctx.move_focus(&event, slot, -1),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    };
+
+    let transform = move || {
+        spot().map_or_else(String::new, |spot| {
+            format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y))
+        })
+    };
+    // The button is a separate shape, so that the text drawn in the node does not count as its label.
+    let hit_target = svg("circle", "hit")
+        .keep("r", move || fmt_num((radius() + 12.0).max(22.0)))
+        .with("role", "button")
+        .with("data-slot", &slot.to_string())
+        .keep("aria-label", move || label.get())
+        .flag("aria-pressed", is_selected)
+        .with("aria-haspopup", if ctx.locked { "false" } else { "true" })
+        .tab_stop(move || ctx.tab_stop_slot.get() == slot)
+        // Browsers make any SVG element with a focus listener focusable, so the listener cannot go on the group.
+        .on("focusin", on_focus);
+    svg("g", "node")
+        .class_while("chosen", is_selected)
+        .class_while("server", move || !process.is_node())
+        .class_while("pip", move || spot().is_some_and(|spot| spot.radius <= MINI_SERVER_RADIUS_PX))
+        .class_while("loose", move || {
+            model.with(|model| matches!(model.role_state.label_id, "disconnected" | "without_session"))
+        })
+        .keep("transform", transform)
+        .put(circle("halo", 17.0))
+        .put(circle("focus-ring", 14.0))
+        .put(svg("g", "").class_while("no-ring", has_no_ring).put(circle("ring-t", 8.0)).put(ring))
+        .put(svg("g", "").with("aria-hidden", "true").draws(layer(render_details)))
+        .put(svg("g", "").with("aria-hidden", "true").draws(layer(render_node_body)))
+        .put(hit_target)
+        .on("pointerdown", on_press)
+        .on("pointermove", on_drag)
+        .on("pointerup", on_release)
+        .on("pointercancel", on_release)
+        .on("click", on_click)
+        .on("contextmenu", on_context_menu)
+        .on("keydown", on_key)
+}

@@ -1,0 +1,113 @@
+//! Creates a network partition by dragging a line across the stage, with a live preview of the two sides.
+
+use super::pointer_input::{StageContext, pointer_position};
+use super::signals::StageSignals;
+use crate::ui::fact::Fact;
+use crate::ui::faults::partition_dialog::apply_partition;
+use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
+use crate::ui::piece::{Piece, html, svg};
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_render::stage::geometry::{Point, clamp, classify_sides, fmt_num, to_rem};
+use conclave_render::stage::partition_line::format_groups;
+use conclave_text::t;
+use leptos::prelude::*;
+use web_sys::PointerEvent;
+
+/// The overlay that captures the drag. Its code loads when the user first starts drawing.
+pub(super) fn partition_drag(ctx: StageContext) -> Piece {
+    let drawing = ctx.overlays.drawing_partition;
+    let make = move |_| -> ElementFuture { Box::pin(surface_while_drawing(ctx)) };
+    lazy(ctx.session, Box::new(move || drawing.get()), Box::new(move || drawing.set(false)), Box::new(make))
+}
+
+part! { dialogs:
+    fn surface_while_drawing(ctx: StageContext) -> Piece {
+        html("div", "held").holds(move || if ctx.overlays.drawing_partition.get() { vec![drag_surface(ctx)] } else { Vec::new() })
+    }
+}
+
+fn drag_surface(ctx: StageContext) -> Piece {
+    let signals = ctx.signals;
+    let line = Fact::new(Vec::<Point>::new());
+    let groups = move || line.with(|line| partition_groups(signals, line));
+    let surface = html("div", "divide");
+    let element = surface.clone();
+    let to_stage_point = move |event: &PointerEvent| -> Point {
+        let rect = element.element().get_bounding_client_rect();
+        let scale = signals.layout.with_untracked(|layout| layout.config.width) / rect.width().max(1.0);
+        let position = pointer_position(event);
+        Point::new((position.x - rect.left()) * scale, (position.y - rect.top()) * scale)
+    };
+    let (element, start_point) = (surface.clone(), to_stage_point.clone());
+    let on_pointer_down = move |event: PointerEvent| {
+        event.prevent_default();
+        let _ = element.element().set_pointer_capture(event.pointer_id());
+        line.set(vec![start_point(&event)]);
+    };
+    let on_pointer_move = move |event: PointerEvent| {
+        let point = to_stage_point(&event);
+        let is_far = line.with_untracked(|line| line.last().is_some_and(|last| last.distance(point) > 5.0));
+        if is_far {
+            line.update(|line| line.push(point));
+        }
+    };
+    let on_pointer_up = move |_: PointerEvent| {
+        let final_groups = untrack(groups);
+        line.set(Vec::new());
+        if let [first, _, ..] = &final_groups[..] {
+            ctx.overlays.drawing_partition.set(false);
+            apply_partition(ctx.session, first, None);
+        }
+    };
+    let path = move || {
+        line.with(|line| {
+            let points: Vec<String> = line.iter().map(|p| format!("{} {}", fmt_num(p.x), fmt_num(p.y))).collect();
+            if points.len() > 1 { format!("M{}", points.join("L")) } else { String::new() }
+        })
+    };
+    let label = move || match groups() {
+        groups if groups.len() > 1 => format_groups(&groups),
+        _ => t!("stage-draw-partition").to_owned(),
+    };
+    let label_style = move || {
+        let point = line.with(|line| line.last().copied());
+        let (width, center_x) = signals.layout.with(|layout| (layout.config.width, layout.center.x));
+        let anchor = point.unwrap_or(Point::new(center_x, 40.0));
+        let x = clamp(anchor.x, 130.0, (width - 130.0).max(130.0));
+        format!("left:{};top:{}", to_rem(x), to_rem((anchor.y - 40.0).max(8.0)))
+    };
+    let preview = svg("svg", "").keep("viewBox", move || signals.view_box()).with("aria-hidden", "true");
+    surface
+        .put(preview.put(svg("path", "part").keep("d", path)))
+        .put(html("span", "divide-sides").with("aria-live", "polite").keep("style", label_style).says(label))
+        .on("pointerdown", on_pointer_down)
+        .on("pointermove", on_pointer_move)
+        .on("pointerup", on_pointer_up)
+        .on("pointercancel", move |_: PointerEvent| line.set(Vec::new()))
+}
+
+/// Groups the processes by side of `line`. Returns one group if the line separates nothing.
+fn partition_groups(signals: StageSignals, line: &[Point]) -> Vec<Vec<ProcessId>> {
+    let points: Vec<Point> = signals.layout.with(|layout| {
+        layout
+            .spots
+            .iter()
+            .take(usize::from(layout.config.nodes) + usize::from(layout.config.servers))
+            .map(|spot| spot.center)
+            .collect()
+    });
+    let processes: Vec<ProcessId> = signals
+        .nodes
+        .with(|nodes| nodes.iter().filter_map(|node| node.with_untracked(|model| model.process)).collect());
+    let is_far_side = classify_sides(line, &points);
+    let side = |far_side: bool| -> Vec<ProcessId> {
+        processes
+            .iter()
+            .zip(&is_far_side)
+            .filter(|(_, is_far_side)| **is_far_side == far_side)
+            .map(|(process, _)| *process)
+            .collect()
+    };
+    [side(false), side(true)].into_iter().filter(|group| !group.is_empty()).collect()
+}

@@ -1,0 +1,113 @@
+//! Pointer and keyboard handling on the stage: selection, context menus and focus movement.
+
+use super::signals::StageSignals;
+use crate::ui::app::overlays::Overlays;
+use crate::ui::fact::Fact;
+use crate::ui::session::Session;
+use crate::ui::session::selection::Selection;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::faults::Fault;
+use conclave_render::stage::geometry::Point;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, MouseEvent, PointerEvent, SvgElement};
+
+/// State and input handlers shared by all layers of one stage.
+#[derive(Clone, Copy)]
+pub struct StageContext {
+    pub session: Session,
+    pub signals: StageSignals,
+    pub overlays: Overlays,
+    /// Slot of the node that the Tab key focuses (roving tabindex).
+    pub tab_stop_slot: Fact<usize>,
+    /// Whether the run is read-only, so that faults cannot be injected.
+    pub locked: bool,
+    /// Whether the user can reposition nodes. This affects only the drawing, never the run.
+    pub movable: bool,
+}
+
+impl StageContext {
+    /// Sets the selection. Selecting an in-flight message also pauses playback.
+    pub fn select(&self, selection: Option<Selection>) {
+        if matches!(selection, Some(Selection::Message(_))) {
+            self.session.pause();
+        }
+        self.session.select(selection);
+    }
+
+    /// Opens the context menu at `position`, in viewport pixels, unless the run is read-only.
+    fn open_menu(&self, selection: Selection, position: (i32, i32)) {
+        if !self.locked {
+            self.overlays.context_menu.set(Some((selection, Some(position))));
+        }
+    }
+
+    /// Selects an item and opens its context menu to the right of it.
+    pub fn select_and_open_menu(&self, selection: Selection, event: &Event) {
+        self.select(Some(selection));
+        let Some(element) = as_element(event.current_target()) else { return };
+        let shape = element.query_selector(".hit").ok().flatten().unwrap_or(element);
+        let rect = shape.get_bounding_client_rect();
+        self.open_menu(selection, ((rect.right() + 8.0) as i32, (rect.top() + rect.height() / 2.0) as i32));
+    }
+
+    /// Selects the clicked link and opens its menu. One listener on the link layer serves all links.
+    pub fn on_link_click(&self, event: &MouseEvent) {
+        event.stop_propagation();
+        let Some(link) = as_element(event.target()).and_then(|target| target.closest("[data-a]").ok().flatten()) else {
+            return;
+        };
+        let endpoint =
+            |name: &str| link.get_attribute(name).and_then(|code| code.parse().ok()).and_then(ProcessId::from_code);
+        if let (Some(a), Some(b)) = (endpoint("data-a"), endpoint("data-b")) {
+            let selection = Selection::link(a, b);
+            self.select(Some(selection));
+            self.open_menu(selection, (event.client_x(), event.client_y()));
+        }
+    }
+
+    pub fn on_message_press(&self, event: &PointerEvent) {
+        let target = as_element(event.target());
+        let name = target.and_then(|target| self.signals.frame.with_value(|frame| frame.painter.message_at(&target)));
+        if let Some(name) = name {
+            event.stop_propagation();
+            self.select(Some(Selection::Message(name)));
+        }
+    }
+
+    pub fn heal(&self) {
+        if !self.locked {
+            self.session.apply_action(Fault::Heal);
+        }
+    }
+
+    /// Moves focus and selection `step` nodes around the ring, within the stage that received `event`.
+    pub fn move_focus(&self, event: &Event, slot: usize, step: isize) {
+        let processes: Vec<Option<ProcessId>> = self
+            .signals
+            .nodes
+            .with_untracked(|nodes| nodes.iter().map(|node| node.with_untracked(|model| model.process)).collect());
+        if processes.is_empty() {
+            return;
+        }
+        let next = (slot as isize + step).rem_euclid(processes.len() as isize) as usize;
+        self.tab_stop_slot.set(next);
+        let stage = as_element(event.target()).and_then(|target| target.closest(".stage").ok().flatten());
+        let node = stage.and_then(|stage| stage.query_selector(&format!("[data-slot=\"{next}\"]")).ok().flatten());
+        if let Some(node) = node {
+            let _ = node.unchecked_ref::<SvgElement>().focus();
+        }
+        if let Some(process) = processes[next] {
+            self.select(Some(Selection::Process(process)));
+        }
+    }
+}
+
+fn as_element(target: Option<web_sys::EventTarget>) -> Option<Element> {
+    target?.dyn_into().ok()
+}
+
+/// Pointer position in viewport pixels.
+pub fn pointer_position(event: &PointerEvent) -> Point {
+    Point::new(f64::from(event.client_x()), f64::from(event.client_y()))
+}

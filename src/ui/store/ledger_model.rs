@@ -1,0 +1,68 @@
+//! The data that the ledger displays, extracted from a simulation.
+
+use conclave_engine::sim::checks::leadership_metrics::Metrics;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::FencingToken;
+use conclave_engine::sim::fencing::store::{FencingMode, Job, LedgerEntry, StoreConfig, WriteStats};
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::Micros;
+use conclave_render::stage::work_icons::{WorkStatus, work_statuses};
+use conclave_text::messages;
+
+/// Maximum number of writes listed, newest first.
+const MAX_ROWS: usize = 40;
+
+#[derive(Clone, PartialEq)]
+pub struct LedgerModel {
+    pub workload: Job,
+    pub config: StoreConfig,
+    pub has_tokens: bool,
+    pub highest: Option<FencingToken>,
+    pub rows: Vec<LedgerEntry>,
+    /// Status of the work in each of `rows`.
+    pub work_statuses: Vec<WorkStatus>,
+    pub stats: WriteStats,
+    pub last_corruption: Option<LedgerEntry>,
+    pub fencing_summary: &'static str,
+    pub is_up: bool,
+    /// Whether several nodes lead and nothing stops the stale leader from writing.
+    pub is_exposed: bool,
+    /// The stale leader that overlapped longest with its successor, and the length of the overlap.
+    pub stale_leader: Option<(ProcessId, Micros)>,
+}
+
+impl LedgerModel {
+    pub fn from_sim(sim: &dyn Simulation) -> LedgerModel {
+        let kernel = sim.kernel();
+        let store = &kernel.store;
+        let config = store.config;
+        let can_fence = kernel.has_fencing_tokens || config.grants_tokens;
+        let rows: Vec<LedgerEntry> = store.ledger.iter().rev().take(MAX_ROWS).copied().collect();
+        LedgerModel {
+            workload: kernel.workload.job,
+            config,
+            has_tokens: kernel.has_fencing_tokens,
+            highest: store.highest_token,
+            work_statuses: work_statuses(kernel.workload.job, &rows),
+            rows,
+            stats: store.stats,
+            last_corruption: store.last_corruption,
+            fencing_summary: messages::store_writes::describe_fencing(store, kernel.has_fencing_tokens),
+            is_up: kernel.statuses[kernel.topology.slot(ProcessId::Store)]
+                == conclave_engine::sim::checks::leadership_metrics::Status::Up,
+            is_exposed: kernel.metrics.has_multiple_leaders() && (config.fencing == FencingMode::Off || !can_fence),
+            stale_leader: longest_stale_leader(&kernel.metrics, kernel.now),
+        }
+    }
+
+    /// Whether fencing is possible: the protocol or the store issues tokens.
+    pub fn can_fence(&self) -> bool {
+        self.has_tokens || self.config.grants_tokens
+    }
+}
+
+fn longest_stale_leader(measures: &Metrics, now: Micros) -> Option<(ProcessId, Micros)> {
+    let overlaps =
+        (0..measures.tenures.len()).map(|index| (measures.tenure_overlap(index, now), measures.tenures[index].process));
+    overlaps.filter(|&(duration, _)| duration > 0).max().map(|(duration, process)| (process, duration))
+}

@@ -1,5 +1,0 @@
-//! Column headings for the incident pages.
-
-pub fn columns() -> [&'static str; 3] {
-    [t!("incident-column-setting"), t!("incident-column-default"), t!("incident-column-recommendation")]
-}

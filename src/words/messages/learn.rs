@@ -1,6 +1,0 @@
-//! Formats text for the Learn pages.
-
-/// Lists the lessons to take before this one.
-pub fn prerequisites(lessons: &[String]) -> String {
-    t!("learn-prerequisites", lessons = lessons.join(", "))
-}
