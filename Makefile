@@ -45,6 +45,6 @@ package: build
 
 bench:
 	@# As the command line is built, which cargo bench would not do by itself: a panic ends it.
-	@RUSTFLAGS="-C panic=abort" cargo bench --no-default-features
+	@RUSTFLAGS="-C panic=abort" cargo bench -p conclave --no-default-features
 	@scripts/install.sh wasi
-	@cargo bench --no-default-features --target wasm32-wasip1 --bench engine
+	@cargo bench -p conclave --no-default-features --target wasm32-wasip1 --bench engine

@@ -2,7 +2,7 @@
 # Builds the page into dist/, ready for any folder of any web server. Does nothing if it stands there already.
 set -eu
 . "$(dirname "$0")/path.sh"
-sources="src locales style assets docs/protocols scripts .tools/src .tools/Cargo.toml .cargo index.html Cargo.toml Cargo.lock build.rs package-lock.json"
+sources="src crates/*/src crates/*/Cargo.toml locales style assets docs/protocols scripts .tools/src .tools/Cargo.toml .cargo index.html Cargo.toml Cargo.lock build.rs package-lock.json"
 # As old as the beginning of the last build that was finished.
 built=target/built
 
@@ -18,7 +18,7 @@ else
     CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="${CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS:-} --remap-path-prefix=$registry/="
   done
   export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS
-  cargo build --locked --profile page --no-default-features --bin conclave --target wasm32-unknown-unknown --features split
+  cargo build --locked -p conclave --profile page --no-default-features --bin conclave --target wasm32-unknown-unknown --features split
   node scripts/parts.mjs dist
   mv $built.new $built
 fi

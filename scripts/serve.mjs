@@ -10,7 +10,7 @@ const TARGET = "wasm32-unknown-unknown";
 const PAGE = "target/served";
 /** The program as a browser can load it. */
 const BOUND = "target/bound";
-const SOURCES = ["src", "locales", "style", "assets", "docs/protocols", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES = ["src", "crates", "locales", "style", "assets", "docs/protocols", "index.html", "Cargo.toml", "Cargo.lock"];
 
 function run(command, ...words) {
   return new Promise((done, failed) => {
@@ -22,7 +22,7 @@ function run(command, ...words) {
 
 async function build() {
   await Promise.all([
-    run("cargo", "build", "--locked", "--profile", "serve", "--no-default-features", "--features", "ui", "--bin", "conclave", "--target", TARGET),
+    run("cargo", "build", "--locked", "-p", "conclave", "--profile", "serve", "--no-default-features", "--features", "ui", "--bin", "conclave", "--target", TARGET),
     run("scripts/module.sh"),
   ]);
   const module = `target/${TARGET}/serve/conclave.wasm`;

@@ -10,9 +10,9 @@
 //!
 //! The `conclave-*` crates in this workspace are internal and may change in any release. `docs/architecture.md` describes them.
 
-mod run;
+pub mod run;
 #[cfg(feature = "ui")]
-mod ui;
+pub mod ui;
 
 pub use run::{Error, Run};
 #[cfg(feature = "ui")]

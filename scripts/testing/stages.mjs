@@ -26,10 +26,10 @@ export const STAGES = [
     tier: "quick",
     description: "rustfmt, and Clippy on the CLI, the tests and the web app",
     commands: [
-      ["cargo", "fmt", "--check"],
+      ["cargo", "fmt", "--all", "--check"],
       ["cargo", "fmt", "--check", ...TOOLS_MANIFEST],
       clippy("--all-targets"),
-      clippy("--no-default-features", "--features", "ui", "--target", "wasm32-unknown-unknown"),
+      clippy("-p", "conclave", "--no-default-features", "--features", "ui", "--target", "wasm32-unknown-unknown"),
     ],
   },
   {
@@ -80,9 +80,9 @@ export const STAGES = [
   {
     name: "extra-lints",
     tier: "release",
-    description: "Clippy on the engine without features and on the build tool",
+    description: "Clippy on the library without features and on the build tool",
     commands: [
-      clippy("--no-default-features", "--all-targets"),
+      clippy("-p", "conclave", "--no-default-features", "--all-targets"),
       clippy(...TOOLS_MANIFEST, "--target-dir", "target/tools", "--all-features"),
     ],
   },
@@ -98,7 +98,7 @@ export const STAGES = [
     name: "wasi",
     tier: "release",
     description: "golden histories in WebAssembly",
-    commands: [cargoTest("--no-default-features", "--target", "wasm32-wasip1", "--test", "golden")],
+    commands: [cargoTest("-p", "conclave-engine", "--target", "wasm32-wasip1", "--test", "golden")],
     runsTests: true,
   },
   {

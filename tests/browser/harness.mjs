@@ -47,7 +47,7 @@ export function test(name, options, run) {
 
 /** The environment of programs that call conclave-cli: built, and on the path. */
 export function withCommandLine() {
-  execFileSync("cargo", ["test", "-q", "--no-run", "--test", "formats"]); // Reuses the native tests' build of the CLI.
+  execFileSync("cargo", ["test", "-q", "--no-run", "--test", "cli"]); // Reuses the native tests' build of the CLI.
   const folders = [resolve("target/debug"), process.env.PATH, `${process.env.CARGO_HOME ?? `${homedir()}/.cargo`}/bin`];
   return { ...process.env, PATH: folders.join(":") };
 }

@@ -13,7 +13,7 @@ pub mod preferences;
 pub mod root;
 pub mod worker_entry;
 
-use crate::ui::lab::worker::is_main_thread;
+use super::lab::worker::is_main_thread;
 use leptos::prelude::*;
 
 /// Mounts the web app.

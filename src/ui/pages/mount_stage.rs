@@ -5,7 +5,7 @@ use crate::ui::app::preferences::Preferences;
 use crate::ui::fact::Fact;
 use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::stage::{StageContext, StageSignals, position_at};
+use crate::ui::stage::{StageContext, StageSignals, position_at, stage};
 use crate::ui::store::ledger::{has_workload, lazy_ledger};
 use crate::ui::store::ledger_strip::lazy_ledger_strip;
 use crate::ui::store::workload_picker::lazy_workload_card;
@@ -68,7 +68,7 @@ pub fn mount_stage(session: Session, signals: StageSignals, mode: StageMode, id:
             && !panels.any_side_panel();
         show_offer.then(|| Rect::new(view.width - 246.0, y, legend.w, 200.0))
     };
-    let content = stage::stage(input, preferences.presentation, has_workload)
+    let content = stage(input, preferences.presentation, has_workload)
         .put(lazy_ledger(session, signals, locked, store_label))
         .put(position_at(html("div", "").put(lazy_workload_card(session, offer_bounds)), offer_bounds));
     [html("div", "stage-room").with("id", id).put(content), lazy_ledger_strip(session, signals, locked)]

@@ -10,7 +10,7 @@ use crate::ui::compare::session_pair::CompareRequest;
 use crate::ui::loading::chunk_macro::part;
 use crate::ui::pages::compare::lazy_compare_page;
 use crate::ui::pages::embed::lazy_embed_page;
-use crate::ui::pages::lab;
+use crate::ui::pages::lab::open_trial;
 use crate::ui::pages::logs::lazy_logs_page;
 use crate::ui::pages::play::{PlayOptions, play_page};
 use crate::ui::panels::announcer::live_regions;
@@ -59,7 +59,7 @@ fn build_page(route: AppRoute) -> Vec<Piece> {
     let preferences = Preferences::load(theme, view.presentation, !is_embed);
     if let Page::Play(run) = route.page {
         match run {
-            RunSpec::Trial(_, lab, trial) if !is_restored => lab::open_trial(session, lab, trial),
+            RunSpec::Trial(_, lab, trial) if !is_restored => open_trial(session, lab, trial),
             _ => browser_url::mark_active(),
         }
         let (appearance_query, locked) = (navigation::appearance_query(&view), view.locked);

@@ -20,3 +20,4 @@ pub mod view;
 pub use pointer_input::StageContext;
 pub use positioning::{position_at, position_style};
 pub use signals::StageSignals;
+pub use view::stage;

@@ -2,7 +2,7 @@
 //! captions both use these facts, which keeps lesson text consistent with the simulation.
 
 pub mod claim;
-pub mod process;
+pub mod process_facts;
 pub mod status_ids;
 
 use conclave_engine::sim::checks::client_history::ClientHistory;
@@ -23,8 +23,8 @@ use conclave_text::client_reads::read_value;
 use conclave_text::event_text::message_kind;
 use conclave_text::formatting::{format_duration, format_nodes, format_number};
 use conclave_text::t;
-use process::process_fact;
-pub use process::{next_to_time_out, resolve_name};
+use process_facts::process_fact;
+pub use process_facts::{next_to_time_out, resolve_name};
 
 /// The value of a path in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,0 +1,61 @@
+//! Checks each protocol against its specification: individual rules, failure scenarios, random faults, and published
+//! and measured results.
+
+mod bully {
+    mod rules;
+    mod scenarios;
+}
+mod candidate_eligibility;
+mod client_writes;
+mod fencing_random;
+mod kafka;
+mod kafka_and_lease_scenarios;
+mod lease;
+mod measured_failover;
+mod membership_changes;
+mod observed_behavior;
+mod paxos {
+    mod multi_paxos;
+    mod random;
+    mod riak_ensemble;
+    mod scenario_files;
+    mod single_decree;
+}
+mod raft {
+    mod check_quorum;
+    mod elections;
+    mod etcd_differences;
+    mod etcd_membership;
+    mod follower_reads;
+    mod invariants;
+    mod membership;
+    mod pre_vote;
+    mod published_results;
+    mod random;
+    mod reads;
+    mod replication;
+    mod scenario_files;
+    mod snapshots;
+    mod split_votes;
+    mod transfer;
+    mod votes;
+}
+mod reads;
+mod ring;
+mod scenario_regressions;
+mod zab {
+    mod elections;
+    mod phases;
+    mod published_results;
+    mod random;
+    mod scenario_files;
+    mod votes;
+}
+mod zookeeper {
+    mod conformance;
+    mod ensemble_faults;
+    mod random;
+    mod resignation;
+    mod scenarios;
+    mod succession;
+}

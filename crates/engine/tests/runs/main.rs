@@ -1,0 +1,10 @@
+//! Tests of whole runs: built-in scenarios, scripts, playback, experiments and the search.
+
+mod bounded_seek;
+mod builtin_scenarios;
+mod fast_forward;
+mod fencing_scenarios;
+mod lab;
+mod playback;
+mod scripts;
+mod search;

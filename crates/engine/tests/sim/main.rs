@@ -1,0 +1,113 @@
+//! Tests for the simulator core: the network, crashes, pauses, clocks, connections, determinism and the store.
+
+mod connections;
+mod history;
+mod network;
+mod process_faults;
+mod store;
+
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::{Event, EventKind, LossReason, MessageRef};
+use conclave_engine::sim::faults::slow_disk::DiskConfig;
+use conclave_engine::sim::faults::{
+    Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target,
+};
+use conclave_engine::sim::network::in_flight::FlightState;
+use conclave_engine::sim::protocol::LinkChange;
+use conclave_engine::sim::rule::Reason;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
+use conclave_test_support::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
+use proptest::prelude::*;
+
+fn ms(milliseconds: u64) -> Micros {
+    milliseconds * MILLISECOND
+}
+
+fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
+}
+
+fn target(number: u8) -> Target {
+    Target::Process(n(number))
+}
+
+/// A world with one-hour timeouts and a fixed 10 ms latency, so nothing happens until a test injects a fault.
+fn idle_world(nodes: u8, configure: impl FnOnce(&mut WorldConfig<Toy>)) -> World<Toy> {
+    let settings = ToySettings { election_timeout: (HOUR, HOUR), ..ToySettings::default() };
+    let mut config = WorldConfig::new(nodes, 1, settings);
+    config.network.latency = (ms(10), ms(10));
+    configure(&mut config);
+    open_world(config)
+}
+
+/// A five-node world with normal timeouts, an unreliable network, variable disk latency and random pauses.
+fn noisy_world(seed: u64) -> World<Toy> {
+    let mut config = WorldConfig::new(5, seed, ToySettings::default());
+    config.network.loss = 50_000;
+    config.network.duplicate = 50_000;
+    config.network.tail_probability = 10_000;
+    config.network.disk_latency = (0, ms(4));
+    config.pauses.interval = SECOND;
+    open_world(config)
+}
+
+fn open_world(config: WorldConfig<Toy>) -> World<Toy> {
+    let seed = config.seed;
+    let mut world = World::new(config);
+    world.enable_history(1 << 20);
+    world.restart(seed);
+    world
+}
+
+/// Injects a fault and asserts that it was applied.
+fn inject(world: &mut World<Toy>, fault: Fault) {
+    world.inject(Initiator::User, &fault);
+    assert_eq!(last_rejection(world), None, "{fault:?}");
+}
+
+/// Why the latest action was rejected, if it was.
+fn last_rejection(world: &World<Toy>) -> Option<Reason> {
+    let events = world.history().events();
+    let newest =
+        events.rev().take_while(|event| !event.starts_step).find(|event| event.kind == EventKind::ActionFailed)?;
+    world.history().event(newest.cause.unwrap()).unwrap().reason
+}
+
+fn events(world: &World<Toy>) -> impl DoubleEndedIterator<Item = &Event> {
+    world.history().events()
+}
+
+fn delivered(world: &World<Toy>, from: u8, to: u8) -> Vec<(Micros, MessageRef)> {
+    let on_link = move |event: &Event| match event.kind {
+        EventKind::Delivered { message } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
+        _ => None,
+    };
+    events(world).filter_map(on_link).collect()
+}
+
+fn sent(world: &World<Toy>, from: u8, to: u8) -> Vec<(Micros, MessageRef)> {
+    let on_link = move |event: &Event| match event.kind {
+        EventKind::Sent { message, .. } if message.from == n(from) && message.to == n(to) => Some((event.at, message)),
+        _ => None,
+    };
+    events(world).filter_map(on_link).collect()
+}
+
+fn loss_count(world: &World<Toy>, reason: LossReason) -> usize {
+    let is_loss = |event: &&Event| match event.kind {
+        EventKind::Sent { loss: lost, .. } => lost == Some(reason),
+        EventKind::Lost { reason: other, .. } => other == reason,
+        _ => false,
+    };
+    events(world).filter(is_loss).count()
+}
+
+fn role(world: &World<Toy>, number: u8) -> Role {
+    world.kernel().role_states[usize::from(number) - 1].role
+}

@@ -1,0 +1,10 @@
+//! Tests for scenario files, share links, URLs and reports. The link fuzzer is a separate binary because it measures
+//! the memory use of its process.
+
+mod disabled_rules;
+mod handwritten_files;
+mod scenario_errors;
+mod scenario_files;
+mod share_links;
+mod shiviz;
+mod urls;

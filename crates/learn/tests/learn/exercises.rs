@@ -1,0 +1,134 @@
+//! Every exercise is solved at par by its reference solution, and none is solved by doing nothing.
+#![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads asset files and prints results")]
+
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_formats::document::parse_scenario;
+use conclave_learn::exercise::Exercise;
+use conclave_learn::exercise::evaluator::ClauseState;
+use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
+use conclave_learn::exercise::parse::parse_exercise;
+use conclave_test_support::repo;
+
+fn load_index() -> Vec<ExerciseSummary> {
+    parse_index(&repo::read("assets/exercises/index.en.json")).expect("valid index")
+}
+
+fn load_exercise(id: &str) -> Exercise {
+    let text = repo::read(&format!("assets/exercises/{id}.en.json"));
+    parse_exercise(&text).unwrap_or_else(|problems| panic!("{id}: {problems:?}"))
+}
+
+/// Set `EXERCISE=id` to check a single exercise.
+#[test]
+fn solutions_meet_par_and_doing_nothing_fails() {
+    let only = std::env::var("EXERCISE").ok();
+    let mut problems = Vec::new();
+    for summary in load_index().iter().filter(|summary| only.as_ref().is_none_or(|id| *id == summary.id)) {
+        let exercise = load_exercise(&summary.id);
+        let solution = exercise.solution_run().unwrap_or_else(|| panic!("{}: no solution", summary.id));
+        let grade = exercise.grade(&solution);
+        if let Some(problem) = grade.failure {
+            problems.push(format!("{}: {problem}", summary.id));
+        }
+        if Some(grade.faults) != exercise.par {
+            problems.push(format!("{}: {} faults, and par is {:?}", summary.id, grade.faults, exercise.par));
+        }
+        // Doing nothing must fail for any seed that a student might get.
+        for seed in [exercise.base.seed, 2, 3, 4, 5] {
+            if exercise.evaluate(&exercise.baseline_run(seed)).is_ok() {
+                problems.push(format!("{}: seed {seed} reaches the goal without any action", summary.id));
+            }
+        }
+        let seeds = (2..=11).filter(|&seed| {
+            let mut other = solution.clone();
+            other.scenario.seed = seed;
+            exercise.evaluate(&other).is_ok()
+        });
+        println!("{}: solved with {} of 10 other seeds", summary.id, seeds.count());
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn exercises_cover_all_levels_and_algorithms() {
+    let summaries = load_index();
+    assert!(summaries.len() >= 20);
+    for level in 1..=3 {
+        assert!(summaries.iter().filter(|summary| summary.level == level).count() >= 5, "level {level}");
+    }
+    for algorithm in Algorithm::all() {
+        assert!(summaries.iter().any(|summary| summary.algorithm == algorithm.id()), "none for {}", algorithm.id());
+    }
+    for summary in &summaries {
+        let exercise = load_exercise(&summary.id);
+        let expected = (exercise.title, exercise.about, exercise.level, exercise.base.algorithm.id());
+        assert_eq!((summary.title.clone(), summary.about.clone(), summary.level, summary.algorithm.as_str()), expected);
+        assert!(exercise.hints.len() >= 2 && exercise.allow.is_some(), "{}", summary.id);
+    }
+}
+
+#[test]
+fn timeout_exercise_rejects_too_short_and_too_long_timeouts() {
+    let exercise = load_exercise("time-outs");
+    let problem_with = |low: u64, high: u64| {
+        let mut submission = exercise.baseline_run(exercise.base.seed);
+        let field = submission
+            .scenario
+            .algorithm
+            .fields()
+            .iter()
+            .find(|field| field.id == "election_timeout")
+            .expect("a setting");
+        submission.scenario.settings.push((field.key, Value::Range(low * MILLISECOND, high * MILLISECOND)));
+        exercise.grade(&submission).failure
+    };
+    assert_eq!(problem_with(2_000, 4_000), None);
+    assert!(problem_with(300, 600).is_some_and(|reason| reason.contains("healthy leader is forced to step down")));
+    assert!(problem_with(8_000, 12_000).is_some_and(|reason| reason.contains("failover takes less than")));
+}
+
+#[test]
+fn exercise_created_from_a_run_round_trips_through_url_and_file() {
+    let original = load_exercise("two-leaders");
+    let run = original.solution_run().expect("a solution");
+    let created = Exercise::from_run(&run);
+    assert!(created.suggested_goals().contains(&"two leaders"));
+    let created = created.with_goals(&["two leaders"]);
+    assert_eq!((created.par, created.grade(&run).failure), (Some(1), None));
+    let handout = parse_exercise(&Exercise::decode_url_payload(&created.to_url_payload()).expect("complete payload"))
+        .expect("an exercise");
+    assert_eq!((handout.solution.clone(), handout.grade(&run).failure), (None, None));
+    let reloaded = parse_exercise(&created.to_json()).unwrap_or_else(|problems| panic!("{problems:?}"));
+    assert_eq!(reloaded.solution_run(), created.solution_run());
+    assert!(Exercise::decode_url_payload(&created.to_url_payload()[..40]).is_err());
+}
+
+#[test]
+fn exercise_can_be_created_from_a_fully_scripted_run() {
+    let document = r#"{ "algorithm": "raft", "nodes": 5, "script": [{ "when": "elected", "isolate": "leader" }] }"#;
+    let created = Exercise::from_run(&parse_scenario(document).expect("a run"));
+    assert!(created.suggested_goals().contains(&"two leaders"));
+    let created = created.with_goals(&["two leaders"]);
+    assert_eq!((created.par, created.base.script.len()), (Some(1), 0));
+    assert_eq!(created.grade(&created.solution_run().expect("a solution")).failure, None);
+}
+
+#[test]
+fn progress_is_tracked_during_playback() {
+    let exercise = load_exercise("two-leaders");
+    let (mut evaluator, initial) = (None, exercise.baseline_run(exercise.base.seed));
+    let before = exercise.progress(&mut evaluator, initial, 2 * SECOND);
+    assert_eq!((before.solved, before.faults, before.states.as_slice()), (false, 0, [ClauseState::Open].as_slice()));
+    let run = exercise.solution_run().expect("a solution");
+    assert!(!exercise.progress(&mut evaluator, run.clone(), 3 * SECOND).solved);
+    let after = exercise.progress(&mut evaluator, run, 9 * SECOND);
+    assert!(after.solved && after.is_reference_solution && after.states == [ClauseState::Reached]);
+    let mut other = exercise.solution_run().expect("a solution");
+    other.actions[0].fault = Fault::Crash(Target::Leader);
+    assert!(
+        exercise.progress(&mut evaluator, other, 9 * SECOND).rejection.is_some_and(|reason| reason.contains("crash"))
+    );
+}

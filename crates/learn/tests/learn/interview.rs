@@ -1,0 +1,105 @@
+//! Interview cards are complete and short enough to say aloud, and their runs show what they claim.
+#![allow(
+    clippy::disallowed_methods,
+    clippy::print_stdout,
+    reason = "reads asset files and prints details when SHOW is set"
+)]
+
+use conclave_learn::interview::{InterviewCard, InterviewIndex, parse_card, parse_index};
+use conclave_test_support::repo;
+
+const DIR: &str = "assets/interview";
+
+fn load_index() -> InterviewIndex {
+    parse_index(&repo::read(&format!("{DIR}/index.en.json"))).expect("valid index")
+}
+
+fn load_card(id: &str) -> InterviewCard {
+    let text = repo::read(&format!("{DIR}/{id}.en.json"));
+    parse_card(&text).unwrap_or_else(|message| panic!("{id}: {message}"))
+}
+
+#[test]
+fn there_are_at_least_25_cards_and_each_is_complete() {
+    let summaries = load_index().questions;
+    assert!(summaries.len() >= 25);
+    for summary in summaries {
+        let card = load_card(&summary.id);
+        assert_eq!(card.title, summary.title);
+        assert!(card.hints.len() == 3, "{}", summary.id);
+        assert!((4..=6).contains(&card.points.len()), "{}: {} points", summary.id, card.points.len());
+        assert!(!card.follow_ups.is_empty() && !card.misconception.is_empty() && !card.sources.is_empty());
+        let point_words: usize = card.points.iter().map(|point| point.split_whitespace().count()).sum();
+        assert!(point_words <= 130, "{}: {point_words} words take more than a minute to say", summary.id);
+        let parts = card.model_answer.split("](").map(|part| part.split_once(')').map_or(part, |(_, rest)| rest));
+        let answer_words: usize = parts.map(|part| part.split_whitespace().count()).sum();
+        assert!(
+            (110..=210).contains(&answer_words),
+            "{}: {answer_words} words do not take 60 to 90 seconds to say",
+            summary.id
+        );
+        assert!(card.follow_ups.len() >= 2, "{}", summary.id);
+    }
+}
+
+#[test]
+fn every_card_claim_holds_in_its_run() {
+    let verbose = std::env::var("SHOW").is_ok();
+    let mut problems = Vec::new();
+    for summary in load_index().questions {
+        let card = load_card(&summary.id);
+        match card.walkthrough.resolve_stops() {
+            Err(message) => problems.push(format!("{}: {message}", summary.id)),
+            Ok(stops) => {
+                assert!(stops.len() >= 2, "{}: needs a setup step and a key step", summary.id);
+                for (index, stop) in stops.iter().enumerate() {
+                    if verbose {
+                        println!("{} {}: {} us | {} | {}", summary.id, index + 1, stop.at, stop.title, stop.caption);
+                    }
+                    problems
+                        .extend(stop.errors.iter().map(|claim| format!("{} step {}: {claim}", summary.id, index + 1)));
+                    if stop.caption.split_whitespace().count() > 40 {
+                        problems.push(format!("{} step {}: too long", summary.id, index + 1));
+                    }
+                    if card.walkthrough.steps[index].claims.is_empty() {
+                        problems.push(format!("{} step {}: has no claims", summary.id, index + 1));
+                    }
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn linked_lessons_and_experiments_exist() {
+    let has_broken_link = |InterviewCard { lesson, lab, .. }: InterviewCard| {
+        let files = [format!("assets/lessons/{lesson}.en.json"), format!("assets/lab/{lab}.json")];
+        let is_missing = |(id, file): (&String, &String)| !id.is_empty() && !repo::path(file).exists();
+        [&lesson, &lab].into_iter().zip(&files).any(is_missing)
+    };
+    let broken: Vec<String> = load_index()
+        .questions
+        .into_iter()
+        .map(|summary| summary.id)
+        .filter(|id| has_broken_link(load_card(id)))
+        .collect();
+    assert!(broken.is_empty(), "{broken:?}");
+}
+
+#[test]
+fn mock_interview_prompts_have_time_limits_and_link_to_existing_cards() {
+    let index = load_index();
+    assert!(index.mocks.len() >= 2 && index.further_reading.len() >= 2);
+    for mock in &index.mocks {
+        assert!(mock.prompts.len() >= 4, "{}", mock.id);
+        for prompt in &mock.prompts {
+            assert!((60..=600).contains(&prompt.seconds) && !prompt.rubric.is_empty());
+            assert!(
+                prompt.card_id.is_empty() || index.questions.iter().any(|summary| summary.id == prompt.card_id),
+                "{}",
+                prompt.card_id
+            );
+        }
+    }
+}

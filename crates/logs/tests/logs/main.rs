@@ -1,0 +1,9 @@
+//! Tests of the log pipeline, mostly on recordings of real clusters in `tests/golden/logs`.
+
+mod clock_skew;
+mod hashicorp;
+mod input_formats;
+mod observed_runs;
+mod recorded;
+mod systems;
+mod traces;

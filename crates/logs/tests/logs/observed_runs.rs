@@ -1,0 +1,306 @@
+//! Runs reconstructed from recorded logs: headlines, rendering, explanations and replay in the simulator.
+
+use crate::recorded::{load_fixture, parse_logs};
+use conclave_engine::playback::recording::Recording;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::faults::{Fault, Target};
+use conclave_formats::document::parse_experiment;
+use conclave_formats::embed::event_tracker::EventTracker;
+use conclave_formats::embed::protocol::Event;
+use conclave_formats::url::{AppRoute, Page};
+use conclave_logs::replay::embed_status::ObservedStatus;
+use conclave_logs::replay::observed_run::render_trace;
+use conclave_logs::replay::timeline::TimeRange;
+use conclave_logs::replay::what_if::{LeaderlessStats, WhatIf};
+use conclave_logs::replay::{Liveness, ObservedRun};
+use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
+use conclave_render::theme::Theme;
+use conclave_render::timeline::display_list::{Paint, Shape};
+use conclave_text::why::Question;
+use std::cmp::Ordering;
+
+pub fn load_observed(directory: &str) -> ObservedRun {
+    ObservedRun::parse(&render_trace(&parse_logs(&load_fixture(directory)))).expect("a run")
+}
+
+/// The headline at a time of day, such as `23:35:41`.
+fn headline_at(run: &ObservedRun, time: &str) -> String {
+    let moment =
+        (0..=run.length).step_by(1000).find(|&at| run.format_time(at).as_str() >= time).expect("within the logs");
+    run.headline(&run.member_states(run.events_until(moment)), moment).title
+}
+
+#[test]
+fn headline_follows_the_logs() {
+    let run = load_observed("etcd");
+    assert_eq!(run.describe_cluster(), "etcd 3.5.1, 3 members, 23:35:40 to 23:35:50 UTC on December 18, 2026");
+    assert_eq!(headline_at(&run, "23:35:41"), "n1 is leader in term 2");
+    assert_eq!(headline_at(&run, "23:35:45.500"), "There is no leader");
+    assert_eq!(headline_at(&run, "23:35:47"), "n3 is leader in term 3");
+    let run = load_observed("redis-sentinel");
+    assert_eq!(headline_at(&run, "23:39:15"), "2 masters at once: redis1 and redis2");
+}
+
+#[test]
+fn state_missing_from_the_logs_is_unknown() {
+    let run = load_observed("etcd");
+    let states = run.member_states(0);
+    assert!(
+        states
+            .iter()
+            .all(|member| member.liveness == Liveness::Unknown && member.role.is_none() && member.term.is_none())
+    );
+    let scene = run.scene(&run.member_states(run.events.len()));
+    assert!(scene.links.is_empty() && scene.rings.is_empty() && scene.tallies.is_none());
+    let kubernetes = load_observed("kubernetes-two-leaders");
+    let states = kubernetes.member_states(kubernetes.events.len());
+    assert!(states.iter().all(|member| member.term.is_none()), "there are no terms");
+}
+
+/// n2 is removed from the cluster after it stopped, which must not mark it as up.
+#[test]
+fn being_mentioned_by_others_does_not_mark_a_member_as_up() {
+    let run = load_observed("etcd-member-replaced");
+    let states = run.member_states(run.events.len());
+    assert_eq!(run.members[1], "n2");
+    assert_eq!((states[1].liveness, states[3].liveness), (Liveness::Down, Liveness::Up));
+}
+
+#[test]
+fn cluster_view_and_timeline_show_member_names() {
+    let run = load_observed("etcd");
+    let scene = run.scene(&run.member_states(run.events.len()));
+    let names: Vec<&str> =
+        scene.nodes.iter().flat_map(|node| &node.observed).map(|member| member.name.as_str()).collect();
+    assert_eq!(names, ["n1", "n2", "n3"]);
+    let timeline =
+        run.render_timeline(&run.lanes(), &run.timeline_layout(900.0, 16.0, TimeRange { from: 0, length: run.length }));
+    let has_text = |expected: &str| {
+        timeline.shapes.iter().any(|shape| matches!(shape, Shape::Text(text) if text.text == expected))
+    };
+    assert!(["n2", "leader, term 2", "23:35:46"].into_iter().all(has_text), "{timeline:?}");
+    let is_dotted = |shape: &Shape| matches!(shape, Shape::Path(path) if path.paint == Paint::Stroke(1.5, (1.0, 5.0)));
+    assert_eq!(timeline.shapes.iter().filter(|shape| is_dotted(shape)).count(), 1, "n1 is down");
+}
+
+#[test]
+fn markup_in_member_names_is_escaped() {
+    let trace = r#"{"at_us":0,"kind":"became","node":1,"member":"<img src=x>","role":"leader","reign":1}
+{"at_us":9000,"kind":"crashed","node":1,"member":"<img src=x>"}
+"#;
+    let record = parse_logs(&vec![("trace.jsonl".into(), trace.into())]);
+    let run = ObservedRun::parse(&render_trace(&record)).expect("a run");
+    let svg =
+        run.export_snapshot((0, 1), TimeRange { from: 0, length: run.length }, &BUNDLED_STYLESHEETS, Theme::Light);
+    assert!(svg.contains("&lt;img") && !svg.contains("<img"));
+}
+
+#[test]
+fn simulator_continues_with_the_same_leader_and_term() {
+    for (directory, term) in [
+        ("etcd", Some(2)),
+        ("hashicorp-raft", Some(2)),
+        ("nats", Some(1)),
+        ("zookeeper", None),
+        ("patroni", None),
+        ("kubernetes-two-leaders", None),
+    ] {
+        let run = load_observed(directory);
+        let first = run.member_states(run.events.len().min(1));
+        assert!(first.iter().any(|member| member.role == Some(Role::Leader)) || directory != "zookeeper");
+        let (recording, moment) = run.to_recording().expect("a matching algorithm");
+        let Recording { scenario, actions: interventions } = &recording;
+        let mut sim = scenario.open_with_history(100_000).expect("a valid scenario");
+        let mut actions = interventions.iter().peekable();
+        while let Some(action) = actions.next_if(|action| action.at <= moment) {
+            sim.run_until(action.at);
+            sim.inject(conclave_engine::sim::faults::Initiator::User, &action.fault);
+        }
+        sim.run_until(moment);
+        let leader = sim.kernel().resolve(Target::Leader);
+        let first_election = run
+            .events
+            .iter()
+            .find(|event| matches!(event.kind, conclave_logs::replay::ObservedKind::BecameLeader { .. }));
+        let expected = ProcessId::Node(first_election.expect("a leader").node as u8 + 1);
+        let actual_term =
+            sim.kernel().role_states[sim.kernel().topology.slot(expected)].term.map(|actual_term| actual_term.number);
+        assert_eq!(leader, Some(expected), "{directory}");
+        assert!(term.is_none() || actual_term == term, "{directory}: {actual_term:?}");
+        assert!(actions.next().is_some(), "{directory}: no faults left to replay");
+    }
+}
+
+/// n3 and the others lost contact while all of them kept starting elections, which rules out a pause.
+#[test]
+fn unreachable_member_is_isolated_in_the_replay() {
+    for (directory, process) in [
+        ("hashicorp-raft-cut-off", ProcessId::Node(3)),
+        // Here the member kept looking for peers, or stepped down, while the others had a leader.
+        ("zookeeper-cut-off", ProcessId::Node(3)),
+        ("nats-cut-off", ProcessId::Node(3)),
+        // Requests from both the lease holder and another candidate went unanswered.
+        ("kubernetes-api-silent", ProcessId::Server(1)),
+    ] {
+        let (recording, moment) = load_observed(directory).to_recording().expect("a matching algorithm");
+        let faults = recording.actions.iter().filter(|action| action.at > moment).map(|action| action.fault.clone());
+        let expected = [Fault::Isolate(Target::Process(process)), Fault::Rejoin(Target::Process(process))];
+        assert_eq!(faults.collect::<Vec<Fault>>(), expected, "{directory}");
+    }
+}
+
+fn outcome(run: &ObservedRun, what_if: WhatIf) -> LeaderlessStats {
+    let mut replay = run.what_if_runner(what_if).expect("a replayable run");
+    (0..60).for_each(|_| replay.run_once());
+    replay.stats().expect("an outcome")
+}
+
+/// With PreVote, the rejoining member doesn't start an election in a higher term.
+#[test]
+fn pre_vote_keeps_the_leader_when_a_partitioned_member_rejoins() {
+    let run = load_observed("hashicorp-raft-cut-off");
+    let baseline = outcome(&run, WhatIf::Baseline);
+    let difference = outcome(&run, WhatIf::PreVote(true)).significant_difference(baseline);
+    assert!(difference.is_some_and(|delta| delta < 0), "{baseline:?} {difference:?}");
+}
+
+/// The simulated outage lasts about as long as the real one, and each change moves it in the expected direction.
+#[test]
+fn what_if_outcomes_are_compared_with_the_real_outage() {
+    for (directory, what_if, expected) in [
+        ("etcd", WhatIf::HalfTimeouts, Some(Ordering::Less)),
+        ("etcd", WhatIf::PreVote(false), None),
+        ("etcd-majority-lost", WhatIf::PreVote(true), None),
+        ("etcd-majority-lost", WhatIf::Members(5), Some(Ordering::Less)),
+        ("etcd-deposed-by-a-returning-follower", WhatIf::PreVote(true), Some(Ordering::Less)),
+    ] {
+        let run = load_observed(directory);
+        let real = run.observed_leaderless().expect("an outage");
+        let baseline = outcome(&run, WhatIf::Baseline);
+        assert!(baseline.is_consistent_with(real), "{directory}: {real} {baseline:?}");
+        let difference = outcome(&run, what_if).significant_difference(baseline);
+        assert_eq!(difference.map(|delta| delta.cmp(&0)), expected, "{directory}: {difference:?}");
+    }
+}
+
+#[test]
+fn what_if_links_open_valid_lab_experiments() {
+    for directory in ["etcd", "hashicorp-raft", "nats", "zookeeper", "patroni", "kubernetes-two-leaders"] {
+        let links = load_observed(directory).what_if_options();
+        assert!(links.len() >= 2, "{directory}");
+        for (_, url) in links {
+            let route = AppRoute::parse(&url);
+            assert!(route.errors.is_empty(), "{url}");
+            let Page::Lab(lab) = route.page else { panic!("{url}") };
+            let document = lab.custom.to_document().unwrap_or_else(|error| panic!("{url}: {error}"));
+            assert!(parse_experiment(&document).is_ok(), "{directory}: {document}");
+        }
+    }
+}
+
+#[test]
+fn explanations_go_back_as_far_as_the_logs_allow() {
+    let run = load_observed("etcd-majority-lost");
+    let last = run.events.len();
+    let explanation = run.explain(Question::Headline, last);
+    assert_eq!(explanation.question, "Why? n3 is leader in term 8");
+    let steps: Vec<&str> = explanation.steps.iter().map(|step| step.text.as_str()).collect();
+    assert_eq!(steps.first(), Some(&"n3 becomes leader in term 8"));
+    assert_eq!(steps.last(), Some(&"The logs don't show what caused this event."));
+    let holds = run.explain(Question::Invariant(0), last);
+    assert_eq!(holds.question, "Does “Election Safety (at most one leader per term)” hold?");
+    assert!(holds.steps[0].text.contains("held"), "{holds:?}");
+    // Before the first event there is no leader and no known cause.
+    let first = run.explain(Question::Headline, 0);
+    assert_eq!(first.steps.len(), 1, "{first:?}");
+    assert_eq!(run.explain(Question::Event(u64::MAX), last).steps.len(), 1);
+}
+
+#[test]
+fn causal_chain_leads_back_to_the_lost_leader() {
+    use conclave_logs::replay::ObservedKind;
+    for (directory, expected) in [
+        (
+            "redis-cluster",
+            " < redis4 starts an election in epoch 7 < redis4 loses its leader, redis1 < redis1 goes down (inferred)",
+        ),
+        ("hashicorp-raft", " < n2 starts an election in term 3 < n2 starts"),
+        (
+            "etcd-told-to-stop",
+            "n2 becomes leader in term 3 < n3 starts a leadership transfer to n2 < n3 receives a shutdown request",
+        ),
+        ("patroni", " < pg1 goes down (inferred)"),
+        ("kubernetes-two-leaders", " < pod-3 stops responding (inferred)"),
+    ] {
+        let run = load_observed(directory);
+        let is_election = |kind: &ObservedKind| matches!(kind, ObservedKind::BecameLeader { already: false, .. });
+        let last = run
+            .events
+            .iter()
+            .rposition(|event| is_election(&event.kind) && event.term != Some(1))
+            .expect("an election");
+        let chain: Vec<String> =
+            run.cause_chain(last).into_iter().map(|event| run.describe_event(&run.events[event])).collect();
+        assert!(chain.join(" < ").contains(expected), "{directory}: {chain:?}");
+    }
+}
+
+#[test]
+fn time_range_exports_as_an_animation_or_sequence_diagram() {
+    let run = load_observed("etcd");
+    let window = TimeRange { from: 0, length: run.length };
+    let animation = run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in [
+        "n1 is leader in term 2",
+        "There is no leader",
+        "n3 is leader in term 3",
+        "@keyframes",
+        "prefers-reduced-motion",
+    ] {
+        assert!(animation.contains(expected), "{expected}: {animation}");
+    }
+    // The animation stops at the end of the range.
+    let early = run.export_animation(TimeRange { from: 0, length: 1_000_000 }, &BUNDLED_STYLESHEETS, Theme::Light);
+    assert!(early.contains("n1 is leader in term 2") && !early.contains("n3 is leader in term 3"));
+    let diagram = run.export_sequence_diagram(window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in ["n3 votes for n1 in term 2", ">23:35:45.119<", "note lead", ">n2</text>"] {
+        assert!(diagram.contains(expected), "{expected}: {diagram}");
+    }
+    let text = run.export_mermaid(window);
+    assert!(text.contains("participant N3 as n3"), "{text}");
+    assert!(text.contains("N3->>N1: n3 votes for n1 in term 2 [23:35:40.576]"), "{text}");
+}
+
+#[test]
+fn embed_notifies_its_host_page_of_leaders_and_split_brain() {
+    let messages_for = |directory: &str| {
+        let run = load_observed(directory);
+        let mut notifier = EventTracker::default();
+        let mut notifications = Vec::new();
+        for (index, event) in run.events.iter().enumerate() {
+            let states = run.member_states(index + 1);
+            notifications.extend(notifier.poll(&ObservedStatus { run: &run, states: &states, now: event.at }));
+        }
+        notifications.iter().map(Event::to_json).collect::<Vec<String>>().join("\n")
+    };
+    let etcd = messages_for("etcd");
+    assert!(etcd.contains(r#""event":"leader","node":"n1","reign":"2","ms":"#), "{etcd}");
+    assert!(etcd.contains(r#""event":"leader","node":"n3","reign":"3","ms":"#), "{etcd}");
+    assert!(!etcd.contains("splitbrain"), "{etcd}");
+    let two_leaders = messages_for("kubernetes-two-leaders");
+    assert!(two_leaders.contains(r#""event":"splitbrain","leaders":["#), "{two_leaders}");
+    // The logs don't show whether a silent leader still considers itself the leader.
+    assert!(!messages_for("hashicorp-raft-frozen").contains("splitbrain"));
+}
+
+#[test]
+fn snapshot_is_a_standalone_svg() {
+    let run = load_observed("etcd");
+    let window = TimeRange { from: 0, length: run.length };
+    let svg = run.export_snapshot((run.length, run.events.len()), window, &BUNDLED_STYLESHEETS, Theme::Light);
+    for expected in ["n3 is leader in term 3", ">n2</text>", "from logs: etcd 3.5.1, 3 members", ".fill-wax{fill:#"] {
+        assert!(svg.contains(expected), "{expected}: {svg}");
+    }
+    assert!(!svg.contains("var(--"));
+}

@@ -1,0 +1,5 @@
+//! Tests of the stage layout and the timeline.
+
+mod headline_consistency;
+mod stage_overlap;
+mod timeline;

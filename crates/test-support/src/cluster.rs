@@ -1,0 +1,241 @@
+//! A test cluster for any protocol: `let old = cluster.wait_for_leader(); cluster.isolate(old);`. The protocol's
+//! invariants are checked after every event.
+
+use conclave_engine::sim::checks::invariants::Verdict;
+use conclave_engine::sim::checks::leadership_metrics::Status;
+use conclave_engine::sim::cluster::process_id::ProcessId;
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::config::settings::Value;
+use conclave_engine::sim::event::EventKind;
+use conclave_engine::sim::faults::{Fault, Initiator, MessageSelector, ResumeOrder, Target};
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::request::ShortText;
+use conclave_engine::sim::simulation::Simulation;
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::world::{World, WorldConfig};
+
+/// How long `step_until` waits, in simulated time, before it fails the test.
+pub const MAX_WAIT: Micros = 600 * SECOND;
+
+pub fn ms(milliseconds: u64) -> Micros {
+    milliseconds * MILLISECOND
+}
+
+pub fn n(number: u8) -> ProcessId {
+    ProcessId::Node(number)
+}
+
+pub struct TestCluster<P: Protocol> {
+    pub world: World<P>,
+}
+
+impl<P: Protocol> TestCluster<P> {
+    /// A cluster with the given protocol settings, a fixed 10 ms latency and instant disks.
+    pub fn new(nodes: u8, settings: P::Settings) -> TestCluster<P> {
+        TestCluster::with_config(nodes, settings, |_| ())
+    }
+
+    /// Like `new`, but `configure` can adjust the `WorldConfig` first.
+    pub fn with_config(
+        nodes: u8,
+        settings: P::Settings,
+        configure: impl FnOnce(&mut WorldConfig<P>),
+    ) -> TestCluster<P> {
+        let mut config = WorldConfig::new(nodes, 1, settings);
+        config.network.latency = (ms(10), ms(10));
+        configure(&mut config);
+        let mut world = World::new(config);
+        world.enable_history(1 << 20);
+        TestCluster { world }
+    }
+
+    pub fn now(&self) -> Micros {
+        self.world.now()
+    }
+
+    pub fn role_state(&self, process: ProcessId) -> RoleState {
+        let kernel = self.world.kernel();
+        kernel.role_states[kernel.topology.slot(process)]
+    }
+
+    pub fn role(&self, process: ProcessId) -> Role {
+        self.role_state(process).role
+    }
+
+    pub fn status(&self, process: ProcessId) -> Status {
+        let kernel = self.world.kernel();
+        kernel.statuses[kernel.topology.slot(process)]
+    }
+
+    pub fn process(&self, process: ProcessId) -> &P {
+        self.world.process(process).unwrap_or_else(|| panic!("{process} is down"))
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<P> {
+        self.world.kernel().topology.nodes()
+    }
+
+    /// The nodes that are not down and consider themselves leader.
+    pub fn leaders(&self) -> Vec<ProcessId> {
+        self.nodes().filter(|&node| self.status(node) != Status::Down && self.role(node) == Role::Leader).collect()
+    }
+
+    /// The process that `target` currently refers to. Panics if there is none.
+    pub fn resolve(&self, target: Target) -> ProcessId {
+        self.world
+            .kernel()
+            .resolve(target)
+            .unwrap_or_else(|| panic!("no process matches {target:?} at {} us", self.now()))
+    }
+
+    /// How many messages of this kind have been sent.
+    pub fn sent_count(&self, kind: &str) -> u64 {
+        self.world.kernel().counts_by_kind[usize::from(self.kind_index(kind))].sent
+    }
+
+    pub fn kind_index(&self, id: &str) -> u8 {
+        let kinds = self.world.message_kinds();
+        kinds.iter().position(|kind| kind.id == id).unwrap_or_else(|| panic!("unknown message kind {id}")) as u8
+    }
+
+    /// How many notes with this id, such as `"committed"`, the protocol has emitted.
+    pub fn note_count(&self, id: &str) -> usize {
+        let is_note = |kind: &EventKind| matches!(kind, EventKind::Note(note) if note.id == id);
+        self.world.history().events().filter(|event| is_note(&event.kind)).count()
+    }
+
+    /// How many events have this reason.
+    pub fn reason_count(&self, id: &str) -> usize {
+        self.world.history().events().filter(|event| event.reason.is_some_and(|reason| reason.0 == id)).count()
+    }
+
+    /// The ids of the violated invariants, including those that failed after a disk wipe voided them.
+    pub fn violations(&self) -> Vec<&'static str> {
+        let is_violated =
+            |verdict: &Verdict| matches!(verdict, Verdict::Violated(_) | Verdict::Voided { violation: Some(_), .. });
+        self.world.invariants().iter().filter(|p| is_violated(&p.verdict)).map(|p| p.invariant.id).collect()
+    }
+
+    #[track_caller]
+    pub fn assert_no_violations(&self) {
+        assert_eq!(self.violations(), Vec::<&str>::new(), "violated at {} us", self.now());
+    }
+
+    pub fn run_for(&mut self, duration: Micros) -> &mut Self {
+        let until = self.now() + duration;
+        self.world.run_until(until);
+        self
+    }
+
+    /// Steps until `condition` holds. Panics after `MAX_WAIT`.
+    #[track_caller]
+    pub fn step_until(&mut self, description: &str, mut condition: impl FnMut(&Self) -> bool) {
+        let deadline = self.now() + MAX_WAIT;
+        while !condition(self) {
+            match self.world.next_event_at() {
+                Some(at) if at <= deadline => self.world.step(),
+                _ => panic!("timed out waiting for {description}"),
+            };
+        }
+    }
+
+    /// Steps until `condition` holds or `duration` elapses, and returns whether it held.
+    pub fn holds_within(&mut self, duration: Micros, mut condition: impl FnMut(&Self) -> bool) -> bool {
+        let deadline = self.now() + duration;
+        loop {
+            if condition(self) {
+                return true;
+            }
+            match self.world.next_event_at() {
+                Some(at) if at <= deadline => self.world.step(),
+                _ => {
+                    self.world.advance_to(deadline);
+                    return false;
+                }
+            };
+        }
+    }
+
+    /// Steps until a majority follows a running leader, and returns that leader.
+    #[track_caller]
+    pub fn wait_for_leader(&mut self) -> ProcessId {
+        self.step_until("a leader that a majority follows", |cluster| {
+            cluster.world.kernel().metrics.has_quorum_leader()
+        });
+        self.resolve(Target::Leader)
+    }
+
+    /// Runs for `duration` so that in-flight messages are delivered.
+    pub fn drain(&mut self, duration: Micros) -> &mut Self {
+        self.run_for(duration)
+    }
+
+    pub fn inject(&mut self, fault: Fault) -> &mut Self {
+        self.world.inject(Initiator::Script, &fault);
+        self
+    }
+
+    pub fn crash(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Crash(Target::Process(node)))
+    }
+
+    pub fn restart(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Restart(Target::Process(node)))
+    }
+
+    pub fn wipe(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Wipe(Target::Process(node)))
+    }
+
+    pub fn pause(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Pause(Target::Process(node)))
+    }
+
+    pub fn resume(&mut self, node: ProcessId, resume_order: ResumeOrder) -> &mut Self {
+        self.inject(Fault::Resume(Target::Process(node), resume_order))
+    }
+
+    pub fn isolate(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Isolate(Target::Process(node)))
+    }
+
+    pub fn cut_link(&mut self, from: ProcessId, to: ProcessId) -> &mut Self {
+        self.inject(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: true })
+    }
+
+    pub fn cut_one_way(&mut self, from: ProcessId, to: ProcessId) -> &mut Self {
+        self.inject(Fault::CutLink { from: Target::Process(from), to: Target::Process(to), both: false })
+    }
+
+    pub fn partition(&mut self, groups: &[&[u8]]) -> &mut Self {
+        let side = |group: &&[u8]| group.iter().map(|&number| Target::Process(n(number))).collect();
+        self.inject(Fault::Partition(groups.iter().map(side).collect()))
+    }
+
+    pub fn heal(&mut self) -> &mut Self {
+        self.inject(Fault::Heal)
+    }
+
+    /// Expires the node's election timer now.
+    pub fn time_out(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::TimeoutNow(Target::Process(node)))
+    }
+
+    pub fn request(&mut self, node: ProcessId, text: &str) -> &mut Self {
+        self.inject(Fault::Write(ShortText::new(text).expect("at most eight bytes"), Target::Process(node)))
+    }
+
+    pub fn read(&mut self, node: ProcessId) -> &mut Self {
+        self.inject(Fault::Read(ShortText::default(), Target::Process(node)))
+    }
+
+    /// Drops every message of this kind until the next heal.
+    pub fn drop_kind(&mut self, kind: &str) -> &mut Self {
+        let kind = Some(self.kind_index(kind));
+        self.inject(Fault::Drop(MessageSelector::All { kind, from: None, to: None }))
+    }
+
+    pub fn change_setting(&mut self, key: u8, value: Value) -> &mut Self {
+        self.inject(Fault::ChangeSetting(conclave_engine::sim::faults::SettingScope::Protocol, key, value))
+    }
+}

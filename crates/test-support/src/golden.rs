@@ -1,0 +1,27 @@
+//! Compares test output with golden files, such as transcripts, images and measured tables. After an intended change,
+//! `make golden` regenerates the files and lists those that changed.
+#![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads and regenerates golden files")]
+
+use crate::repo;
+use std::fs;
+
+/// Asserts that the file at `path`, relative to the repository root, contains `text`. If `GOLDEN` is set, overwrites the file instead.
+#[track_caller]
+pub fn assert_golden(path: &str, text: &str) {
+    let golden = fs::read_to_string(repo::path(path)).unwrap_or_default();
+    if golden == text {
+        return;
+    }
+    let matching_lines = golden.lines().zip(text.lines()).take_while(|(old, new)| old == new).count();
+    if std::env::var_os("GOLDEN").is_some() {
+        fs::write(repo::path(path), text).unwrap_or_else(|error| panic!("{path} cannot be written: {error}"));
+        println!("renewed {path}, from line {} on", matching_lines + 1);
+        return;
+    }
+    let line = |text: &str| text.lines().nth(matching_lines).unwrap_or("nothing").to_owned();
+    let (old, new) = (line(&golden), line(text));
+    panic!(
+        "{path}, line {}:\n  golden {old}\n  now    {new}\nIf this change is intended, run make golden",
+        matching_lines + 1
+    );
+}

@@ -1,0 +1,12 @@
+//! Helpers that the tests of several crates share.
+
+pub mod chaos;
+pub mod cluster;
+pub mod golden;
+pub mod manual_raft;
+pub mod raft_harness;
+pub mod repo;
+pub mod run_summary;
+pub mod scenario_run;
+pub mod toy;
+pub mod zab_ensemble;

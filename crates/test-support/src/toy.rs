@@ -1,0 +1,313 @@
+//! A minimal protocol for testing the world and the player. A node that times out claims the next term and becomes
+//! leader, and higher terms win. It is not a real election algorithm and can violate its own invariant.
+
+use conclave_engine::scenarios::algorithm_registry::{Algorithm, Registration};
+use conclave_engine::sim::checks::invariants::{Invariant, InvariantChecker, Verdicts, WorldView};
+use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
+use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
+use conclave_engine::sim::config::validation_error::ValidationError;
+use conclave_engine::sim::effects::Effects;
+use conclave_engine::sim::inspection::{DisplayValue, Inspection};
+use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
+use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
+use conclave_engine::sim::rule::{Reason, Rule};
+use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros};
+
+pub static TOY: Registration = Registration::new::<Toy>("toy", 250);
+
+pub fn toy() -> Algorithm {
+    Algorithm(&TOY)
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Toy {
+    pub term: u64,
+    pub role: Role,
+    pub follows: Option<ProcessId>,
+    /// The heartbeats received, as (sender, count, local clock time).
+    pub heartbeats: Vec<(ProcessId, u64, Micros)>,
+    pub links: Vec<(ProcessId, LinkChange)>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ToySettings {
+    pub election_timeout: (Micros, Micros),
+    pub heartbeat: Micros,
+    pub connected: bool,
+}
+
+impl Default for ToySettings {
+    fn default() -> ToySettings {
+        ToySettings {
+            election_timeout: (150 * MILLISECOND, 300 * MILLISECOND),
+            heartbeat: 75 * MILLISECOND,
+            connected: false,
+        }
+    }
+}
+
+pub const ELECTION_TIMEOUT: u8 = 0;
+pub const HEARTBEAT: u8 = 1;
+pub const CONNECTED: u8 = 2;
+
+impl Settings for ToySettings {
+    const FIELDS: &'static [Field] = &[
+        Field { key: ELECTION_TIMEOUT, id: "election_timeout", kind: FieldKind::Range { low: 1, high: HOUR } },
+        Field { key: HEARTBEAT, id: "heartbeat", kind: FieldKind::Duration { low: 1, high: HOUR } },
+        Field { key: CONNECTED, id: "connected", kind: FieldKind::Bool },
+    ];
+    const PRESETS: &'static [(&'static str, fn() -> Self)] =
+        &[("quick", ToySettings::default), ("wired", connected_preset)];
+
+    fn value(&self, key: u8) -> Value {
+        match key {
+            ELECTION_TIMEOUT => Value::Range(self.election_timeout.0, self.election_timeout.1),
+            HEARTBEAT => Value::Duration(self.heartbeat),
+            _ => Value::Bool(self.connected),
+        }
+    }
+
+    fn set(&mut self, key: u8, value: Value) {
+        match (key, value) {
+            (ELECTION_TIMEOUT, Value::Range(low, high)) => self.election_timeout = (low, high),
+            (HEARTBEAT, Value::Duration(duration)) => self.heartbeat = duration,
+            (CONNECTED, Value::Bool(on)) => self.connected = on,
+            _ => {}
+        }
+    }
+}
+
+fn connected_preset() -> ToySettings {
+    ToySettings { connected: true, ..ToySettings::default() }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum ToyMessage {
+    Claim { term: u64 },
+    Heartbeat { term: u64, count: u64 },
+}
+
+impl Message for ToyMessage {
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind { id: "claim", fields: &["reign"], purposes: &[] },
+        MessageKind { id: "beat", fields: &["reign", "count"], purposes: &[] },
+    ];
+
+    fn kind(&self) -> u8 {
+        match self {
+            ToyMessage::Claim { .. } => 0,
+            ToyMessage::Heartbeat { .. } => 1,
+        }
+    }
+    fn shape(&self) -> Shape {
+        match self {
+            ToyMessage::Claim { .. } => Shape::Request,
+            ToyMessage::Heartbeat { .. } => Shape::Heartbeat,
+        }
+    }
+    fn term(&self) -> Option<Term> {
+        match *self {
+            ToyMessage::Claim { term } | ToyMessage::Heartbeat { term, .. } => Some(Term::new(term)),
+        }
+    }
+    fn field_values(&self) -> FieldValues {
+        match *self {
+            ToyMessage::Claim { term } => [term, ABSENT, ABSENT, ABSENT, ABSENT],
+            ToyMessage::Heartbeat { term, count } => [term, count, ABSENT, ABSENT, ABSENT],
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum ToyTimer {
+    Election,
+    Heartbeat,
+}
+
+impl Timer for ToyTimer {
+    const NAMES: &'static [&'static str] = &["patience", "beat"];
+    const ROUTINE: &'static [&'static str] = &["beat"];
+    fn number(self) -> u8 {
+        self as u8
+    }
+    fn from_number(number: u8) -> ToyTimer {
+        if number == 0 { ToyTimer::Election } else { ToyTimer::Heartbeat }
+    }
+}
+
+/// The last term that the node claimed, and the number of disk writes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ToyDisk {
+    pub term: u64,
+    pub writes: u64,
+}
+
+impl Disk for ToyDisk {
+    type Record = u64;
+    fn apply(&mut self, term: &u64) {
+        self.term = *term;
+        self.writes += 1;
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ToyChecker;
+
+impl InvariantChecker<Toy> for ToyChecker {
+    const INVARIANTS: &'static [Invariant] =
+        &[Invariant { id: "one_leader_per_reign", guaranteed: true, needs_durable_disks: true }];
+
+    fn check(&mut self, view: &WorldView<'_, Toy>, changed: ProcessId, verdicts: &mut Verdicts) {
+        let as_leader = |process: ProcessId| view.process(process).filter(|process| process.role == Role::Leader);
+        let Some(me) = as_leader(changed) else { return };
+        verdicts.record_check(0);
+        let rival = view
+            .topology
+            .nodes()
+            .find(|&other| other != changed && as_leader(other).is_some_and(|process| process.term == me.term));
+        if let Some(rival) = rival {
+            verdicts.record_violation(0, [Some(changed), Some(rival)], [me.term, 0, 0]);
+        }
+    }
+}
+
+impl Toy {
+    fn reset_election_timer(&self, fx: &mut Effects<'_, Toy>) {
+        let (low, high) = fx.settings.election_timeout;
+        let duration = fx.random_between(low, high);
+        fx.set_timer(ToyTimer::Election, duration);
+    }
+
+    fn claim(&mut self, fx: &mut Effects<'_, Toy>) {
+        fx.because(Rule::new('T', 1));
+        self.term += 1;
+        self.role = Role::Candidate;
+        self.follows = None;
+        let write_id = fx.persist(self.term);
+        for peer in fx.peers() {
+            fx.send_after(write_id, peer, ToyMessage::Claim { term: self.term });
+        }
+        self.reset_election_timer(fx);
+    }
+
+    fn send_heartbeat(&mut self, fx: &mut Effects<'_, Toy>) {
+        let count = self.heartbeats.len() as u64;
+        fx.broadcast(&ToyMessage::Heartbeat { term: self.term, count });
+        let duration = fx.settings.heartbeat;
+        fx.set_timer(ToyTimer::Heartbeat, duration);
+    }
+
+    fn become_follower(&mut self, leader: Option<ProcessId>, term: u64, fx: &mut Effects<'_, Toy>) {
+        fx.because(Rule::new('T', 2));
+        self.role = Role::Follower;
+        self.follows = leader;
+        self.term = term;
+        fx.cancel_timer(ToyTimer::Heartbeat);
+        self.reset_election_timer(fx);
+    }
+}
+
+impl Protocol for Toy {
+    type Settings = ToySettings;
+    type Message = ToyMessage;
+    type Timer = ToyTimer;
+    type Disk = ToyDisk;
+    type Checker = ToyChecker;
+
+    fn transport(settings: &ToySettings, _from: ProcessId, _to: ProcessId) -> Transport {
+        if settings.connected { Transport::Connection } else { Transport::Datagram }
+    }
+
+    fn init_disk_field(
+        disk: &mut ToyDisk,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        match field {
+            "reign" => disk.term = value.as_number()?,
+            _ => return Err("a toy has only: reign".into()),
+        }
+        Ok(())
+    }
+
+    fn on_start(disk: &ToyDisk, fx: &mut Effects<'_, Toy>) -> Toy {
+        let toy =
+            Toy { term: disk.term, role: Role::Follower, follows: None, heartbeats: Vec::new(), links: Vec::new() };
+        toy.reset_election_timer(fx);
+        toy
+    }
+
+    fn on_message(&mut self, from: ProcessId, message: ToyMessage, fx: &mut Effects<'_, Toy>) {
+        let (ToyMessage::Claim { term } | ToyMessage::Heartbeat { term, .. }) = message;
+        if let ToyMessage::Heartbeat { count, .. } = message {
+            if self.heartbeats.len() == 256 {
+                self.heartbeats.remove(0);
+            }
+            self.heartbeats.push((from, count, fx.now));
+        }
+        if term < self.term || term == self.term && self.role != Role::Follower {
+            fx.ignore(Reason("older_number"));
+            return;
+        }
+        self.become_follower(Some(from), term, fx);
+    }
+
+    fn on_timer(&mut self, timer: ToyTimer, fx: &mut Effects<'_, Toy>) {
+        match timer {
+            ToyTimer::Election => self.claim(fx),
+            ToyTimer::Heartbeat => self.send_heartbeat(fx),
+        }
+    }
+
+    fn on_persisted(&mut self, _: WriteId, fx: &mut Effects<'_, Toy>) {
+        if self.role == Role::Candidate {
+            self.role = Role::Leader;
+            self.follows = Some(fx.me);
+            fx.cancel_timer(ToyTimer::Election);
+            fx.note("crowned", [self.term, 0, 0]);
+            self.send_heartbeat(fx);
+        }
+    }
+
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, _: &mut Effects<'_, Toy>) {
+        self.links.push((peer, change));
+    }
+
+    fn on_client_request(&mut self, id: RequestId, _: Request, fx: &mut Effects<'_, Toy>) {
+        let response = match self.role {
+            Role::Leader => Response::Written { index: self.term },
+            _ => Response::Rejected(Reason("not_the_leader")),
+        };
+        fx.respond(id, response);
+    }
+
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Toy>) {
+        match command {
+            AdminCommand::TimeoutNow if self.role != Role::Leader => self.claim(fx),
+            AdminCommand::Resign if self.role == Role::Leader => self.become_follower(None, self.term, fx),
+            AdminCommand::SettingsChanged if self.role != Role::Leader => self.reset_election_timer(fx),
+            _ => fx.ignore(Reason("not_now")),
+        }
+    }
+
+    fn role_state(&self) -> RoleState {
+        let term = Some(Term::new(self.term));
+        let token = term.filter(|_| self.role == Role::Leader);
+        RoleState { role: self.role, label_id: "toy", term, leader: self.follows, token }
+    }
+
+    fn inspect(&self, disk: &ToyDisk, inspection: &mut Inspection) {
+        Toy::inspect_disk(disk, inspection);
+        inspection.add_row("heard", DisplayValue::Number(self.heartbeats.len() as u64));
+        inspection.displayed_timer = Some(0);
+    }
+
+    fn inspect_disk(disk: &ToyDisk, inspection: &mut Inspection) {
+        inspection.add_durable_row("reign", DisplayValue::Number(disk.term));
+    }
+}

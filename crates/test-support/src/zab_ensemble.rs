@@ -1,0 +1,36 @@
+//! Builds Zab test clusters with preloaded disks.
+
+use crate::cluster::{TestCluster, n};
+use conclave_engine::protocols::zab::disk::Disk;
+use conclave_engine::protocols::zab::{Zab, ZabSettings};
+use conclave_engine::sim::cluster::process_id::Topology;
+use conclave_engine::sim::config::data_value::DataValue;
+use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::world::WorldConfig;
+
+pub type ZabEnsemble = TestCluster<Zab>;
+
+/// A disk with the given current epoch and a single-epoch history that ends at `zxid`.
+pub fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
+    let mut disk = Disk::default();
+    let topology = Topology { nodes: 3, servers: 0 };
+    let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());
+    Zab::init_disk_field(&mut disk, topology, n(1), "zxid", &numbers(&zxid)).expect("valid zxid");
+    Zab::init_disk_field(&mut disk, topology, n(1), "current_epoch", &DataValue::Number(current_epoch))
+        .expect("valid epoch");
+    disk
+}
+
+/// An ensemble with one server for each (epoch, zxid) in `disks`. `configure` can adjust the `WorldConfig`.
+pub fn ensemble_with(
+    disks: &[(u64, [u64; 2])],
+    settings: ZabSettings,
+    configure: impl FnOnce(&mut WorldConfig<Zab>),
+) -> ZabEnsemble {
+    TestCluster::with_config(disks.len() as u8, settings, |config: &mut WorldConfig<Zab>| {
+        for (index, &(epoch, zxid)) in disks.iter().enumerate() {
+            config.disks.push((n(index as u8 + 1), disk(epoch, zxid)));
+        }
+        configure(config);
+    })
+}

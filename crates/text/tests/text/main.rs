@@ -1,0 +1,10 @@
+//! Tests of headlines, explanations and the glossary.
+
+mod glossary;
+mod headline;
+mod routine_events;
+mod why {
+    mod helpers;
+    mod leadership;
+    mod violations;
+}

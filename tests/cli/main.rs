@@ -1,0 +1,11 @@
+//! Tests that run the `conclave-cli` binary.
+#![cfg(feature = "cli")]
+
+mod aliases;
+mod broken_pipe;
+mod export;
+mod grade;
+mod lab;
+mod mdbook;
+mod run_check_link;
+mod search;

@@ -1,0 +1,12 @@
+//! Checks on the repository as a whole: docs, citations, catalogs, layering and the public API.
+
+mod architecture;
+mod catalogs;
+mod citations;
+#[cfg(all(feature = "cli", unix))]
+mod doc_examples;
+mod no_hardcoded_text;
+mod protocol_docs;
+mod protocol_text;
+mod sentence_length;
+mod settings_docs;
