@@ -512,7 +512,7 @@ files-is-scenario = ist ein Szenario; führe es mit "conclave-cli run" aus oder 
 files-scenario-not-exercise = ist ein Szenario und keine Übung; für eine Übung setze es unter "base" und ergänze ein "goal" wie "two leaders"
 files-scenario-not-experiment = ist ein Szenario und kein Experiment; führe es mit "conclave-cli run" aus oder verwende es als "base" eines Experiments
 files-is-trainer-progress = enthält gespeicherten Trainer-Fortschritt und kein Szenario; importiere ihn in der Web-App unter Lernen > Trainer
-files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Abschnitt "run" oder "base" aus oder prüfe die Datei mit "cargo test --test page"
+files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Abschnitt "run" oder "base" aus oder prüfe die Datei mit "cargo test --test learn"
 
 ## File formats, inserted as $format above
 

@@ -516,7 +516,7 @@ files-is-scenario = is a scenario; run it with "conclave-cli run" or import it o
 files-scenario-not-exercise = is a scenario, not an exercise; to create an exercise, put the scenario under "base" and add a "goal" such as "two leaders"
 files-scenario-not-experiment = is a scenario, not an experiment; run it with "conclave-cli run", or use it as the "base" of an experiment
 files-is-trainer-progress = contains saved Trainer progress, not a scenario; import it in the web app under Learn > Trainer
-files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "base" section, or validate the file with "cargo test --test page"
+files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "base" section, or validate the file with "cargo test --test learn"
 
 ## File formats, inserted as $format above
 

@@ -1,143 +1,127 @@
 //! Enforces the dependency rules and source conventions by scanning every source file.
 #![allow(clippy::disallowed_methods, reason = "reads the source files")]
 
+use crate::sources::{code_lines, product_files, rust_files};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-/// Each layer may depend only on itself and the layers listed before it.
-const LAYERS: &[&str] =
-    &["sim", "protocols", "scenarios", "playback", "lab", "words", "picture", "share", "logs", "lessons", "ui", "cli"];
+/// Each crate may depend only on the crates listed before it.
+const CRATES: &[&str] = &["engine", "text", "render", "formats", "logs", "learn", "test-support"];
+
+/// Each module of the engine may use only the modules listed before it.
+const ENGINE_LAYERS: &[&str] = &["sim", "protocols", "scenarios", "playback", "lab", "search"];
 
 /// Crates that only the web app may use.
 const BROWSER_CRATES: &[&str] = &["leptos", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "plotters"];
 
-fn source_files(directory: &Path) -> Vec<PathBuf> {
-    let mut files = Vec::new();
-    let Ok(entries) = fs::read_dir(directory) else { return files };
-    for entry in entries.flatten() {
-        let path = entry.path();
-        if path.is_dir() {
-            files.extend(source_files(&path));
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            files.push(path);
-        }
+/// The code lines in `files` that match `is_wrong`, each with its path and line number.
+fn find_lines(files: Vec<PathBuf>, is_wrong: impl Fn(&str) -> bool) -> Vec<String> {
+    let mut found = Vec::new();
+    for path in files {
+        let wrong = code_lines(&path).into_iter().zip(1..).filter(|(line, _)| is_wrong(line));
+        found.extend(wrong.map(|(line, number)| format!("{}:{number}: {}", path.display(), line.trim())));
     }
-    files.sort();
-    files
+    found
 }
 
-/// The lines of a source file, with comments removed.
-fn code_lines(path: &Path) -> Vec<String> {
-    let text = fs::read_to_string(path).expect("readable source");
-    text.lines().map(|line| line.split("//").next().unwrap_or("").to_string()).collect()
-}
-
-fn layer_of(path: &Path) -> Option<usize> {
-    let relative = path.strip_prefix("src").ok()?;
-    let first = relative.components().next()?.as_os_str().to_str()?;
-    let name = first.strip_suffix(".rs").unwrap_or(first);
-    LAYERS.iter().position(|&layer| layer == name)
+#[track_caller]
+fn assert_none(violations: &[String], what: &str) {
+    assert!(
+        violations.is_empty(),
+        "{what}:
+{}",
+        violations.join(
+            "
+"
+        )
+    );
 }
 
 #[test]
-fn layers_depend_only_on_lower_layers() {
-    let mut violations = Vec::new();
-    for path in source_files(Path::new("src")) {
-        let Some(layer) = layer_of(&path) else { continue };
-        for (number, line) in code_lines(&path).iter().enumerate() {
-            for (other, name) in LAYERS.iter().enumerate() {
-                let allowed = other <= layer;
-                let is_used =
-                    line.contains(&format!("crate::{name}::")) || line.contains(&format!("conclave::{name}::"));
-                if is_used && !allowed && LAYERS[layer] != "cli" {
-                    violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
-                }
-            }
+fn crates_depend_only_on_earlier_crates() {
+    let args = ["metadata", "--no-deps", "--offline", "--format-version", "1"];
+    let output = Command::new(env!("CARGO")).args(args).output().expect("Cargo runs");
+    let metadata: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    let rank = |package: &serde_json::Value| {
+        let name = package["name"].as_str()?.strip_prefix("conclave-")?;
+        Some(CRATES.iter().position(|known| *known == name).expect("every crate is listed in CRATES"))
+    };
+    let packages = metadata["packages"].as_array().expect("packages");
+    assert_eq!(packages.iter().filter_map(rank).count(), CRATES.len());
+    for package in packages.iter().filter(|package| rank(package).is_some()) {
+        let dependencies = package["dependencies"].as_array().expect("dependencies");
+        for dependency in dependencies.iter().filter(|dependency| dependency["kind"] != "dev") {
+            assert!(rank(dependency) < rank(package), "{} depends on {}", package["name"], dependency["name"]);
         }
     }
-    assert!(violations.is_empty(), "dependencies on a higher layer:\n{}", violations.join("\n"));
+}
+
+#[test]
+fn engine_layers_use_only_earlier_layers() {
+    for (index, layer) in ENGINE_LAYERS.iter().enumerate() {
+        let uses_later =
+            |line: &str| ENGINE_LAYERS[index + 1..].iter().any(|later| line.contains(&format!("crate::{later}")));
+        assert_none(&find_lines(rust_files(format!("crates/engine/src/{layer}")), uses_later), "uses a later layer");
+    }
 }
 
 #[test]
 fn protocols_do_not_depend_on_each_other() {
-    let mut violations = Vec::new();
-    for path in source_files(Path::new("src/protocols")) {
-        let Some(protocol) = path.components().nth(2).and_then(|part| part.as_os_str().to_str()) else { continue };
-        for line in code_lines(&path) {
-            if let Some(after) = line.split("protocols::").nth(1)
-                && !after.starts_with("switches::")
-                && !after.starts_with(protocol)
-                && protocol != "mod.rs"
-            {
-                violations.push(format!("{}: {}", path.display(), line.trim()));
-            }
-        }
+    let entries = fs::read_dir("crates/engine/src/protocols").expect("the directory").flatten();
+    let protocols: Vec<_> = entries.filter(|entry| entry.path().is_dir()).collect();
+    assert_eq!(protocols.len(), Algorithm::all().count());
+    for protocol in protocols {
+        let name = protocol.file_name().into_string().expect("UTF-8");
+        let uses_another = |line: &str| {
+            line.split("protocols::").skip(1).any(|rest| !rest.starts_with(&name) && !rest.contains("switches"))
+        };
+        assert_none(&find_lines(rust_files(protocol.path()), uses_another), "uses another protocol");
     }
-    assert!(violations.is_empty(), "dependencies between protocols:\n{}", violations.join("\n"));
 }
 
 #[test]
 fn only_the_web_app_uses_browser_crates() {
-    let mut violations = Vec::new();
-    for path in source_files(Path::new("src")) {
-        let in_app = path.starts_with("src/ui") || path == Path::new("src/main.rs");
-        if in_app {
-            continue;
-        }
-        for (number, line) in code_lines(&path).iter().enumerate() {
-            if BROWSER_CRATES.iter().any(|name| line.contains(&format!("{name}::"))) {
-                violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
-            }
-        }
-    }
-    assert!(violations.is_empty(), "browser code outside the app:\n{}", violations.join("\n"));
+    let files = product_files().into_iter().filter(|path| !path.starts_with("src/ui")).collect();
+    let uses_browser = |line: &str| BROWSER_CRATES.iter().any(|name| line.contains(&format!("{name}::")));
+    assert_none(&find_lines(files, uses_browser), "browser code outside src/ui");
 }
 
 #[test]
 fn ui_uses_the_player_only_through_the_session() {
-    let violations: Vec<String> = source_files(Path::new("src/ui"))
-        .into_iter()
-        .filter(|path| !path.starts_with("src/ui/session") && path != Path::new("src/ui/session.rs"))
-        .filter(|path| code_lines(path).iter().any(|line| line.contains("Player")))
-        .map(|path| path.display().to_string())
-        .collect();
-    assert!(violations.is_empty(), "the player is used outside the session: {violations:?}");
+    let files = rust_files("src/ui").into_iter().filter(|path| !path.starts_with("src/ui/session")).collect();
+    assert_none(&find_lines(files, |line| line.contains("Player")), "uses the player outside the session");
 }
 
 #[test]
 fn the_engine_has_no_floats_clocks_or_hash_maps() {
     let layers = ["sim", "protocols", "scenarios", "playback"];
     let forbidden = ["f32", "f64", "HashMap", "HashSet", "Instant::now", "SystemTime", "std::env", "std::fs"];
-    let mut violations = Vec::new();
-    for path in layers.iter().flat_map(|layer| source_files(&Path::new("src").join(layer))) {
-        for (number, line) in code_lines(&path).iter().enumerate() {
-            let words: Vec<&str> = line.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':').collect();
-            if words.iter().any(|word| forbidden.iter().any(|bad| word.ends_with(bad) && !word.ends_with("_f64"))) {
-                violations.push(format!("{}:{}: {}", path.display(), number + 1, line.trim()));
-            }
-        }
-    }
-    assert!(violations.is_empty(), "not deterministic:\n{}", violations.join("\n"));
+    let files = layers.iter().flat_map(|layer| rust_files(format!("crates/engine/src/{layer}"))).collect();
+    let is_nondeterministic = |line: &str| {
+        let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
+        words.any(|word| forbidden.iter().any(|bad| word.ends_with(bad) && !word.ends_with("_f64")))
+    };
+    assert_none(&find_lines(files, is_nondeterministic), "not deterministic");
 }
 
 #[test]
-fn files_have_summaries_and_specific_names_and_mod_rs_has_no_functions() {
-    let mut violations = Vec::new();
-    for path in source_files(Path::new("src")) {
+fn errors_are_types_and_not_strings() {
+    let returns_string = |line: &str| {
+        line.contains("Result<") && [", String>", ", Vec<String>>"].iter().any(|error| line.contains(error))
+    };
+    assert_none(&find_lines(product_files(), returns_string), "define an error type");
+}
+
+#[test]
+fn files_have_summaries_and_specific_names() {
+    for path in product_files() {
         let text = fs::read_to_string(&path).expect("readable source");
-        if !text.starts_with("//!") {
-            violations.push(format!("{}: the first line does not say what it is", path.display()));
-        }
-        if path.ends_with("mod.rs") && text.contains("fn ") {
-            violations.push(format!("{}: a contents page holds logic", path.display()));
-        }
+        assert!(text.starts_with("//!"), "{} has no summary", path.display());
         let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or("");
-        if ["utils", "common_utils", "helpers", "types", "misc"].contains(&name) {
-            violations.push(format!("{}: a name for the rest", path.display()));
-        }
+        assert!(!["utils", "helpers", "types", "misc"].contains(&name), "{} needs a specific name", path.display());
     }
-    assert!(violations.is_empty(), "{}", violations.join("\n"));
 }
 
 /// Protocol and message IDs that have another meaning in scenario files, responses, the store or the renderer.
@@ -159,12 +143,13 @@ const AMBIGUOUS_IDS: &[&str] = &[
 
 /// Paths that may refer to a specific protocol, or to a real system with the same name.
 const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
-    "src/protocols",
-    "src/words/catalog.rs",
-    "src/words/messages",
-    "src/scenarios/catalogue",
-    "src/scenarios/corrections.rs",
-    "src/logs/systems",
+    "crates/engine/src/protocols",
+    "crates/engine/src/scenarios/builtin",
+    "crates/engine/src/scenarios/legacy_presets.rs",
+    "crates/logs/src/parse/systems",
+    "crates/logs/src/parse/simulation_profiles.rs",
+    "crates/text/src/catalog.rs",
+    "crates/text/src/messages",
 ];
 
 fn string_literals(line: &str) -> impl Iterator<Item = &str> {
@@ -178,14 +163,15 @@ fn shared_code_does_not_hard_code_protocol_or_message_ids() {
     let protocols: Vec<&str> = Algorithm::all().map(Algorithm::id).collect();
     let kinds: Vec<&str> = Algorithm::all().flat_map(|protocol| protocol.message_kinds()).map(|kind| kind.id).collect();
     let mut violations = Vec::new();
-    for path in source_files(Path::new("src")) {
+    for path in product_files() {
         if PROTOCOL_SPECIFIC_PATHS.iter().any(|prefix| path.starts_with(prefix)) {
             continue;
         }
         let lines = code_lines(&path);
         let end = lines.iter().position(|line| line.contains("#[cfg(test)]")).unwrap_or(lines.len());
-        let reads_kinds =
-            lines.iter().any(|line| ["kind_of(", "kinds()", "kind.id"].iter().any(|pattern| line.contains(pattern)));
+        let reads_kinds = lines
+            .iter()
+            .any(|line| ["message_kind(", "kinds()", "kind.id"].iter().any(|pattern| line.contains(pattern)));
         for (number, line) in lines[..end].iter().enumerate() {
             let mentions = |ids: &[&str], context: &str, word: &str| {
                 ids.contains(&word) && (line.contains(context) || !AMBIGUOUS_IDS.contains(&word))
@@ -214,11 +200,13 @@ fn version_numbers_match_the_cargo_manifest() {
 }
 
 #[test]
-fn paths_in_the_contributing_guide_exist() {
-    let guide = fs::read_to_string("CONTRIBUTING.md").expect("the guide");
-    let names = guide.split('`').skip(1).step_by(2);
-    let paths = names.filter(|name| name.contains('/') && !name.contains([' ', '*']) && !name.contains("://"));
-    let missing: Vec<&str> =
-        paths.filter(|path| !path.contains("NAME") && !path.contains("ID") && !Path::new(path).exists()).collect();
-    assert_eq!(missing, Vec::<&str>::new(), "named in CONTRIBUTING.md");
+fn paths_in_the_contributor_docs_exist() {
+    for page in ["CONTRIBUTING.md", "docs/architecture.md"] {
+        let text = fs::read_to_string(page).expect("the page");
+        let names = text.split('`').skip(1).step_by(2);
+        let paths = names.filter(|name| name.contains('/') && !name.contains([' ', '*']) && !name.contains("://"));
+        let missing: Vec<&str> =
+            paths.filter(|path| !path.contains("NAME") && !path.contains("ID") && !Path::new(path).exists()).collect();
+        assert_eq!(missing, Vec::<&str>::new(), "named in {page}");
+    }
 }

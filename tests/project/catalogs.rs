@@ -1,6 +1,7 @@
 //! The Fluent catalogs agree with the code and with each other: no missing or unused ids, and no mismatched arguments.
 #![allow(clippy::disallowed_methods, reason = "reads catalogs and source files")]
 
+use crate::sources::product_files;
 use conclave_text::catalog::{NAMES, variables};
 use fluent_syntax::ast::Entry;
 use proc_macro2::{TokenStream, TokenTree};
@@ -73,13 +74,9 @@ struct SourceIndex {
 
 impl SourceIndex {
     fn load() -> SourceIndex {
-        let (mut source, mut paths) = (SourceIndex::default(), vec![PathBuf::from("src")]);
-        while let Some(path) = paths.pop() {
-            if path.is_dir() {
-                paths.extend(list_dir(&path));
-            } else {
-                source.scan(fs::read_to_string(&path).expect("source text").parse().expect("Rust tokens"));
-            }
+        let mut source = SourceIndex::default();
+        for path in product_files() {
+            source.scan(fs::read_to_string(&path).expect("source text").parse().expect("Rust tokens"));
         }
         source
     }

@@ -10,3 +10,4 @@ mod protocol_docs;
 mod protocol_text;
 mod sentence_length;
 mod settings_docs;
+mod sources;

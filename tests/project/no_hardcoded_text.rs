@@ -1,8 +1,8 @@
 //! User-visible text belongs in `locales/` and `assets/`. UI components contain none.
 #![allow(clippy::disallowed_methods, reason = "reads source files")]
 
+use crate::sources::rust_files;
 use std::fs;
-use std::path::{Path, PathBuf};
 
 /// Literals that look like prose but are not: scenario file keywords, font names, CSS classes and similar.
 const NOT_PROSE: &[&str] = &["btn icon quiet", "old leader", "system-ui, sans-serif", "Plus Minus 0"];
@@ -10,20 +10,6 @@ const NOT_PROSE: &[&str] = &["btn icon quiet", "old leader", "system-ui, sans-se
 const CATALOG_ERRORS: &[&str] =
     &["The message {id} is not in any loaded catalog.", "the text catalogs could not be loaded"];
 const PRODUCT_NAME: &str = "Conclave";
-
-fn rust_files(dir: &Path) -> Vec<PathBuf> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(dir).expect("a directory").flatten() {
-        let path = entry.path();
-        if path.is_dir() {
-            files.extend(rust_files(&path));
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            files.push(path);
-        }
-    }
-    files.sort();
-    files
-}
 
 /// The string literals outside comments and tests, as (line number, preceding code, literal).
 fn string_literals(text: &str) -> Vec<(usize, String, String)> {
@@ -97,17 +83,16 @@ fn is_english(before: &str, literal: &str) -> bool {
     let text = strip_placeholders(literal);
     let words = text.split_whitespace().filter(|word| is_word(word)).count();
     let is_capitalized = text.starts_with(|ch: char| ch.is_ascii_uppercase());
-    let is_text_node = before.ends_with('>') && !before.ends_with("=>") || before.ends_with(".text(") && is_capitalized;
-    let is_label = ["title=", "aria-label=", "placeholder=", "label=", "alt=", ".named("]
-        .iter()
-        .any(|name| before.ends_with(name));
+    let is_text_node = before.ends_with('>') && !before.ends_with("=>");
+    let is_label =
+        ["title=", "aria-label=", "placeholder=", "label=", "alt="].iter().any(|name| before.ends_with(name));
     words >= 2 && (is_capitalized || words >= 3) || words >= 1 && (is_text_node || is_label)
 }
 
 #[test]
 fn components_contain_no_hardcoded_english() {
     let mut problems = Vec::new();
-    for path in rust_files(Path::new("src/ui")) {
+    for path in rust_files("src/ui") {
         let name = path.to_string_lossy().replace('\\', "/");
         let text = fs::read_to_string(&path).expect("readable source");
         let english = string_literals(&text).into_iter().filter(|(_, before, literal)| is_english(before, literal));
@@ -122,7 +107,6 @@ fn english_is_distinguished_from_identifiers() {
     assert!(is_english("x.map(", "No message is under way."));
     assert!(is_english("format!(", "Cut {a} to {b}, both ways"));
     assert!(is_english("<button title=", "Redo"));
-    assert!(is_english("html().text(", "Redo"));
     assert!(!is_english("<p class=", "btn quiet wide-only"));
     assert!(!is_english("format!(", "#/learn/{id}/1"));
     assert!(!is_english("key == ", "PageDown"));

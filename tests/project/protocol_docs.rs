@@ -89,8 +89,9 @@ fn every_rule_cited_in_code_is_documented() {
     let (text, entries) = load_docs();
     let prefixes = entries.keys().filter_map(|id| id.chars().next()).collect();
     let mut files = Vec::new();
-    read_files("src", "rs", &mut files);
-    read_files("tests", "rs", &mut files);
+    for dir in ["crates", "src", "tests"] {
+        read_files(dir, "rs", &mut files);
+    }
     let mut citations = 0;
     for (name, code) in files {
         let is_id_char = |ch: char| ch.is_ascii_alphanumeric() || ch == '-';

@@ -1,6 +1,7 @@
 //! Every id that a protocol emits has catalog text, so users never see a raw id.
 #![allow(clippy::disallowed_methods, reason = "reads source files")]
 
+use crate::sources::rust_files;
 use conclave_engine::protocols::bully::Bully;
 use conclave_engine::protocols::paxos::Paxos;
 use conclave_engine::protocols::ring::Ring;
@@ -23,8 +24,9 @@ use std::fs;
 /// The string literals that directly follow `marker` in a protocol's source files.
 fn ids_after(protocol: &str, marker: &str) -> Vec<String> {
     let mut ids = Vec::new();
-    for entry in fs::read_dir(format!("src/protocols/{protocol}")).expect("the protocol's directory").flatten() {
-        let text = fs::read_to_string(entry.path()).expect("readable source");
+    let directory = if protocol == "appointed" { "kafka" } else { protocol };
+    for path in rust_files(format!("crates/engine/src/protocols/{directory}")) {
+        let text = fs::read_to_string(path).expect("readable source");
         for part in text.split(marker).skip(1) {
             ids.extend(part.split('"').next().map(str::to_owned));
         }
@@ -70,9 +72,9 @@ fn bully_has_text_for_every_id() {
         "bully",
         &[
             ("reason", "Reason(\""),
-            ("line", "page.line = Some((\""),
-            ("row", "page.row(\""),
-            ("row", "page.on_disk(\""),
+            ("line", ".subtitle = Some((\""),
+            ("row", ".add_row(\""),
+            ("row", ".add_durable_row(\""),
             ("reason", "then_some(\""),
         ],
     );
@@ -84,34 +86,39 @@ fn paxos_has_text_for_every_id() {
         "paxos",
         &[
             ("reason", "Reason(\""),
-            ("reason", "not_here(\""),
-            ("report", "fx.tell(\""),
+            ("reason", "reject(\""),
+            ("report", "fx.note(\""),
             ("line", "Some((\""),
-            ("row", "page.row(\""),
-            ("row", "page.on_disk(\""),
+            ("row", ".add_row(\""),
+            ("row", ".add_durable_row(\""),
             ("row", "row(\""),
-            ("bench", ".bench(\""),
+            ("bench", ".tally(\""),
         ],
     );
 }
 
 /// Pairs of an id group and the source text that precedes its ids, common to several protocols.
 const COMMON_MARKERS: &[(&str, &str)] =
-    &[("reason", "Reason(\""), ("report", "fx.tell(\""), ("row", "page.row(\""), ("row", "page.on_disk(\"")];
+    &[("reason", "Reason(\""), ("report", "fx.note(\""), ("row", ".add_row(\""), ("row", ".add_durable_row(\"")];
 
 #[test]
 fn zab_has_text_for_every_id() {
     assert_has_text::<Zab>("zab", COMMON_MARKERS);
     assert_has_text::<Zab>(
         "zab",
-        &[("title", "title: \""), ("value", "return \""), ("value", "Shown::Id(\""), ("line", "page.line = Some((\"")],
+        &[
+            ("title", "label_id: \""),
+            ("value", "return \""),
+            ("value", "CatalogId(\""),
+            ("line", ".subtitle = Some((\""),
+        ],
     );
 }
 
 #[test]
 fn zookeeper_has_text_for_every_id() {
     assert_has_text::<zookeeper::Process>("zookeeper", COMMON_MARKERS);
-    assert_has_text::<zookeeper::Process>("zookeeper", &[("line", "=> (\""), ("title", "leads => \"")]);
+    assert_has_text::<zookeeper::Process>("zookeeper", &[("line", "=> (\""), ("title", "is_leader => \"")]);
 }
 
 #[test]
@@ -119,14 +126,14 @@ fn lease_has_text_for_every_id() {
     assert_has_text::<lease::Process>("lease", COMMON_MARKERS);
     assert_has_text::<lease::Process>(
         "lease",
-        &[("title", "title: \""), ("line", "page.line = Some((\""), ("reason", "then_some(\"")],
+        &[("title", "label_id: \""), ("line", ".subtitle = Some((\""), ("reason", "then_some(\"")],
     );
 }
 
 #[test]
 fn kafka_has_text_for_every_id() {
     assert_has_text::<kafka::Process>("appointed", COMMON_MARKERS);
-    assert_has_text::<kafka::Process>("appointed", &[("line", "page.line = Some((\""), ("title", "title: \"")]);
+    assert_has_text::<kafka::Process>("appointed", &[("line", ".subtitle = Some((\""), ("title", "label_id: \"")]);
 }
 
 #[test]
@@ -135,10 +142,10 @@ fn ring_has_text_for_every_id() {
         "ring",
         &[
             ("reason", "Reason(\""),
-            ("reason", "suspended(promise, \""),
-            ("report", "fx.tell(\""),
-            ("row", "page.row(\""),
-            ("line", "=> ((\""),
+            ("reason", "suspend(invariant, \""),
+            ("report", "fx.note(\""),
+            ("row", ".add_row(\""),
+            ("line", "((\""),
             ("title", "(Role::Follower, \""),
         ],
     );
@@ -146,7 +153,7 @@ fn ring_has_text_for_every_id() {
 
 #[test]
 fn synchronous_protocols_have_text_for_every_broken_assumption() {
-    let source = fs::read_to_string("src/sim/property.rs").expect("readable source");
+    let source = fs::read_to_string("crates/engine/src/sim/checks/invariants.rs").expect("readable source");
     let body = source.split("fn why_not_synchronous").nth(1).and_then(|rest| rest.split("\n    }\n").next());
     let reasons: Vec<&str> = body.expect("the function").split('"').skip(1).step_by(2).collect();
     assert_eq!(reasons.len(), 4, "{reasons:?}");

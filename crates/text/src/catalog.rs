@@ -14,7 +14,7 @@ use std::sync::{LazyLock, OnceLock, PoisonError, RwLock};
 
 /// The message with this id. `t!("id")` is a `&'static str`; `t!("id", node, count = nodes.len())` is a `String`.
 ///
-/// The id must be a literal, so that `tests/page/catalogs.rs` can check it and its arguments against the catalogs.
+/// The id must be a literal, so that `tests/project/catalogs.rs` can check it and its arguments against the catalogs.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! t {

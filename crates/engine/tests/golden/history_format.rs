@@ -6,7 +6,7 @@ use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::request::{Response, ShortText};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
-use std::fmt::Write;
+use std::fmt::{Debug, Write};
 
 pub fn format_history(world: &dyn Simulation) -> String {
     let mut text = String::new();
@@ -75,11 +75,11 @@ fn format_event(event: &Event, world: &dyn Simulation) -> String {
             let action = &world.history().actions[action as usize];
             let initiator = if action.initiator == Initiator::Script { "script" } else { "visitor" };
             match &action.fault {
-                Fault::Write(value, target) => format!("{initiator}: write \"{value}\" at {target:?}"),
-                fault => format!("{initiator}: {fault:?}"),
+                Fault::Write(value, target) => format!("{initiator}: write \"{value}\" at {}", recorded_debug(target)),
+                fault => format!("{initiator}: {}", recorded_debug(fault)),
             }
         }
-        ref other => format!("{other:?}"),
+        ref other => recorded_debug(other),
     }
 }
 
@@ -99,4 +99,17 @@ fn format_loss(lost: Option<LossReason>) -> &'static str {
         Some(LossReason::ConnectionReset) => "lost: the connection broke",
         None => "waits for the connection",
     }
+}
+
+/// The `Debug` form of a value, with the type and variant names that the golden files were recorded with.
+fn recorded_debug(value: &dyn Debug) -> String {
+    let names = [
+        ("Process", "At"),
+        ("ChangeMember", "Member"),
+        ("SetVoters", "Voters"),
+        ("Random", "Either"),
+        ("ShortText", "Word"),
+        ("ActionFailed", "NotActed"),
+    ];
+    names.iter().fold(format!("{value:?}"), |text, (current, recorded)| text.replace(current, recorded))
 }

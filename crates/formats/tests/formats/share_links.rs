@@ -336,6 +336,16 @@ fn preset_at_revision(revision: u32, algorithm: Algorithm, preset: &'static str)
     link.scenarios()[0].clone()
 }
 
+/// A setting's value as `link_numbers.txt` spells it.
+fn frozen_form(value: Value) -> String {
+    match value {
+        Value::Bool(flag) => format!("Switch({flag})"),
+        Value::Duration(micros) => format!("Span({micros})"),
+        Value::Probability(ppm) => format!("Chance({ppm})"),
+        other => format!("{other:?}"),
+    }
+}
+
 /// Links omit default values and refer to items by number, so both may only be extended, or old links would change
 /// meaning. Corrected preset values are listed in `scenarios/legacy_presets.rs`.
 #[test]
@@ -348,7 +358,7 @@ fn presets_keys_and_numbers_are_frozen() {
             let scenario = preset_at_revision(6, algorithm, preset);
             let value = |field: &conclave_engine::sim::config::settings::Field| {
                 let value = scenario.setting(field.key).expect("a preset");
-                format!("{}.{}={value:?}", field.key, field.id)
+                format!("{}.{}={}", field.key, field.id, frozen_form(value))
             };
             let values: Vec<String> = algorithm.fields().iter().map(value).collect();
             current.push(format!("{id} preset {index} {preset}: {}", values.join(" ")));
@@ -358,8 +368,24 @@ fn presets_keys_and_numbers_are_frozen() {
         let rules: Vec<&str> = algorithm.switches().iter().map(|rule| rule.id).collect();
         current.push(format!("{id} without: {}", rules.join(" ")));
     }
-    let Scenario { network, pauses, workload: work, store: guard, .. } = Scenario::new(raft());
-    current.extend([format!("{network:?}"), format!("{pauses:?}"), format!("{work:?}"), format!("{guard:?}")]);
+    let Scenario { network, pauses, workload, store, .. } = Scenario::new(raft());
+    current.extend([
+        format!(
+            "Wires {{ latency: {:?}, tail_chance: {}, tail_latency: {:?}, loss: {}, duplicate: {}, disk: {:?} }}",
+            network.latency,
+            network.tail_probability,
+            network.tail_latency,
+            network.loss,
+            network.duplicate,
+            network.disk_latency
+        ),
+        format!("Pauses {{ every: {}, length: {:?} }}", pauses.interval, pauses.duration),
+        format!(
+            "Work {{ job: {:?}, pace: {}, takes: {}, raise_fence: {}, clock_token: {} }}",
+            workload.job, workload.interval, workload.duration, workload.raise_fence, workload.clock_token
+        ),
+        format!("Guard {{ fencing: {:?}, grants_tokens: {} }}", store.fencing, store.grants_tokens),
+    ]);
     for frozen in include_str!("../../../../tests/golden/link_numbers.txt").lines() {
         let extends_frozen = |line: &String| {
             line.strip_prefix(frozen).is_some_and(|suffix| suffix.is_empty() || suffix.starts_with([' ', ',']))
