@@ -22,8 +22,8 @@ use crate::sim::network::message::Shape;
 /// The first protocol is the default and is part of the web app's first load.
 #[macro_export]
 macro_rules! for_all_protocols {
-    ($take:ident) => {
-        $take! {
+    ($callback:ident) => {
+        $callback! {
             raft 1 raft::Raft;
             paxos 3 paxos::Paxos;
             zab 4 zab::Zab;

@@ -27,8 +27,6 @@ pub struct Registration {
     /// Builds the vtable. `None` if the protocol is loaded lazily.
     init: Option<fn() -> ProtocolVtable>,
     vtable: OnceLock<ProtocolVtable>,
-    /// Variant that supports disabling rules. Takes precedence over `vtable` once loaded.
-    vtable_with_switches: OnceLock<ProtocolVtable>,
 }
 
 /// A protocol's metadata and entry points, with its types erased.
@@ -71,14 +69,11 @@ impl Registration {
     pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
         let is_linked = key == DEFAULT_KEY || cfg!(not(feature = "split"));
         let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
-        Registration { id, key, init, vtable: OnceLock::new(), vtable_with_switches: OnceLock::new() }
+        Registration { id, key, init, vtable: OnceLock::new() }
     }
 
     /// Returns `None` until the protocol is loaded.
     fn vtable(&self) -> Option<&ProtocolVtable> {
-        if let Some(vtable) = self.vtable_with_switches.get() {
-            return Some(vtable);
-        }
         match self.init {
             Some(init) => Some(self.vtable.get_or_init(init)),
             None => self.vtable.get(),
@@ -122,7 +117,7 @@ impl Algorithm {
         self.0.vtable().map_or(&[], |vtable| vtable.fields)
     }
 
-    /// Rules that can be disabled. Empty if the loaded code does not support disabling rules.
+    /// Rules that can be disabled. Empty until the algorithm is loaded.
     pub fn switches(self) -> &'static [DisableableRule] {
         self.0.vtable().map_or(&[], |vtable| vtable.switches)
     }
@@ -320,13 +315,7 @@ pub fn register<P: Protocol>(id: &str) {
     }
 }
 
-/// Registers the variant of the default protocol whose rules can be disabled. Its code is linked into the calling
-/// chunk.
-pub fn register_with_switches<P: Protocol>() {
-    REGISTRY[0].vtable_with_switches.get_or_init(ProtocolVtable::new::<P>);
-}
-
-macro_rules! listed {
+macro_rules! define_registry {
     ($($id:ident $key:literal $module:ident::$process:ident;)*) => {
         /// All protocols, in menu order.
         pub static REGISTRY: [Registration; [$($key),*].len()] =
@@ -335,4 +324,4 @@ macro_rules! listed {
         const DEFAULT_KEY: u8 = [$($key),*][0];
     };
 }
-crate::for_all_protocols!(listed);
+crate::for_all_protocols!(define_registry);

@@ -67,8 +67,6 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     type Disk: Disk;
     type Checker: InvariantChecker<Self>;
 
-    /// Whether the client history records the values that reads return. The web app's initial chunk omits this.
-    const RECORDS_READ_VALUES: bool = true;
     /// Whether the membership can change during a run.
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = false;
     /// Whether nodes can be removed entirely and a change can be forced without a quorum. If false, non-voters remain

@@ -2,7 +2,7 @@
 
 use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::Acceptance;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
@@ -11,7 +11,7 @@ impl Bully {
     /// Accepts an announcement from a higher node and challenges one from a lower node (B-7).
     pub(super) fn on_coordinator(&mut self, from: ProcessId, reply_to: Option<Attempt>, fx: &mut Fx<'_>) {
         let stale = self.is_electing() && reply_to.is_some_and(|attempt| attempt != self.attempt);
-        if stale && !switched(fx.settings, Switch::SkipAttemptCheck) {
+        if stale && !fx.settings.switches.contains(Switch::SkipAttemptCheck) {
             fx.because(rule(9));
             return fx.ignore(Reason("announced_to_an_earlier_attempt"));
         }
@@ -22,7 +22,7 @@ impl Bully {
             }
             return self.accept(from, fx);
         }
-        if from > self.me || switched(fx.settings, Switch::AcceptAnyClaim) {
+        if from > self.me || fx.settings.switches.contains(Switch::AcceptAnyClaim) {
             return self.accept(from, fx);
         }
         self.challenge(fx);
@@ -45,7 +45,7 @@ impl Bully {
             return fx.ignore(Reason("election_runs"));
         }
         fx.because(rule(7));
-        if switched(fx.settings, Switch::AcceptAnyClaim) {
+        if fx.settings.switches.contains(Switch::AcceptAnyClaim) {
             return self.accept(from, fx);
         }
         if self.coordinator().is_some_and(|current| from < current && current != self.me) {

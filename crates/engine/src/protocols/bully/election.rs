@@ -3,7 +3,7 @@
 
 use super::message::{Attempt, BullyMessage};
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
@@ -44,7 +44,7 @@ impl Bully {
         }
         fx.because(rule(3));
         self.peer_attempts[usize::from(from.number()) - 1] = Some(attempt);
-        if !switched(fx.settings, Switch::SkipOkReply) {
+        if !fx.settings.switches.contains(Switch::SkipOkReply) {
             fx.send(from, BullyMessage::Ok { attempt });
         }
         if self.incarnation_write.is_some() {
@@ -64,7 +64,7 @@ impl Bully {
 
     /// Handles an OK: a higher node is alive, so wait for its announcement or that of an even higher node (B-6).
     pub(super) fn on_ok(&mut self, from: ProcessId, attempt: Attempt, fx: &mut Fx<'_>) {
-        if attempt != self.attempt && !switched(fx.settings, Switch::SkipAttemptCheck) {
+        if attempt != self.attempt && !fx.settings.switches.contains(Switch::SkipAttemptCheck) {
             fx.because(rule(9));
             return fx.ignore(Reason("answers_an_earlier_attempt"));
         }
@@ -101,7 +101,7 @@ impl Bully {
 
     /// Restarts the election at B-2 because no announcement followed the OK (B-6).
     pub(super) fn on_coordinator_timeout(&mut self, fx: &mut Fx<'_>) {
-        if !matches!(self.state, State::Waiting { .. }) || switched(fx.settings, Switch::SkipElectionRestart) {
+        if !matches!(self.state, State::Waiting { .. }) || fx.settings.switches.contains(Switch::SkipElectionRestart) {
             return;
         }
         fx.because(rule(6));

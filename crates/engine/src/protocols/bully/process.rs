@@ -3,7 +3,7 @@
 use super::disk::{BullyDisk, BullyRecord};
 use super::invariants::Invariants;
 use super::message::{Attempt, BullyMessage};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::BullySettings;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
@@ -136,7 +136,7 @@ impl Protocol for Bully {
 
     /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
     fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
-        let reuse_incarnation = switched(fx.settings, Switch::ReuseIncarnation);
+        let reuse_incarnation = fx.settings.switches.contains(Switch::ReuseIncarnation);
         let incarnation = if reuse_incarnation { 1 } else { disk.incarnation.saturating_add(1) };
         let incarnation_write = Some(fx.persist(BullyRecord::Incarnation(incarnation)));
         Bully {

@@ -1,6 +1,6 @@
 //! Bully settings and presets. The literature gives formulas for the timeouts but no defaults (B-2).
 
-use super::rule_switches::{Switch, Switches, switched};
+use super::rule_switches::{Switch, Switches};
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
@@ -65,7 +65,7 @@ impl BullySettings {
 
     /// T, or half of it under `Switch::HalveAnswerTimeout`.
     pub(super) fn effective_answer_timeout(&self) -> Micros {
-        if switched(self, Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
+        if self.switches.contains(Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
     }
 
     /// Time after the last crash, boot or fault by which every live node follows the highest one. Covers failure
@@ -114,7 +114,7 @@ impl Settings for BullySettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             ANSWER_TIMEOUT_KEY => Value::Duration(self.answer_timeout),
             1 => Value::Duration(self.coordinator_timeout),
             2 => Value::Duration(self.heartbeat_interval),
@@ -126,7 +126,7 @@ impl Settings for BullySettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (ANSWER_TIMEOUT_KEY, Value::Duration(duration)) => self.answer_timeout = duration,
             (1, Value::Duration(duration)) => self.coordinator_timeout = duration,
             (2, Value::Duration(duration)) => self.heartbeat_interval = duration,

@@ -3,7 +3,7 @@
 use super::disk::{PartitionState, Record};
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::KafkaSettings;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
@@ -197,7 +197,8 @@ impl Controller {
     fn elect_leader(&mut self, fx: &mut Fx<'_>) {
         let broker_count = fx.topology.nodes;
         let old_leader = self.partition.leader;
-        let is_eligible = |broker: u8| self.partition.is_in_sync(broker) || switched(fx.settings, Switch::SkipIsrCheck);
+        let is_eligible =
+            |broker: u8| self.partition.is_in_sync(broker) || fx.settings.switches.contains(Switch::SkipIsrCheck);
         let clean_choice = (1..=broker_count).find(|&broker| is_eligible(broker) && self.is_alive(broker, fx));
         let unclean_choice =
             (1..=broker_count).find(|&broker| self.is_alive(broker, fx)).filter(|_| fx.settings.unclean_election);
@@ -206,7 +207,8 @@ impl Controller {
             return fx.ignore(Reason("nobody_in_sync_lives"));
         }
         self.partition.leader = next;
-        self.partition.leader_epoch += u32::from(!switched(fx.settings, Switch::ReuseLeaderEpoch) || old_leader == 0);
+        self.partition.leader_epoch +=
+            u32::from(!fx.settings.switches.contains(Switch::ReuseLeaderEpoch) || old_leader == 0);
         if clean_choice.is_some() {
             fx.because(rule(3));
             // Remove the dead leader from the ISR, which still contains its successor.

@@ -5,7 +5,7 @@ use super::broker::{Broker, CONTROLLER};
 use super::disk::{Entry, Record};
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::request::{RequestId, Response};
 use crate::sim::rule::Reason;
@@ -105,7 +105,7 @@ impl Broker {
             return fx.ignore(Reason("epoch_not_known_yet"));
         }
         if let Some(truncate_to) = self.truncation_offset(offset, last_epoch)
-            && !switched(fx.settings, Switch::SkipTruncation)
+            && !fx.settings.switches.contains(Switch::SkipTruncation)
         {
             fx.because(rule(10));
             return fx
@@ -217,7 +217,7 @@ impl Broker {
         let has_min_isr = self.has_min_isr(fx);
         let Some(leader) = &mut self.leader_state else { return };
         let maximal_isr = partition.isr | leader.pending_isr.unwrap_or(0);
-        let maximal_isr = if switched(fx.settings, Switch::CommitWithoutIsr) { 0 } else { maximal_isr };
+        let maximal_isr = if fx.settings.switches.contains(Switch::CommitWithoutIsr) { 0 } else { maximal_isr };
         let replicas = leader.followers.iter().filter(|(broker, _)| maximal_isr & 1 << **broker != 0);
         let high_watermark = replicas
             .map(|(_, follower)| follower.end_offset)

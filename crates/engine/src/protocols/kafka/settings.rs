@@ -100,7 +100,7 @@ impl Settings for KafkaSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.session_timeout),
             1 => Value::Duration(self.heartbeat_interval),
             2 => Value::Duration(self.lag_time),
@@ -116,7 +116,7 @@ impl Settings for KafkaSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.session_timeout = duration,
             (1, Value::Duration(duration)) => self.heartbeat_interval = duration,
             (2, Value::Duration(duration)) => self.lag_time = duration,

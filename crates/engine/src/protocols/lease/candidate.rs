@@ -3,7 +3,7 @@
 use super::disk::Lease;
 use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 use crate::sim::time::Micros;
@@ -153,7 +153,7 @@ impl Candidate {
         // If the service expires leases, candidates must wait for it to do so.
         let expires_at = observed_at + latest.duration;
         let is_blocked = fx.settings.server_side_expiry || fx.now < expires_at + fx.settings.lock_delay;
-        if held && is_blocked && !switched(fx.settings, Switch::StealHeldLease) {
+        if held && is_blocked && !fx.settings.switches.contains(Switch::StealHeldLease) {
             let in_lock_delay = fx.now >= expires_at && !fx.settings.server_side_expiry;
             fx.because(if in_lock_delay { rule(7) } else { rule(2) });
             return fx.ignore(Reason(if in_lock_delay { "lock_delay" } else { "lease_is_held" }));
@@ -178,7 +178,7 @@ impl Candidate {
             return fx.ignore(Reason("old_answer"));
         }
         let sent_at = self.put_sent_at.take();
-        let sent_at = if switched(fx.settings, Switch::DeadlineFromResponse) { Some(fx.now) } else { sent_at };
+        let sent_at = if fx.settings.switches.contains(Switch::DeadlineFromResponse) { Some(fx.now) } else { sent_at };
         if !self.is_own(&lease) {
             self.resigning = false;
             return;
@@ -235,7 +235,7 @@ impl Candidate {
     /// stays leader for a grace period, in case only the service was unavailable (L-8).
     pub(super) fn on_deadline(&mut self, fx: &mut Fx<'_>) {
         self.deadline_running = false;
-        if switched(fx.settings, Switch::IgnoreRenewDeadline) {
+        if fx.settings.switches.contains(Switch::IgnoreRenewDeadline) {
             return;
         }
         if fx.settings.grace_period > 0 && !self.in_jeopardy {

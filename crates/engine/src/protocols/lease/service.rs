@@ -3,7 +3,7 @@
 use super::disk::{Disk, Lease};
 use super::message::{Message, WATCH_ID};
 use super::process::{Fx, Timer, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::{Disk as _, WriteId};
 use crate::sim::rule::Reason;
@@ -42,7 +42,7 @@ impl Service {
     fn put(&mut self, from: ProcessId, request_id: u64, lease: Lease, fx: &mut Fx<'_>) {
         fx.because(rule(3));
         let current = self.disk.lease;
-        if lease.version != current.version + 1 && !switched(fx.settings, Switch::SkipVersionCheck) {
+        if lease.version != current.version + 1 && !fx.settings.switches.contains(Switch::SkipVersionCheck) {
             fx.ignore(Reason("version_has_moved"));
             return fx.send_after(self.last_write, from, Message::Conflict { request_id, lease: current });
         }

@@ -188,7 +188,7 @@ impl Settings for LeaseSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.lease_duration),
             RENEW_DEADLINE_KEY => Value::Duration(self.renew_deadline),
             2 => Value::Duration(self.retry_period),
@@ -207,7 +207,7 @@ impl Settings for LeaseSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.lease_duration = duration,
             (RENEW_DEADLINE_KEY, Value::Duration(duration)) => self.renew_deadline = duration,
             (2, Value::Duration(duration)) => self.retry_period = duration,

@@ -3,7 +3,7 @@
 use super::disk::{Acceptance, PaxosRecord};
 use super::message::{AcceptedSlot, NackReason, PaxosMessage};
 use super::process::{Fx, OwnReply, Paxos, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
@@ -29,7 +29,7 @@ impl Paxos {
         }
         fx.because(rule(2));
         let first_slot =
-            if switched(fx.settings, Switch::OmitChosenFromPromise) { self.chosen_up_to() + 1 } else { slot };
+            if fx.settings.switches.contains(Switch::OmitChosenFromPromise) { self.chosen_up_to() + 1 } else { slot };
         let to_report = |(&slot, accepted): (&Slot, &Acceptance)| AcceptedSlot {
             slot,
             ballot: accepted.ballot,
@@ -41,7 +41,7 @@ impl Paxos {
 
     /// Whether this is a repeated Prepare from the owner of the promised ballot, whose Promise may have been lost.
     fn can_repeat_promise(&self, from: ProcessId, ballot: Ballot, fx: &Fx<'_>) -> bool {
-        let is_owner = ProcessId::Node(ballot.node) == from || switched(fx.settings, Switch::ShareBallots);
+        let is_owner = ProcessId::Node(ballot.node) == from || fx.settings.switches.contains(Switch::ShareBallots);
         ballot == self.promised && is_owner
     }
 
@@ -62,7 +62,7 @@ impl Paxos {
     ) {
         self.observe_ballot(ballot);
         fx.because(rule(4));
-        if ballot < self.promised && !switched(fx.settings, Switch::AcceptAnyBallot) {
+        if ballot < self.promised && !fx.settings.switches.contains(Switch::AcceptAnyBallot) {
             fx.ignore(Reason("promised_a_higher_ballot"));
             return self.send_nack(from, ballot, NackReason::Preempted, fx);
         }

@@ -4,7 +4,7 @@
 use super::disk::Acceptance;
 use super::message::PaxosMessage;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::cluster::node_set::NodeSet;
@@ -114,7 +114,7 @@ impl Paxos {
                     fx.note("adopted", [slot, acceptance.value.number(), acceptance.ballot.number]);
                     self.propose(slot, acceptance.value, fx);
                 }
-                None if switched(fx.settings, Switch::LeaveGaps) => {}
+                None if fx.settings.switches.contains(Switch::LeaveGaps) => {}
                 None => {
                     fx.note("hole_filled", [slot, 0, 0]);
                     self.propose(slot, Value::NoOp, fx);

@@ -3,7 +3,7 @@
 use super::disk::{Acceptance, PaxosRecord};
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
 use super::proposer::SINGLE_DECREE_SLOT;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
@@ -37,7 +37,7 @@ impl Paxos {
             return fx.ignore(Reason("older_than_known"));
         }
         *latest = Some(vote);
-        let by_value = switched(fx.settings, Switch::CountByValue);
+        let by_value = fx.settings.switches.contains(Switch::CountByValue);
         let is_match =
             |other: &&Acceptance| if by_value { other.value == vote.value } else { other.ballot == vote.ballot };
         let votes = (1..).map(ProcessId::Node).zip(&self.votes);

@@ -3,7 +3,7 @@
 
 use super::Ballot;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::request::{RequestId, Response};
 
@@ -12,7 +12,7 @@ impl Paxos {
     /// promising.
     pub(super) fn wait_out_old_leases(&mut self, fx: &mut Fx<'_>) {
         let may_have_granted = self.promised > Ballot::default();
-        if fx.settings.uses_leases() && may_have_granted && !switched(fx.settings, Switch::ForgetLease) {
+        if fx.settings.uses_leases() && may_have_granted && !fx.settings.switches.contains(Switch::ForgetLease) {
             fx.set_timer(PaxosTimer::GrantedLease, fx.settings.lease_duration);
         }
     }
@@ -43,7 +43,7 @@ impl Paxos {
         let mut start = leader.pending_heartbeats[index].sent_at;
         leader.pending_heartbeats.drain(..=index);
         leader.confirmed_seq = seq;
-        if switched(fx.settings, Switch::StartLeaseOnReply) {
+        if fx.settings.switches.contains(Switch::StartLeaseOnReply) {
             start = fx.now;
             if leader.lease_start.is_some() && leader.lease_end <= fx.now {
                 fx.note("lease_from_answer", [0; 3]);

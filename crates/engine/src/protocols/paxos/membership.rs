@@ -5,7 +5,7 @@
 
 use super::leader::Leader;
 use super::process::{Fx, Paxos, PaxosTimer, Phase, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use crate::sim::cluster::membership::{Members, MembershipChange};
@@ -32,7 +32,7 @@ impl Paxos {
     /// Whether `nodes` include a majority of the current voters and of every pending voter set.
     pub(super) fn is_quorum(&self, nodes: NodeSet, fx: &Fx<'_>) -> bool {
         let mut pending = self.pending_voter_sets().peekable();
-        let ignore_old_voters = switched(fx.settings, Switch::SkipJointQuorum) && pending.peek().is_some();
+        let ignore_old_voters = fx.settings.switches.contains(Switch::SkipJointQuorum) && pending.peek().is_some();
         (ignore_old_voters || nodes.is_majority_of(self.voters)) && pending.all(|voters| nodes.is_majority_of(voters))
     }
 

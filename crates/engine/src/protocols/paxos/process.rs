@@ -6,7 +6,7 @@ use super::leader::Leader;
 use super::membership::{initial_voters, latest_voters};
 use super::message::PaxosMessage;
 use super::probe::HeartbeatId;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
@@ -370,13 +370,13 @@ impl Protocol for Paxos {
 impl Paxos {
     /// Discards the state that disabled rules say is lost in a crash.
     fn apply_forget_switches(&mut self, fx: &Fx<'_>) {
-        if switched(fx.settings, Switch::ForgetPromises) {
+        if fx.settings.switches.contains(Switch::ForgetPromises) {
             self.promised = self.accepted.values().map(|accepted| accepted.ballot).max().unwrap_or_default();
         }
-        if switched(fx.settings, Switch::ForgetAccepted) {
+        if fx.settings.switches.contains(Switch::ForgetAccepted) {
             self.accepted.clear();
         }
-        if switched(fx.settings, Switch::ForgetBallots) {
+        if fx.settings.switches.contains(Switch::ForgetBallots) {
             (self.last_ballot_number, self.highest_seen) = (0, Ballot::default());
         }
     }

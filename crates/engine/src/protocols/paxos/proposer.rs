@@ -3,7 +3,7 @@
 use super::disk::{Acceptance, PaxosRecord};
 use super::message::{AcceptedSlot, NackReason, PaxosMessage};
 use super::process::{Fx, OwnReply, Paxos, PaxosTimer, Phase, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::Mode;
 use super::value::Value;
 use super::{Ballot, Slot};
@@ -41,7 +41,7 @@ impl Paxos {
             fx.ignore(Reason("has_no_vote"));
             return self.start_leader_timer(fx.settings.leader_timeout, fx);
         }
-        let by = if switched(fx.settings, Switch::ShareBallots) { 0 } else { self.me.number() };
+        let by = if fx.settings.switches.contains(Switch::ShareBallots) { 0 } else { self.me.number() };
         let ballot = Ballot { number: self.last_ballot_number.max(self.highest_seen.number) + 1, node: by };
         fx.because(rule(if fx.settings.mode == Mode::Multi { 8 } else { 1 }));
         self.cancel_election_timers(fx);
@@ -204,7 +204,7 @@ impl Paxos {
 
     /// P-7: schedules a retry after a randomized, optionally exponential, delay.
     pub(super) fn back_off(&mut self, fx: &mut Fx<'_>) {
-        if switched(fx.settings, Switch::SkipBackoff) {
+        if fx.settings.switches.contains(Switch::SkipBackoff) {
             return self.start_round(fx);
         }
         if self.uses_probes(fx) {
@@ -243,12 +243,12 @@ impl Paxos {
 
 /// P-3: keeps the value with the highest ballot among the reports for each slot.
 fn merge_report(reports: &mut BTreeMap<Slot, Acceptance>, report: &AcceptedSlot, fx: &Fx<'_>) {
-    if switched(fx.settings, Switch::IgnoreReportedValues) {
+    if fx.settings.switches.contains(Switch::IgnoreReportedValues) {
         return;
     }
     let acceptance = Acceptance { ballot: report.ballot, value: report.value };
     let best = reports.entry(report.slot).or_insert(acceptance);
-    let prefer_lowest = switched(fx.settings, Switch::AdoptLowestBallot);
+    let prefer_lowest = fx.settings.switches.contains(Switch::AdoptLowestBallot);
     if if prefer_lowest { acceptance.ballot < best.ballot } else { acceptance.ballot > best.ballot } {
         *best = acceptance;
     }

@@ -151,7 +151,7 @@ impl Settings for PaxosSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             MODE => Value::Choice(self.mode as u8),
             1 => Value::Duration(self.heartbeat),
             2 => Value::Duration(self.leader_timeout),
@@ -172,7 +172,7 @@ impl Settings for PaxosSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (MODE, Value::Choice(0)) => self.mode = Mode::SingleDecree,
             (MODE, Value::Choice(_)) => self.mode = Mode::Multi,
             (1, Value::Duration(duration)) => self.heartbeat = duration,

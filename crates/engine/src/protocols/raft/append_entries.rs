@@ -4,13 +4,13 @@ use super::disk::Record;
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::role::Role;
-use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
 
-/// Sends a successful AppendEntries reply once every write so far is durable (0.2).
+/// Sends a successful AppendEntries reply once every write so far is durable.
 pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: &mut Fx<'_>) {
     let reply = AppendEntriesReply { term, success: true, index, hint_term: 0, round };
     fx.send_after(fx.last_write(), to, Message::AppendEntriesReply(reply));
@@ -18,7 +18,7 @@ pub(super) fn acknowledge(to: ProcessId, term: u64, index: u64, round: u64, fx: 
 
 impl Raft {
     pub(super) fn on_append_entries(&mut self, from: ProcessId, request: AppendEntries, fx: &mut Fx<'_>) {
-        if request.term < self.current_term && !switched(fx.settings, Switch::AcceptStaleAppend) {
+        if request.term < self.current_term && !fx.settings.switches.contains(Switch::AcceptStaleAppend) {
             return self.reject_stale_leader(from, fx);
         }
         if request.term > self.current_term {
@@ -38,7 +38,7 @@ impl Raft {
         let must_reply = fx.settings.pre_vote || fx.settings.check_quorum;
         fx.because(if must_reply { rules::REPLY_TO_STALE_LEADER } else { rules::LOWER_TERM });
         fx.ignore(reason::STALE_TERM);
-        if fx.settings.etcd_rules && !must_reply || switched(fx.settings, Switch::IgnoreStaleLeader) {
+        if fx.settings.etcd_rules && !must_reply || fx.settings.switches.contains(Switch::IgnoreStaleLeader) {
             return;
         }
         let term = self.current_term;
@@ -46,8 +46,7 @@ impl Raft {
         self.send(from, Message::AppendEntriesReply(reply), fx);
     }
 
-    /// Follows the leader of the current term: a candidate steps down, and a follower resets its election timer
-    /// (1.3 c).
+    /// Follows the leader of the current term: a candidate steps down, and a follower resets its election timer.
     fn follow_leader(&mut self, leader: ProcessId, fx: &mut Fx<'_>) {
         self.take_forced_members();
         self.fail_reads_on_leader_change(leader, fx);
@@ -75,7 +74,7 @@ impl Raft {
         if self.is_installing_snapshot() {
             return self.reply_while_installing(from, round, fx);
         }
-        if RULES_CAN_GO && request.is_snapshot {
+        if request.is_snapshot {
             return self.on_install_snapshot(from, request, fx);
         }
         if self.log.term_at(prev_index) != Some(prev_term) {
@@ -87,13 +86,16 @@ impl Raft {
             return self.send(from, Message::AppendEntriesReply(reply), fx);
         }
         let match_index = prev_index + request.entries.len() as u64;
-        let should_append = !request.entries.is_empty() || switched(fx.settings, Switch::AlwaysTruncate);
+        let should_append = !request.entries.is_empty() || fx.settings.switches.contains(Switch::AlwaysTruncate);
         if should_append {
             fx.because(rules::APPEND_ENTRIES);
             self.append_to_log(prev_index, &request.entries, fx);
         }
-        let commit_limit =
-            if switched(fx.settings, Switch::CommitUnmatchedEntries) { self.log.last_index() } else { match_index };
+        let commit_limit = if fx.settings.switches.contains(Switch::CommitUnmatchedEntries) {
+            self.log.last_index()
+        } else {
+            match_index
+        };
         fx.because(rules::FOLLOWER_COMMIT);
         self.update_follower_commit(leader_commit.min(commit_limit), fx);
         self.maybe_compact(rules::FOLLOWER_COMMIT, fx);
@@ -117,7 +119,7 @@ impl Raft {
         }
         let missing = &entries[present..];
         let truncates = self.log.last_index() > keep_up_to
-            && (!missing.is_empty() || switched(fx.settings, Switch::AlwaysTruncate));
+            && (!missing.is_empty() || fx.settings.switches.contains(Switch::AlwaysTruncate));
         if missing.is_empty() && !truncates {
             return;
         }

@@ -1,7 +1,7 @@
 //! Advancing the commit index (R-12 to R-14, Raft 5.3 and 5.4.2).
 
 use super::role::Role;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules;
 use super::server::{Fx, Raft};
 use crate::sim::request::Response;
@@ -19,7 +19,7 @@ impl Raft {
             return;
         };
         let is_current_term = self.log.term_at(index) == Some(self.current_term);
-        if !is_current_term && !switched(fx.settings, Switch::CommitOldTerms) {
+        if !is_current_term && !fx.settings.switches.contains(Switch::CommitOldTerms) {
             return;
         }
         let had_committed_in_term = self.has_committed_in_term();

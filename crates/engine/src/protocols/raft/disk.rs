@@ -1,7 +1,6 @@
 //! Persistent state: term, vote and log (Raft figure 2). A restarted server relearns the commit index.
 
-use super::log::{Command, Entry, FULL_ONLY, Log};
-use super::rule_switches::RULES_CAN_GO;
+use super::log::{Command, Entry, Log};
 use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
@@ -20,7 +19,7 @@ pub enum Record {
     /// Term and vote are written together, because a new term clears the vote.
     Vote { term: u64, vote: Option<ProcessId> },
     /// Truncates the log after `keep_up_to`, appends `entries` and sets the snapshot index.
-    Log { keep_up_to: u64, entries: Vec<Entry>, snapshot_index: [u64; FULL_ONLY] },
+    Log { keep_up_to: u64, entries: Vec<Entry>, snapshot_index: u64 },
 }
 
 impl protocol::Disk for Disk {
@@ -64,13 +63,9 @@ pub(super) fn set_initial_field(
             if terms.windows(2).any(|pair| pair[0] > pair[1]) || terms.first() == Some(&0) {
                 return Err("terms".into());
             }
-            disk.log = if RULES_CAN_GO {
-                replace_entries(&disk.log, &terms)?
-            } else {
-                Log::from_entries(noop_entries(&terms))
-            };
+            disk.log = replace_entries(&disk.log, &terms)?;
         }
-        "snapshot" if RULES_CAN_GO => {
+        "snapshot" => {
             let invalid = || ValidationError::new("snapshot", &[&MAX_SNAPSHOT_INDEX]);
             let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
             let terms: Vec<u64> = disk.log.entries().iter().map(|entry| entry.term).collect();

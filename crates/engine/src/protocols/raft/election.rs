@@ -3,7 +3,7 @@
 use super::log::Command;
 use super::message::{Message, RequestVote};
 use super::role::{Leader, Progress, Role, Votes};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
@@ -61,7 +61,7 @@ impl Raft {
             return self.advance_term(term, fx);
         }
         fx.because(rules::COUNT_REPLY);
-        let is_stale = term < self.current_term && !switched(fx.settings, Switch::CountStaleVotes);
+        let is_stale = term < self.current_term && !fx.settings.switches.contains(Switch::CountStaleVotes);
         if is_stale {
             return fx.ignore(reason::STALE_REPLY);
         }
@@ -69,7 +69,7 @@ impl Raft {
             return fx.ignore(reason::NO_LONGER_CANDIDATE);
         };
         if votes.granted.contains(from) || votes.rejected.contains(from) {
-            if !(granted && switched(fx.settings, Switch::CountDuplicateVotes)) {
+            if !(granted && fx.settings.switches.contains(Switch::CountDuplicateVotes)) {
                 return fx.ignore(reason::ALREADY_COUNTED);
             }
             votes.duplicates = votes.duplicates.saturating_add(1);
@@ -87,10 +87,10 @@ impl Raft {
     pub(super) fn count_votes(&mut self, fx: &mut Fx<'_>) {
         let Role::Candidate { votes } = &self.role else { return };
         let (mut granted, duplicates) = (votes.granted, usize::from(votes.duplicates));
-        if granted.insert(self.me) && !switched(fx.settings, Switch::LeadBeforePersisting) {
+        if granted.insert(self.me) && !fx.settings.switches.contains(Switch::LeadBeforePersisting) {
             return fx.ignore(reason::OWN_VOTE_NOT_DURABLE);
         }
-        let has_won = match switched(fx.settings, Switch::WinByPlurality) {
+        let has_won = match fx.settings.switches.contains(Switch::WinByPlurality) {
             true => granted.len() + duplicates > votes.rejected.len(),
             false => self.is_quorum(granted, duplicates),
         };
@@ -139,7 +139,7 @@ impl Raft {
         if fx.settings.check_quorum {
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
         }
-        if !switched(fx.settings, Switch::SkipNoop) {
+        if !fx.settings.switches.contains(Switch::SkipNoop) {
             self.append_as_leader(Command::Noop, fx);
         }
         self.append_forced_members(fx);

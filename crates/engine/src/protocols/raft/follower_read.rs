@@ -1,10 +1,9 @@
 //! Follower reads: a follower gets a read index from the leader and serves the read once it has committed that index
-//! (R-16d, thesis 6.4; etcd, server/etcdserver/v3_server.go, linearizableReadLoop). Only in the full build.
+//! (R-16d, thesis 6.4; etcd, server/etcdserver/v3_server.go, linearizableReadLoop).
 
-use super::log::FULL_ONLY;
 use super::message::{Message, ReadIndex};
 use super::role::Role;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
@@ -31,7 +30,7 @@ impl Raft {
         if self.leader().is_none() {
             return self.reject_as_follower(id, fx);
         }
-        self.follower_reads.iter_mut().for_each(|reads| reads.push(FollowerRead { id, index: None }));
+        self.follower_reads.push(FollowerRead { id, index: None });
         self.request_read_index(id, fx);
         if !fx.is_running(Timer::ReadIndex) {
             fx.set_timer(Timer::ReadIndex, RETRY_INTERVAL);
@@ -40,10 +39,8 @@ impl Raft {
 
     fn request_read_index(&self, id: RequestId, fx: &mut Fx<'_>) {
         fx.because(rules::FOLLOWER_READ);
-        match (self.leader(), Message::read_index(self.current_term, id, None)) {
-            (Some(leader), Some(request)) => self.send(leader, request, fx),
-            _ => fx.ignore(reason::NO_LEADER_KNOWN),
-        }
+        let Some(leader) = self.leader() else { return fx.ignore(reason::NO_LEADER_KNOWN) };
+        self.send(leader, Message::ReadIndex(ReadIndex { term: self.current_term, request: id, index: None }), fx);
     }
 
     /// Repeats the unanswered ReadIndex requests, since a request or its reply may have been lost.
@@ -59,7 +56,7 @@ impl Raft {
 
     /// The follower reads that are still waiting for the leader's read index.
     fn reads_without_index(&self) -> impl Iterator<Item = RequestId> {
-        self.follower_reads.iter().flatten().filter(|read| read.index.is_none()).map(|read| read.id)
+        self.follower_reads.iter().filter(|read| read.index.is_none()).map(|read| read.id)
     }
 
     /// Handles a ReadIndex request (on the leader) or reply (on a follower).
@@ -72,7 +69,7 @@ impl Raft {
             (None, Role::Leader(leader)) if leader.pending_reads.iter().any(|other| other.id == read.request) => {
                 fx.ignore(reason::DUPLICATE_REQUEST);
             }
-            (None, Role::Leader(_)) => self.start_leader_read(read.request, [from; FULL_ONLY], fx),
+            (None, Role::Leader(_)) => self.start_leader_read(read.request, from, fx),
             (None, _) => fx.ignore(reason::NOT_LEADER),
             (Some(_), _) if read.term < self.current_term => fx.ignore(reason::STALE_REPLY),
             (Some(index), _) => self.set_read_index(read.request, index, fx),
@@ -80,25 +77,24 @@ impl Raft {
     }
 
     fn set_read_index(&mut self, id: RequestId, index: u64, fx: &mut Fx<'_>) {
-        let mut waiting = self.follower_reads.iter_mut().flatten().filter(|read| read.index.is_none());
+        let mut waiting = self.follower_reads.iter_mut().filter(|read| read.index.is_none());
         let Some(read) = waiting.find(|read| read.id == id) else { return fx.ignore(reason::STALE_REPLY) };
         read.index = Some(index);
         if self.reads_without_index().next().is_none() {
             fx.cancel_timer(Timer::ReadIndex);
         }
         self.serve_follower_reads(rules::FOLLOWER_READ, fx);
-        if self.follower_reads.iter().flatten().any(|read| read.id == id) {
+        if self.follower_reads.iter().any(|read| read.id == id) {
             fx.ignore(reason::NOT_YET_APPLIED);
         }
     }
 
     /// Serves the reads whose read index is committed, and therefore applied. Later effects cite `resume_rule`.
     pub(super) fn serve_follower_reads(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
-        let Some(reads) = self.follower_reads.first_mut() else { return };
         let as_of = self.commit_index;
-        let skip_wait = switched(fx.settings, Switch::ReadBeforeApplied);
+        let skip_wait = fx.settings.switches.contains(Switch::ReadBeforeApplied);
         let is_ready = |read: &mut FollowerRead| read.index.is_some_and(|index| index <= as_of || skip_wait);
-        let ready: Vec<FollowerRead> = reads.extract_if(.., is_ready).collect();
+        let ready: Vec<FollowerRead> = self.follower_reads.extract_if(.., is_ready).collect();
         if ready.is_empty() {
             return;
         }
@@ -115,11 +111,11 @@ impl Raft {
         fx.because(rules::FOLLOWER_READ);
         fx.cancel_timer(Timer::ReadIndex);
         self.reads_without_index().for_each(|id| fx.respond(id, Response::Rejected(reason::LEADER_CHANGED)));
-        self.follower_reads.iter_mut().for_each(|reads| reads.retain(|read| read.index.is_some()));
+        self.follower_reads.retain(|read| read.index.is_some());
     }
 
     pub(super) fn inspect_follower_reads(&self, inspection: &mut Inspection) {
-        let waiting = self.follower_reads.iter().flatten().count();
+        let waiting = self.follower_reads.len();
         if waiting > 0 {
             inspection.add_row("reads_pending", DisplayValue::Number(waiting as u64));
         }

@@ -1,15 +1,8 @@
 //! The replicated log.
 
-use super::rule_switches::RULES_CAN_GO;
 use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::membership::Members;
 use crate::sim::request::ShortText;
-
-/// Whether membership changes are compiled in. False in the minimal build.
-pub(super) const DYNAMIC_MEMBERSHIP: bool = RULES_CAN_GO;
-
-/// Array length for state that only the full build has: 1 there, and 0 in the minimal build.
-pub(super) const FULL_ONLY: usize = DYNAMIC_MEMBERSHIP as usize;
 
 /// The payload of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -32,9 +25,9 @@ pub struct Entry {
 pub struct Log {
     entries: Vec<Entry>,
     /// The index of the latest configuration entry, or 0.
-    config_index: [u64; FULL_ONLY],
+    config_index: u64,
     /// The last index that the snapshot covers, or 0.
-    pub(super) snapshot_index: [u64; FULL_ONLY],
+    pub(super) snapshot_index: u64,
 }
 
 impl Log {
@@ -84,23 +77,23 @@ impl Log {
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
         if let Command::Members(_) = entry.command {
-            self.config_index = [self.last_index(); FULL_ONLY];
+            self.config_index = self.last_index();
         }
     }
 
     /// Removes every entry after `index`.
     pub fn truncate(&mut self, index: u64) {
         self.entries.truncate(usize::try_from(index).unwrap_or(usize::MAX));
-        self.snapshot_index = self.snapshot_index.map(|at| at.min(index));
+        self.snapshot_index = self.snapshot_index.min(index);
         if self.config_index() > index {
             // revert to the previous configuration.
-            self.config_index = [self.config_up_to(index).map_or(0, |(at, _)| at); FULL_ONLY];
+            self.config_index = self.config_up_to(index).map_or(0, |(at, _)| at);
         }
     }
 
     /// The last index that the snapshot covers, or 0.
     pub fn snapshot_index(&self) -> u64 {
-        self.snapshot_index.first().copied().unwrap_or(0)
+        self.snapshot_index
     }
 
     /// The snapshot's last included index and term.
@@ -110,12 +103,12 @@ impl Log {
     }
 
     pub(super) fn compact(&mut self, index: u64) {
-        self.snapshot_index = [index; FULL_ONLY];
+        self.snapshot_index = index;
     }
 
     /// The index of the latest configuration entry, or 0.
     pub fn config_index(&self) -> u64 {
-        self.config_index.first().copied().unwrap_or(0)
+        self.config_index
     }
 
     /// The latest configuration entry at or before `index`, with its index.

@@ -1,9 +1,8 @@
-//! Membership changes, one server at a time or by joint consensus (R-26 to R-29, thesis 4). In the minimal build, every
-//! node is always a voter.
+//! Membership changes, one server at a time or by joint consensus (R-26 to R-29, thesis 4).
 
-use super::log::{Command, DYNAMIC_MEMBERSHIP, Log};
+use super::log::{Command, Log};
 use super::role::{Progress, Role, progress_index};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
@@ -35,7 +34,8 @@ impl Membership {
         let voters = NodeSet::up_to(voters);
         let initial = Members { voters, learners: all_members - voters, ..Members::default() };
         // A starting server knows only the entries in its snapshot to be committed.
-        let limit = if switched(settings, Switch::UseCommittedConfig) { log.snapshot_index() } else { u64::MAX };
+        let limit =
+            if settings.switches.contains(Switch::UseCommittedConfig) { log.snapshot_index() } else { u64::MAX };
         let current = log.config_up_to(limit).map_or(initial, |(_, members)| members);
         Membership { initial, current, forced: None, was_forced: false }
     }
@@ -44,29 +44,21 @@ impl Membership {
 impl Raft {
     /// The configuration that this server uses for quorums.
     pub fn members(&self) -> Members {
-        self.membership.first().map_or(Members::all_voters(self.topology), |membership| membership.current)
+        self.membership.current
     }
 
     /// The forced configuration, else the latest one in the log (committed or not), else the initial one.
     pub(super) fn configuration(&self) -> Members {
-        self.forced_members().unwrap_or_else(|| self.configuration_up_to(u64::MAX))
-    }
-
-    fn forced_members(&self) -> Option<Members> {
-        self.membership.first().and_then(|membership| membership.forced)
+        self.membership.forced.unwrap_or_else(|| self.configuration_up_to(u64::MAX))
     }
 
     /// Whether an operator has forced a configuration since this server last started.
     pub(super) fn was_forced(&self) -> bool {
-        self.membership.first().is_some_and(|membership| membership.was_forced)
+        self.membership.was_forced
     }
 
     fn configuration_up_to(&self, index: u64) -> Members {
-        match (self.log.config_up_to(index), self.membership.first()) {
-            (Some((_, members)), _) => members,
-            (None, Some(membership)) => membership.initial,
-            (None, None) => Members::all_voters(self.topology),
-        }
+        self.log.config_up_to(index).map_or(self.membership.initial, |(_, members)| members)
     }
 
     pub(super) fn has_config_entry(&self) -> bool {
@@ -75,9 +67,6 @@ impl Raft {
 
     /// Whether `nodes`, plus `extra` additional votes, form a quorum. Joint consensus requires both majorities.
     pub(super) fn is_quorum(&self, nodes: NodeSet, extra: usize) -> bool {
-        if !DYNAMIC_MEMBERSHIP {
-            return nodes.len() + extra >= self.topology.quorum();
-        }
         let members = self.members();
         let has_majority = |voters: NodeSet| (nodes & voters).len() + extra > voters.len() / 2;
         has_majority(members.voters) && (members.outgoing_voters.is_empty() || has_majority(members.outgoing_voters))
@@ -86,7 +75,7 @@ impl Raft {
     /// Whether this server may start an election. Learners and non-members may not, but a voter that is being removed
     /// may be needed until its removal is committed (thesis 4.2.2).
     pub(super) fn can_campaign(&self) -> bool {
-        if !DYNAMIC_MEMBERSHIP || self.members().may_vote(self.me) {
+        if self.members().may_vote(self.me) {
             return true;
         }
         let config_index = self.log.config_index();
@@ -100,39 +89,33 @@ impl Raft {
 
     pub(super) fn voting_peers(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
         let members = self.members();
-        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || members.may_vote(peer))
+        fx.peers().filter(move |&peer| members.may_vote(peer))
     }
 
     /// The peers that a leader replicates to: all members, and removed servers until their removal is committed.
     pub(super) fn replication_targets(&self, fx: &Fx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
-        let mut targets = NodeSet::default();
-        if DYNAMIC_MEMBERSHIP {
-            let config_index = self.log.config_index();
-            targets = self.configuration().all_nodes();
-            if config_index > self.commit_index {
-                targets = targets | self.configuration_up_to(config_index - 1).all_nodes();
-            }
+        let config_index = self.log.config_index();
+        let mut targets = self.configuration().all_nodes();
+        if config_index > self.commit_index {
+            targets = targets | self.configuration_up_to(config_index - 1).all_nodes();
         }
-        fx.peers().filter(move |&peer| !DYNAMIC_MEMBERSHIP || targets.contains(peer))
+        fx.peers().filter(move |&peer| targets.contains(peer))
     }
 
     /// Recomputes the configuration after the log or commit index changes, and starts or stops the election timer to
     /// match.
     pub(super) fn refresh_membership(&mut self, fx: &mut Fx<'_>) {
-        if !DYNAMIC_MEMBERSHIP {
-            return;
-        }
         let mut current = self.configuration();
-        if switched(fx.settings, Switch::UseCommittedConfig) && self.forced_members().is_none() {
+        if fx.settings.switches.contains(Switch::UseCommittedConfig) && self.membership.forced.is_none() {
             current = self.configuration_up_to(self.commit_index);
         }
-        if switched(fx.settings, Switch::SkipJointConsensus) {
+        if fx.settings.switches.contains(Switch::SkipJointConsensus) {
             current.outgoing_voters = NodeSet::default();
         }
         if !self.has_config_entry() && current == self.members() {
             return;
         }
-        self.membership.iter_mut().for_each(|membership| membership.current = current);
+        self.membership.current = current;
         if !self.can_campaign() {
             fx.cancel_timer(Timer::Election);
         } else if !self.is_leader() && !fx.is_running(Timer::Election) {
@@ -149,8 +132,8 @@ impl Raft {
         if self.is_leader() {
             self.become_follower(None, fx);
         }
-        let forced = Some(Members { voters, ..Members::default() });
-        self.membership.iter_mut().for_each(|membership| (membership.forced, membership.was_forced) = (forced, true));
+        self.membership.forced = Some(Members { voters, ..Members::default() });
+        self.membership.was_forced = true;
         fx.note("members_forced", [0, voters.len() as u64, voters.len() as u64 / 2 + 1]);
         self.refresh_membership(fx);
         self.campaign(true, fx);
@@ -166,11 +149,11 @@ impl Raft {
     /// Clears the forced configuration. Also called on hearing from a leader, which shows that the cluster has
     /// recovered.
     pub(super) fn take_forced_members(&mut self) -> Option<Members> {
-        self.membership.first_mut().and_then(|membership| membership.forced.take())
+        self.membership.forced.take()
     }
 
     /// starts a change only after the previous change and an entry from the current term are committed.
-    pub(super) fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
+    pub(super) fn change_members(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
         if step == MembershipChange::ForceReplace {
             return self.force_members(nodes, fx);
         }
@@ -186,10 +169,10 @@ impl Raft {
         }
         fx.because(rules::ONE_CHANGE_AT_A_TIME);
         let is_changing = self.log.config_index() > self.commit_index || !current.outgoing_voters.is_empty();
-        if is_changing && !switched(fx.settings, Switch::AllowConcurrentChanges) {
+        if is_changing && !fx.settings.switches.contains(Switch::AllowConcurrentChanges) {
             return fx.ignore(reason::CHANGE_NOT_COMMITTED);
         }
-        if !self.has_committed_in_term() && !switched(fx.settings, Switch::ChangeBeforeTermCommit) {
+        if !self.has_committed_in_term() && !fx.settings.switches.contains(Switch::ChangeBeforeTermCommit) {
             return fx.ignore(reason::NO_COMMIT_IN_TERM);
         }
         fx.because(if step == MembershipChange::Replace { rules::JOINT_CONSENSUS } else { rules::LATEST_CONFIG });
@@ -233,7 +216,7 @@ impl Raft {
     /// servers, and steps down if the leader itself is no longer a voter.
     pub(super) fn finish_membership_change(&mut self, old_commit: u64, fx: &mut Fx<'_>) {
         let config_index = self.log.config_index();
-        if !DYNAMIC_MEMBERSHIP || config_index == 0 || config_index > self.commit_index {
+        if config_index == 0 || config_index > self.commit_index {
             return;
         }
         let members = self.configuration();
@@ -257,8 +240,8 @@ impl Raft {
 
     /// The extra count that a removed leader gives itself: 1 if R-28 is disabled, otherwise 0.
     pub(super) fn removed_leader_count(&self, fx: &Fx<'_>) -> usize {
-        let is_removed = DYNAMIC_MEMBERSHIP && !self.members().may_vote(self.me);
-        usize::from(is_removed && switched(fx.settings, Switch::CountRemovedLeader))
+        let is_removed = !self.members().may_vote(self.me);
+        usize::from(is_removed && fx.settings.switches.contains(Switch::CountRemovedLeader))
     }
 }
 

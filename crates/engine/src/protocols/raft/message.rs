@@ -1,12 +1,9 @@
 //! Raft's messages (Raft figure 2; thesis 3.10 and 9.6).
 
-use super::log::{Entry, FULL_ONLY};
-use super::rule_switches::RULES_CAN_GO;
-use crate::protocols::rule_switches::prefix;
+use super::log::Entry;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
 use crate::sim::request::RequestId;
-use std::convert::Infallible;
 
 /// A request for a vote or a pre-vote. In a pre-vote, `term` is the proposed term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -52,8 +49,6 @@ pub struct ReadIndex {
     pub request: RequestId,
     /// The read index in a reply, and `None` in a request.
     pub index: Option<u64>,
-    /// Makes this type uninhabited in the minimal build, so that the code that handles it is compiled out.
-    full_build_only: [Infallible; 1 - FULL_ONLY],
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -91,12 +86,6 @@ pub const READ_INDEX: u8 = 9;
 pub const READ_INDEX_REPLY: u8 = 10;
 
 impl Message {
-    /// Builds a ReadIndex message. Returns `None` in the minimal build, which has no follower reads.
-    pub fn read_index(term: u64, request: RequestId, index: Option<u64>) -> Option<Message> {
-        let full_build_only = <[Infallible; 1 - FULL_ONLY]>::try_from([].as_slice()).ok()?;
-        Some(Message::ReadIndex(ReadIndex { term, request, index, full_build_only }))
-    }
-
     pub fn term(&self) -> u64 {
         match self {
             Message::RequestVote(request) | Message::PreVoteRequest(request) => request.term,
@@ -110,47 +99,44 @@ impl Message {
     }
 }
 
-const ALL_KINDS: [MessageKind; 11] = [
-    MessageKind {
-        id: "vote_request",
-        fields: &["term", "last_index", "last_term", "force"],
-        purposes: &[Purpose::Election, Purpose::Candidacy],
-    },
-    MessageKind {
-        id: "vote",
-        fields: &["term", "granted"],
-        purposes: &[Purpose::Election, Purpose::Vote, Purpose::DurableVote],
-    },
-    MessageKind {
-        id: "pre_vote_request",
-        fields: &["term", "last_index", "last_term"],
-        purposes: &[Purpose::Election, Purpose::Candidacy],
-    },
-    MessageKind { id: "pre_vote", fields: &["term", "granted"], purposes: &[Purpose::Election] },
-    MessageKind {
-        id: "append",
-        fields: &["term", "prev_index", "prev_term", "commit", "entries"],
-        purposes: &[Purpose::Replication],
-    },
-    MessageKind {
-        id: "heartbeat",
-        fields: &["term", "prev_index", "prev_term", "commit"],
-        purposes: &[Purpose::Heartbeat],
-    },
-    MessageKind {
-        id: "append_reply",
-        fields: &["term", "success", "index", "hint_term"],
-        purposes: &[Purpose::Heartbeat],
-    },
-    MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Purpose::Election] },
-    MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Purpose::Replication] },
-    MessageKind { id: "read_index", fields: &["term", "request"], purposes: &[] },
-    MessageKind { id: "read_index_reply", fields: &["term", "request", "index"], purposes: &[] },
-];
-
 impl crate::sim::network::message::Message for Message {
-    /// The minimal build omits the snapshot and ReadIndex kinds.
-    const KINDS: &'static [MessageKind] = if RULES_CAN_GO { &ALL_KINDS } else { &prefix::<MessageKind, 8>(&ALL_KINDS) };
+    const KINDS: &'static [MessageKind] = &[
+        MessageKind {
+            id: "vote_request",
+            fields: &["term", "last_index", "last_term", "force"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind {
+            id: "vote",
+            fields: &["term", "granted"],
+            purposes: &[Purpose::Election, Purpose::Vote, Purpose::DurableVote],
+        },
+        MessageKind {
+            id: "pre_vote_request",
+            fields: &["term", "last_index", "last_term"],
+            purposes: &[Purpose::Election, Purpose::Candidacy],
+        },
+        MessageKind { id: "pre_vote", fields: &["term", "granted"], purposes: &[Purpose::Election] },
+        MessageKind {
+            id: "append",
+            fields: &["term", "prev_index", "prev_term", "commit", "entries"],
+            purposes: &[Purpose::Replication],
+        },
+        MessageKind {
+            id: "heartbeat",
+            fields: &["term", "prev_index", "prev_term", "commit"],
+            purposes: &[Purpose::Heartbeat],
+        },
+        MessageKind {
+            id: "append_reply",
+            fields: &["term", "success", "index", "hint_term"],
+            purposes: &[Purpose::Heartbeat],
+        },
+        MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Purpose::Election] },
+        MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Purpose::Replication] },
+        MessageKind { id: "read_index", fields: &["term", "request"], purposes: &[] },
+        MessageKind { id: "read_index_reply", fields: &["term", "request", "index"], purposes: &[] },
+    ];
 
     fn kind(&self) -> u8 {
         match self {
@@ -158,7 +144,7 @@ impl crate::sim::network::message::Message for Message {
             Message::RequestVoteReply { .. } => REQUEST_VOTE_REPLY,
             Message::PreVoteRequest(_) => PRE_VOTE_REQUEST,
             Message::PreVoteReply { .. } => PRE_VOTE_REPLY,
-            Message::AppendEntries(request) if RULES_CAN_GO && request.is_snapshot => INSTALL_SNAPSHOT,
+            Message::AppendEntries(request) if request.is_snapshot => INSTALL_SNAPSHOT,
             Message::AppendEntries(request) if request.entries.is_empty() => HEARTBEAT,
             Message::AppendEntries(_) => APPEND_ENTRIES,
             Message::AppendEntriesReply(_) => APPEND_ENTRIES_REPLY,
@@ -196,9 +182,7 @@ impl crate::sim::network::message::Message for Message {
             Message::RequestVoteReply { term, granted } | Message::PreVoteReply { term, granted } => {
                 [term, u64::from(granted), ABSENT, ABSENT, ABSENT]
             }
-            Message::AppendEntries(ref a) if RULES_CAN_GO && a.is_snapshot => {
-                [a.term, a.prev_index, a.prev_term, ABSENT, ABSENT]
-            }
+            Message::AppendEntries(ref a) if a.is_snapshot => [a.term, a.prev_index, a.prev_term, ABSENT, ABSENT],
             Message::AppendEntries(ref a) => {
                 [a.term, a.prev_index, a.prev_term, a.leader_commit, a.entries.len() as u64]
             }

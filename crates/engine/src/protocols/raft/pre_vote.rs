@@ -3,7 +3,7 @@
 
 use super::message::{Message, RequestVote};
 use super::role::{Role, Votes};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
@@ -28,7 +28,7 @@ impl Raft {
     pub(super) fn on_pre_vote_request(&mut self, from: ProcessId, request: RequestVote, fx: &mut Fx<'_>) {
         if request.term < self.current_term {
             fx.because(rules::REJECT_PRE_VOTE);
-            if switched(fx.settings, Switch::IgnoreStalePreVote) {
+            if fx.settings.switches.contains(Switch::IgnoreStalePreVote) {
                 return fx.ignore(reason::STALE_TERM);
             }
             // reply, so that the sender can catch up to this term.

@@ -1,7 +1,6 @@
 //! Election priorities, as in raft-rs (R-5b; src/raft.rs, step).
 
 use super::message::RequestVote;
-use super::rule_switches::RULES_CAN_GO;
 use super::server::{Fx, Raft};
 use crate::sim::rule::{Reason, Rule};
 
@@ -11,7 +10,7 @@ impl Raft {
     /// R-5b: rejects a lower-priority candidate unless its log is longer. This also applies to the target of a
     /// leadership transfer.
     pub(super) fn priority_rejection(&self, request: &RequestVote, fx: &mut Fx<'_>) -> Option<Reason> {
-        if !RULES_CAN_GO || request.priority >= fx.settings.priority || request.last_index > self.log.last_index() {
+        if request.priority >= fx.settings.priority || request.last_index > self.log.last_index() {
             return None;
         }
         fx.because(PRIORITY);

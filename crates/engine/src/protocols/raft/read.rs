@@ -1,9 +1,8 @@
 //! Reads that bypass the log: ReadIndex (R-16, thesis 6.4), lease reads (6.4.1) and local reads.
 
-use super::log::FULL_ONLY;
-use super::message::Message;
+use super::message::{Message, ReadIndex};
 use super::role::{PendingRead, Role};
-use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::settings::Settings;
@@ -35,14 +34,10 @@ impl ReadMode {
     }
 }
 
-fn read_mode(settings: &Settings) -> ReadMode {
-    if RULES_CAN_GO { settings.read_mode } else { ReadMode::ReadIndex }
-}
-
 /// Whether reads use a lease and therefore rely on leader stickiness. If so, etcd's library doesn't let a follower
 /// forget its leader (etcd-io/raft, raft.go, MsgForgetLeader).
 pub(super) fn uses_lease_reads(settings: &Settings) -> bool {
-    read_mode(settings) == ReadMode::Lease
+    settings.read_mode == ReadMode::Lease
 }
 
 /// The lease duration, measured from sending a heartbeat: the leader stickiness period minus one tick or 10%,
@@ -56,13 +51,13 @@ fn lease_duration(settings: &Settings) -> Micros {
 /// Warns about lease reads without CheckQuorum, where voters can elect a new leader during a lease. etcd's library
 /// rejects this.
 pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
-    let is_unsafe = |settings: &Settings| read_mode(settings) == ReadMode::Lease && !settings.check_quorum;
+    let is_unsafe = |settings: &Settings| settings.read_mode == ReadMode::Lease && !settings.check_quorum;
     nodes.iter().any(is_unsafe).then_some("lease_without_loyalty")
 }
 
 /// Suspends the stale read invariant if the read mode doesn't guarantee it.
 pub(super) fn suspend_if_not_guaranteed(settings: &Settings, invariant: usize, verdicts: &mut Verdicts) {
-    match read_mode(settings) {
+    match settings.read_mode {
         ReadMode::ReadIndex => {}
         ReadMode::Lease => verdicts.suspend(invariant, "reads_trust_clocks"),
         ReadMode::Local => verdicts.suspend(invariant, "reads_ask_nobody"),
@@ -73,31 +68,31 @@ impl Raft {
     /// a read requires a commit in the current term, then a quorum's replies to a round that began after the
     /// request.
     pub(super) fn on_read(&mut self, id: RequestId, fx: &mut Fx<'_>) {
-        if read_mode(fx.settings) == ReadMode::Local {
+        if fx.settings.read_mode == ReadMode::Local {
             fx.because(LOCAL_READ);
             return fx.respond(id, Response::Read { as_of: self.commit_index });
         }
         if !self.is_leader() {
-            return if RULES_CAN_GO && fx.settings.follower_reads {
+            return if fx.settings.follower_reads {
                 self.start_follower_read(id, fx)
             } else {
                 self.reject_as_follower(id, fx)
             };
         }
-        self.start_leader_read(id, [fx.me; FULL_ONLY], fx);
+        self.start_leader_read(id, fx.me, fx);
     }
 
     /// Starts a read on the leader, for one of its own clients or on behalf of a follower.
-    pub(super) fn start_leader_read(&mut self, id: RequestId, origin: [ProcessId; FULL_ONLY], fx: &mut Fx<'_>) {
+    pub(super) fn start_leader_read(&mut self, id: RequestId, origin: ProcessId, fx: &mut Fx<'_>) {
         fx.because(rules::READ);
         let index = self.commit_index;
-        let can_start = self.has_committed_in_term() || switched(fx.settings, Switch::SkipNoop);
+        let can_start = self.has_committed_in_term() || fx.settings.switches.contains(Switch::SkipNoop);
         let Role::Leader(leader) = &mut self.role else { return };
         if !can_start {
             leader.pending_reads.push_back(PendingRead { id, round: None, index, origin });
             return fx.ignore(reason::NO_COMMIT_IN_TERM);
         }
-        if read_mode(fx.settings) == ReadMode::Lease && self.has_lease(fx) {
+        if fx.settings.read_mode == ReadMode::Lease && self.has_lease(fx) {
             fx.because(LEASE_READ);
             return self.respond_to_read(PendingRead { id, round: None, index, origin }, fx);
         }
@@ -149,20 +144,17 @@ impl Raft {
     }
 
     fn respond_to_read(&self, read: PendingRead, fx: &mut Fx<'_>) {
-        let Some(follower) = read.follower(self.me) else {
+        if read.origin == self.me {
             // Entries are applied as soon as they commit, so the state includes the read index.
             return fx.respond(read.id, Response::Read { as_of: read.index.max(self.commit_index) });
-        };
-        if let Some(message) = Message::read_index(self.current_term, read.id, Some(read.index)) {
-            self.send(follower, message, fx);
         }
+        let reply = ReadIndex { term: self.current_term, request: read.id, index: Some(read.index) };
+        self.send(read.origin, Message::ReadIndex(reply), fx);
     }
-}
 
-impl Raft {
     /// R-16b: with lease reads, a round's number is its start time, so a reply shows when the request was sent.
     pub(super) fn start_lease_round(&mut self, fx: &Fx<'_>) {
-        if read_mode(fx.settings) == ReadMode::Lease
+        if fx.settings.read_mode == ReadMode::Lease
             && let Role::Leader(leader) = &mut self.role
         {
             leader.round = leader.round.max(fx.now);

@@ -1,6 +1,5 @@
 //! Server roles and the state that belongs to each.
 
-use super::log::FULL_ONLY;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
@@ -113,14 +112,7 @@ pub struct PendingRead {
     /// The read index: the commit index when the round began. The read must reflect every entry up to it.
     pub index: u64,
     /// The server that received the client's request, which may be a follower (R-16d).
-    pub origin: [ProcessId; FULL_ONLY],
-}
-
-impl PendingRead {
-    /// The follower that is waiting for the read index, or `None` if the read came from the leader's own client.
-    pub(super) fn follower(&self, me: ProcessId) -> Option<ProcessId> {
-        self.origin.first().copied().filter(|&origin| origin != me)
-    }
+    pub origin: ProcessId,
 }
 
 /// The index of `node` in `Leader::progress`.

@@ -3,11 +3,11 @@
 use super::disk::{self, Disk};
 use super::follower_read::FollowerRead;
 use super::invariants::Invariants;
-use super::log::{DYNAMIC_MEMBERSHIP, FULL_ONLY, Log};
+use super::log::Log;
 use super::membership::Membership;
 use super::message::Message;
 use super::role::Role;
-use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::settings::Settings;
 use super::snapshot::PendingSnapshot;
@@ -16,7 +16,7 @@ use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
-use crate::sim::cluster::term_and_role::{Role as Belief, RoleState, Term};
+use crate::sim::cluster::term_and_role::{self, RoleState, Term};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
@@ -54,11 +54,11 @@ pub struct Raft {
     /// Disk writes in progress, in the order in which they will complete.
     pub(super) unsaved_writes: VecDeque<UnsavedWrite>,
     /// This server's view of the cluster configuration.
-    pub(super) membership: [Membership; FULL_ONLY],
+    pub(super) membership: Membership,
     /// The snapshot that is being installed.
-    pub(super) pending_snapshot: [Option<PendingSnapshot>; FULL_ONLY],
+    pub(super) pending_snapshot: Option<PendingSnapshot>,
     /// Client reads that this server is serving as a follower, oldest first.
-    pub(super) follower_reads: [Vec<FollowerRead>; FULL_ONLY],
+    pub(super) follower_reads: Vec<FollowerRead>,
 }
 
 impl Raft {
@@ -93,8 +93,7 @@ impl Protocol for Raft {
     type Disk = Disk;
     type Checker = Invariants;
 
-    const RECORDS_READ_VALUES: bool = RULES_CAN_GO;
-    const SUPPORTS_MEMBERSHIP_CHANGES: bool = DYNAMIC_MEMBERSHIP;
+    const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
     const SUPPORTS_MEMBER_REMOVAL: bool = true;
 
     fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
@@ -116,9 +115,7 @@ impl Protocol for Raft {
     }
 
     fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
-        if RULES_CAN_GO {
-            disk::reconcile_snapshots(disks);
-        }
+        disk::reconcile_snapshots(disks);
     }
 
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Raft {
@@ -134,19 +131,22 @@ impl Protocol for Raft {
             randomized_timeout: 0,
             durable_index: disk.log.last_index(),
             unsaved_writes: VecDeque::new(),
-            membership: [Membership::new(fx.settings, fx.topology, &disk.log); FULL_ONLY],
-            pending_snapshot: [const { None }; FULL_ONLY],
-            follower_reads: [const { Vec::new() }; FULL_ONLY],
+            membership: Membership::new(fx.settings, fx.topology, &disk.log),
+            pending_snapshot: None,
+            follower_reads: Vec::new(),
         };
         raft.start_first_election_timer(fx);
         raft
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, fx: &mut Fx<'_>) {
-        if self.is_leader() && message.term() > self.current_term && switched(fx.settings, Switch::IgnoreHigherTerm) {
+        if self.is_leader()
+            && message.term() > self.current_term
+            && fx.settings.switches.contains(Switch::IgnoreHigherTerm)
+        {
             return fx.ignore(reason::ALREADY_LEADER);
         }
-        if self.is_installing_snapshot() && switched(fx.settings, Switch::IgnoreMessagesDuringInstall) {
+        if self.is_installing_snapshot() && fx.settings.switches.contains(Switch::IgnoreMessagesDuringInstall) {
             return fx.ignore(reason::INSTALLING_SNAPSHOT);
         }
         match message {
@@ -200,11 +200,11 @@ impl Protocol for Raft {
     }
 
     fn on_membership_change(&mut self, step: MembershipChange, nodes: NodeSet, fx: &mut Fx<'_>) {
-        self.on_membership_change(step, nodes, fx);
+        self.change_members(step, nodes, fx);
     }
 
     fn members(&self) -> Option<Members> {
-        DYNAMIC_MEMBERSHIP.then(|| self.configuration())
+        Some(self.configuration())
     }
 
     fn digest_at(&self, index: u64) -> Option<WriteDigest> {
@@ -217,11 +217,11 @@ impl Protocol for Raft {
 
     fn role_state(&self) -> RoleState {
         let (role, title) = match self.role {
-            Role::Follower { .. } if !self.can_campaign() => (Belief::Follower, self.non_voter_title()),
-            Role::Follower { .. } => (Belief::Follower, "follower"),
-            Role::PreCandidate { .. } => (Belief::Candidate, "pre_candidate"),
-            Role::Candidate { .. } => (Belief::Candidate, "candidate"),
-            Role::Leader(_) => (Belief::Leader, "leader"),
+            Role::Follower { .. } if !self.can_campaign() => (term_and_role::Role::Follower, self.non_voter_title()),
+            Role::Follower { .. } => (term_and_role::Role::Follower, "follower"),
+            Role::PreCandidate { .. } => (term_and_role::Role::Candidate, "pre_candidate"),
+            Role::Candidate { .. } => (term_and_role::Role::Candidate, "candidate"),
+            Role::Leader(_) => (term_and_role::Role::Leader, "leader"),
         };
         let term = Term::new(self.current_term);
         let token = self.has_committed_in_term().then_some(term);
@@ -247,7 +247,7 @@ impl Raft {
         if let Role::Candidate { votes } = &mut self.role {
             let replies = votes.granted.len() + votes.rejected.len();
             votes.granted.insert(me);
-            if replies == 0 && !self.is_quorum(me.into(), 0) && !switched(fx.settings, Switch::WinByPlurality) {
+            if replies == 0 && !self.is_quorum(me.into(), 0) && !fx.settings.switches.contains(Switch::WinByPlurality) {
                 // No replies have arrived yet, so there is nothing to count.
                 return;
             }

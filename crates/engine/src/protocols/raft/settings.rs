@@ -1,8 +1,7 @@
 //! Raft's settings, with their keys and valid ranges.
 
 use super::read::ReadMode;
-use super::rule_switches::{RULES_CAN_GO, Switches};
-use crate::protocols::rule_switches::prefix;
+use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Value};
 use crate::sim::time::{HOUR, MILLISECOND, Micros};
 
@@ -101,33 +100,7 @@ impl Default for Settings {
     }
 }
 
-/// The number of settings. The minimal build has only the first `MINIMAL_FIELD_COUNT`.
-const FIELD_COUNT: usize = 19;
-const MINIMAL_FIELD_COUNT: usize = 12;
-
-const ALL_FIELDS: [Field; FIELD_COUNT] = [
-    Field { key: 0, id: "election_timeout", kind: FieldKind::Range { low: MILLISECOND, high: 24 * HOUR } },
-    Field { key: 1, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 24 * HOUR } },
-    Field { key: 2, id: "tick", kind: FieldKind::Duration { low: 0, high: HOUR } },
-    Field { key: 3, id: "pre_vote", kind: FieldKind::Bool },
-    Field { key: 4, id: "check_quorum", kind: FieldKind::Bool },
-    Field { key: 5, id: "reset_on_step_down", kind: FieldKind::Bool },
-    Field { key: 6, id: "refused_by_quorum_steps_back", kind: FieldKind::Bool },
-    Field { key: 7, id: "write_before_asking", kind: FieldKind::Bool },
-    Field { key: 8, id: "tick_phase", kind: FieldKind::Duration { low: 0, high: HOUR } },
-    Field { key: 9, id: "tell_commits_at_once", kind: FieldKind::Bool },
-    Field { key: 10, id: "etcd_rules", kind: FieldKind::Bool },
-    Field { key: 11, id: "etcd_server", kind: FieldKind::Bool },
-    Field { key: READS, id: "reads", kind: FieldKind::Choice(ReadMode::IDS) },
-    Field { key: FOLLOWER_READS, id: "follower_reads", kind: FieldKind::Bool },
-    Field { key: 13, id: "priority", kind: FieldKind::Count { low: 0, high: 1_000 } },
-    Field { key: MEMBERS, id: "members", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
-    Field { key: LEARNERS, id: "learners", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
-    Field { key: SNAPSHOT_EVERY, id: "snapshot_every", kind: FieldKind::Count { low: 0, high: 1_000_000 } },
-    Field { key: SNAPSHOT_TIME, id: "snapshot_time", kind: FieldKind::Duration { low: 0, high: HOUR } },
-];
-
-/// Keys of the settings that built-in scenarios use. They are defined in both builds.
+/// Keys of the settings that built-in scenarios use.
 pub const READS: u8 = 12;
 pub const MEMBERS: u8 = 14;
 pub const LEARNERS: u8 = 15;
@@ -139,8 +112,27 @@ const MAX_MEMBERS: u64 = 25;
 
 impl crate::sim::config::settings::Settings for Settings {
     const SWITCHES: &'static [DisableableRule] = Switches::ALL;
-    const FIELDS: &'static [Field] =
-        if RULES_CAN_GO { &ALL_FIELDS } else { &prefix::<Field, MINIMAL_FIELD_COUNT>(&ALL_FIELDS) };
+    const FIELDS: &'static [Field] = &[
+        Field { key: 0, id: "election_timeout", kind: FieldKind::Range { low: MILLISECOND, high: 24 * HOUR } },
+        Field { key: 1, id: "heartbeat", kind: FieldKind::Duration { low: MILLISECOND, high: 24 * HOUR } },
+        Field { key: 2, id: "tick", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 3, id: "pre_vote", kind: FieldKind::Bool },
+        Field { key: 4, id: "check_quorum", kind: FieldKind::Bool },
+        Field { key: 5, id: "reset_on_step_down", kind: FieldKind::Bool },
+        Field { key: 6, id: "refused_by_quorum_steps_back", kind: FieldKind::Bool },
+        Field { key: 7, id: "write_before_asking", kind: FieldKind::Bool },
+        Field { key: 8, id: "tick_phase", kind: FieldKind::Duration { low: 0, high: HOUR } },
+        Field { key: 9, id: "tell_commits_at_once", kind: FieldKind::Bool },
+        Field { key: 10, id: "etcd_rules", kind: FieldKind::Bool },
+        Field { key: 11, id: "etcd_server", kind: FieldKind::Bool },
+        Field { key: READS, id: "reads", kind: FieldKind::Choice(ReadMode::IDS) },
+        Field { key: FOLLOWER_READS, id: "follower_reads", kind: FieldKind::Bool },
+        Field { key: 13, id: "priority", kind: FieldKind::Count { low: 0, high: 1_000 } },
+        Field { key: MEMBERS, id: "members", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
+        Field { key: LEARNERS, id: "learners", kind: FieldKind::Count { low: 0, high: MAX_MEMBERS } },
+        Field { key: SNAPSHOT_EVERY, id: "snapshot_every", kind: FieldKind::Count { low: 0, high: 1_000_000 } },
+        Field { key: SNAPSHOT_TIME, id: "snapshot_time", kind: FieldKind::Duration { low: 0, high: HOUR } },
+    ];
     const PRESETS: &'static [(&'static str, fn() -> Self)] = &[
         ("paper", Settings::paper),
         ("etcd", Settings::etcd),
@@ -152,7 +144,7 @@ impl crate::sim::config::settings::Settings for Settings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => {
                 let (low, high) = self.timeout_override.unwrap_or(self.election_timeout);
                 Value::Range(low, high)
@@ -167,20 +159,20 @@ impl crate::sim::config::settings::Settings for Settings {
             8 => Value::Duration(self.tick_phase),
             9 => Value::Bool(self.broadcast_commit),
             10 => Value::Bool(self.etcd_rules),
-            12 if RULES_CAN_GO => Value::Choice(self.read_mode as u8),
-            13 if RULES_CAN_GO => Value::Count(self.priority),
-            MEMBERS if RULES_CAN_GO => Value::Count(self.members.into()),
-            LEARNERS if RULES_CAN_GO => Value::Count(self.learners.into()),
-            SNAPSHOT_EVERY if RULES_CAN_GO => Value::Count(self.snapshot_every),
-            SNAPSHOT_TIME if RULES_CAN_GO => Value::Duration(self.snapshot_time),
-            FOLLOWER_READS if RULES_CAN_GO => Value::Bool(self.follower_reads),
+            READS => Value::Choice(self.read_mode as u8),
+            13 => Value::Count(self.priority),
+            MEMBERS => Value::Count(self.members.into()),
+            LEARNERS => Value::Count(self.learners.into()),
+            SNAPSHOT_EVERY => Value::Count(self.snapshot_every),
+            SNAPSHOT_TIME => Value::Duration(self.snapshot_time),
+            FOLLOWER_READS => Value::Bool(self.follower_reads),
             _ => Value::Bool(self.etcd_server),
         }
     }
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Range(low, high)) => (self.election_timeout, self.timeout_override) = ((low, high), None),
             (1, Value::Duration(duration)) => self.heartbeat = duration,
             (2, Value::Duration(duration)) => self.tick = duration,
@@ -193,13 +185,13 @@ impl crate::sim::config::settings::Settings for Settings {
             (9, Value::Bool(on)) => self.broadcast_commit = on,
             (10, Value::Bool(on)) => self.etcd_rules = on,
             (11, Value::Bool(on)) => self.etcd_server = on,
-            (12, Value::Choice(choice)) if RULES_CAN_GO => self.read_mode = ReadMode::from_index(choice),
-            (13, Value::Count(count)) if RULES_CAN_GO => self.priority = count,
-            (MEMBERS, Value::Count(count)) if RULES_CAN_GO => self.members = count as u8,
-            (LEARNERS, Value::Count(count)) if RULES_CAN_GO => self.learners = count as u8,
-            (SNAPSHOT_EVERY, Value::Count(count)) if RULES_CAN_GO => self.snapshot_every = count,
-            (SNAPSHOT_TIME, Value::Duration(duration)) if RULES_CAN_GO => self.snapshot_time = duration,
-            (FOLLOWER_READS, Value::Bool(on)) if RULES_CAN_GO => self.follower_reads = on,
+            (READS, Value::Choice(choice)) => self.read_mode = ReadMode::from_index(choice),
+            (13, Value::Count(count)) => self.priority = count,
+            (MEMBERS, Value::Count(count)) => self.members = count as u8,
+            (LEARNERS, Value::Count(count)) => self.learners = count as u8,
+            (SNAPSHOT_EVERY, Value::Count(count)) => self.snapshot_every = count,
+            (SNAPSHOT_TIME, Value::Duration(duration)) => self.snapshot_time = duration,
+            (FOLLOWER_READS, Value::Bool(on)) => self.follower_reads = on,
             _ => {}
         }
     }

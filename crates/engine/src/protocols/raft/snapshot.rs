@@ -1,11 +1,11 @@
 //! Log compaction and InstallSnapshot (R-30, R-31, Raft 7). Compacted entries stay in the log for the invariant
-//! checker, but are no longer replicated individually or shown. Only in the full build.
+//! checker, but are no longer replicated individually or shown.
 
 use super::append_entries::acknowledge;
 use super::disk::Record;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::role::Role;
-use super::rule_switches::{RULES_CAN_GO, Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
@@ -22,8 +22,9 @@ pub(super) struct PendingSnapshot {
 impl Raft {
     /// takes a snapshot if enough entries were committed since the last one. Later effects cite `resume_rule`.
     pub(super) fn maybe_compact(&mut self, resume_rule: Rule, fx: &mut Fx<'_>) {
-        let threshold = if RULES_CAN_GO { fx.settings.snapshot_every } else { 0 };
-        let limit = if switched(fx.settings, Switch::CompactUncommitted) { u64::MAX } else { self.commit_index };
+        let threshold = fx.settings.snapshot_every;
+        let limit =
+            if fx.settings.switches.contains(Switch::CompactUncommitted) { u64::MAX } else { self.commit_index };
         let index = limit.min(self.durable_index);
         if threshold == 0 || index < self.log.snapshot_index().saturating_add(threshold) {
             return;
@@ -60,16 +61,13 @@ impl Raft {
 
     /// Whether a snapshot from the current term is being installed. One from an earlier term is never completed.
     pub(super) fn is_installing_snapshot(&self) -> bool {
-        let is_current = |pending: &Option<PendingSnapshot>| {
-            pending.as_ref().is_some_and(|pending| pending.snapshot.term == self.current_term)
-        };
-        self.pending_snapshot.first().is_some_and(is_current)
+        self.pending_snapshot.as_ref().is_some_and(|pending| pending.snapshot.term == self.current_term)
     }
 
     /// The last index of the snapshot that is being installed.
     pub(super) fn pending_snapshot_index(&self) -> Option<u64> {
-        let pending = self.pending_snapshot.first().filter(|_| self.is_installing_snapshot())?;
-        pending.as_ref().map(|pending| pending.snapshot.prev_index)
+        let pending = self.pending_snapshot.as_ref().filter(|_| self.is_installing_snapshot())?;
+        Some(pending.snapshot.prev_index)
     }
 
     /// while installing a snapshot, a server accepts no entries but still replies to the leader with its
@@ -93,9 +91,7 @@ impl Raft {
             return self.report_progress(from, snapshot.round, fx);
         }
         fx.note("loads_snapshot", [snapshot.prev_index, snapshot.prev_term, 0]);
-        if let Some(pending) = self.pending_snapshot.first_mut() {
-            *pending = Some(PendingSnapshot { from, snapshot });
-        }
+        self.pending_snapshot = Some(PendingSnapshot { from, snapshot });
         match fx.settings.snapshot_time {
             0 => self.finish_snapshot_install(fx),
             duration => fx.set_timer(Timer::Snapshot, duration),
@@ -104,7 +100,7 @@ impl Raft {
 
     /// Replaces the log up to the snapshot's last entry and acknowledges the snapshot.
     pub(super) fn finish_snapshot_install(&mut self, fx: &mut Fx<'_>) {
-        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.first_mut().and_then(Option::take) else {
+        let Some(PendingSnapshot { from, snapshot }) = self.pending_snapshot.take() else {
             return;
         };
         fx.because(rules::INSTALL_SNAPSHOT);

@@ -2,7 +2,7 @@
 
 use super::disk::Record;
 use super::role::Role;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft, UnsavedWrite};
 use super::timer::Timer;
@@ -27,7 +27,7 @@ impl Raft {
         self.current_term = term;
         self.voted_for = None;
         self.become_follower(None, fx);
-        if switched(fx.settings, Switch::AlwaysResetTimer) {
+        if fx.settings.switches.contains(Switch::AlwaysResetTimer) {
             self.restart_election_timer(fx);
         }
     }

@@ -1,7 +1,5 @@
 //! A Raft server's timers.
 
-use super::rule_switches::RULES_CAN_GO;
-use crate::protocols::rule_switches::prefix;
 use crate::sim::protocol;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -32,10 +30,9 @@ const ALL: [Timer; 7] = [
     Timer::ReadIndex,
 ];
 
-const NAMES: [&str; 7] = ["election", "heartbeat", "heard", "quorum_check", "transfer", "snapshot", "read_index"];
-
 impl protocol::Timer for Timer {
-    const NAMES: &'static [&'static str] = if RULES_CAN_GO { &NAMES } else { &prefix::<&str, 5>(&NAMES) };
+    const NAMES: &'static [&'static str] =
+        &["election", "heartbeat", "heard", "quorum_check", "transfer", "snapshot", "read_index"];
     const ROUTINE: &'static [&'static str] = &["heartbeat"];
 
     fn number(self) -> u8 {

@@ -1,9 +1,8 @@
 //! Leadership transfer (R-24, R-25, thesis 3.10).
 
-use super::log::DYNAMIC_MEMBERSHIP;
 use super::message::Message;
 use super::role::{Role, progress_index};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
@@ -15,9 +14,8 @@ impl Raft {
         fx.because(rules::TRANSFER);
         let target = target.or_else(|| self.best_transfer_target(fx));
         let (me, members) = (self.me, self.members());
-        let is_voter = |target| !DYNAMIC_MEMBERSHIP || members.may_vote(target);
         let Role::Leader(leader) = &mut self.role else { return fx.ignore(reason::NOT_LEADER) };
-        let Some(target) = target.filter(|&target| target.is_node() && is_voter(target)) else {
+        let Some(target) = target.filter(|&target| target.is_node() && members.may_vote(target)) else {
             return fx.ignore(reason::NOT_A_VOTER);
         };
         if target == me {
@@ -83,6 +81,6 @@ impl Raft {
         if !self.can_campaign() {
             return fx.ignore(reason::NOT_A_VOTER);
         }
-        self.campaign(!switched(fx.settings, Switch::OmitTransferFlag), fx);
+        self.campaign(!fx.settings.switches.contains(Switch::OmitTransferFlag), fx);
     }
 }

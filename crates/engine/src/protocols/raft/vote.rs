@@ -2,7 +2,7 @@
 
 use super::message::{Message, RequestVote};
 use super::role::Role;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use crate::sim::cluster::process_id::ProcessId;
@@ -30,7 +30,7 @@ impl Raft {
             if is_new_term {
                 self.persist_vote(fx);
             }
-            if switched(fx.settings, Switch::AlwaysResetTimer) && !self.is_leader() {
+            if fx.settings.switches.contains(Switch::AlwaysResetTimer) && !self.is_leader() {
                 self.restart_election_timer(fx);
             }
             return self.reject_vote(from, reason, fx);
@@ -47,10 +47,10 @@ impl Raft {
         if self.is_vote_closed(fx) {
             return Some(reason::HAS_LIVE_LEADER);
         }
-        if switched(fx.settings, Switch::SkipLogCheck) {
+        if fx.settings.switches.contains(Switch::SkipLogCheck) {
             return None;
         }
-        if switched(fx.settings, Switch::CompareLengthOnly) {
+        if fx.settings.switches.contains(Switch::CompareLengthOnly) {
             return (request.last_index < self.log.last_index()).then_some(reason::LOG_NOT_UP_TO_DATE);
         }
         let up_to_date = self.log.is_no_newer_than(request.last_term, request.last_index);
@@ -64,14 +64,14 @@ impl Raft {
         let grant = Message::RequestVoteReply { term: self.current_term, granted: true };
         // Granting a vote resets the election timer, which gives the candidate time to win.
         self.extend_election_timer(fx);
-        if switched(fx.settings, Switch::ForgetVote) {
+        if fx.settings.switches.contains(Switch::ForgetVote) {
             return fx.send(candidate, grant);
         }
         fx.because(rules::PERSIST_VOTE);
         if is_new_term || is_first_vote {
             self.persist_vote(fx);
         }
-        if switched(fx.settings, Switch::VoteBeforePersisting) {
+        if fx.settings.switches.contains(Switch::VoteBeforePersisting) {
             return fx.send(candidate, grant);
         }
         fx.send_after(fx.last_write(), candidate, grant);

@@ -2,7 +2,7 @@
 
 use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 
@@ -47,7 +47,7 @@ impl Ring {
     }
 
     fn forward_including_skipped(&mut self, message: RingMessage, fx: &mut Fx<'_>) {
-        if !switched(fx.settings, Switch::NeverRetrySkipped) {
+        if !fx.settings.switches.contains(Switch::NeverRetrySkipped) {
             let skipped_nodes = self.successors().take_while(|&node| self.is_skipped(node));
             for skipped in skipped_nodes.collect::<Vec<ProcessId>>() {
                 fx.send(skipped, message);

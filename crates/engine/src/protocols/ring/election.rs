@@ -2,7 +2,7 @@
 
 use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
 
@@ -18,7 +18,7 @@ impl Ring {
 
     /// Starts a new election after the current one timed out without a result (C-9).
     pub(super) fn restart_election(&mut self, fx: &mut Fx<'_>) {
-        if switched(fx.settings, Switch::SkipElectionRestart) {
+        if fx.settings.switches.contains(Switch::SkipElectionRestart) {
             return;
         }
         fx.because(rule(9));
@@ -38,11 +38,11 @@ impl Ring {
             fx.because(rule(5));
             return if is_participant { self.become_leader(fx) } else { fx.ignore(Reason("takes_no_part")) };
         }
-        if hops >= self.node_count && !switched(fx.settings, Switch::SkipHopLimit) {
+        if hops >= self.node_count && !fx.settings.switches.contains(Switch::SkipHopLimit) {
             fx.because(rule(9));
             return fx.ignore(Reason("went_all_round"));
         }
-        if candidate > self.me || switched(fx.settings, Switch::SkipIdReplacement) && !is_participant {
+        if candidate > self.me || fx.settings.switches.contains(Switch::SkipIdReplacement) && !is_participant {
             fx.because(rule(2));
             self.become_participant(fx);
             return self.forward(RingMessage::Election { candidate, hops }.next_hop(), fx);
@@ -52,7 +52,7 @@ impl Ring {
             return self.send_own_id(fx);
         }
         fx.because(rule(4));
-        if switched(fx.settings, Switch::ForwardLowerIds) {
+        if fx.settings.switches.contains(Switch::ForwardLowerIds) {
             return self.forward(RingMessage::Election { candidate, hops }.next_hop(), fx);
         }
         fx.ignore(Reason("higher_id_on_its_way"));

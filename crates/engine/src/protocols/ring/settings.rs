@@ -78,7 +78,7 @@ impl Settings for RingSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Range(self.leader_timeout.0, self.leader_timeout.1),
             1 => Value::Duration(self.election_timeout),
             2 => Value::Duration(self.ack_timeout),
@@ -89,7 +89,7 @@ impl Settings for RingSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Range(low, high)) => self.leader_timeout = (low, high),
             (1, Value::Duration(duration)) => self.election_timeout = duration,
             (2, Value::Duration(duration)) => self.ack_timeout = duration,

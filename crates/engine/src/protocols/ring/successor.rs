@@ -2,7 +2,7 @@
 
 use super::message::RingMessage;
 use super::process::{Fx, Ring, RingTimer, State, rule};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::Direction;
 use crate::sim::cluster::process_id::ProcessId;
 
@@ -64,7 +64,7 @@ impl Ring {
     pub(super) fn skip_successor(&mut self, fx: &mut Fx<'_>) {
         let Some(silent) = self.awaiting_ack.take() else { return };
         let unacked = std::mem::take(&mut self.unacked);
-        if switched(fx.settings, Switch::KeepDeadSuccessor) {
+        if fx.settings.switches.contains(Switch::KeepDeadSuccessor) {
             return;
         }
         fx.because(rule(7));

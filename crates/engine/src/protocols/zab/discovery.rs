@@ -5,7 +5,7 @@ use super::disk::Record;
 use super::message::Packet;
 use super::process::{Fx, Zab, rule};
 use super::role::{Following, Leading, Learner, Progress, ServerRole, ZabPhase};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
 use crate::sim::cluster::node_set::NodeSet;
@@ -100,7 +100,7 @@ impl Zab {
         let current_epoch = Some(self.disk.current_epoch);
         self.disk.accepted_epoch = epoch;
         let packet = Packet::AckEpoch { current_epoch, zxid };
-        if switched(fx.settings, Switch::SkipEpochPersistence) {
+        if fx.settings.switches.contains(Switch::SkipEpochPersistence) {
             return self.send(leader, connection, packet, fx);
         }
         let write_id = fx.persist(Record::AcceptedEpoch(epoch));
@@ -161,15 +161,15 @@ impl Zab {
         let ServerRole::Leading(leading) = &mut self.role else { return };
         fx.because(rule(12));
         let connected = leading.servers_with(Progress::Connected, self.me);
-        if !fx.settings.is_quorum(voter_sets, connected) && !switched(fx.settings, Switch::SkipEpochQuorum) {
+        if !fx.settings.is_quorum(voter_sets, connected) && !fx.settings.switches.contains(Switch::SkipEpochQuorum) {
             return fx.ignore(Reason("too_few_followers_yet"));
         }
         let max_epoch = leading.learners.values().map(|learner| learner.accepted_epoch).max().unwrap_or(0);
-        let max_epoch = if switched(fx.settings, Switch::SkipEpochQuorum) { 0 } else { max_epoch };
+        let max_epoch = if fx.settings.switches.contains(Switch::SkipEpochQuorum) { 0 } else { max_epoch };
         let epoch = max_epoch.max(self.disk.accepted_epoch) + 1;
         leading.epoch = epoch;
         self.disk.accepted_epoch = epoch;
-        if switched(fx.settings, Switch::SkipEpochPersistence) {
+        if fx.settings.switches.contains(Switch::SkipEpochPersistence) {
             return self.on_epoch_saved(fx);
         }
         leading.epoch_write = Some(fx.persist(Record::AcceptedEpoch(epoch)));
@@ -203,7 +203,7 @@ impl Zab {
         if let Some(current_epoch) = current_epoch
             && discovering
             && (current_epoch, zxid) > own_history
-            && !switched(fx.settings, Switch::AcceptNewerFollowers)
+            && !fx.settings.switches.contains(Switch::AcceptNewerFollowers)
         {
             // Reject a follower with a newer history. The others may still form a quorum (Z-14).
             fx.because(rule(14));
@@ -225,7 +225,7 @@ impl Zab {
         let voter_sets = self.voter_sets();
         let ServerRole::Leading(leading) = &mut self.role else { return };
         let acked = leading.servers_with(Progress::AckedNewEpoch, self.me);
-        if !fx.settings.is_quorum(voter_sets, acked) && !switched(fx.settings, Switch::SkipEpochQuorum) {
+        if !fx.settings.is_quorum(voter_sets, acked) && !fx.settings.switches.contains(Switch::SkipEpochQuorum) {
             return;
         }
         fx.because(rule(15));
@@ -233,7 +233,7 @@ impl Zab {
         let epoch = leading.epoch;
         self.disk.current_epoch = epoch;
         fx.set_timer(Timer::InitLimit, fx.settings.init_timeout());
-        if switched(fx.settings, Switch::SkipEpochPersistence) {
+        if fx.settings.switches.contains(Switch::SkipEpochPersistence) {
             return self.synchronize_all(fx);
         }
         leading.epoch_write = Some(fx.persist(Record::CurrentEpoch(epoch)));

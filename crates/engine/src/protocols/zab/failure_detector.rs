@@ -3,7 +3,7 @@
 use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::rule::Reason;
@@ -33,7 +33,7 @@ impl Zab {
             // Learners that are still synchronizing count too, as in ZooKeeper.
             let has_quorum =
                 fx.settings.is_quorum(self.voter_sets(), leading.servers_with(Progress::Connected, self.me));
-            if !has_quorum && !switched(fx.settings, Switch::SkipQuorumCheck) {
+            if !has_quorum && !fx.settings.switches.contains(Switch::SkipQuorumCheck) {
                 return self.step_down(Reason("too_few_followers_in_sync"), fx);
             }
         }

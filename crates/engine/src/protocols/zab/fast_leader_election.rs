@@ -3,7 +3,7 @@
 use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Leading, Looking, ServerRole};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField, check_leader, quorum_agrees};
 use super::zxid::Zxid;
@@ -100,7 +100,8 @@ impl Zab {
             self.round = incoming.round;
             looking.received.clear();
             // Compare with the initial vote, because a vote adopted in the old round may be for a dead server.
-            let own_vote = if switched(fx.settings, Switch::KeepOldVote) { self.vote } else { looking.initial_vote };
+            let own_vote =
+                if fx.settings.switches.contains(Switch::KeepOldVote) { self.vote } else { looking.initial_vote };
             if incoming.vote.beats(&own_vote, fx.settings) {
                 looking.decided_by = Some(incoming.vote.deciding_field(&own_vote));
                 self.vote = incoming.vote;
@@ -133,7 +134,7 @@ impl Zab {
             return;
         }
         fx.because(rule(4));
-        if switched(fx.settings, Switch::SkipFinalizeWait) {
+        if fx.settings.switches.contains(Switch::SkipFinalizeWait) {
             return self.finalize_vote(fx);
         }
         looking.finalizing = true;

@@ -6,7 +6,7 @@ use super::disk::{Record, Txn};
 use super::message::Packet;
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::ZabSettings;
 use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
@@ -57,7 +57,7 @@ impl Zab {
 
     /// Whether the server receives transactions before they are committed.
     pub(super) fn receives_proposals(&self, server: u8, settings: &ZabSettings) -> bool {
-        self.is_voter(server) || switched(settings, Switch::CountObservers)
+        self.is_voter(server) || settings.switches.contains(Switch::CountObservers)
     }
 
     pub(super) fn membership(&self) -> Members {

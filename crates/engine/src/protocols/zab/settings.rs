@@ -1,6 +1,6 @@
 //! Zab settings and presets, named after ZooKeeper's configuration options.
 
-use super::rule_switches::{Switch, Switches, switched};
+use super::rule_switches::{Switch, Switches};
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
 use crate::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
@@ -94,7 +94,7 @@ impl ZabSettings {
             if self.weighted_servers == 0 { MAX_SERVERS } else { self.weighted_servers.min(MAX_SERVERS) };
         voter_sets.into_iter().all(|voters| {
             let voters = voters & NodeSet::up_to(weighted_count);
-            match switched(self, Switch::CountObservers) {
+            match self.switches.contains(Switch::CountObservers) {
                 true => agreeing.len() > voters.len() / 2,
                 false => agreeing.is_majority_of(voters),
             }
@@ -139,7 +139,7 @@ impl Settings for ZabSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.tick_time),
             1 => Value::Count(self.init_limit.into()),
             2 => Value::Count(self.sync_limit.into()),
@@ -160,7 +160,7 @@ impl Settings for ZabSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.tick_time = duration,
             (1, Value::Count(count)) => self.init_limit = count as u32,
             (2, Value::Count(count)) => self.sync_limit = count as u32,

@@ -5,7 +5,7 @@ use super::disk::{Record, Txn};
 use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
 use crate::sim::cluster::process_id::ProcessId;
@@ -75,7 +75,7 @@ impl Zab {
         for server in ready {
             self.synchronize(server, fx);
         }
-        if switched(fx.settings, Switch::ServeBeforeQuorum) {
+        if fx.settings.switches.contains(Switch::ServeBeforeQuorum) {
             self.establish(fx);
         }
         self.count_new_leader_acks(fx);
@@ -184,7 +184,7 @@ impl Zab {
         following.sync_mode = Some(SyncMode::Trunc(to));
         following.committed = to;
         let leader = following.leader;
-        if switched(fx.settings, Switch::SkipTruncation) {
+        if fx.settings.switches.contains(Switch::SkipTruncation) {
             return;
         }
         if to.is_epoch_start() || self.disk.history.iter().any(|txn| txn.zxid == to) {
@@ -212,7 +212,7 @@ impl Zab {
         following.sync_mode = Some(SyncMode::Snap);
         following.committed = last;
         following.pending_txns.clear();
-        if switched(fx.settings, Switch::SaveEpochBeforeHistory) {
+        if fx.settings.switches.contains(Switch::SaveEpochBeforeHistory) {
             following.pending_txns = history;
             return;
         }
@@ -247,7 +247,7 @@ impl Zab {
         if let Some(history) = following.snapshot.take() {
             self.replace_history(history, fx);
         }
-        let epoch_first = switched(fx.settings, Switch::SaveEpochBeforeHistory);
+        let epoch_first = fx.settings.switches.contains(Switch::SaveEpochBeforeHistory);
         self.disk.current_epoch = epoch;
         let mut last_write = None;
         if epoch_first {
@@ -258,7 +258,7 @@ impl Zab {
                 last_write = Some(self.append(txn, fx));
             }
         }
-        if !epoch_first && !switched(fx.settings, Switch::SkipEpochPersistence) {
+        if !epoch_first && !fx.settings.switches.contains(Switch::SkipEpochPersistence) {
             last_write = Some(fx.persist(Record::CurrentEpoch(epoch)));
         }
         let mut acknowledge = |zxid| {

@@ -1,6 +1,6 @@
 //! Ordering (Z-1) and equivalence (Z-7) of votes in Fast Leader Election.
 
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::ZabSettings;
 use super::zxid::Zxid;
 use crate::sim::cluster::node_set::NodeSet;
@@ -48,10 +48,10 @@ impl Vote {
         if !settings.has_weight(self.leader) {
             return false;
         }
-        if switched(settings, Switch::CompareServerIdOnly) {
+        if settings.switches.contains(Switch::CompareServerIdOnly) {
             return self.leader > other.leader;
         }
-        if switched(settings, Switch::CompareZxidFirst) {
+        if settings.switches.contains(Switch::CompareZxidFirst) {
             return (self.zxid, self.epoch, self.leader) > (other.zxid, other.epoch, other.leader);
         }
         (self.epoch, self.zxid, self.leader) > (other.epoch, other.zxid, other.leader)
@@ -74,7 +74,7 @@ impl Ballot {
     /// only the same leader and epoch, since zxid and round drift, or just the same leader if their formats differ.
     pub fn agrees_with(&self, other: &Ballot, settings: &ZabSettings) -> bool {
         let either_looking = self.state == State::Looking || other.state == State::Looking;
-        if either_looking || switched(settings, Switch::RequireIdenticalVotes) {
+        if either_looking || settings.switches.contains(Switch::RequireIdenticalVotes) {
             return self.vote == other.vote && self.round == other.round;
         }
         let same_format = self.old_format == other.old_format;
@@ -102,8 +102,8 @@ pub fn check_leader(
     settings: &ZabSettings,
 ) -> bool {
     if elected == me {
-        return own_round == round || switched(settings, Switch::SkipRoundCheck);
+        return own_round == round || settings.switches.contains(Switch::SkipRoundCheck);
     }
     ballots.get(&elected).is_some_and(|ballot| ballot.state == State::Leading)
-        || switched(settings, Switch::SkipLeaderCheck)
+        || settings.switches.contains(Switch::SkipLeaderCheck)
 }

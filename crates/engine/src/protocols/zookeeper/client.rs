@@ -4,7 +4,7 @@ use super::data_tree::{SessionId, Znode};
 use super::message::{ClientRequest, EpochZxid, Message, Reply};
 use super::process::Fx;
 use super::recipe::Step;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::server::rule;
 use super::settings::ENSEMBLE_SIZE;
 use super::timer::Timer;
@@ -70,8 +70,8 @@ impl Client {
     /// The fencing token for writes to the store: normally the czxid of the client's znode.
     pub(super) fn fencing_token(&self, znode: &Znode) -> u64 {
         match () {
-            () if self.switches.has(Switch::UseSequenceAsToken) => u64::from(znode.sequence) + 1,
-            () if self.switches.has(Switch::UseSessionAsToken) => znode.owner,
+            () if self.switches.contains(Switch::UseSequenceAsToken) => u64::from(znode.sequence) + 1,
+            () if self.switches.contains(Switch::UseSessionAsToken) => znode.owner,
             () => znode.czxid,
         }
     }
@@ -184,7 +184,7 @@ impl Client {
                 if !fx.settings.client_side_expiry {
                     fx.set_timer(Timer::LocalExpiry, self.timeout);
                 }
-            } else if !switched(fx.settings, Switch::IgnoreDisconnect) {
+            } else if !fx.settings.switches.contains(Switch::IgnoreDisconnect) {
                 self.stop_leading(Reason("no_connection"), fx);
             }
         }
@@ -239,7 +239,7 @@ impl Client {
             fx.cancel_timer(timer);
         }
         self.stop_leading(Reason("session_over"), fx);
-        if !switched(fx.settings, Switch::SkipOwnerCheck) {
+        if !fx.settings.switches.contains(Switch::SkipOwnerCheck) {
             self.own_znode = None;
         }
         self.guid = None;

@@ -5,7 +5,7 @@ use super::client::Client;
 use super::data_tree::Znode;
 use super::message::ClientRequest;
 use super::process::Fx;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::server::rule;
 use crate::sim::insertion_sort::insertion_sort_by_key;
 use crate::sim::rule::Reason;
@@ -36,7 +36,10 @@ impl Client {
     /// (K-1, K-6).
     pub(super) fn resume_recipe(&mut self, same_session: bool, fx: &mut Fx<'_>) {
         fx.because(rule(1));
-        if switched(fx.settings, Switch::SkipWatchRestore) && same_session && matches!(self.step, Step::Waiting(_)) {
+        if fx.settings.switches.contains(Switch::SkipWatchRestore)
+            && same_session
+            && matches!(self.step, Step::Waiting(_))
+        {
             return;
         }
         match self.step {
@@ -46,7 +49,7 @@ impl Client {
                 None => self.send(ClientRequest::Sync, fx),
             },
             _ if self.own_znode.is_none() && self.guid.is_none() => self.create_znode(fx),
-            Step::Creating if switched(fx.settings, Switch::SkipGuidLookup) => self.create_znode(fx),
+            Step::Creating if fx.settings.switches.contains(Switch::SkipGuidLookup) => self.create_znode(fx),
             _ if self.own_znode.is_none() => {
                 // The create may have succeeded or may still be in flight (K-1).
                 self.step = Step::Syncing;
@@ -118,7 +121,7 @@ impl Client {
             fx.because(rule(5));
             return self.rejoin_queue(Reason("own_znode_gone"), fx);
         }
-        if Some(own.owner) != self.session && !switched(fx.settings, Switch::SkipOwnerCheck) {
+        if Some(own.owner) != self.session && !fx.settings.switches.contains(Switch::SkipOwnerCheck) {
             fx.because(rule(6));
             return self.rejoin_queue(Reason("znode_of_another_session"), fx);
         }
@@ -132,7 +135,7 @@ impl Client {
 
     /// Becomes leader if `own` is the lowest znode, and otherwise watches its predecessor (K-2, K-3).
     fn lead_or_watch(&mut self, own: Znode, mut znodes: Vec<Znode>, fx: &mut Fx<'_>) {
-        if switched(fx.settings, Switch::SortByName) {
+        if fx.settings.switches.contains(Switch::SortByName) {
             insertion_sort_by_key(&mut znodes, |znode| (znode.guid, znode.sequence));
         } else {
             insertion_sort_by_key(&mut znodes, |znode| znode.sequence);
@@ -154,7 +157,7 @@ impl Client {
             return fx.ignore(Reason("not_asked_for"));
         }
         fx.because(rule(3));
-        if exists || switched(fx.settings, Switch::SkipExistsCheck) {
+        if exists || fx.settings.switches.contains(Switch::SkipExistsCheck) {
             self.step = Step::Waiting(sequence);
         } else {
             // The znode was deleted between the listing and the watch.
@@ -169,7 +172,7 @@ impl Client {
         }
         fx.because(rule(4));
         fx.note("watch_fired", [sequence.into(), 0, 0]);
-        if switched(fx.settings, Switch::LeadOnWatchEvent) {
+        if fx.settings.switches.contains(Switch::LeadOnWatchEvent) {
             return self.become_leader(fx);
         }
         self.get_children(fx);

@@ -5,7 +5,7 @@ use super::disk::Disk;
 use super::ensemble_election::ServerState;
 use super::message::{ClientRequest, EpochZxid, Message, PeerMessage, Reply};
 use super::process::Fx;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::ENSEMBLE_SIZE;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::protocol::WriteId;
@@ -163,7 +163,7 @@ impl Server {
     pub(super) fn apply(&mut self, txn: Txn, fx: &mut Fx<'_>) {
         let mut deleted = Vec::new();
         let outcome = self.disk.tree.apply(&txn, &mut deleted);
-        if switched(fx.settings, Switch::UseSequenceAsToken) && self.disk.tree.znodes.is_empty() {
+        if fx.settings.switches.contains(Switch::UseSequenceAsToken) && self.disk.tree.znodes.is_empty() {
             self.disk.tree.next_sequence = 0;
         }
         for znode in deleted {

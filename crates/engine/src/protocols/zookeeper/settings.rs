@@ -96,7 +96,7 @@ impl Settings for RecipeSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.session_timeout),
             1 => Value::Duration(self.tick_time),
             2 => Value::Count(self.sync_limit.into()),
@@ -112,7 +112,7 @@ impl Settings for RecipeSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.session_timeout = duration,
             (1, Value::Duration(duration)) => self.tick_time = duration,
             (2, Value::Count(count)) => self.sync_limit = count as u32,

@@ -64,6 +64,13 @@ pub struct DisableableRule {
     pub relevance: Relevance,
 }
 
+impl DisableableRule {
+    /// A rule that is relevant to every run.
+    pub const fn new(id: &'static str, rule: Rule) -> DisableableRule {
+        DisableableRule { id, rule, relevance: Relevance::Always }
+    }
+}
+
 /// The conditions under which disabling a rule can affect a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Relevance {

@@ -17,7 +17,7 @@ impl<P: Protocol> World<P> {
         let event = self.kernel.record(process, EventKind::ClientResponse { id, response });
         let digest = match response {
             Response::Written { index } => self.processes[slot].as_ref().and_then(|instance| instance.digest_at(index)),
-            Response::Read { as_of } if P::RECORDS_READ_VALUES => self.read_result(slot, id, as_of),
+            Response::Read { as_of } => self.read_result(slot, id, as_of),
             _ => None,
         };
         if self.kernel.clients.record_response((self.kernel.now, event), id, response, digest) {

@@ -19,7 +19,7 @@ fn violations_without<P: Protocol, M: Copy>(
 type Candidates = TestCluster<lease::Process>;
 
 fn lease_without(rule: Option<lease::rule_switches::Switch>) -> lease::LeaseSettings {
-    let rules = lease::rule_switches::Switches::of(rule.as_slice());
+    let rules = lease::rule_switches::Switches::from_slice(rule.as_slice());
     lease::LeaseSettings { switches: rules, jitter_percent: 0, ..lease::LeaseSettings::quick() }
 }
 
@@ -94,7 +94,7 @@ fn ignoring_the_renew_deadline_overlaps_leases() {
 type Brokers = TestCluster<kafka::Process>;
 
 fn kafka_without(rule: Option<kafka::rule_switches::Switch>) -> Brokers {
-    let rules = kafka::rule_switches::Switches::of(rule.as_slice());
+    let rules = kafka::rule_switches::Switches::from_slice(rule.as_slice());
     let mut brokers = Brokers::new(3, kafka::KafkaSettings { switches: rules, ..kafka::KafkaSettings::quick() });
     brokers.wait_for_leader();
     brokers.run_for(ms(1_000)).request(n(1), "a").run_for(ms(1_000));

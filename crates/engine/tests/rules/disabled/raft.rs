@@ -12,7 +12,7 @@ use conclave_test_support::manual_raft::{ManualRaft, RaftOps, disk, manual_raft,
 use conclave_test_support::raft_harness::RaftHarness;
 
 fn without(settings: Settings, rule: Switch) -> Settings {
-    Settings { switches: Switches::of(&[rule]), ..settings }
+    settings.without(rule)
 }
 
 /// Asserts that `run` is safe with the rule, and violates at least `invariants` without it.

@@ -12,7 +12,7 @@ use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::zab_ensemble::{ZabEnsemble, ensemble_with};
 
 fn without(rules: &[Switch]) -> ZabSettings {
-    ZabSettings { switches: Switches::of(rules), ..ZabSettings::zookeeper_fast() }
+    ZabSettings { switches: Switches::from_slice(rules), ..ZabSettings::zookeeper_fast() }
 }
 
 /// Asserts that the schedule is safe with the rules, and returns the invariants violated without them.

@@ -12,7 +12,7 @@ use conclave_test_support::cluster::{TestCluster, ms, n};
 type Contenders = TestCluster<Process>;
 
 fn without(rules: &[Switch]) -> RecipeSettings {
-    RecipeSettings { switches: Switches::of(rules), ..RecipeSettings::zookeeper() }
+    RecipeSettings { switches: Switches::from_slice(rules), ..RecipeSettings::zookeeper() }
 }
 
 /// A cluster whose clients joined the queue in node order, so N1 leads.

@@ -131,7 +131,7 @@ fn replacing_a_voter_is_safe_when_the_leader_crashes() {
 #[test]
 fn detects_a_server_that_forgets_its_vote() {
     use conclave_engine::protocols::raft::{Switch, Switches};
-    let settings = Settings { switches: Switches::of(&[Switch::ForgetVote]), ..Settings::default() };
+    let settings = Settings::default().without(Switch::ForgetVote);
     let checker = explore("Raft without its votes on disk", only_votes(elections(settings, [1, 1, 0], &[1, 2, 3])));
     assert!(checker.discovery("one leader per term").is_some());
 }

@@ -184,7 +184,7 @@ mod switches {
     use conclave_engine::protocols::zab::rule_switches::{Switch, Switches};
 
     fn without(rule: Switch) -> ZabSettings {
-        ZabSettings { switches: Switches::of(&[rule]), ..ZabSettings::default() }
+        ZabSettings::default().without(rule)
     }
 
     #[test]

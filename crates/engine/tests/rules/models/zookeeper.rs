@@ -167,7 +167,7 @@ mod switches {
     use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
 
     fn without(rule: Switch) -> RecipeSettings {
-        RecipeSettings { switches: Switches::of(&[rule]), ..RecipeSettings::quick() }
+        RecipeSettings::quick().without(rule)
     }
 
     #[test]
