@@ -9,9 +9,9 @@ use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::config::settings::{Field, FieldKind, Settings, Value};
 use conclave_engine::sim::config::validation_error::ValidationError;
 use conclave_engine::sim::effects::Effects;
-use conclave_engine::sim::inspection::{DisplayValue, Inspection};
+use conclave_engine::sim::inspection::{DisplayValue, Inspect, Inspection};
 use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
-use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use conclave_engine::sim::request::{AdminCommand, Request, RequestId, Response};
 use conclave_engine::sim::rule::{Reason, Rule};
 use conclave_engine::sim::time::{HOUR, MILLISECOND, Micros};
@@ -60,7 +60,7 @@ impl Settings for ToySettings {
         Field { key: CONNECTED, id: "connected", kind: FieldKind::Bool },
     ];
     const PRESETS: &'static [(&'static str, fn() -> Self)] =
-        &[("quick", ToySettings::default), ("wired", connected_preset)];
+        &[("quick", ToySettings::default), ("connected", connected_preset)];
 
     fn value(&self, key: u8) -> Value {
         match key {
@@ -80,6 +80,12 @@ impl Settings for ToySettings {
     }
 }
 
+impl ProtocolSettings for ToySettings {
+    fn transport(&self, _from: ProcessId, _to: ProcessId) -> Transport {
+        if self.connected { Transport::Connection } else { Transport::Datagram }
+    }
+}
+
 fn connected_preset() -> ToySettings {
     ToySettings { connected: true, ..ToySettings::default() }
 }
@@ -92,8 +98,8 @@ pub enum ToyMessage {
 
 impl Message for ToyMessage {
     const KINDS: &'static [MessageKind] = &[
-        MessageKind { id: "claim", fields: &["reign"], purposes: &[] },
-        MessageKind { id: "beat", fields: &["reign", "count"], purposes: &[] },
+        MessageKind { id: "claim", fields: &["term"], purposes: &[] },
+        MessageKind { id: "heartbeat", fields: &["term", "count"], purposes: &[] },
     ];
 
     fn kind(&self) -> u8 {
@@ -128,8 +134,8 @@ pub enum ToyTimer {
 }
 
 impl Timer for ToyTimer {
-    const NAMES: &'static [&'static str] = &["patience", "beat"];
-    const ROUTINE: &'static [&'static str] = &["beat"];
+    const NAMES: &'static [&'static str] = &["election", "heartbeat"];
+    const ROUTINE: &'static [&'static str] = &["heartbeat"];
     fn number(self) -> u8 {
         self as u8
     }
@@ -151,6 +157,20 @@ impl Disk for ToyDisk {
         self.term = *term;
         self.writes += 1;
     }
+
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        match field {
+            "term" => self.term = value.as_number()?,
+            _ => return Err("the only field is term".into()),
+        }
+        Ok(())
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -158,7 +178,7 @@ pub struct ToyChecker;
 
 impl InvariantChecker<Toy> for ToyChecker {
     const INVARIANTS: &'static [Invariant] =
-        &[Invariant { id: "one_leader_per_reign", guaranteed: true, needs_durable_disks: true }];
+        &[Invariant { id: "one_leader_per_term", guaranteed: true, needs_durable_disks: true }];
 
     fn check(&mut self, view: &WorldView<'_, Toy>, changed: ProcessId, verdicts: &mut Verdicts) {
         let as_leader = |process: ProcessId| view.process(process).filter(|process| process.role == Role::Leader);
@@ -217,24 +237,6 @@ impl Protocol for Toy {
     type Disk = ToyDisk;
     type Checker = ToyChecker;
 
-    fn transport(settings: &ToySettings, _from: ProcessId, _to: ProcessId) -> Transport {
-        if settings.connected { Transport::Connection } else { Transport::Datagram }
-    }
-
-    fn init_disk_field(
-        disk: &mut ToyDisk,
-        _: Topology,
-        _: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        match field {
-            "reign" => disk.term = value.as_number()?,
-            _ => return Err("a toy has only: reign".into()),
-        }
-        Ok(())
-    }
-
     fn on_start(disk: &ToyDisk, fx: &mut Effects<'_, Toy>) -> Toy {
         let toy =
             Toy { term: disk.term, role: Role::Follower, follows: None, heartbeats: Vec::new(), links: Vec::new() };
@@ -251,7 +253,7 @@ impl Protocol for Toy {
             self.heartbeats.push((from, count, fx.now));
         }
         if term < self.term || term == self.term && self.role != Role::Follower {
-            fx.ignore(Reason("older_number"));
+            fx.ignore(Reason("stale_term"));
             return;
         }
         self.become_follower(Some(from), term, fx);
@@ -269,7 +271,7 @@ impl Protocol for Toy {
             self.role = Role::Leader;
             self.follows = Some(fx.me);
             fx.cancel_timer(ToyTimer::Election);
-            fx.note("crowned", [self.term, 0, 0]);
+            fx.note("elected", [self.term, 0, 0]);
             self.send_heartbeat(fx);
         }
     }
@@ -300,7 +302,9 @@ impl Protocol for Toy {
         let token = term.filter(|_| self.role == Role::Leader);
         RoleState { role: self.role, label_id: "toy", term, leader: self.follows, token }
     }
+}
 
+impl Inspect for Toy {
     fn inspect(&self, disk: &ToyDisk, inspection: &mut Inspection) {
         Toy::inspect_disk(disk, inspection);
         inspection.add_row("heard", DisplayValue::Number(self.heartbeats.len() as u64));
@@ -308,6 +312,6 @@ impl Protocol for Toy {
     }
 
     fn inspect_disk(disk: &ToyDisk, inspection: &mut Inspection) {
-        inspection.add_durable_row("reign", DisplayValue::Number(disk.term));
+        inspection.add_durable_row("term", DisplayValue::Number(disk.term));
     }
 }

@@ -5,7 +5,7 @@ use conclave_engine::protocols::zab::disk::Disk;
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::sim::cluster::process_id::Topology;
 use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::protocol::{Disk as _, Protocol};
 use conclave_engine::sim::world::WorldConfig;
 
 pub type ZabEnsemble = TestCluster<Zab>;
@@ -15,9 +15,8 @@ pub fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     let mut disk = Disk::default();
     let topology = Topology { nodes: 3, servers: 0 };
     let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());
-    Zab::init_disk_field(&mut disk, topology, n(1), "zxid", &numbers(&zxid)).expect("valid zxid");
-    Zab::init_disk_field(&mut disk, topology, n(1), "current_epoch", &DataValue::Number(current_epoch))
-        .expect("valid epoch");
+    disk.set_initial_field(topology, n(1), "zxid", &numbers(&zxid)).expect("valid zxid");
+    disk.set_initial_field(topology, n(1), "current_epoch", &DataValue::Number(current_epoch)).expect("valid epoch");
     disk
 }
 

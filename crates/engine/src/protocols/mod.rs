@@ -1,5 +1,6 @@
 //! The leader election protocols, as pure state machines that don't depend on each other.
-//! To add one, create a directory here, a catalog in `locales/` and a line in `for_all_protocols!`.
+//! To add one, implement `sim::protocol::Protocol` in a new directory here, then add a catalog in `locales/` and a line
+//! in `for_all_protocols!`.
 
 pub mod aliases;
 pub mod bully;

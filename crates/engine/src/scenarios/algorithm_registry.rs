@@ -12,7 +12,7 @@ use crate::sim::config::validation_error::ValidationError;
 use crate::sim::faults::slow_disk::DiskConfig;
 use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use crate::sim::network::message::{Message, MessageKind};
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
 use crate::sim::simulation::Simulation;
 use crate::sim::world::{World, WorldConfig};
 use std::fmt;
@@ -55,10 +55,8 @@ impl ProtocolVtable {
             message_kinds: P::Message::KINDS,
             presets: preset_names::<P::Settings>,
             preset_value: preset_value::<P::Settings>,
-            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| P::server_count(&settings)),
-            has_tokens: |scenario| {
-                resolve_settings::<P>(scenario).is_ok_and(|settings| P::has_fencing_tokens(&settings))
-            },
+            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| settings.server_count()),
+            has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
             config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
             open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?))),
         }
@@ -254,9 +252,10 @@ fn config_warning<P: Protocol>(config: &WorldConfig<P>) -> Option<&'static str> 
     let settings_for = |node| override_for(ProcessId::Node(node)).unwrap_or(&config.settings).clone();
     let node_settings: Vec<P::Settings> = (1..=config.nodes).map(settings_for).collect();
     let round_trip = 2 * config.network.latency.0;
-    let always_times_out = |settings| P::vote_timeout(settings).is_some_and(|timeout| timeout <= round_trip);
+    let always_times_out =
+        |settings: &P::Settings| settings.vote_timeout().is_some_and(|timeout| timeout <= round_trip);
     let has_uniform_links = config.nodes > 1 && config.links.is_empty();
-    P::settings_warning(&node_settings)
+    P::Settings::warning(&node_settings)
         .or_else(|| (has_uniform_links && node_settings.iter().all(always_times_out)).then_some("slow_wires"))
 }
 
@@ -270,7 +269,7 @@ fn missing_process_error(process: ProcessId) -> ValidationError {
 
 fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, ScenarioError> {
     let settings = resolve_settings::<P>(scenario)?;
-    let topology = Topology { nodes: scenario.nodes, servers: P::server_count(&settings) };
+    let topology = Topology { nodes: scenario.nodes, servers: settings.server_count() };
     let mut config = WorldConfig::<P>::new(scenario.nodes, scenario.seed, settings.clone());
     config.network = scenario.network;
     config.pauses = scenario.pauses;
@@ -296,7 +295,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
         }
         let mut disk = P::Disk::default();
         let mut seed_field = |(field, value): &(String, DataValue)| {
-            P::init_disk_field(&mut disk, topology, process, field, value)
+            disk.set_initial_field(topology, process, field, value)
                 .map_err(|error| ScenarioError::new(format!("{path}.{field}"), error))
         };
         // A field may depend on a later one, so failed fields are retried at the end.
@@ -304,7 +303,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
         failed.into_iter().try_for_each(seed_field)?;
         config.disks.push((process, disk));
     }
-    P::reconcile_disks(&mut config.disks);
+    P::Disk::reconcile(&mut config.disks);
     Ok(config)
 }
 

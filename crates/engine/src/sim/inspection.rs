@@ -2,7 +2,25 @@
 
 use super::cluster::process_id::ProcessId;
 use super::cluster::term_and_role::{RoleState, Term};
+use super::protocol::Protocol;
 use super::time::Micros;
+
+/// Describes a protocol's processes for display. Called only on demand, and never affects a run.
+///
+/// `P` is always the implementing type. The parameter lets this supertrait of `Protocol` name its associated types.
+pub trait Inspect<P: Protocol = Self> {
+    /// Describes a running process.
+    fn inspect(&self, disk: &P::Disk, inspection: &mut Inspection);
+
+    /// Describes the durable state of a crashed process.
+    fn inspect_disk(_disk: &P::Disk, _inspection: &mut Inspection) {}
+
+    /// The local times at which this process last heard from the leader and at which its lease or session expires, if
+    /// it tracks them.
+    fn leader_expiry(&self, _settings: &P::Settings) -> Option<(Micros, Micros)> {
+        None
+    }
+}
 
 /// A value shown in the inspector or the CLI summary.
 #[derive(Clone, PartialEq, Eq, Debug)]

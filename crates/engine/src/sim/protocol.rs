@@ -10,9 +10,10 @@ use super::config::data_value::DataValue;
 use super::config::settings::Settings;
 use super::config::validation_error::ValidationError;
 use super::effects::Effects;
-use super::inspection::Inspection;
+use super::inspection::Inspect;
 use super::network::message::Message;
-use super::request::{AdminCommand, Request, RequestId};
+use super::request::{AdminCommand, Request, RequestId, Response};
+use super::rule::Reason;
 use super::time::Micros;
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -41,7 +42,55 @@ pub trait Timer: Copy + Eq + Hash + Debug {
 pub trait Disk: Clone + Default + Eq + Hash + Debug {
     /// One incremental update, never a copy of the whole disk.
     type Record: Clone + Eq + Hash + Debug;
+
     fn apply(&mut self, record: &Self::Record);
+
+    /// Applies one field of the `initial` entry that a scenario file has for the process `me`.
+    ///
+    /// # Errors
+    /// Returns an error if the field is unknown or its value is invalid.
+    fn set_initial_field(
+        &mut self,
+        topology: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError>;
+
+    /// Fills in initial state that is implied by the initial state of other disks.
+    fn reconcile(_disks: &mut Vec<(ProcessId, Self)>) {}
+
+    /// Like `Protocol::digest_at`, for a process that has crashed.
+    fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
+        None
+    }
+}
+
+/// Properties of a protocol that the simulator derives from its settings.
+pub trait ProtocolSettings: Settings {
+    /// Whether leaders get a fencing token. If not, a node writes as soon as it believes it is the leader.
+    fn has_fencing_tokens(&self) -> bool {
+        true
+    }
+
+    /// Number of coordination service servers to run in addition to the nodes.
+    fn server_count(&self) -> u8 {
+        0
+    }
+
+    /// The catalog ID of a warning if the nodes' settings are unlikely to work.
+    fn warning(_nodes: &[Self]) -> Option<&'static str> {
+        None
+    }
+
+    /// The longest time a candidate waits for votes, or `None` if it never gives up.
+    fn vote_timeout(&self) -> Option<Micros> {
+        None
+    }
+
+    fn transport(&self, _from: ProcessId, _to: ProcessId) -> Transport {
+        Transport::Datagram
+    }
 }
 
 /// A change in the state of a connection.
@@ -57,15 +106,59 @@ pub struct WriteId(pub u32);
 
 /// The state machine that one process runs for an election algorithm.
 ///
+/// Four methods are required. The defaults of the others suit an algorithm that only elects a leader among a fixed set
+/// of nodes.
+///
 /// Implementations must be deterministic and get time, randomness and settings only from `fx`. Model checking relies on
 /// equal states behaving identically. State that must survive a crash belongs in `Disk` and is written with
 /// `fx.persist`.
-pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
-    type Settings: Settings;
+pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
+    type Settings: ProtocolSettings;
     type Message: Message;
     type Timer: Timer;
     type Disk: Disk;
     type Checker: InvariantChecker<Self>;
+
+    /// Creates the process's state on first start and after every restart.
+    fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;
+    fn on_message(&mut self, from: ProcessId, message: Self::Message, fx: &mut Effects<'_, Self>);
+    fn on_timer(&mut self, timer: Self::Timer, fx: &mut Effects<'_, Self>);
+    /// The current role, term and leader. Called after every event at this process, so it must be cheap.
+    fn role_state(&self) -> RoleState;
+
+    // Optional events.
+
+    /// Called when a disk write is durable. A node may count its own vote or acknowledgment only from then on.
+    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Effects<'_, Self>) {}
+
+    /// Called when a `Transport::Connection` to a peer comes up or breaks.
+    fn on_link_change(&mut self, _peer: ProcessId, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
+
+    /// Handles a command from an operator or the store. The default ignores it.
+    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Self>) {
+        if command != AdminCommand::SettingsChanged {
+            fx.ignore(Reason("nothing_to_do"));
+        }
+    }
+
+    // Client requests, for algorithms that replicate data.
+
+    /// Handles a read or a write. The default rejects it.
+    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Effects<'_, Self>) {
+        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
+    }
+
+    /// The digest of the write at `index`, as in `Response::Written`. Used to detect lost writes.
+    fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
+        None
+    }
+
+    /// The digest of the `nth` committed write known to this process, starting at 1. Used to check reads.
+    fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
+        self.digest_at(nth)
+    }
+
+    // Membership changes, for algorithms that support them.
 
     /// Whether the membership can change during a run.
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = false;
@@ -73,51 +166,6 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// learners.
     const SUPPORTS_MEMBER_REMOVAL: bool = false;
 
-    /// Whether leaders get a fencing token. If not, a node writes as soon as it believes it is the leader.
-    fn has_fencing_tokens(_settings: &Self::Settings) -> bool {
-        true
-    }
-
-    /// Number of coordination service servers to run in addition to the nodes.
-    fn server_count(_settings: &Self::Settings) -> u8 {
-        0
-    }
-    /// The catalog ID of a warning if the nodes' settings are unlikely to work.
-    fn settings_warning(_nodes: &[Self::Settings]) -> Option<&'static str> {
-        None
-    }
-    /// The longest time a candidate waits for votes, or `None` if it never gives up.
-    fn vote_timeout(_settings: &Self::Settings) -> Option<Micros> {
-        None
-    }
-    fn transport(_settings: &Self::Settings, _from: ProcessId, _to: ProcessId) -> Transport {
-        Transport::Datagram
-    }
-    /// Applies one field of a scenario file's `initial` entry to a disk.
-    ///
-    /// # Errors
-    /// Returns an error if the field is unknown or its value is invalid.
-    fn init_disk_field(
-        disk: &mut Self::Disk,
-        topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError>;
-
-    /// Fills in disk state that is implied by the initial state of other disks.
-    fn reconcile_disks(_disks: &mut Vec<(ProcessId, Self::Disk)>) {}
-
-    /// Creates the process's state on first start and after every restart.
-    fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;
-    fn on_message(&mut self, from: ProcessId, message: Self::Message, fx: &mut Effects<'_, Self>);
-    fn on_timer(&mut self, timer: Self::Timer, fx: &mut Effects<'_, Self>);
-    /// Called when a disk write is durable. A node may count its own vote or acknowledgment only from then on.
-    fn on_persisted(&mut self, write_id: WriteId, fx: &mut Effects<'_, Self>);
-    /// Called when a `Transport::Connection` to a peer comes up or breaks.
-    fn on_link_change(&mut self, _peer: ProcessId, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
-    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Effects<'_, Self>);
-    fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Self>);
     /// Handles an operator's membership change. Only called if `SUPPORTS_MEMBERSHIP_CHANGES` is true.
     fn on_membership_change(&mut self, _change: MembershipChange, _nodes: NodeSet, _fx: &mut Effects<'_, Self>) {}
 
@@ -125,30 +173,4 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn members(&self) -> Option<Members> {
         None
     }
-
-    /// The local times at which this process last heard from the leader and at which its lease or session expires, if
-    /// it tracks them.
-    fn leader_expiry(&self, _settings: &Self::Settings) -> Option<(Micros, Micros)> {
-        None
-    }
-
-    /// The digest of the write at `index`, as in `Response::Written`. `None` if the protocol stores no writes.
-    fn digest_at(&self, _index: u64) -> Option<WriteDigest> {
-        None
-    }
-    /// The digest of the `nth` committed write known to this process, starting at 1.
-    fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
-        self.digest_at(nth)
-    }
-    /// The digest of the write at `index` on a crashed process's disk.
-    fn digest_on_disk(_disk: &Self::Disk, _index: u64) -> Option<WriteDigest> {
-        None
-    }
-
-    /// The current role, term and leader. Called after every event at this process, so it must be cheap.
-    fn role_state(&self) -> RoleState;
-    /// Describes the process for rendering and the inspector. Called only on demand.
-    fn inspect(&self, disk: &Self::Disk, inspection: &mut Inspection);
-    /// Describes the durable state of a crashed process.
-    fn inspect_disk(disk: &Self::Disk, inspection: &mut Inspection);
 }

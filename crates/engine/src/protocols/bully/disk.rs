@@ -1,5 +1,6 @@
 //! Durable state of a Bully node: only its incarnation number.
 
+use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
@@ -22,11 +23,14 @@ impl Disk for BullyDisk {
         let BullyRecord::Incarnation(incarnation) = record;
         self.incarnation = *incarnation;
     }
-}
 
-impl BullyDisk {
-    /// Applies one field of the node's `initial` entry in a scenario file.
-    pub fn seed(&mut self, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         match field {
             "incarnation" => {
                 self.incarnation = u32::try_from(value.as_number()?).map_err(|_| "must be below 4294967296")?;

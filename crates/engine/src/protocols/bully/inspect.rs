@@ -3,11 +3,11 @@
 use super::disk::BullyDisk;
 use super::process::{Bully, BullyTimer, State};
 use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer;
 
-impl Bully {
-    pub(super) fn fill_inspection(&self, disk: &BullyDisk, inspection: &mut Inspection) {
+impl Inspect for Bully {
+    fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {
         let contacted = if self.is_electing() { self.higher_nodes().collect() } else { Vec::new() };
         match self.state {
             State::Follower { coordinator: Some(coordinator) } => {
@@ -38,12 +38,10 @@ impl Bully {
             inspection.add_row("present", DisplayValue::Processes(responders.collect()));
         }
         inspection.add_row("attempt", DisplayValue::Number(u64::from(self.attempt.number)));
-        disk.fill_inspection(inspection);
+        Bully::inspect_disk(disk, inspection);
     }
-}
 
-impl BullyDisk {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
-        inspection.add_durable_row("incarnation", DisplayValue::Number(u64::from(self.incarnation)));
+    fn inspect_disk(disk: &BullyDisk, inspection: &mut Inspection) {
+        inspection.add_durable_row("incarnation", DisplayValue::Number(u64::from(disk.incarnation)));
     }
 }

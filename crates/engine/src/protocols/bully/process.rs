@@ -116,24 +116,6 @@ impl Protocol for Bully {
     type Disk = BullyDisk;
     type Checker = Invariants;
 
-    fn has_fencing_tokens(_settings: &BullySettings) -> bool {
-        false
-    }
-
-    fn settings_warning(nodes: &[BullySettings]) -> Option<&'static str> {
-        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
-    }
-
-    fn init_disk_field(
-        disk: &mut BullyDisk,
-        _: Topology,
-        _: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(field, value)
-    }
-
     /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
     fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
         let reuse_incarnation = fx.settings.switches.contains(Switch::ReuseIncarnation);
@@ -179,11 +161,6 @@ impl Protocol for Bully {
         }
     }
 
-    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        // Bully only elects a coordinator and has no log to write to.
-        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
-    }
-
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         match command {
             AdminCommand::TimeoutNow => self.suspect_coordinator(fx),
@@ -205,13 +182,5 @@ impl Protocol for Bully {
         };
         // Bully has no majority-agreed counter that could serve as a term or fencing token.
         RoleState { role, label_id: title, term: None, leader: self.coordinator(), token: None }
-    }
-
-    fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {
-        self.fill_inspection(disk, inspection);
-    }
-
-    fn inspect_disk(disk: &BullyDisk, inspection: &mut Inspection) {
-        disk.fill_inspection(inspection);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::rule_switches::{Switch, Switches};
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 /// Which Coordinator announcements a node accepts (B-7).
@@ -136,5 +137,15 @@ impl Settings for BullySettings {
             (5, Value::Count(count)) => self.quorum = count,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for BullySettings {
+    fn has_fencing_tokens(&self) -> bool {
+        false
+    }
+
+    fn warning(nodes: &[BullySettings]) -> Option<&'static str> {
+        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
     }
 }

@@ -2,7 +2,7 @@
 
 use super::broker::CONTROLLER;
 use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol;
@@ -53,18 +53,25 @@ pub enum Record {
     Truncate(u32),
 }
 
-impl Disk {
-    /// Identifies the record just before `offset` by its epoch and value.
-    pub(super) fn digest(&self, offset: u64) -> Option<WriteDigest> {
-        let record = self.log.get(usize::try_from(offset.checked_sub(1)?).ok()?)?;
-        Some((record.epoch.into(), record.value))
+impl protocol::Disk for Disk {
+    type Record = Record;
+
+    fn apply(&mut self, record: &Record) {
+        match *record {
+            Record::UpdatePartition(partition) => self.partition = partition,
+            Record::Append(entry) => self.log.push(entry),
+            Record::Truncate(length) => self.log.truncate(length as usize),
+        }
     }
 
-    /// Applies one field of a broker's `initial` entry in a scenario file. The only field is `log`, a list of epochs.
-    ///
-    /// # Errors
-    /// Fails if the process is the controller, the field is unknown or the value is invalid.
-    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+    /// Accepts a broker's `log`, as a list of epochs.
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         if !me.is_node() {
             return Err("controller_keeps".into());
         }
@@ -78,25 +85,19 @@ impl Disk {
         self.log = epochs.into_iter().map(|epoch| Entry { epoch: epoch as u32, value: 0 }).collect();
         Ok(())
     }
-}
 
-/// Seeds the controller's disk so that the first leader epoch is higher than any epoch in the initial logs.
-pub(super) fn seed_controller_epoch(disks: &mut Vec<(ProcessId, Disk)>) {
-    let leader_epoch = disks.iter().filter_map(|(_, disk)| disk.log.last()).map(|entry| entry.epoch).max();
-    if let Some(leader_epoch) = leader_epoch {
-        let partition = PartitionState { leader_epoch, ..PartitionState::default() };
-        disks.push((CONTROLLER, Disk { partition, log: Vec::new() }));
-    }
-}
-
-impl protocol::Disk for Disk {
-    type Record = Record;
-
-    fn apply(&mut self, record: &Record) {
-        match *record {
-            Record::UpdatePartition(partition) => self.partition = partition,
-            Record::Append(entry) => self.log.push(entry),
-            Record::Truncate(length) => self.log.truncate(length as usize),
+    /// Seeds the controller's disk so that the first leader epoch is higher than any epoch in the initial logs.
+    fn reconcile(disks: &mut Vec<(ProcessId, Disk)>) {
+        let leader_epoch = disks.iter().filter_map(|(_, disk)| disk.log.last()).map(|entry| entry.epoch).max();
+        if let Some(leader_epoch) = leader_epoch {
+            let partition = PartitionState { leader_epoch, ..PartitionState::default() };
+            disks.push((CONTROLLER, Disk { partition, log: Vec::new() }));
         }
+    }
+
+    /// Identifies the record just before `offset` by its epoch and value.
+    fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
+        let record = self.log.get(usize::try_from(offset.checked_sub(1)?).ok()?)?;
+        Some((record.epoch.into(), record.value))
     }
 }

@@ -2,25 +2,51 @@
 
 use super::broker::Broker;
 use super::disk::{Disk, PartitionState};
-use super::process::Timer;
+use super::process::{Process, Timer};
+use super::settings::KafkaSettings;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspection, LogCell};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell};
 use crate::sim::protocol::Timer as _;
+use crate::sim::time::Micros;
 
 /// Number of recent records drawn below a broker.
 const MAX_LOG_CELLS: usize = 8;
 
-pub(super) fn broker(broker: &Broker, disk: &Disk, inspection: &mut Inspection) {
+impl Inspect for Process {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Broker(broker) => inspect_broker(broker, disk, inspection),
+            Process::Controller(_) => inspect_controller(disk, inspection),
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        if disk.partition.controller_epoch > 0 {
+            inspect_controller(disk, inspection);
+        } else {
+            inspect_log(disk, 0, inspection);
+        }
+    }
+
+    fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
+        match self {
+            Process::Controller(controller) => controller.leader_session_window(settings),
+            Process::Broker(_) => None,
+        }
+    }
+}
+
+fn inspect_broker(broker: &Broker, disk: &Disk, inspection: &mut Inspection) {
     inspection.subtitle = Some(("epoch", DisplayValue::Number(broker.partition.leader_epoch.into())));
     inspection.displayed_timer = Some(Timer::Heartbeat.number());
     add_partition_rows(&broker.partition, inspection);
     inspection.add_row("commit", DisplayValue::Number(broker.high_watermark.into()));
     inspection.add_row("log_in_memory", DisplayValue::Number(broker.log_end_offset().into()));
-    log(disk, broker.high_watermark, inspection);
+    inspect_log(disk, broker.high_watermark, inspection);
 }
 
-pub(super) fn controller(disk: &Disk, inspection: &mut Inspection) {
+fn inspect_controller(disk: &Disk, inspection: &mut Inspection) {
     inspection.subtitle = Some(("controller_epoch", DisplayValue::Number(disk.partition.controller_epoch.into())));
     add_partition_rows(&disk.partition, inspection);
     inspection.add_durable_row("controller_epoch", DisplayValue::Number(disk.partition.controller_epoch.into()));
@@ -39,7 +65,7 @@ fn add_partition_rows(partition: &PartitionState, inspection: &mut Inspection) {
     inspection.add_row("version", DisplayValue::Number(partition.version));
 }
 
-pub(super) fn log(disk: &Disk, high_watermark: u32, inspection: &mut Inspection) {
+fn inspect_log(disk: &Disk, high_watermark: u32, inspection: &mut Inspection) {
     inspection.add_durable_row("log", DisplayValue::Numbers(disk.log.iter().map(|entry| entry.epoch.into()).collect()));
     let start = disk.log.len().saturating_sub(MAX_LOG_CELLS);
     inspection.log_start = start as u64 + 1;

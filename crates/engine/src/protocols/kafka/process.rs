@@ -14,7 +14,7 @@ use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::protocol::{self, Disk as _, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use crate::sim::time::Micros;
@@ -63,28 +63,6 @@ impl Protocol for Process {
     type Timer = Timer;
     type Disk = Disk;
     type Checker = Invariants;
-
-    fn server_count(_settings: &KafkaSettings) -> u8 {
-        1
-    }
-
-    fn settings_warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(me, field, value)
-    }
-
-    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
-        disk::seed_controller_epoch(disks);
-    }
 
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
@@ -140,22 +118,11 @@ impl Protocol for Process {
         }
     }
 
-    fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
-        match self {
-            Process::Controller(controller) => controller.leader_session_window(settings),
-            Process::Broker(_) => None,
-        }
-    }
-
     fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
         match self {
-            Process::Broker(broker) => broker.disk.digest(offset),
+            Process::Broker(broker) => broker.disk.digest_at(offset),
             Process::Controller(_) => None,
         }
-    }
-
-    fn digest_on_disk(disk: &Disk, offset: u64) -> Option<WriteDigest> {
-        disk.digest(offset)
     }
 
     fn role_state(&self) -> RoleState {
@@ -175,21 +142,6 @@ impl Protocol for Process {
             term,
             leader: (leader > 0).then_some(ProcessId::Node(leader)),
             token: term.filter(|_| is_leader),
-        }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        match self {
-            Process::Broker(broker) => inspect::broker(broker, disk, inspection),
-            Process::Controller(_) => inspect::controller(disk, inspection),
-        }
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        if disk.partition.controller_epoch > 0 {
-            inspect::controller(disk, inspection);
-        } else {
-            inspect::log(disk, 0, inspection);
         }
     }
 }

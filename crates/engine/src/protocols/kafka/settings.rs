@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -129,5 +130,15 @@ impl Settings for KafkaSettings {
             (9, Value::Bool(enabled)) => self.zookeeper_mode = enabled,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for KafkaSettings {
+    fn server_count(&self) -> u8 {
+        1
+    }
+
+    fn warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
     }
 }

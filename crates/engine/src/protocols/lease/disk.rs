@@ -1,6 +1,6 @@
 //! The lease record on the service's disk. Candidates have no durable state.
 
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol;
@@ -25,25 +25,26 @@ pub struct Disk {
     pub lease: Lease,
 }
 
-impl Disk {
-    /// Applies one field of the service's `initial` entry in a scenario file.
-    ///
-    /// # Errors
-    /// Fails if the process is a candidate, the field is unknown or the value is not a number.
-    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
+impl protocol::Disk for Disk {
+    type Record = Lease;
+
+    fn apply(&mut self, lease: &Lease) {
+        self.lease = *lease;
+    }
+
+    /// Accepts the service's `transitions`.
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
         match field {
             _ if me.is_node() => return Err("candidate_keeps".into()),
             "transitions" => self.lease.transitions = value.as_number()?,
             _ => return Err("lease_keeps".into()),
         }
         Ok(())
-    }
-}
-
-impl protocol::Disk for Disk {
-    type Record = Lease;
-
-    fn apply(&mut self, lease: &Lease) {
-        self.lease = *lease;
     }
 }

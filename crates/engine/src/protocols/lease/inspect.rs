@@ -2,12 +2,44 @@
 
 use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
-use super::process::Timer;
+use super::process::{Process, Timer};
+use super::settings::LeaseSettings;
 use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer as _;
+use crate::sim::time::Micros;
 
-pub(super) fn candidate(candidate: &Candidate, inspection: &mut Inspection) {
+impl Inspect for Process {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Candidate(candidate) => inspect_candidate(candidate, inspection),
+            Process::Service(_) => {
+                inspection.displayed_timer = Some(Timer::Expiry.number());
+                Process::inspect_disk(disk, inspection);
+            }
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        // A candidate's disk is always empty.
+        if disk.lease.version > 0 {
+            set_holder_line(inspection, &disk.lease);
+        }
+        inspection.add_durable_row("holder", holder(&disk.lease));
+        inspection.add_durable_row("transitions", DisplayValue::Number(disk.lease.transitions));
+        inspection.add_durable_row("version", DisplayValue::Number(disk.lease.version));
+    }
+
+    /// `None` if the service expires leases, because its expiry timer already shows the deadline.
+    fn leader_expiry(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
+        match self {
+            Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),
+            _ => None,
+        }
+    }
+}
+
+fn inspect_candidate(candidate: &Candidate, inspection: &mut Inspection) {
     let timer = if candidate.deadline_running { Timer::Deadline } else { Timer::Poll };
     inspection.displayed_timer = Some(timer.number());
     let lease = candidate.observed.map(|(lease, _)| lease).unwrap_or_default();
@@ -25,16 +57,6 @@ pub(super) fn candidate(candidate: &Candidate, inspection: &mut Inspection) {
     if let Some((_, observed_at)) = candidate.observed {
         inspection.add_row("seen_at", DisplayValue::Number(observed_at / 1_000));
     }
-}
-
-pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
-    // A candidate's disk is always empty.
-    if disk.lease.version > 0 {
-        set_holder_line(inspection, &disk.lease);
-    }
-    inspection.add_durable_row("holder", holder(&disk.lease));
-    inspection.add_durable_row("transitions", DisplayValue::Number(disk.lease.transitions));
-    inspection.add_durable_row("version", DisplayValue::Number(disk.lease.version));
 }
 
 fn set_holder_line(inspection: &mut Inspection, lease: &Lease) {

@@ -60,34 +60,6 @@ impl Protocol for Process {
     type Disk = Disk;
     type Checker = Invariants;
 
-    fn has_fencing_tokens(settings: &LeaseSettings) -> bool {
-        settings.sequencer
-    }
-
-    fn server_count(_settings: &LeaseSettings) -> u8 {
-        1
-    }
-
-    fn settings_warning(nodes: &[LeaseSettings]) -> Option<&'static str> {
-        let deadline_too_short = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
-        if nodes.iter().any(|settings| deadline_too_short(settings) && !settings.renews_in_rounds) {
-            return Some("late_renewal");
-        }
-        // client-go rejects this combination (leaderelection.go, NewLeaderElector).
-        let deadline_too_long = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
-        nodes.iter().find(|settings| deadline_too_long(settings) && settings.grace_period == 0).map(|_| "late_deadline")
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(me, field, value)
-    }
-
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
             Process::Candidate(Candidate::boot(fx))
@@ -111,8 +83,6 @@ impl Protocol for Process {
         }
     }
 
-    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
-
     fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
         fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
     }
@@ -129,14 +99,6 @@ impl Protocol for Process {
             AdminCommand::TimeoutNow => candidate.poll(fx),
             AdminCommand::SettingsChanged => candidate.uses_sequencer = fx.settings.sequencer,
             _ => fx.ignore(Reason("nothing_to_do")),
-        }
-    }
-
-    /// `None` if the service expires leases, because its expiry timer already shows the deadline.
-    fn leader_expiry(&self, settings: &LeaseSettings) -> Option<(Micros, Micros)> {
-        match self {
-            Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),
-            _ => None,
         }
     }
 
@@ -158,19 +120,5 @@ impl Protocol for Process {
             leader: if is_leader { Some(me) } else { holder.filter(|&holder| holder != me) },
             token: term.filter(|_| is_leader && candidate.uses_sequencer),
         }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        match self {
-            Process::Candidate(candidate) => inspect::candidate(candidate, inspection),
-            Process::Service(_) => {
-                inspection.displayed_timer = Some(protocol::Timer::number(Timer::Expiry));
-                inspect::disk(disk, inspection);
-            }
-        }
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        inspect::disk(disk, inspection);
     }
 }

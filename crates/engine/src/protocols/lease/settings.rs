@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -223,5 +224,25 @@ impl Settings for LeaseSettings {
             (12, Value::Count(bytes)) => self.max_lag_bytes = bytes,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for LeaseSettings {
+    fn has_fencing_tokens(&self) -> bool {
+        self.sequencer
+    }
+
+    fn server_count(&self) -> u8 {
+        1
+    }
+
+    fn warning(nodes: &[LeaseSettings]) -> Option<&'static str> {
+        let deadline_too_short = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
+        if nodes.iter().any(|settings| deadline_too_short(settings) && !settings.renews_in_rounds) {
+            return Some("late_renewal");
+        }
+        // client-go rejects this combination (leaderelection.go, NewLeaderElector).
+        let deadline_too_long = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
+        nodes.iter().find(|settings| deadline_too_long(settings) && settings.grace_period == 0).map(|_| "late_deadline")
     }
 }

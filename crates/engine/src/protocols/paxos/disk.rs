@@ -2,7 +2,8 @@
 
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::cluster::process_id::Topology;
+use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
@@ -62,14 +63,13 @@ impl Disk for PaxosDisk {
             PaxosRecord::Chosen(value) => self.chosen.push(value),
         }
     }
-}
 
-impl PaxosDisk {
-    /// Applies one field of a scenario file's `initial` entry: `"promised": [3, 2]`, `"used": 4`, `"accepted": [[1, [3,
-    /// 2], "v"]]` or `"accepted": {"1": [[3, 2], "v"]}`.
-    pub fn set_initial_field(
+    /// Accepts `"promised": [3, 2]`, `"used": 4`, and `"accepted": [[1, [3, 2], "v"]]` or
+    /// `"accepted": {"1": [[3, 2], "v"]}`.
+    fn set_initial_field(
         &mut self,
         topology: Topology,
+        _: ProcessId,
         field: &str,
         value: &DataValue,
     ) -> Result<(), ValidationError> {
@@ -91,6 +91,11 @@ impl PaxosDisk {
             _ => return Err(ValidationError::new("paxos_keeps", &[&field])),
         }
         Ok(())
+    }
+
+    fn digest_at(&self, slot: u64) -> Option<WriteDigest> {
+        let accepted = self.accepted.get(&slot).map(|accepted| accepted.value);
+        self.chosen.get(slot as usize - 1).copied().or(accepted).map(Value::digest)
     }
 }
 

@@ -9,15 +9,15 @@ use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::ProcessId;
-use crate::sim::inspection::{DisplayValue, Inspection, InspectorRow, LogCell, QuorumCount, VoterStatus};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection, InspectorRow, LogCell, QuorumCount, VoterStatus};
 use crate::sim::protocol::Timer;
 use std::collections::BTreeMap;
 
 /// How many of the latest slots are shown.
 const MAX_VISIBLE_SLOTS: u64 = 24;
 
-impl Paxos {
-    pub(super) fn describe(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
+impl Inspect for Paxos {
+    fn inspect(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
         self.describe_phase(inspection);
         inspection.card = acceptor_rows(self.promised, &self.accepted);
         inspection.add_row("ballot", self.ballot().map_or(DisplayValue::Empty, DisplayValue::Term));
@@ -54,6 +54,16 @@ impl Paxos {
         disk.add_rows(inspection);
     }
 
+    fn inspect_disk(disk: &PaxosDisk, inspection: &mut Inspection) {
+        inspection.subtitle = Some(("promised", format_ballot(disk.promised)));
+        inspection.card = acceptor_rows(disk.promised, &disk.accepted);
+        add_slot_strip(&disk.accepted, |slot| slot <= disk.chosen.len() as Slot, inspection);
+        inspection.add_durable_row("chosen", format_values(&disk.chosen));
+        disk.add_rows(inspection);
+    }
+}
+
+impl Paxos {
     fn describe_phase(&self, inspection: &mut Inspection) {
         match &self.phase {
             Phase::Follower { leader } => {
@@ -128,14 +138,6 @@ impl Paxos {
 }
 
 impl PaxosDisk {
-    pub(super) fn describe(&self, inspection: &mut Inspection) {
-        inspection.subtitle = Some(("promised", format_ballot(self.promised)));
-        inspection.card = acceptor_rows(self.promised, &self.accepted);
-        add_slot_strip(&self.accepted, |slot| slot <= self.chosen.len() as Slot, inspection);
-        inspection.add_durable_row("chosen", format_values(&self.chosen));
-        self.add_rows(inspection);
-    }
-
     fn add_rows(&self, inspection: &mut Inspection) {
         inspection.add_durable_row("promised", format_ballot(self.promised));
         inspection.add_durable_row("used", DisplayValue::Number(self.last_ballot_number));

@@ -183,24 +183,6 @@ impl Protocol for Paxos {
 
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
-    fn settings_warning(nodes: &[PaxosSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.leader_timeout <= settings.heartbeat).then_some("late_heartbeat")
-    }
-
-    fn vote_timeout(settings: &PaxosSettings) -> Option<Micros> {
-        Some(settings.round_timeout)
-    }
-
-    fn init_disk_field(
-        disk: &mut PaxosDisk,
-        topology: Topology,
-        _: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.set_initial_field(topology, field, value)
-    }
-
     fn on_start(disk: &PaxosDisk, fx: &mut Fx<'_>) -> Paxos {
         let mut node = Paxos {
             me: fx.me,
@@ -316,11 +298,6 @@ impl Protocol for Paxos {
         value.map(Value::digest)
     }
 
-    fn digest_on_disk(disk: &PaxosDisk, slot: u64) -> Option<WriteDigest> {
-        let accepted = disk.accepted.get(&slot).map(|accepted| accepted.value);
-        disk.chosen.get(slot as usize - 1).copied().or(accepted).map(Value::digest)
-    }
-
     fn role_state(&self) -> RoleState {
         match &self.phase {
             Phase::Follower { leader } => RoleState {
@@ -356,14 +333,6 @@ impl Protocol for Paxos {
                 token: Some(leader.ballot),
             },
         }
-    }
-
-    fn inspect(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
-        self.describe(disk, inspection);
-    }
-
-    fn inspect_disk(disk: &PaxosDisk, inspection: &mut Inspection) {
-        disk.describe(inspection);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -191,5 +192,15 @@ impl Settings for PaxosSettings {
             (14, Value::Count(count)) => self.members = count as u8,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for PaxosSettings {
+    fn warning(nodes: &[PaxosSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.leader_timeout <= settings.heartbeat).then_some("late_heartbeat")
+    }
+
+    fn vote_timeout(&self) -> Option<Micros> {
+        Some(self.round_timeout)
     }
 }

@@ -1,6 +1,7 @@
 //! Persistent state: term, vote and log (Raft figure 2). A restarted server relearns the commit index.
 
 use super::log::{Command, Entry, Log};
+use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
@@ -37,54 +38,83 @@ impl protocol::Disk for Disk {
             }
         }
     }
+
+    /// Accepts `term`, `vote`, `log` (a list of terms) and `snapshot` (the index and term of the last entry in the
+    /// snapshot, which precedes the log).
+    fn set_initial_field(
+        &mut self,
+        topology: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        match field {
+            "term" => self.term = value.as_number()?,
+            "vote" => {
+                self.vote = match value {
+                    DataValue::Null => None,
+                    value => Some(parse_node(value.as_number()?, topology)?),
+                }
+            }
+            "log" => {
+                let terms = value.as_numbers()?;
+                if terms.windows(2).any(|pair| pair[0] > pair[1]) || terms.first() == Some(&0) {
+                    return Err("terms".into());
+                }
+                self.log = replace_entries(&self.log, &terms)?;
+            }
+            "snapshot" => {
+                let invalid = || ValidationError::new("snapshot", &[&MAX_SNAPSHOT_INDEX]);
+                let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
+                let terms: Vec<u64> = self.log.entries().iter().map(|entry| entry.term).collect();
+                if term == 0
+                    || !(1..=MAX_SNAPSHOT_INDEX).contains(&index)
+                    || terms.first().is_some_and(|&first| first < term)
+                {
+                    return Err(invalid());
+                }
+                let mut snapshot = Log::from_entries(noop_entries(&vec![term; index as usize]));
+                snapshot.compact(index);
+                self.log = replace_entries(&snapshot, &terms)?;
+            }
+            _ => return Err("raft_keeps".into()),
+        }
+        // A server's term is at least the term of its last entry.
+        self.term = self.term.max(self.log.last_term());
+        Ok(())
+    }
+
+    /// Gives all initial snapshots the same entries, since those entries are committed. They are copied from a log
+    /// that still has them, or else filled in with each snapshot's last term.
+    fn reconcile(disks: &mut Vec<(ProcessId, Disk)>) {
+        let mut snapshots: Vec<(u64, u64)> = disks.iter().filter_map(|(_, disk)| disk.log.snapshot()).collect();
+        snapshots.sort_unstable();
+        let mut prefix: Vec<Entry> = Vec::new();
+        for (index, term) in snapshots {
+            let len = index as usize;
+            let covers_snapshot = |log: &Log| {
+                log.snapshot_index() == 0 && log.term_at(index) == Some(term) && log.entries().starts_with(&prefix)
+            };
+            match disks.iter().map(|(_, disk)| &disk.log).find(|log| covers_snapshot(log)) {
+                Some(log) => prefix = log.entries_after(0, len).to_vec(),
+                None => prefix.resize(len.max(prefix.len()), Entry { term, command: Command::Noop }),
+            }
+        }
+        for (_, disk) in disks {
+            let Some((index, _)) = disk.log.snapshot() else { continue };
+            let suffix = disk.log.entries_after(index, usize::MAX).to_vec();
+            disk.log = Log::from_entries(prefix[..index as usize].iter().copied().chain(suffix).collect());
+            disk.log.compact(index);
+        }
+    }
+
+    fn digest_at(&self, index: u64) -> Option<WriteDigest> {
+        self.log.digest(index)
+    }
 }
 
 /// The highest snapshot index that a scenario file may give a server.
 const MAX_SNAPSHOT_INDEX: u64 = 10_000;
-
-/// Applies one field of a scenario file's `initial` entry: `term`, `vote`, `log` (a list of terms) or `snapshot` (the
-/// index and term of the last entry in the snapshot, which precedes the log).
-pub(super) fn set_initial_field(
-    disk: &mut Disk,
-    topology: Topology,
-    field: &str,
-    value: &DataValue,
-) -> Result<(), ValidationError> {
-    match field {
-        "term" => disk.term = value.as_number()?,
-        "vote" => {
-            disk.vote = match value {
-                DataValue::Null => None,
-                value => Some(parse_node(value.as_number()?, topology)?),
-            }
-        }
-        "log" => {
-            let terms = value.as_numbers()?;
-            if terms.windows(2).any(|pair| pair[0] > pair[1]) || terms.first() == Some(&0) {
-                return Err("terms".into());
-            }
-            disk.log = replace_entries(&disk.log, &terms)?;
-        }
-        "snapshot" => {
-            let invalid = || ValidationError::new("snapshot", &[&MAX_SNAPSHOT_INDEX]);
-            let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
-            let terms: Vec<u64> = disk.log.entries().iter().map(|entry| entry.term).collect();
-            if term == 0
-                || !(1..=MAX_SNAPSHOT_INDEX).contains(&index)
-                || terms.first().is_some_and(|&first| first < term)
-            {
-                return Err(invalid());
-            }
-            let mut snapshot = Log::from_entries(noop_entries(&vec![term; index as usize]));
-            snapshot.compact(index);
-            disk.log = replace_entries(&snapshot, &terms)?;
-        }
-        _ => return Err("raft_keeps".into()),
-    }
-    // A server's term is at least the term of its last entry.
-    disk.term = disk.term.max(disk.log.last_term());
-    Ok(())
-}
 
 fn noop_entries(terms: &[u64]) -> Vec<Entry> {
     terms.iter().map(|&term| Entry { term, command: Command::Noop }).collect()
@@ -101,30 +131,6 @@ fn replace_entries(log: &Log, terms: &[u64]) -> Result<Log, ValidationError> {
     replaced.truncate(snapshot_index);
     noop_entries(terms).into_iter().for_each(|entry| replaced.push(entry));
     Ok(replaced)
-}
-
-/// Gives all initial snapshots the same entries, since those entries are committed. They are copied from a log that
-/// still has them, or else filled in with each snapshot's last term.
-pub(super) fn reconcile_snapshots(disks: &mut [(ProcessId, Disk)]) {
-    let mut snapshots: Vec<(u64, u64)> = disks.iter().filter_map(|(_, disk)| disk.log.snapshot()).collect();
-    snapshots.sort_unstable();
-    let mut prefix: Vec<Entry> = Vec::new();
-    for (index, term) in snapshots {
-        let len = index as usize;
-        let covers_snapshot = |log: &Log| {
-            log.snapshot_index() == 0 && log.term_at(index) == Some(term) && log.entries().starts_with(&prefix)
-        };
-        match disks.iter().map(|(_, disk)| &disk.log).find(|log| covers_snapshot(log)) {
-            Some(log) => prefix = log.entries_after(0, len).to_vec(),
-            None => prefix.resize(len.max(prefix.len()), Entry { term, command: Command::Noop }),
-        }
-    }
-    for (_, disk) in disks {
-        let Some((index, _)) = disk.log.snapshot() else { continue };
-        let suffix = disk.log.entries_after(index, usize::MAX).to_vec();
-        disk.log = Log::from_entries(prefix[..index as usize].iter().copied().chain(suffix).collect());
-        disk.log.compact(index);
-    }
 }
 
 fn parse_node(number: u64, topology: Topology) -> Result<ProcessId, ValidationError> {

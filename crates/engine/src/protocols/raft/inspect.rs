@@ -9,51 +9,53 @@ use crate::sim::cluster::membership::Members;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{CastVote, DisplayValue, Inspection, LogCell, QuorumCount, VoterStatus};
+use crate::sim::inspection::{CastVote, DisplayValue, Inspect, Inspection, LogCell, QuorumCount, VoterStatus};
 use crate::sim::protocol::Timer as _;
 
 /// How many of the latest log entries are drawn.
 const MAX_VISIBLE_ENTRIES: u64 = 40;
 
-pub(super) fn inspect_server(raft: &Raft, disk: &Disk, inspection: &mut Inspection) {
-    let next_term = Term::new(raft.current_term + 1);
-    inspection.subtitle = Some(("term", DisplayValue::Number(raft.current_term)));
-    inspection.displayed_timer = (!raft.is_leader()).then_some(Timer::Election.number());
-    inspection.vote =
-        raft.voted_for.map(|to| CastVote { candidate: to, term: Term::new(raft.current_term), binding: true });
-    if let Role::PreCandidate { .. } = raft.role {
-        inspection.subtitle = Some(("term_asked", DisplayValue::Number(next_term.number)));
-        inspection.vote = Some(CastVote { candidate: raft.me, term: next_term, binding: false });
+impl Inspect for Raft {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        let next_term = Term::new(self.current_term + 1);
+        inspection.subtitle = Some(("term", DisplayValue::Number(self.current_term)));
+        inspection.displayed_timer = (!self.is_leader()).then_some(Timer::Election.number());
+        inspection.vote =
+            self.voted_for.map(|to| CastVote { candidate: to, term: Term::new(self.current_term), binding: true });
+        if let Role::PreCandidate { .. } = self.role {
+            inspection.subtitle = Some(("term_asked", DisplayValue::Number(next_term.number)));
+            inspection.vote = Some(CastVote { candidate: self.me, term: next_term, binding: false });
+        }
+        add_log_strip(&self.log, self.commit_index, inspection);
+        add_disk_rows(disk, inspection);
+        inspection.add_row("commit", DisplayValue::Number(self.commit_index));
+        inspection.add_row("last_index", DisplayValue::Number(self.log.last_index()));
+        inspection.add_row("leader", self.leader().map_or(DisplayValue::Empty, DisplayValue::Process));
+        if self.has_config_entry() || self.members() != Members::all_voters(self.topology) {
+            add_member_rows(self.members(), inspection);
+        }
+        if let Some(index) = self.pending_snapshot_index() {
+            inspection.add_row("loading", DisplayValue::Number(index));
+        }
+        if !self.is_fully_persisted() {
+            inspection.add_row("term_in_memory", DisplayValue::Number(self.current_term));
+            inspection.add_row("vote_in_memory", self.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
+            inspection.add_row("log_in_memory", log_terms(&self.log));
+        }
+        match &self.role {
+            Role::Follower { .. } => self.inspect_follower_reads(inspection),
+            Role::PreCandidate { votes } => add_vote_tally("pre_votes", false, votes, self, inspection),
+            Role::Candidate { votes } => add_vote_tally("votes", true, votes, self, inspection),
+            Role::Leader(leader) => add_leader_state(leader, self, inspection),
+        }
     }
-    add_log_strip(&raft.log, raft.commit_index, inspection);
-    add_disk_rows(disk, inspection);
-    inspection.add_row("commit", DisplayValue::Number(raft.commit_index));
-    inspection.add_row("last_index", DisplayValue::Number(raft.log.last_index()));
-    inspection.add_row("leader", raft.leader().map_or(DisplayValue::Empty, DisplayValue::Process));
-    if raft.has_config_entry() || raft.members() != Members::all_voters(raft.topology) {
-        add_member_rows(raft.members(), inspection);
-    }
-    if let Some(index) = raft.pending_snapshot_index() {
-        inspection.add_row("loading", DisplayValue::Number(index));
-    }
-    if !raft.is_fully_persisted() {
-        inspection.add_row("term_in_memory", DisplayValue::Number(raft.current_term));
-        inspection.add_row("vote_in_memory", raft.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
-        inspection.add_row("log_in_memory", log_terms(&raft.log));
-    }
-    match &raft.role {
-        Role::Follower { .. } => raft.inspect_follower_reads(inspection),
-        Role::PreCandidate { votes } => add_vote_tally("pre_votes", false, votes, raft, inspection),
-        Role::Candidate { votes } => add_vote_tally("votes", true, votes, raft, inspection),
-        Role::Leader(leader) => add_leader_state(leader, raft, inspection),
-    }
-}
 
-pub(super) fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-    inspection.subtitle = Some(("term", DisplayValue::Number(disk.term)));
-    inspection.vote = disk.vote.map(|to| CastVote { candidate: to, term: Term::new(disk.term), binding: true });
-    add_log_strip(&disk.log, 0, inspection);
-    add_disk_rows(disk, inspection);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspection.subtitle = Some(("term", DisplayValue::Number(disk.term)));
+        inspection.vote = disk.vote.map(|to| CastVote { candidate: to, term: Term::new(disk.term), binding: true });
+        add_log_strip(&disk.log, 0, inspection);
+        add_disk_rows(disk, inspection);
+    }
 }
 
 fn add_member_rows(members: Members, inspection: &mut Inspection) {

@@ -96,28 +96,6 @@ impl Protocol for Raft {
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
     const SUPPORTS_MEMBER_REMOVAL: bool = true;
 
-    fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
-        super::settings::settings_warning(nodes).or_else(|| super::read::settings_warning(nodes))
-    }
-
-    fn vote_timeout(settings: &Settings) -> Option<Micros> {
-        Some(settings.timeout_override.unwrap_or(settings.election_timeout).1)
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        topology: Topology,
-        _me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk::set_initial_field(disk, topology, field, value)
-    }
-
-    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
-        disk::reconcile_snapshots(disks);
-    }
-
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Raft {
         let mut raft = Raft {
             me: fx.me,
@@ -211,10 +189,6 @@ impl Protocol for Raft {
         self.log.digest(index)
     }
 
-    fn digest_on_disk(disk: &Disk, index: u64) -> Option<WriteDigest> {
-        disk.log.digest(index)
-    }
-
     fn role_state(&self) -> RoleState {
         let (role, title) = match self.role {
             Role::Follower { .. } if !self.can_campaign() => (term_and_role::Role::Follower, self.non_voter_title()),
@@ -226,14 +200,6 @@ impl Protocol for Raft {
         let term = Term::new(self.current_term);
         let token = self.has_committed_in_term().then_some(term);
         RoleState { role, label_id: title, term: Some(term), leader: self.leader(), token }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        super::inspect::inspect_server(self, disk, inspection);
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        super::inspect::inspect_disk(disk, inspection);
     }
 }
 

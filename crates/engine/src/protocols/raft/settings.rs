@@ -3,6 +3,7 @@
 use super::read::ReadMode;
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -81,7 +82,7 @@ impl Settings {
 /// Warns about settings that prevent a stable leader: the same fixed timeout on all nodes, or a timeout no longer than
 /// the heartbeat interval. etcd and raft-rs always randomize the timeout and reject the latter (raft-rs, config.rs,
 /// validate).
-pub(super) fn settings_warning(nodes: &[Settings]) -> Option<&'static str> {
+fn timeout_warning(nodes: &[Settings]) -> Option<&'static str> {
     let fixed_timeout = |settings: &Settings| {
         let (low, high) = settings.timeout_override.unwrap_or(settings.election_timeout);
         let ticks = |duration: Micros| duration.checked_div(settings.tick).unwrap_or(duration);
@@ -201,5 +202,15 @@ impl crate::sim::config::settings::Settings for Settings {
             (0, Value::Range(low, high)) => self.timeout_override = Some((low, high)),
             _ => self.set(key, value),
         }
+    }
+}
+
+impl ProtocolSettings for Settings {
+    fn warning(nodes: &[Settings]) -> Option<&'static str> {
+        timeout_warning(nodes).or_else(|| super::read::settings_warning(nodes))
+    }
+
+    fn vote_timeout(&self) -> Option<Micros> {
+        Some(self.timeout_override.unwrap_or(self.election_timeout).1)
     }
 }

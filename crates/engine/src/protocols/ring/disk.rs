@@ -1,17 +1,28 @@
-//! Placeholder disk types: a ring node has no durable state.
+//! A placeholder disk: a ring node has no durable state.
 
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol::Disk;
+use std::convert::Infallible;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RingDisk;
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum RingRecord {}
-
 impl Disk for RingDisk {
-    type Record = RingRecord;
+    type Record = Infallible;
 
-    fn apply(&mut self, record: &RingRecord) {
+    fn apply(&mut self, record: &Infallible) {
         match *record {}
+    }
+
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        _: &DataValue,
+    ) -> Result<(), ValidationError> {
+        Err(ValidationError::new("ring_keeps", &[&field]))
     }
 }

@@ -1,11 +1,12 @@
 //! Inspector output for a ring node.
 
+use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
-use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer;
 
-impl Ring {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+impl Inspect for Ring {
+    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
         let (line, timer) = match self.state {
             State::Follower { leader: Some(leader) } => {
                 (("follows", DisplayValue::Process(leader)), RingTimer::LeaderTimeout)

@@ -109,27 +109,6 @@ impl Protocol for Ring {
     type Disk = RingDisk;
     type Checker = Invariants;
 
-    fn has_fencing_tokens(_settings: &RingSettings) -> bool {
-        false
-    }
-
-    fn settings_warning(nodes: &[RingSettings]) -> Option<&'static str> {
-        nodes
-            .iter()
-            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
-            .then_some("late_heartbeat")
-    }
-
-    fn init_disk_field(
-        _: &mut RingDisk,
-        _: Topology,
-        _: ProcessId,
-        field: &str,
-        _: &DataValue,
-    ) -> Result<(), ValidationError> {
-        Err(ValidationError::new("ring_keeps", &[&field]))
-    }
-
     /// Starts as a follower, since an existing leader's heartbeat will arrive soon.
     fn on_start(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
         let mut ring = Ring {
@@ -167,12 +146,6 @@ impl Protocol for Ring {
         }
     }
 
-    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
-
-    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
-    }
-
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         match command {
             AdminCommand::TimeoutNow => self.suspect_leader(fx),
@@ -194,10 +167,4 @@ impl Protocol for Ring {
         // The ring election has no terms and therefore no fencing token.
         RoleState { role, label_id: title, term: None, leader: self.leader(), token: None }
     }
-
-    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn inspect_disk(_disk: &RingDisk, _inspection: &mut Inspection) {}
 }

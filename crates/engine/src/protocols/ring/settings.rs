@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 /// The direction in which messages travel around the ring.
@@ -98,5 +99,18 @@ impl Settings for RingSettings {
             (4, Value::Choice(_)) => self.direction = Direction::Descending,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for RingSettings {
+    fn has_fencing_tokens(&self) -> bool {
+        false
+    }
+
+    fn warning(nodes: &[RingSettings]) -> Option<&'static str> {
+        nodes
+            .iter()
+            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
+            .then_some("late_heartbeat")
     }
 }

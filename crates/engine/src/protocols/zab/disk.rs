@@ -3,6 +3,9 @@
 use super::membership::Voters;
 use super::zxid::Zxid;
 use crate::sim::checks::client_history::WriteDigest;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::config::data_value::DataValue;
+use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol;
 
 /// A transaction in a server's history.
@@ -41,12 +44,6 @@ impl Disk {
     /// The transactions that follow the snapshot.
     pub fn log(&self) -> &[Txn] {
         &self.history[self.snapshot_len as usize..]
-    }
-
-    /// Identifies the transaction with this 64-bit zxid by its request id and value.
-    pub fn digest(&self, zxid: u64) -> Option<WriteDigest> {
-        let found = self.history.binary_search_by_key(&zxid, |txn| txn.zxid.to_u64());
-        found.ok().map(|index| (self.history[index].request.into(), self.history[index].client_value()))
     }
 
     /// Number of transactions up to and including `zxid`.
@@ -91,5 +88,21 @@ impl protocol::Disk for Disk {
             Record::Voters(voters) => self.voters = *voters,
             Record::Purge(retained) => self.snapshot_len = (self.history.len() as u32).saturating_sub(*retained),
         }
+    }
+
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        _: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        self.seed(field, value)
+    }
+
+    /// Identifies the transaction with this 64-bit zxid by its request id and value.
+    fn digest_at(&self, zxid: u64) -> Option<WriteDigest> {
+        let found = self.history.binary_search_by_key(&zxid, |txn| txn.zxid.to_u64());
+        found.ok().map(|index| (self.history[index].request.into(), self.history[index].client_value()))
     }
 }

@@ -10,99 +10,101 @@ use crate::sim::cluster::membership::Members;
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspection, LogCell, QuorumCount, ReceivedVote, VoterStatus};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell, QuorumCount, ReceivedVote, VoterStatus};
 use crate::sim::protocol::Timer as _;
 
 /// Number of recent transactions drawn below a server.
 const MAX_LOG_CELLS: usize = 8;
 
-pub(super) fn server(server: &Zab, disk: &Disk, inspection: &mut Inspection) {
-    let epoch = server.disk.current_epoch;
-    inspection.add_row("phase", DisplayValue::CatalogId(phase_id(server)));
-    inspection.add_row("round", DisplayValue::Number(server.round.into()));
-    let has_no_vote = server.vote.leader == 0;
-    inspection.add_row(
-        "vote",
-        if has_no_vote { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(server.vote.leader)) },
-    );
-    inspection.add_row("vote_epoch", DisplayValue::Number(server.vote.epoch.into()));
-    inspection.add_row("vote_zxid", DisplayValue::Text(server.vote.zxid.to_string()));
-    add_disk_rows(disk, inspection);
-    inspection.add_row("commit", DisplayValue::Number(server.delivered as u64));
-    let members = server.membership();
-    if members != Members::all_voters(Topology { nodes: server.server_count, servers: 0 }) || server.voters.version > 0
-    {
-        let node_list = |servers: NodeSet| DisplayValue::Processes(servers.nodes().collect());
-        inspection.add_row("members", node_list(members.voters));
-        if !members.outgoing_voters.is_empty() {
-            inspection.add_row("members_before", node_list(members.outgoing_voters));
-        }
-        inspection.add_row("learners", node_list(members.learners));
-    }
-    match &server.role {
-        ServerRole::Looking(looking) => {
-            inspection.quorum = Some(quorum_tally(server));
-            inspection.subtitle = Some(("state", DisplayValue::CatalogId("looking")));
-            inspection.caption.push(("round", DisplayValue::Number(server.round.into())));
-            if looking.finalizing {
-                inspection.caption.push(("settling", DisplayValue::Empty));
+impl Inspect for Zab {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        let epoch = self.disk.current_epoch;
+        inspection.add_row("phase", DisplayValue::CatalogId(phase_id(self)));
+        inspection.add_row("round", DisplayValue::Number(self.round.into()));
+        let has_no_vote = self.vote.leader == 0;
+        inspection.add_row(
+            "vote",
+            if has_no_vote { DisplayValue::Empty } else { DisplayValue::Process(ProcessId::Node(self.vote.leader)) },
+        );
+        inspection.add_row("vote_epoch", DisplayValue::Number(self.vote.epoch.into()));
+        inspection.add_row("vote_zxid", DisplayValue::Text(self.vote.zxid.to_string()));
+        add_disk_rows(disk, inspection);
+        inspection.add_row("commit", DisplayValue::Number(self.delivered as u64));
+        let members = self.membership();
+        if members != Members::all_voters(Topology { nodes: self.server_count, servers: 0 }) || self.voters.version > 0
+        {
+            let node_list = |servers: NodeSet| DisplayValue::Processes(servers.nodes().collect());
+            inspection.add_row("members", node_list(members.voters));
+            if !members.outgoing_voters.is_empty() {
+                inspection.add_row("members_before", node_list(members.outgoing_voters));
             }
-            let timer = if looking.finalizing { Timer::FinalizeWait } else { Timer::Resend };
-            inspection.displayed_timer = Some(timer.number());
-            inspection.log = vote_cells(server, looking.decided_by);
-            inspection.add_row("votes", format_ballots(&looking.received));
-            inspection.add_row("settling", DisplayValue::Bool(looking.finalizing));
-            inspection.add_row("settled_votes", format_ballots(&looking.out_of_election));
-            inspection.received_votes = vote_table(server, looking);
+            inspection.add_row("learners", node_list(members.learners));
         }
-        ServerRole::Following(following) => {
-            inspection.subtitle = Some(status_line("following", following.phase, epoch));
-            if following.phase != ZabPhase::Broadcast {
-                inspection.caption.push(match following.sync_mode {
-                    None => ("asks", DisplayValue::Process(ProcessId::Node(following.leader))),
-                    Some(sync_mode) => ("takes", DisplayValue::CatalogId(sync_mode_id(sync_mode))),
+        match &self.role {
+            ServerRole::Looking(looking) => {
+                inspection.quorum = Some(quorum_tally(self));
+                inspection.subtitle = Some(("state", DisplayValue::CatalogId("looking")));
+                inspection.caption.push(("round", DisplayValue::Number(self.round.into())));
+                if looking.finalizing {
+                    inspection.caption.push(("settling", DisplayValue::Empty));
+                }
+                let timer = if looking.finalizing { Timer::FinalizeWait } else { Timer::Resend };
+                inspection.displayed_timer = Some(timer.number());
+                inspection.log = vote_cells(self, looking.decided_by);
+                inspection.add_row("votes", format_ballots(&looking.received));
+                inspection.add_row("settling", DisplayValue::Bool(looking.finalizing));
+                inspection.add_row("settled_votes", format_ballots(&looking.out_of_election));
+                inspection.received_votes = vote_table(self, looking);
+            }
+            ServerRole::Following(following) => {
+                inspection.subtitle = Some(status_line("following", following.phase, epoch));
+                if following.phase != ZabPhase::Broadcast {
+                    inspection.caption.push(match following.sync_mode {
+                        None => ("asks", DisplayValue::Process(ProcessId::Node(following.leader))),
+                        Some(sync_mode) => ("takes", DisplayValue::CatalogId(sync_mode_id(sync_mode))),
+                    });
+                }
+                inspection.displayed_timer = Some(Timer::Silence.number());
+                inspection.add_row("leader", DisplayValue::Process(ProcessId::Node(following.leader)));
+                inspection.add_row(
+                    "sync",
+                    following
+                        .sync_mode
+                        .map_or(DisplayValue::Empty, |sync_mode| DisplayValue::CatalogId(sync_mode_id(sync_mode))),
+                );
+                add_cells(self, following.phase, inspection);
+            }
+            ServerRole::Leading(leading) => {
+                inspection.quorum = Some(quorum_tally(self));
+                inspection.subtitle = Some(status_line("leading", leading.phase, leading.epoch.max(epoch)));
+                if leading.phase != ZabPhase::Broadcast {
+                    inspection.caption.push(match leading.epoch {
+                        0 => ("wants_followers", DisplayValue::Empty),
+                        epoch => ("new_epoch", DisplayValue::Number(epoch.into())),
+                    });
+                }
+                let timer = if leading.phase == ZabPhase::Broadcast { Timer::HalfTick } else { Timer::InitLimit };
+                inspection.displayed_timer = Some(timer.number());
+                let learners_with = |progress: Progress| {
+                    let reached = leading.learners.iter().filter(move |(_, learner)| learner.progress >= progress);
+                    DisplayValue::Processes(reached.map(|(&id, _)| ProcessId::Node(id)).collect())
+                };
+                inspection.add_row("connected", learners_with(Progress::Connected));
+                inspection.add_row("promised", learners_with(Progress::AckedKnownEpoch));
+                inspection.add_row("synced", learners_with(Progress::Synced));
+                let sync_modes = leading.learners.iter().filter_map(|(id, learner)| {
+                    Some(format!("N{id}: {}", sync_mode_id(learner.sync_mode?).to_ascii_uppercase()))
                 });
+                inspection.add_row("sync_by", DisplayValue::Text(sync_modes.collect::<Vec<String>>().join(", ")));
+                add_cells(self, leading.phase, inspection);
             }
-            inspection.displayed_timer = Some(Timer::Silence.number());
-            inspection.add_row("leader", DisplayValue::Process(ProcessId::Node(following.leader)));
-            inspection.add_row(
-                "sync",
-                following
-                    .sync_mode
-                    .map_or(DisplayValue::Empty, |sync_mode| DisplayValue::CatalogId(sync_mode_id(sync_mode))),
-            );
-            add_cells(server, following.phase, inspection);
-        }
-        ServerRole::Leading(leading) => {
-            inspection.quorum = Some(quorum_tally(server));
-            inspection.subtitle = Some(status_line("leading", leading.phase, leading.epoch.max(epoch)));
-            if leading.phase != ZabPhase::Broadcast {
-                inspection.caption.push(match leading.epoch {
-                    0 => ("wants_followers", DisplayValue::Empty),
-                    epoch => ("new_epoch", DisplayValue::Number(epoch.into())),
-                });
-            }
-            let timer = if leading.phase == ZabPhase::Broadcast { Timer::HalfTick } else { Timer::InitLimit };
-            inspection.displayed_timer = Some(timer.number());
-            let learners_with = |progress: Progress| {
-                let reached = leading.learners.iter().filter(move |(_, learner)| learner.progress >= progress);
-                DisplayValue::Processes(reached.map(|(&server, _)| ProcessId::Node(server)).collect())
-            };
-            inspection.add_row("connected", learners_with(Progress::Connected));
-            inspection.add_row("promised", learners_with(Progress::AckedKnownEpoch));
-            inspection.add_row("synced", learners_with(Progress::Synced));
-            let sync_modes = leading.learners.iter().filter_map(|(server, learner)| {
-                Some(format!("N{server}: {}", sync_mode_id(learner.sync_mode?).to_ascii_uppercase()))
-            });
-            inspection.add_row("sync_by", DisplayValue::Text(sync_modes.collect::<Vec<String>>().join(", ")));
-            add_cells(server, leading.phase, inspection);
         }
     }
-}
 
-pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
-    add_disk_rows(disk, inspection);
-    add_disk_cells(disk, 0, inspection);
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        add_disk_rows(disk, inspection);
+        add_disk_cells(disk, 0, inspection);
+    }
 }
 
 fn quorum_tally(server: &Zab) -> QuorumCount {

@@ -19,7 +19,7 @@ use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
 use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::protocol::{Disk as _, LinkChange, Protocol, Transport, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use std::collections::{BTreeSet, VecDeque};
@@ -193,21 +193,6 @@ impl Protocol for Zab {
 
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
-    /// Servers communicate over TCP.
-    fn transport(_settings: &ZabSettings, _from: ProcessId, _to: ProcessId) -> Transport {
-        Transport::Connection
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        _me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(field, value)
-    }
-
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Zab {
         let me = fx.me.number();
         let vote = Vote { leader: me, zxid: disk.last_zxid(), epoch: disk.current_epoch };
@@ -317,16 +302,12 @@ impl Protocol for Zab {
     }
 
     fn digest_at(&self, index: u64) -> Option<WriteDigest> {
-        self.disk.digest(index)
+        self.disk.digest_at(index)
     }
 
     fn nth_committed(&self, nth: u64) -> Option<WriteDigest> {
         let txn = self.disk.history.get(usize::try_from(nth).ok()?.checked_sub(1)?)?;
         Some((txn.request.into(), txn.client_value()))
-    }
-
-    fn digest_on_disk(disk: &Disk, index: u64) -> Option<WriteDigest> {
-        disk.digest(index)
     }
 
     fn role_state(&self) -> RoleState {
@@ -357,13 +338,5 @@ impl Protocol for Zab {
                 }
             }
         }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        inspect::server(self, disk, inspection);
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        inspect::disk(disk, inspection);
     }
 }

@@ -2,7 +2,9 @@
 
 use super::rule_switches::{Switch, Switches};
 use crate::sim::cluster::node_set::NodeSet;
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::{ProtocolSettings, Transport};
 use crate::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
 
 /// Maximum ensemble size.
@@ -178,5 +180,12 @@ impl Settings for ZabSettings {
             (14, Value::Count(count)) => self.initial_voters = count as u8,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for ZabSettings {
+    /// Servers communicate over TCP.
+    fn transport(&self, _from: ProcessId, _to: ProcessId) -> Transport {
+        Transport::Connection
     }
 }

@@ -1,7 +1,7 @@
 //! Durable state of a ZooKeeper server. Clients have none: their sessions and znodes are stored by the ensemble.
 
 use super::data_tree::{DataTree, Txn};
-use crate::sim::cluster::process_id::ProcessId;
+use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::config::data_value::DataValue;
 use crate::sim::config::validation_error::ValidationError;
 use crate::sim::protocol;
@@ -22,26 +22,6 @@ impl Disk {
     /// The zxid of the last logged transaction, committed or not.
     pub fn last_zxid(&self) -> u64 {
         self.uncommitted.last().map_or(self.tree.zxid, |txn| txn.zxid)
-    }
-
-    /// Applies one field of a server's `initial` entry in a scenario file: `created` (the next sequence number), `zxid`
-    /// (the last zxid) or `epoch`.
-    ///
-    /// # Errors
-    /// Fails if the process is a client, the field is unknown or the value is invalid.
-    pub(super) fn seed(&mut self, me: ProcessId, field: &str, value: &DataValue) -> Result<(), ValidationError> {
-        if me.is_node() {
-            return Err("client_keeps".into());
-        }
-        let parse_u32 =
-            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]));
-        match field {
-            "created" => self.tree.next_sequence = parse_u32()?,
-            "zxid" => self.tree.zxid = value.as_number()?,
-            "epoch" => (self.accepted_epoch, self.current_epoch) = (parse_u32()?, parse_u32()?),
-            _ => return Err("server_keeps".into()),
-        }
-        Ok(())
     }
 }
 
@@ -75,5 +55,27 @@ impl protocol::Disk for Disk {
                 self.uncommitted.clone_from(uncommitted);
             }
         }
+    }
+
+    /// Accepts a server's `created` (the next sequence number), `zxid` (the last zxid) and `epoch`.
+    fn set_initial_field(
+        &mut self,
+        _: Topology,
+        me: ProcessId,
+        field: &str,
+        value: &DataValue,
+    ) -> Result<(), ValidationError> {
+        if me.is_node() {
+            return Err("client_keeps".into());
+        }
+        let parse_u32 =
+            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]));
+        match field {
+            "created" => self.tree.next_sequence = parse_u32()?,
+            "zxid" => self.tree.zxid = value.as_number()?,
+            "epoch" => (self.accepted_epoch, self.current_epoch) = (parse_u32()?, parse_u32()?),
+            _ => return Err("server_keeps".into()),
+        }
+        Ok(())
     }
 }

@@ -4,15 +4,36 @@ use super::client::{Client, ConnectionState};
 use super::data_tree::Znode;
 use super::disk::Disk;
 use super::ensemble_election::ServerState;
+use super::process::Process;
 use super::server::Server;
+use super::settings::RecipeSettings;
 use super::timer::Timer;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::inspection::{DisplayValue, Inspection, LogCell};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection, LogCell};
 use crate::sim::protocol::Timer as _;
-use crate::sim::time::MILLISECOND;
+use crate::sim::time::{MILLISECOND, Micros};
 
-pub(super) fn client(client: &Client, inspection: &mut Inspection) {
+impl Inspect for Process {
+    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
+        match self {
+            Process::Client(client) => inspect_client(client, inspection),
+            Process::Server(server) => inspect_server(server, disk, inspection),
+        }
+    }
+
+    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
+        inspection.add_durable_row("sessions", DisplayValue::Numbers(disk.tree.sessions.keys().copied().collect()));
+        inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
+        add_znodes(disk, inspection);
+    }
+
+    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
+        self.server()?.leader_session_window(settings.tick_time)
+    }
+}
+
+fn inspect_client(client: &Client, inspection: &mut Inspection) {
     inspection.subtitle = Some(match (client.own_znode, client.is_connected()) {
         (Some(own), _) if client.is_leader => ("czxid", DisplayValue::Number(own.czxid)),
         (Some(_), true) => ("session_state", DisplayValue::CatalogId("waits")),
@@ -36,7 +57,7 @@ pub(super) fn client(client: &Client, inspection: &mut Inspection) {
     inspection.waits_for.extend(client.watched_znode.map(|watched| ProcessId::Node(watched.client)));
 }
 
-pub(super) fn server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
+fn inspect_server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
     let tree = &server.disk.tree;
     inspection.subtitle = Some(("zxid", DisplayValue::Number(tree.zxid)));
     inspection.displayed_timer = match &server.state {
@@ -69,12 +90,6 @@ pub(super) fn server(server: &Server, disk: &Disk, inspection: &mut Inspection) 
     inspection.add_row("sessions", DisplayValue::Numbers(tree.sessions.keys().copied().collect()));
     add_znodes(&server.disk, inspection);
     inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
-}
-
-pub(super) fn disk(disk: &Disk, inspection: &mut Inspection) {
-    inspection.add_durable_row("sessions", DisplayValue::Numbers(disk.tree.sessions.keys().copied().collect()));
-    inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
-    add_znodes(disk, inspection);
 }
 
 /// Shows the queue of znodes, with the lowest one drawn solid.

@@ -53,25 +53,6 @@ impl Protocol for Process {
     type Disk = Disk;
     type Checker = Invariants;
 
-    fn server_count(_settings: &RecipeSettings) -> u8 {
-        ENSEMBLE_SIZE
-    }
-
-    /// Clients and servers use TCP. Clients never talk to each other.
-    fn transport(_settings: &RecipeSettings, from: ProcessId, to: ProcessId) -> Transport {
-        if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(me, field, value)
-    }
-
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
             return Process::Client(Client::boot(fx));
@@ -156,10 +137,6 @@ impl Protocol for Process {
         }
     }
 
-    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
-        self.server()?.leader_session_window(settings.tick_time)
-    }
-
     fn role_state(&self) -> RoleState {
         let Process::Client(client) = self else {
             return RoleState { label_id: self.server().map_or("", |server| server.title()), ..RoleState::default() };
@@ -180,16 +157,5 @@ impl Protocol for Process {
             leader: client.known_leader(),
             token: client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(client.fencing_token(&own))),
         }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        match self {
-            Process::Client(client) => inspect::client(client, inspection),
-            Process::Server(server) => inspect::server(server, disk, inspection),
-        }
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        inspect::disk(disk, inspection);
     }
 }

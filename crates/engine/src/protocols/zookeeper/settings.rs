@@ -1,7 +1,9 @@
 //! Settings and presets for the ZooKeeper clients, the recipe and the ensemble.
 
 use super::rule_switches::Switches;
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::{ProtocolSettings, Transport};
 use crate::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 
 pub const ENSEMBLE_SIZE: u8 = 3;
@@ -125,5 +127,16 @@ impl Settings for RecipeSettings {
             (9, Value::Duration(duration)) => self.max_session_timeout = duration,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for RecipeSettings {
+    fn server_count(&self) -> u8 {
+        ENSEMBLE_SIZE
+    }
+
+    /// Clients and servers use TCP. Clients never talk to each other.
+    fn transport(&self, from: ProcessId, to: ProcessId) -> Transport {
+        if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
     }
 }

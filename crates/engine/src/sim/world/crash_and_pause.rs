@@ -7,7 +7,7 @@ use crate::sim::event::{EventKind, LossReason};
 use crate::sim::event_queue::QueueItem;
 use crate::sim::faults::ResumeOrder;
 use crate::sim::network::in_flight::FlightState;
-use crate::sim::protocol::{Protocol, Transport};
+use crate::sim::protocol::{Protocol, ProtocolSettings, Transport};
 use crate::sim::time::Micros;
 
 impl<P: Protocol> World<P> {
@@ -203,7 +203,7 @@ impl<P: Protocol> World<P> {
         let connected: Vec<usize> = (0..topology.process_count())
             .filter(|&peer| {
                 peer != slot
-                    && P::transport(&self.settings[slot], process, topology.process_at(peer)) == Transport::Connection
+                    && self.settings[slot].transport(process, topology.process_at(peer)) == Transport::Connection
             })
             .collect();
         connected.into_iter()

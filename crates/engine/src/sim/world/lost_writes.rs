@@ -7,7 +7,7 @@ use crate::sim::checks::leadership_metrics::Status;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::event::EventKind;
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Disk, Protocol};
 use crate::sim::request::{RequestId, Response, ShortText};
 
 impl<P: Protocol> World<P> {
@@ -50,7 +50,7 @@ impl<P: Protocol> World<P> {
         let has_write = |slot: usize, index: u64, digest: WriteDigest| {
             let stored = match &self.processes[slot] {
                 Some(instance) => instance.digest_at(index),
-                None => P::digest_on_disk(&self.disks[slot], index),
+                None => self.disks[slot].digest_at(index),
             };
             stored == Some(digest)
         };

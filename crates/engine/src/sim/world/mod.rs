@@ -23,7 +23,7 @@ use super::fencing::workload::WorkloadConfig;
 use super::kernel::Kernel;
 use super::network::delay_and_loss::NetworkConfig;
 use super::network::message::Message;
-use super::protocol::{Disk, Protocol, WriteId};
+use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
 use super::rule::Rule;
 use super::time::Micros;
 use std::collections::VecDeque;
@@ -121,7 +121,7 @@ pub struct World<P: Protocol> {
 
 impl<P: Protocol> World<P> {
     pub fn new(config: WorldConfig<P>) -> World<P> {
-        let topology = Topology { nodes: config.nodes, servers: P::server_count(&config.settings) };
+        let topology = Topology { nodes: config.nodes, servers: config.settings.server_count() };
         let kind_count = P::Message::KINDS.len();
         let mut world = World {
             kernel: Kernel::new(topology, config.network, config.pauses, config.seed, kind_count),
@@ -177,7 +177,7 @@ impl<P: Protocol> World<P> {
         self.checker = P::Checker::default();
         self.kernel.workload = self.config.workload;
         self.kernel.store = Store::new(self.config.store, self.config.workload.job);
-        self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.config.settings);
+        self.kernel.has_fencing_tokens = self.config.settings.has_fencing_tokens();
         let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
         self.verdicts.reset(P::Checker::INVARIANTS, self.config.workload.job != Job::None && compares_tokens);
         for slot in 0..topology.process_count() {

@@ -11,7 +11,7 @@ use crate::sim::event_queue::QueueItem;
 use crate::sim::fencing::store::StoreMessage;
 use crate::sim::network::in_flight::FlightState;
 use crate::sim::network::message::Message;
-use crate::sim::protocol::{Disk, LinkChange, Protocol, Timer, Transport, WriteId};
+use crate::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use crate::sim::request::AdminCommand;
 
 impl<P: Protocol> World<P> {
@@ -136,7 +136,7 @@ impl<P: Protocol> World<P> {
 
     fn send(&mut self, slot: usize, to: ProcessId, message: P::Message) {
         let from = self.kernel.topology.process_at(slot);
-        let transport = P::transport(&self.settings[slot], from, to);
+        let transport = self.settings[slot].transport(from, to);
         let (kind, values) = (message.kind(), message.field_values());
         let flights = self.kernel.send(from, to, kind, message.shape(), message.term(), values, transport);
         if let Some(second) = flights[1] {

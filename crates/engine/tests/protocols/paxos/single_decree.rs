@@ -5,7 +5,7 @@ use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
-use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::protocol::{Disk as _, Protocol};
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
@@ -314,7 +314,7 @@ fn initial_disk_fields_set_promised_and_accepted_state() {
     ];
     let mut disk = Default::default();
     for (field, value) in &fields {
-        Paxos::init_disk_field(&mut disk, topology, n(1), field, value).expect("a valid field");
+        disk.set_initial_field(topology, n(1), field, value).expect("a valid field");
     }
     assert_eq!((disk.promised, disk.last_ballot_number, disk.accepted[&1].ballot), (ballot(4, 1), 7, ballot(2, 3)));
     for (field, value) in [
@@ -323,7 +323,7 @@ fn initial_disk_fields_set_promised_and_accepted_state() {
         ("accepted", DataValue::List(vec![DataValue::List(vec![number(0), number(1), number(1)])])),
         ("vote", DataValue::Null),
     ] {
-        assert!(Paxos::init_disk_field(&mut disk, topology, n(1), field, &value).is_err(), "{field} {value:?}");
+        assert!(disk.set_initial_field(topology, n(1), field, &value).is_err(), "{field} {value:?}");
     }
     let mut cluster: TestCluster<Paxos> =
         TestCluster::with_config(3, single_decree(), |config| config.disks.push((n(1), disk)));

@@ -8,7 +8,7 @@ use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::faults::{Fault, LinkConfig, MessageSelector, Target};
-use conclave_engine::sim::protocol::Protocol;
+use conclave_engine::sim::protocol::{Disk as _, Protocol};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::world::WorldConfig;
 use conclave_test_support::cluster::{TestCluster, ms, n};
@@ -20,9 +20,8 @@ fn disk(current_epoch: u64, zxid: [u64; 2]) -> Disk {
     let mut disk = Disk::default();
     let topology = Topology { nodes: 3, servers: 0 };
     let numbers = |numbers: &[u64]| DataValue::List(numbers.iter().map(|&number| DataValue::Number(number)).collect());
-    Zab::init_disk_field(&mut disk, topology, n(1), "zxid", &numbers(&zxid)).expect("a valid zxid");
-    Zab::init_disk_field(&mut disk, topology, n(1), "current_epoch", &DataValue::Number(current_epoch))
-        .expect("a valid epoch");
+    disk.set_initial_field(topology, n(1), "zxid", &numbers(&zxid)).expect("a valid zxid");
+    disk.set_initial_field(topology, n(1), "current_epoch", &DataValue::Number(current_epoch)).expect("a valid epoch");
     disk
 }
 

@@ -12,7 +12,7 @@ use conclave_engine::sim::cluster::membership::MembershipChange;
 use conclave_engine::sim::cluster::node_set::NodeSet;
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::effects::{Effect, EffectOf, Effects};
-use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, Timer, WriteId};
+use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, WriteId};
 use conclave_engine::sim::request::Request;
 use conclave_engine::sim::rng::Pcg;
 use conclave_engine::sim::time::Micros;
@@ -386,7 +386,7 @@ impl<P: ThreadSafeProtocol, H: History<P>> Model for ClusterModel<P, H> {
 impl<P: ThreadSafeProtocol, H: History<P>> ClusterModel<P, H> {
     /// A freshly started cluster on an unreliable network, with no timers, crashes, requests or properties.
     pub fn new(nodes: u8, settings: P::Settings) -> ClusterModel<P, H> {
-        let topology = Topology { nodes, servers: P::server_count(&settings) };
+        let topology = Topology { nodes, servers: settings.server_count() };
         ClusterModel {
             topology,
             settings,

@@ -8,7 +8,7 @@ use crate::sim::faults::{SettingScope, Target};
 use crate::sim::fencing::store::StoreConfig;
 use crate::sim::fencing::workload::WorkloadConfig;
 use crate::sim::network::delay_and_loss::NetworkConfig;
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::request::AdminCommand;
 use crate::sim::rule::Reason;
 use crate::sim::world::World;
@@ -49,7 +49,7 @@ impl<P: Protocol> World<P> {
                 for slot in 0..self.settings.len() {
                     self.change_process_setting(slot, key, value, P::Settings::set);
                 }
-                self.kernel.has_fencing_tokens = P::has_fencing_tokens(&self.settings[0]);
+                self.kernel.has_fencing_tokens = self.settings[0].has_fencing_tokens();
             }
             SettingScope::Node(process) => {
                 let slot = self.process_slot(Target::Process(process))?;
