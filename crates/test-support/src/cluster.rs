@@ -165,11 +165,6 @@ impl<P: Protocol> TestCluster<P> {
         self.resolve(Target::Leader)
     }
 
-    /// Runs for `duration` so that in-flight messages are delivered.
-    pub fn drain(&mut self, duration: Micros) -> &mut Self {
-        self.run_for(duration)
-    }
-
     pub fn inject(&mut self, fault: Fault) -> &mut Self {
         self.world.inject(Initiator::Script, &fault);
         self

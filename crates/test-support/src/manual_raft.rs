@@ -2,7 +2,7 @@
 //! own.
 
 use crate::cluster::{TestCluster, n};
-use conclave_engine::protocols::raft::{Command, Disk, Entry, Log, Raft, Settings};
+use conclave_engine::protocols::raft::{Disk, Raft, Settings};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::{Fault, MessageSelector, Target};
 use conclave_engine::sim::time::{HOUR, MILLISECOND};
@@ -12,11 +12,6 @@ pub type ManualRaft = TestCluster<Raft>;
 /// The Raft paper's settings, with timers that never expire during a test.
 pub fn manual_settings() -> Settings {
     Settings { election_timeout: (HOUR, 2 * HOUR), heartbeat: HOUR, ..Settings::paper() }
-}
-
-pub fn disk(term: u64, vote: Option<u8>, terms: &[u64]) -> Disk {
-    let entry = |&term: &u64| Entry { term, command: Command::Noop };
-    Disk { term, vote: vote.map(n), log: Log::from_entries(terms.iter().map(entry).collect()) }
 }
 
 pub fn manual_raft(nodes: u8, settings: Settings, disks: &[(u8, Disk)]) -> ManualRaft {

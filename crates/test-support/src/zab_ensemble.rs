@@ -5,7 +5,7 @@ use conclave_engine::protocols::zab::disk::Disk;
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::sim::cluster::process_id::Topology;
 use conclave_engine::sim::config::data_value::DataValue;
-use conclave_engine::sim::protocol::{Disk as _, Protocol};
+use conclave_engine::sim::protocol::Disk as _;
 use conclave_engine::sim::world::WorldConfig;
 
 pub type ZabEnsemble = TestCluster<Zab>;

@@ -2,7 +2,7 @@
 
 use crate::scenarios::condition::Condition;
 use crate::sim::changes::Changes;
-use crate::sim::checks::client_history::{ClientRequest, RequestOutcome as ClientOutcome};
+use crate::sim::checks::client_history::{ClientRequest, RequestOutcome};
 use crate::sim::checks::invariants::Verdict;
 use crate::sim::checks::leadership_metrics::{Status, Tenure};
 use crate::sim::checks::linearizability::check_linearizability;
@@ -63,7 +63,7 @@ impl GoalMonitor {
             Goal::Violation => changes.verdicts && has_violation(simulation),
             Goal::LostWrite => changes.leadership && kernel.clients.write_counts().lost > 0,
             Goal::StaleRead => {
-                let is_answered = |request: &ClientRequest| matches!(request.outcome, ClientOutcome::Read { .. });
+                let is_answered = |request: &ClientRequest| matches!(request.outcome, RequestOutcome::Read { .. });
                 let reads = kernel.clients.all().filter(|(_, request)| is_answered(request)).count();
                 std::mem::replace(&mut self.answered_reads, reads) < reads
                     && !check_linearizability(&kernel.clients).stale_reads.is_empty()

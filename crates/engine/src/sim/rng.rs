@@ -85,7 +85,6 @@ pub enum StreamKind {
     Pause,
     /// Random times in a script.
     Script,
-    Workload,
 }
 
 /// The RNG for one purpose of the process with the given `ProcessId::code`.

@@ -1,7 +1,7 @@
 //! Ring election: message complexity, skipping crashed nodes and behavior under faults.
 
 use conclave_engine::protocols::ring::{Direction, Ring, RingSettings, State};
-use conclave_engine::scenarios::builtin::BuiltinScenario as Written;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::ResumeOrder;
@@ -191,7 +191,7 @@ fn builtin_scenarios_match_their_descriptions() {
     use conclave_engine::playback::recording::Recording;
     use conclave_engine::playback::scheduler::Scheduler;
     let run_builtin = |id: &str, until| {
-        let scenario = Written::by_id(id).expect("a built-in scenario").scenario();
+        let scenario = BuiltinScenario::by_id(id).expect("a built-in scenario").scenario();
         let mut sim = scenario.open_with_history(1 << 16).expect("a valid scenario");
         let mut scheduler = Scheduler::new(&Recording::new(scenario));
         let mut max_leaders = 0;

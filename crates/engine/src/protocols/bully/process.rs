@@ -6,14 +6,11 @@ use super::message::{Attempt, BullyMessage};
 use super::rule_switches::Switch;
 use super::settings::BullySettings;
 use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::request::AdminCommand;
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Bully>;
@@ -174,13 +171,13 @@ impl Protocol for Bully {
     }
 
     fn role_state(&self) -> RoleState {
-        let (role, title) = match self.state {
+        let (role, label_id) = match self.state {
             State::Follower { .. } => (Role::Follower, "follower"),
             State::Electing => (Role::Candidate, "electing"),
             State::Waiting { .. } => (Role::Candidate, "waiting"),
             State::Coordinator => (Role::Leader, "coordinator"),
         };
         // Bully has no majority-agreed counter that could serve as a term or fencing token.
-        RoleState { role, label_id: title, term: None, leader: self.coordinator(), token: None }
+        RoleState { role, label_id, term: None, leader: self.coordinator(), token: None }
     }
 }

@@ -88,7 +88,7 @@ impl Broker {
                 self.reset_fetch_timer(fx);
             }
             Message::Diverged { epoch, offset, last_epoch, truncate_to } => {
-                let matches_fetch = self.fetch_request(epoch) == Message::Fetch { epoch, offset: offset, last_epoch };
+                let matches_fetch = self.fetch_request(epoch) == Message::Fetch { epoch, offset, last_epoch };
                 if !self.follows(from, epoch) || !matches_fetch || truncate_to >= self.log_end_offset() {
                     return fx.ignore(Reason("not_asked_for"));
                 }

@@ -51,8 +51,6 @@ impl Controller {
         controller.partition.controller_epoch += 1;
         if is_first_boot {
             controller.partition.isr = (1..=broker_count).fold(0, |isr, broker| isr | 1 << broker);
-        }
-        if is_first_boot {
             controller.elect_leader(fx);
         } else {
             fx.because(rule(1));

@@ -108,8 +108,7 @@ impl Broker {
             && !fx.settings.switches.contains(Switch::SkipTruncation)
         {
             fx.because(rule(10));
-            return fx
-                .send(ProcessId::Node(from), Message::Diverged { epoch, offset: offset, last_epoch, truncate_to });
+            return fx.send(ProcessId::Node(from), Message::Diverged { epoch, offset, last_epoch, truncate_to });
         }
         fx.because(rule(9));
         let Some(leader) = &mut self.leader_state else { return };

@@ -2,7 +2,7 @@
 
 use super::disk::{Entry, PartitionState};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
 use crate::sim::time::Micros;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -49,7 +49,7 @@ pub enum Message {
     },
 }
 
-impl Told for Message {
+impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { id: "beat", fields: &[], purposes: &[Purpose::Routine] },
         MessageKind {

@@ -2,22 +2,17 @@
 
 use super::broker::Broker;
 use super::controller::Controller;
-use super::disk::{self, Disk};
-use super::inspect;
+use super::disk::Disk;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::settings::KafkaSettings;
 use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{self, Disk as _, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
-use crate::sim::time::Micros;
 
 pub type Fx<'a> = Effects<'a, Process>;
 
@@ -130,7 +125,7 @@ impl Protocol for Process {
         let epoch = broker.partition.leader_epoch;
         let term = (epoch > 0).then(|| Term::new(epoch.into()));
         let is_leader = broker.leader_state.is_some();
-        let title = match (is_leader, broker.partition.is_in_sync(broker.me)) {
+        let label_id = match (is_leader, broker.partition.is_in_sync(broker.me)) {
             (true, _) => "leader",
             (false, true) => "in_sync",
             (false, false) => "out_of_sync",
@@ -138,7 +133,7 @@ impl Protocol for Process {
         let leader = broker.partition.leader;
         RoleState {
             role: if is_leader { Role::Leader } else { Role::Follower },
-            label_id: title,
+            label_id,
             term,
             leader: (leader > 0).then_some(ProcessId::Node(leader)),
             token: term.filter(|_| is_leader),

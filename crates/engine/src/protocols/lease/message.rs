@@ -2,7 +2,7 @@
 
 use super::disk::Lease;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
 
 /// The `request_id` of a change notification that the service pushes to candidates.
 pub const WATCH_ID: u64 = 0;
@@ -35,7 +35,7 @@ pub enum Message {
 
 const LEASE_FIELDS: &[&str] = &["holder", "version", "transitions"];
 
-impl Told for Message {
+impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { id: "get", fields: &[], purposes: &[Purpose::Routine] },
         MessageKind { id: "put", fields: LEASE_FIELDS, purposes: &[Purpose::Election] },

@@ -2,21 +2,16 @@
 
 use super::candidate::Candidate;
 use super::disk::Disk;
-use super::inspect;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::service::Service;
 use super::settings::LeaseSettings;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::protocol::{self, Protocol};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
-use crate::sim::time::Micros;
 
 pub type Fx<'a> = Effects<'a, Process>;
 

@@ -13,16 +13,12 @@ use super::{Ballot, Slot};
 use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
-use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
 pub(super) type Fx<'a> = Effects<'a, Paxos>;

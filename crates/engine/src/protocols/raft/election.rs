@@ -101,7 +101,7 @@ impl Raft {
     }
 
     /// in etcd, a candidate that can no longer win becomes a follower. In the paper, it waits for its timeout.
-    fn count_rejections(&mut self, fx: &mut Fx<'_>) {
+    pub(super) fn count_rejections(&mut self, fx: &mut Fx<'_>) {
         let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &self.role else { return };
         let can_win = self.is_quorum(NodeSet::up_to(fx.topology.nodes) - votes.rejected, 0);
         if fx.settings.concede_lost_elections && !can_win {
@@ -109,10 +109,6 @@ impl Raft {
             return self.become_follower(None, fx);
         }
         fx.ignore(reason::VOTE_REJECTED);
-    }
-
-    pub(super) fn count_pre_vote_rejections(&mut self, fx: &mut Fx<'_>) {
-        self.count_rejections(fx);
     }
 
     /// resets all replication progress, then appends and replicates a no-op entry for the new term.

@@ -83,7 +83,7 @@ impl Raft {
     }
 
     /// The role name shown for a follower that cannot start an election.
-    pub(super) fn non_voter_title(&self) -> &'static str {
+    pub(super) fn non_voter_label_id(&self) -> &'static str {
         if self.members().learners.contains(self.me) { "learner" } else { "outside" }
     }
 

@@ -83,7 +83,7 @@ impl Raft {
             self.count_pre_votes(fx);
         } else {
             votes.rejected.insert(from);
-            self.count_pre_vote_rejections(fx);
+            self.count_rejections(fx);
         }
     }
 

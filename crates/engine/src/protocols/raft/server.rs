@@ -1,6 +1,6 @@
 //! A Raft server's state (Raft figure 2) and event dispatch.
 
-use super::disk::{self, Disk};
+use super::disk::Disk;
 use super::follower_read::FollowerRead;
 use super::invariants::Invariants;
 use super::log::Log;
@@ -17,10 +17,7 @@ use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
 use crate::sim::cluster::process_id::{ProcessId, Topology};
 use crate::sim::cluster::term_and_role::{self, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId};
 use crate::sim::time::Micros;
@@ -190,8 +187,8 @@ impl Protocol for Raft {
     }
 
     fn role_state(&self) -> RoleState {
-        let (role, title) = match self.role {
-            Role::Follower { .. } if !self.can_campaign() => (term_and_role::Role::Follower, self.non_voter_title()),
+        let (role, label_id) = match self.role {
+            Role::Follower { .. } if !self.can_campaign() => (term_and_role::Role::Follower, self.non_voter_label_id()),
             Role::Follower { .. } => (term_and_role::Role::Follower, "follower"),
             Role::PreCandidate { .. } => (term_and_role::Role::Candidate, "pre_candidate"),
             Role::Candidate { .. } => (term_and_role::Role::Candidate, "candidate"),
@@ -199,7 +196,7 @@ impl Protocol for Raft {
         };
         let term = Term::new(self.current_term);
         let token = self.has_committed_in_term().then_some(term);
-        RoleState { role, label_id: title, term: Some(term), leader: self.leader(), token }
+        RoleState { role, label_id, term: Some(term), leader: self.leader(), token }
     }
 }
 

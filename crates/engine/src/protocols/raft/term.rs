@@ -43,7 +43,7 @@ impl Raft {
             for write in leader.pending_writes {
                 fx.respond(write.id, Response::Unknown(reason::LOST_LEADERSHIP));
             }
-            for read in leader.pending_reads.iter().filter(|read| read.follower(self.me).is_none()) {
+            for read in leader.pending_reads.iter().filter(|read| read.origin == self.me) {
                 fx.respond(read.id, Response::Rejected(reason::LOST_LEADERSHIP));
             }
             self.restart_election_timer(fx);

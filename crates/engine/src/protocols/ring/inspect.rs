@@ -7,7 +7,7 @@ use crate::sim::protocol::Timer;
 
 impl Inspect for Ring {
     fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
-        let (line, timer) = match self.state {
+        let (subtitle, timer) = match self.state {
             State::Follower { leader: Some(leader) } => {
                 (("follows", DisplayValue::Process(leader)), RingTimer::LeaderTimeout)
             }
@@ -15,7 +15,7 @@ impl Inspect for Ring {
             State::Participant => (("takes_part", DisplayValue::Empty), RingTimer::Election),
             State::Leader => (("leads", DisplayValue::Empty), RingTimer::Heartbeat),
         };
-        inspection.subtitle = Some(line);
+        inspection.subtitle = Some(subtitle);
         inspection.displayed_timer = Some(timer.number());
         let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
         inspection.add_row("leader", optional_node(self.leader()));

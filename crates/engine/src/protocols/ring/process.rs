@@ -4,14 +4,11 @@ use super::disk::RingDisk;
 use super::invariants::Invariants;
 use super::message::RingMessage;
 use super::settings::{Direction, RingSettings};
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::protocol::{Protocol, Timer};
+use crate::sim::request::AdminCommand;
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Ring>;
@@ -159,12 +156,12 @@ impl Protocol for Ring {
     }
 
     fn role_state(&self) -> RoleState {
-        let (role, title) = match self.state {
+        let (role, label_id) = match self.state {
             State::Follower { .. } => (Role::Follower, "follower"),
             State::Participant => (Role::Candidate, "participant"),
             State::Leader => (Role::Leader, "leader"),
         };
         // The ring election has no terms and therefore no fencing token.
-        RoleState { role, label_id: title, term: None, leader: self.leader(), token: None }
+        RoleState { role, label_id, term: None, leader: self.leader(), token: None }
     }
 }

@@ -5,7 +5,7 @@ use super::membership::Voters;
 use super::vote::{Ballot, State};
 use super::zxid::Zxid;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
@@ -76,7 +76,7 @@ pub enum Packet {
 const VOTE_FIELDS: &[&str] = &["leader", "epoch", "zxid_epoch", "zxid_counter", "round"];
 const ZXID_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter"];
 
-impl Told for Message {
+impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { id: "looking_vote", fields: VOTE_FIELDS, purposes: &[Purpose::Election, Purpose::Vote] },
         MessageKind { id: "following_vote", fields: VOTE_FIELDS, purposes: &[Purpose::Election, Purpose::Vote] },

@@ -1,7 +1,6 @@
 //! A Zab server's state and its `Protocol` implementation.
 
 use super::disk::{Disk, Record, Txn};
-use super::inspect;
 use super::invariants::Invariants;
 use super::membership::Voters;
 use super::message::{Message, Packet};
@@ -13,13 +12,10 @@ use super::zxid::Zxid;
 use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{Disk as _, LinkChange, Protocol, Transport, WriteId};
+use crate::sim::protocol::{Disk as _, LinkChange, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
 use std::collections::{BTreeSet, VecDeque};

@@ -172,7 +172,7 @@ impl Zab {
     pub(super) fn on_diff(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         fx.because(rule(16));
         let last_zxid = self.disk.last_zxid();
-        if let Some(following) = self.begin_synchronization(fx) {
+        if let Some(following) = self.begin_synchronization() {
             following.sync_mode = Some(SyncMode::Diff);
             following.committed = to.min(last_zxid);
         }
@@ -180,7 +180,7 @@ impl Zab {
 
     pub(super) fn on_trunc(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         fx.because(rule(16));
-        let Some(following) = self.begin_synchronization(fx) else { return };
+        let Some(following) = self.begin_synchronization() else { return };
         following.sync_mode = Some(SyncMode::Trunc(to));
         following.committed = to;
         let leader = following.leader;
@@ -208,7 +208,7 @@ impl Zab {
     pub(super) fn on_snap(&mut self, history: Vec<Txn>, fx: &mut Fx<'_>) {
         fx.because(rule(16));
         let last = history.last().map_or(Zxid::ZERO, |txn| txn.zxid);
-        let Some(following) = self.begin_synchronization(fx) else { return };
+        let Some(following) = self.begin_synchronization() else { return };
         following.sync_mode = Some(SyncMode::Snap);
         following.committed = last;
         following.pending_txns.clear();
@@ -230,7 +230,7 @@ impl Zab {
         fx.persist(record);
     }
 
-    fn begin_synchronization(&mut self, _fx: &mut Fx<'_>) -> Option<&mut super::role::Following> {
+    fn begin_synchronization(&mut self) -> Option<&mut super::role::Following> {
         let ServerRole::Following(following) = &mut self.role else { return None };
         following.phase = ZabPhase::Synchronization;
         Some(following)

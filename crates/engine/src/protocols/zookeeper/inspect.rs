@@ -65,7 +65,7 @@ fn inspect_server(server: &Server, disk: &Disk, inspection: &mut Inspection) {
         ServerState::Following { .. } => Some(Timer::Silence.number()),
         ServerState::Looking { .. } | ServerState::Claiming { .. } => Some(Timer::Takeover.number()),
     };
-    inspection.add_row("part", DisplayValue::CatalogId(server.title()));
+    inspection.add_row("part", DisplayValue::CatalogId(server.label_id()));
     inspection.add_row(
         "leading_server",
         match &server.state {
@@ -130,7 +130,7 @@ fn session_state(client: &Client) -> &'static str {
 }
 
 impl Server {
-    pub(super) fn title(&self) -> &'static str {
+    pub(super) fn label_id(&self) -> &'static str {
         match &self.state {
             ServerState::Leading(leading) if leading.established => "server_leading",
             ServerState::Leading(_) | ServerState::Claiming { .. } => "server_claiming",

@@ -2,7 +2,7 @@
 
 use super::data_tree::{DataTree, Operation, Origin, SessionId, Txn, Znode};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::{ABSENT, FieldValues, Message as Told, MessageKind, Purpose, Shape};
+use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Purpose, Shape};
 use crate::sim::time::Micros;
 
 /// An epoch and the last transaction number seen in it. ZooKeeper packs both into one zxid.
@@ -147,7 +147,7 @@ const SESSION_FIELDS: &[&str] = &["session"];
 const SEQUENCE_FIELDS: &[&str] = &["sequence"];
 const ZXID_FIELDS: &[&str] = &["zxid"];
 
-impl Told for Message {
+impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { id: "connect", fields: &["session", "zxid"], purposes: &[] },
         MessageKind { id: "ping", fields: &[], purposes: &[Purpose::Heartbeat] },

@@ -2,23 +2,18 @@
 
 use super::client::Client;
 use super::disk::Disk;
-use super::inspect;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::recipe::Step;
 use super::server::Server;
-use super::settings::{ENSEMBLE_SIZE, RecipeSettings};
+use super::settings::RecipeSettings;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::protocol::{LinkChange, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 pub type Fx<'a> = Effects<'a, Process>;
@@ -139,10 +134,13 @@ impl Protocol for Process {
 
     fn role_state(&self) -> RoleState {
         let Process::Client(client) = self else {
-            return RoleState { label_id: self.server().map_or("", |server| server.title()), ..RoleState::default() };
+            return RoleState {
+                label_id: self.server().map_or("", |server| server.label_id()),
+                ..RoleState::default()
+            };
         };
         let term = client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(own.czxid));
-        let title = match client.step {
+        let label_id = match client.step {
             _ if client.is_leader => "leader",
             Step::Resigned => "resigned",
             _ if client.session.is_none() => "without_session",
@@ -152,7 +150,7 @@ impl Protocol for Process {
         };
         RoleState {
             role: if client.is_leader { Role::Leader } else { Role::Follower },
-            label_id: title,
+            label_id,
             term,
             leader: client.known_leader(),
             token: client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(client.fencing_token(&own))),

@@ -338,15 +338,15 @@ fn each_preset_elects_within_its_deadline() {
 
 #[test]
 fn switching_mode_mid_run_preserves_invariants() {
-    use conclave_engine::sim::config::settings::Value as Setting;
+    use conclave_engine::sim::config::settings::Value;
     let mut cluster = five_nodes();
     let leader = cluster.wait_for_leader();
     cluster.request(leader, "v").run_for(ms(100));
-    cluster.change_setting(0, Setting::Choice(0)).run_for(ms(2_000));
+    cluster.change_setting(0, Value::Choice(0)).run_for(ms(2_000));
     assert_eq!(cluster.leaders(), []);
     cluster.request(leader, "w").run_for(ms(500));
     assert!(is_rejected(last_response(&cluster), "already_chosen"));
-    cluster.change_setting(0, Setting::Choice(1));
+    cluster.change_setting(0, Value::Choice(1));
     cluster.wait_for_leader();
     cluster.assert_no_violations();
 }

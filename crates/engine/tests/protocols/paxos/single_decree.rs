@@ -1,6 +1,6 @@
 //! Single-decree Paxos: rules P-1 to P-7, failure scenarios and test cases from cocagne/paxos.
 
-use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosSettings, Phase, Value};
+use conclave_engine::protocols::paxos::{Acceptance, Ballot, Mode, Paxos, PaxosDisk, PaxosSettings, Phase, Value};
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::event::EventKind;
@@ -312,7 +312,7 @@ fn initial_disk_fields_set_promised_and_accepted_state() {
         ("accepted", DataValue::Map(vec![("1".into(), pair)])),
         ("used", number(7)),
     ];
-    let mut disk = Default::default();
+    let mut disk = PaxosDisk::default();
     for (field, value) in &fields {
         disk.set_initial_field(topology, n(1), field, value).expect("a valid field");
     }

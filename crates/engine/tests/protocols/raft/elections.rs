@@ -4,7 +4,7 @@ use conclave_engine::protocols::raft::{Message, Role, Settings, Timer};
 use conclave_engine::sim::cluster::term_and_role;
 use conclave_engine::sim::time::MILLISECOND;
 use conclave_test_support::cluster::{TestCluster, ms};
-use conclave_test_support::manual_raft::{RaftOps, disk as log_of, manual_raft, manual_settings};
+use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append, disk, heartbeat, n, vote, vote_args, vote_request};
 
 fn new_server(nodes: u8) -> RaftHarness {
@@ -371,7 +371,7 @@ fn up_to_date_log_beats_higher_term() {
     let mut cluster = manual_raft(
         3,
         manual_settings(),
-        &[(1, log_of(1, None, &[1, 1])), (2, log_of(1, None, &[1, 1])), (3, log_of(7, None, &[]))],
+        &[(1, disk(1, None, &[1, 1])), (2, disk(1, None, &[1, 1])), (3, disk(7, None, &[]))],
     );
     cluster.campaign(3);
     assert_eq!(cluster.title(3), "candidate");

@@ -4,7 +4,7 @@ use conclave_engine::protocols::raft::{Message, Raft, Role, Settings};
 use conclave_engine::sim::inspection::DisplayValue;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{TestCluster, ms};
-use conclave_test_support::manual_raft::{RaftOps, disk as log_of, manual_raft, manual_settings};
+use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, disk, heartbeat, n, pre_vote, pre_vote_request, vote_args};
 
 fn with_pre_vote() -> Settings {
@@ -133,7 +133,7 @@ fn one_way_partition_disrupts_despite_pre_vote_unless_check_quorum_is_on() {
 #[test]
 fn r_20_servers_at_different_terms_elect_a_leader() {
     for candidate in [2, 3] {
-        let disks = [(2, log_of(3, None, &[1])), (3, log_of(1, None, &[1])), (1, log_of(1, None, &[1]))];
+        let disks = [(2, disk(3, None, &[1])), (3, disk(1, None, &[1])), (1, disk(1, None, &[1]))];
         let mut cluster = manual_raft(3, manual_pre_vote(), &disks);
         cluster.crash_node(1).campaign(candidate).campaign(candidate);
         assert_eq!(cluster.leaders(), [n(candidate)]);

@@ -6,7 +6,7 @@ use conclave_engine::sim::faults::{Fault, MessageSelector};
 use conclave_engine::sim::request::{Request, Response, ShortText};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_test_support::cluster::{TestCluster, ms};
-use conclave_test_support::manual_raft::{RaftOps, disk as log_of, manual_raft, manual_settings};
+use conclave_test_support::manual_raft::{RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, n, vote};
 
 fn take_reply(server: &mut RaftHarness) -> AppendEntriesReply {
@@ -33,15 +33,14 @@ fn only_current_term_entries_commit_by_counting_replicas() {
 
 #[test]
 fn new_leader_commits_old_entries_with_its_no_op() {
-    let mut cluster =
-        manual_raft(2, manual_settings(), &[(1, log_of(3, None, &[1, 2])), (2, log_of(3, None, &[1, 2]))]);
+    let mut cluster = manual_raft(2, manual_settings(), &[(1, disk(3, None, &[1, 2])), (2, disk(3, None, &[1, 2]))]);
     cluster.campaign(1);
     cluster.drop_messages("append", None, None).write(1, "x");
     assert_eq!((cluster.log_terms(1), cluster.commit_index(1)), (vec![1, 2, 4, 4], 3));
     let mut cluster = manual_raft(
         3,
         manual_settings(),
-        &[(1, log_of(2, None, &[1, 2])), (2, log_of(2, None, &[1, 2])), (3, log_of(2, None, &[1]))],
+        &[(1, disk(2, None, &[1, 2])), (2, disk(2, None, &[1, 2])), (3, disk(2, None, &[1]))],
     );
     cluster.isolate_node(1).campaign(2);
     assert_eq!((cluster.log_terms(2), cluster.log_terms(3)), (vec![1, 2, 3], vec![1, 2, 3]));
@@ -55,7 +54,7 @@ fn preceding_entries_commit_in_order() {
         let mut cluster = manual_raft(
             3,
             manual_settings(),
-            &[(1, log_of(2, None, old)), (2, log_of(2, None, old)), (3, log_of(2, None, old))],
+            &[(1, disk(2, None, old)), (2, disk(2, None, old)), (3, disk(2, None, old))],
         );
         cluster.campaign(1).write(1, "x").send_heartbeats(1);
         let expected: Vec<u64> = old.iter().copied().chain([3, 3]).collect();
@@ -208,7 +207,7 @@ fn figure_7_followers_converge_to_leaders_log() {
         &[1, 1, 1, 4, 4, 4, 4],
         &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
-    let disks: Vec<_> = logs.iter().zip(1..).map(|(log, node)| (node, log_of(7, None, log))).collect();
+    let disks: Vec<_> = logs.iter().zip(1..).map(|(log, node)| (node, disk(7, None, log))).collect();
     let mut cluster = manual_raft(7, manual_settings(), &disks);
     cluster.campaign(1);
     assert_eq!(cluster.leaders(), [n(1)], "a majority has no better log");
@@ -317,14 +316,14 @@ fn old_term_entry_on_majority_can_be_overwritten() {
     let mut cluster = manual_raft(
         3,
         manual_settings(),
-        &[(1, log_of(2, None, &[1])), (3, log_of(2, Some(3), &[2])), (2, log_of(2, None, &[]))],
+        &[(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[]))],
     );
     cluster.drop_messages("append_reply", None, None).connect_only(&[1, 2]).campaign(1);
     assert_eq!(cluster.log_terms(2), [1, 3]);
     let mut cluster = manual_raft(
         3,
         manual_settings(),
-        &[(1, log_of(2, None, &[1])), (3, log_of(2, Some(3), &[2])), (2, log_of(2, None, &[1]))],
+        &[(1, disk(2, None, &[1])), (3, disk(2, Some(3), &[2])), (2, disk(2, None, &[1]))],
     );
     cluster.connect_only(&[2, 3]).campaign(3);
     assert_eq!(cluster.log_terms(2), [2, 3], "the old entry was on two of three servers and was overwritten");

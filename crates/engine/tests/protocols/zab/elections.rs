@@ -8,7 +8,7 @@ use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::config::data_value::DataValue;
 use conclave_engine::sim::event::EventKind;
 use conclave_engine::sim::faults::{Fault, LinkConfig, MessageSelector, Target};
-use conclave_engine::sim::protocol::{Disk as _, Protocol};
+use conclave_engine::sim::protocol::Disk as _;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::world::WorldConfig;
 use conclave_test_support::cluster::{TestCluster, ms, n};

@@ -1,26 +1,22 @@
 //! Disables each Raft rule in docs/protocols/raft.md to show why it is needed. Every schedule must pass with the rule
 //! and fail without it.
 
-use conclave_engine::protocols::raft::{Disk, Raft, Settings, Switch, Switches};
+use conclave_engine::protocols::raft::{Disk, Raft, Settings, Switch};
 use conclave_engine::sim::checks::invariants::Verdict;
 use conclave_engine::sim::config::settings::{Settings as _, Value};
 use conclave_engine::sim::faults::{Fault, MessageSelector, SettingScope, Target};
 use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
 use conclave_engine::sim::time::{MILLISECOND, SECOND};
 use conclave_test_support::cluster::{TestCluster, ms, n};
-use conclave_test_support::manual_raft::{ManualRaft, RaftOps, disk, manual_raft, manual_settings};
-use conclave_test_support::raft_harness::RaftHarness;
-
-fn without(settings: Settings, rule: Switch) -> Settings {
-    settings.without(rule)
-}
+use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
+use conclave_test_support::raft_harness::{RaftHarness, disk};
 
 /// Asserts that `run` is safe with the rule, and violates at least `invariants` without it.
 #[track_caller]
 pub(super) fn assert_violates(rule: Switch, invariants: &[&str], run: impl Fn(Settings) -> ManualRaft) {
     let baseline = run(manual_settings());
     assert_eq!(baseline.violations(), Vec::<&str>::new(), "with the rule");
-    let violations = run(without(manual_settings(), rule)).violations();
+    let violations = run(manual_settings().without(rule)).violations();
     for invariant in invariants {
         assert!(violations.contains(invariant), "violations {violations:?} do not include {invariant}");
     }
@@ -167,16 +163,14 @@ fn committing_unmatched_entries_violates_state_machine_safety() {
     // This implementation never sends a heartbeat without the pending entries, but the paper allows it. So the test
     // delivers that message directly and checks the invariants on the two servers.
     let run = |settings: Settings| {
-        let mut old =
-            RaftHarness::new(2, settings.clone(), conclave_test_support::raft_harness::disk(1, None, &[1, 1]));
-        let mut new =
-            RaftHarness::with_id(2, 2, settings, conclave_test_support::raft_harness::disk(2, Some(2), &[1, 2]));
+        let mut old = RaftHarness::new(2, settings.clone(), disk(1, None, &[1, 1]));
+        let mut new = RaftHarness::with_id(2, 2, settings, disk(2, Some(2), &[1, 2]));
         new.receive(1, conclave_test_support::raft_harness::append(2, (1, 1), &[2], 2));
         old.receive(2, conclave_test_support::raft_harness::append(2, (1, 1), &[], 2));
         check_invariants(&[&old, &new])
     };
     assert_eq!(run(manual_settings()), Vec::<&str>::new());
-    assert!(run(without(manual_settings(), Switch::CommitUnmatchedEntries)).contains(&"same_applied"));
+    assert!(run(manual_settings().without(Switch::CommitUnmatchedEntries)).contains(&"same_applied"));
 }
 
 /// Returns the invariants that these standalone servers violate.
@@ -256,7 +250,7 @@ fn leader_that_ignores_higher_terms_never_steps_down() {
         c.leaders().len()
     };
     assert_eq!(run(manual_settings()), 1, "with the rule the old leader steps down");
-    assert_eq!(run(without(manual_settings(), Switch::IgnoreHigherTerm)), 2, "without it, it never does");
+    assert_eq!(run(manual_settings().without(Switch::IgnoreHigherTerm)), 2, "without it, it never does");
 }
 
 #[test]
@@ -289,8 +283,7 @@ fn resetting_the_timer_on_rejected_votes_and_higher_terms_slows_elections() {
         let total: u64 = (1..=runs).map(|seed| downtime(seed, settings.clone())).sum();
         total / runs
     };
-    let (baseline, always_reset) =
-        (mean(Settings::paper()), mean(without(Settings::paper(), Switch::AlwaysResetTimer)));
+    let (baseline, always_reset) = (mean(Settings::paper()), mean(Settings::paper().without(Switch::AlwaysResetTimer)));
     assert!((165_000..200_000).contains(&baseline), "{baseline}");
     assert!(always_reset > baseline * 3 / 2, "{always_reset} and {baseline}");
 }
@@ -339,7 +332,7 @@ fn ignoring_a_stale_leader_locks_out_a_server_with_a_higher_term() {
     };
     assert!(rejoins(sticky_leader()));
     assert!(
-        !rejoins(without(sticky_leader(), Switch::IgnoreStaleLeader)),
+        !rejoins(sticky_leader().without(Switch::IgnoreStaleLeader)),
         "the server's elections are ignored for 30 s"
     );
 }
@@ -354,7 +347,7 @@ fn sticky_voters_ignore_a_transfer_without_the_transfer_flag() {
         c.holds_within(ms(150), |c| c.leaders() == [target])
     };
     assert!(transfers(sticky_leader()));
-    assert!(!transfers(without(sticky_leader(), Switch::OmitTransferFlag)), "the transfer misses the R-25 deadline");
+    assert!(!transfers(sticky_leader().without(Switch::OmitTransferFlag)), "the transfer misses the R-25 deadline");
 }
 
 #[test]
@@ -370,7 +363,7 @@ fn ignoring_pre_votes_from_a_lower_term_blocks_elections() {
         c.holds_within(30 * SECOND, |c| !c.leaders().is_empty())
     };
     assert!(elects(Settings::paper()));
-    assert!(!elects(without(Settings::paper(), Switch::IgnoreStalePreVote)), "thirty seconds without a leader");
+    assert!(!elects(Settings::paper().without(Switch::IgnoreStalePreVote)), "thirty seconds without a leader");
 }
 
 #[test]

@@ -415,7 +415,7 @@ pub fn explore<P: ThreadSafeProtocol, H: History<P>>(
 ) -> impl Checker<ClusterModel<P, H>> + use<P, H> {
     let checker = model.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_dfs().join();
     println!(
-        "{bound}: {} different states of {} reached, at most {} steps deep",
+        "{bound}: {} unique states, {} total, maximum depth {}",
         checker.unique_state_count(),
         checker.state_count(),
         checker.max_depth()

@@ -75,8 +75,8 @@ fn two_proposers(settings: PaxosSettings, crashes: u8, timer_budget: [u8; 3]) ->
         properties: vec![
             Property::always("at most one value is chosen", |_, state: &State| agreement(state)),
             Property::always("one value per ballot", |_, state: &State| one_value_per_ballot(state)),
-            Property::always("what is learned was chosen", |_, state: &State| learned_is_chosen(state)),
-            Property::always("what is accepted was asked for", |_, state: &State| validity(state)),
+            Property::always("only a chosen value is learned", |_, state: &State| learned_is_chosen(state)),
+            Property::always("only a proposed value is accepted", |_, state: &State| validity(state)),
             Property::sometimes("v is chosen", |_, state: &State| is_chosen(state, "v")),
             Property::sometimes("w is chosen", |_, state: &State| is_chosen(state, "w")),
         ],
@@ -90,18 +90,18 @@ fn is_chosen(state: &State, text: &str) -> bool {
 
 #[test]
 fn two_proposers_agree_despite_loss_duplication_and_one_crash() {
-    let bound = "Paxos, 3 acceptors, 2 proposers with a ballot each, messages lost, doubled and late, one crash";
+    let bound = "Paxos, 3 acceptors, 2 proposers with one ballot each, unreliable network, one crash";
     explore(bound, two_proposers(PaxosSettings::default(), 1, [0, 0, 0])).assert_properties();
 }
 
 #[test]
 fn two_proposers_agree_when_one_retries() {
-    let bound = "Paxos, 3 acceptors, 2 proposers, one with two ballots, messages lost, doubled and late, no crash";
+    let bound = "Paxos, 3 acceptors, 2 proposers, one with two ballots, unreliable network, no crash";
     explore(bound, two_proposers(PaxosSettings::default(), 0, [1, 0, 0])).assert_properties();
 }
 
 /// The model checker finds the violations that disabled rules cause.
-mod switches {
+mod disabled_rules {
     use super::*;
     use conclave_engine::protocols::paxos::Switch;
 

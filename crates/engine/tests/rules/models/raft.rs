@@ -53,10 +53,12 @@ fn elections(settings: Settings, timer_budget: [u8; 3], crashable: &[u8]) -> Clu
         crashable: crashable.iter().map(|&node| ProcessId::Node(node)).collect(),
         properties: vec![
             Property::always("one leader per term", |_, state: &State| has_unique_keys(&state.history.leaders)),
-            Property::always("what is committed stays", |_, state: &State| has_unique_keys(&state.history.committed)),
-            Property::always("logs that share an entry agree up to it", |_, state: &State| logs_match(state)),
-            Property::sometimes("somebody leads", |_, state: &State| !state.history.leaders.is_empty()),
-            Property::sometimes("something is committed", |_, state: &State| !state.history.committed.is_empty()),
+            Property::always("committed entries never change", |_, state: &State| {
+                has_unique_keys(&state.history.committed)
+            }),
+            Property::always("log matching", |_, state: &State| logs_match(state)),
+            Property::sometimes("a leader is elected", |_, state: &State| !state.history.leaders.is_empty()),
+            Property::sometimes("an entry is committed", |_, state: &State| !state.history.committed.is_empty()),
         ],
         ..ClusterModel::new(3, settings)
     }
@@ -66,25 +68,25 @@ fn elections(settings: Settings, timer_budget: [u8; 3], crashable: &[u8]) -> Clu
 fn only_votes(model: ClusterModel<Raft, RaftHistory>) -> ClusterModel<Raft, RaftHistory> {
     let mut model = model;
     model.message_filter = |_, message| matches!(message, Message::RequestVote(_) | Message::RequestVoteReply { .. });
-    model.properties.retain(|property| property.name != "something is committed");
+    model.properties.retain(|property| property.name != "an entry is committed");
     model
 }
 
 #[test]
 fn elections_among_three_with_one_crash_are_safe() {
-    let bound = "Raft, 3 servers that run once each, votes lost, doubled and late, one crash";
+    let bound = "Raft, 3 servers, one election each, votes only, unreliable network, one crash";
     explore(bound, only_votes(elections(Settings::default(), [1, 1, 1], &[1, 2, 3]))).assert_properties();
 }
 
 #[test]
 fn two_successive_leaders_with_a_crashing_voter_are_safe() {
-    let bound = "Raft, 3 servers, 2 of them run once, all messages lost, doubled and late, the third crashes once";
+    let bound = "Raft, 3 servers, two start one election each, unreliable network, the third crashes once";
     explore(bound, elections(Settings::default(), [1, 1, 0], &[3])).assert_properties();
 }
 
 #[test]
 fn two_elections_by_one_server_with_one_crash_are_safe() {
-    let bound = "Raft, 3 servers, one runs twice, all messages lost, doubled and late, one crash";
+    let bound = "Raft, 3 servers, one starts two elections, unreliable network, one crash";
     explore(bound, elections(Settings::default(), [2, 0, 0], &[1, 2, 3])).assert_properties();
 }
 
@@ -96,7 +98,9 @@ fn add_third_server(settings: Settings) -> ClusterModel<Raft, RaftHistory> {
         model.fire_timer(state, ProcessId::Node(1), Timer::Election.number());
         model.deliver_all(state, &[ProcessId::Node(1), ProcessId::Node(2)]);
     };
-    model.properties.push(Property::sometimes("who joined leads", |_, state: &State| third_leads(state)));
+    model
+        .properties
+        .push(Property::sometimes("the added server becomes leader", |_, state: &State| third_leads(state)));
     model
 }
 
@@ -106,7 +110,7 @@ fn third_leads(state: &State) -> bool {
 
 #[test]
 fn adding_a_third_server_is_safe() {
-    let bound = "Raft, 2 servers and a third that joins and runs once, all messages lost, doubled and late";
+    let bound = "Raft, 2 servers and a third that joins and starts one election, unreliable network";
     explore(bound, add_third_server(Settings::default())).assert_properties();
 }
 
@@ -124,14 +128,14 @@ fn replacing_a_voter_is_safe_when_the_leader_crashes() {
         model.deliver_all(state, &[1, 2, 3].map(ProcessId::Node));
     };
     model.network = NetworkMode::Ordered;
-    let bound = "Raft, one of 2 servers replaced by a third, both of which run once, messages in order, the leader crashes once";
+    let bound = "Raft, one of 2 voters replaced, two elections, ordered network, the leader crashes once";
     explore(bound, model).assert_properties();
 }
 
 #[test]
 fn detects_a_server_that_forgets_its_vote() {
-    use conclave_engine::protocols::raft::{Switch, Switches};
+    use conclave_engine::protocols::raft::Switch;
     let settings = Settings::default().without(Switch::ForgetVote);
-    let checker = explore("Raft without its votes on disk", only_votes(elections(settings, [1, 1, 0], &[1, 2, 3])));
+    let checker = explore("Raft without persisted votes", only_votes(elections(settings, [1, 1, 0], &[1, 2, 3])));
     assert!(checker.discovery("one leader per term").is_some());
 }

@@ -90,11 +90,15 @@ fn elections(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[u8]) -> 
         message_filter: |_, message| matches!(message, Message::Notification(_)),
         initial_disks: vec![disk(2), disk(1), disk(0)],
         properties: vec![
-            Property::always("a quorum elected it", |_, state: &ModelState| elected_by_a_quorum(state)),
-            Property::always("it has the newest history of a quorum", |_, state: &ModelState| {
+            Property::always("every leader has votes from a quorum", |_, state: &ModelState| {
+                elected_by_a_quorum(state)
+            }),
+            Property::always("the leader has the newest history in a quorum", |_, state: &ModelState| {
                 newest_of_a_quorum(state)
             }),
-            Property::always("who follows, follows a candidate", |_, state: &ModelState| follows_a_candidate(state)),
+            Property::always("followers follow a server that voted for itself", |_, state: &ModelState| {
+                follows_a_candidate(state)
+            }),
             Property::sometimes("N1 is elected", |_, state: &ModelState| {
                 elected(state).any(|(p, _)| p == ProcessId::Node(1))
             }),
@@ -102,7 +106,7 @@ fn elections(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[u8]) -> 
                 elected(state).any(|(p, _)| p == ProcessId::Node(2))
             }),
             // Being elected is not the same as being established, so two elected leaders are allowed.
-            Property::sometimes("two are elected at once", |_, state: &ModelState| elected(state).count() == 2),
+            Property::sometimes("two servers are LEADING at once", |_, state: &ModelState| elected(state).count() == 2),
         ],
         ..ClusterModel::new(3, settings)
     }
@@ -110,13 +114,13 @@ fn elections(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[u8]) -> 
 
 #[test]
 fn fast_leader_election_elects_the_newest_history_in_a_quorum() {
-    let bound = "FLE, 3 servers that settle once each, votes lost, doubled and late";
+    let bound = "FLE, 3 servers that finalize one vote each, unreliable network";
     explore(bound, elections(ZabSettings::default(), [1, 1, 1], &[])).assert_properties();
 }
 
 #[test]
 fn fast_leader_election_is_safe_with_one_crash() {
-    let bound = "FLE, 3 servers, votes lost, doubled and late, one crash";
+    let bound = "FLE, 3 servers, unreliable network, one crash";
     explore(bound, elections(ZabSettings::default(), [1, 1, 1], &[1, 2, 3])).assert_properties();
 }
 
@@ -139,7 +143,9 @@ fn leader_activation(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[
         network: NetworkMode::Ordered,
         properties: vec![
             Property::always("one leader serves per epoch", |_, state: &ModelState| one_leader_per_epoch(state)),
-            Property::always("promised before adopted", |_, state: &ModelState| accepted_epoch_covers_current(state)),
+            Property::always("accepted epoch is at least current epoch", |_, state: &ModelState| {
+                accepted_epoch_covers_current(state)
+            }),
             Property::sometimes("N3 serves", |_, state: &ModelState| {
                 state.history.0.iter().any(|r| r.1 == ProcessId::Node(3))
             }),
@@ -153,7 +159,7 @@ fn leader_activation(settings: ZabSettings, timer_budget: [u8; 3], crashable: &[
 
 #[test]
 fn one_leader_serves_per_epoch() {
-    let bound = "Zab, 3 servers that settle once each, over connections, until they serve";
+    let bound = "Zab, 3 servers that finalize one vote each, ordered network, until a leader serves";
     explore(bound, leader_activation(ZabSettings::default(), [1, 1, 1], &[])).assert_properties();
 }
 
@@ -174,14 +180,14 @@ fn second_epoch(settings: ZabSettings) -> ProtocolModel {
 
 #[test]
 fn one_leader_serves_per_epoch_with_a_crash() {
-    let bound = "Zab, N3 serves with N2 before N1 is heard; N2 crashes once, N1 and N2 settle once each";
+    let bound = "Zab, N3 leads N2 while N1 is delayed, N2 crashes once, N1 and N2 finalize one vote each";
     explore(bound, second_epoch(ZabSettings::default())).assert_properties();
 }
 
 /// The model checker finds the violations that disabled rules cause.
-mod switches {
+mod disabled_rules {
     use super::*;
-    use conclave_engine::protocols::zab::rule_switches::{Switch, Switches};
+    use conclave_engine::protocols::zab::rule_switches::Switch;
 
     fn without(rule: Switch) -> ZabSettings {
         ZabSettings::default().without(rule)
@@ -189,13 +195,14 @@ mod switches {
 
     #[test]
     fn detects_an_election_that_compares_only_server_ids() {
-        let checker = explore("FLE by server id only", elections(without(Switch::CompareServerIdOnly), [1, 1, 1], &[]));
-        assert!(checker.discovery("it has the newest history of a quorum").is_some());
+        let checker =
+            explore("FLE comparing only server ids", elections(without(Switch::CompareServerIdOnly), [1, 1, 1], &[]));
+        assert!(checker.discovery("the leader has the newest history in a quorum").is_some());
     }
 
     #[test]
     fn detects_epochs_that_are_not_persisted() {
-        let checker = explore("Zab without its epochs on disk", second_epoch(without(Switch::SkipEpochPersistence)));
+        let checker = explore("Zab without persisted epochs", second_epoch(without(Switch::SkipEpochPersistence)));
         assert!(checker.discovery("one leader serves per epoch").is_some());
     }
 }

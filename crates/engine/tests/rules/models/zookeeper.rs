@@ -107,11 +107,15 @@ fn clients(settings: RecipeSettings, timer_budget: [u8; 6], timers: &[Timer]) ->
         network: NetworkMode::Ordered,
         is_instant: |envelope| !envelope.from.is_node() && !envelope.to.is_node(),
         properties: vec![
-            Property::always("of those with a znode the lowest leads", |_, state: &State| lowest_znode_leads(state)),
+            Property::always("a leader with a live znode has the lowest one", |_, state: &State| {
+                lowest_znode_leads(state)
+            }),
             Property::always("one leader per token", |_, state: &State| one_leader_per_token(state)),
-            Property::always("nobody waits in vain", |_, state: &State| no_lost_watch_events(state)),
-            Property::sometimes("N1 leads", |_, state: &State| led_by(state, 1)),
-            Property::sometimes("another leads", |_, state: &State| led_by(state, 2) || led_by(state, 3)),
+            Property::always("no watch event is lost", |_, state: &State| no_lost_watch_events(state)),
+            Property::sometimes("N1 becomes leader", |_, state: &State| led_by(state, 1)),
+            Property::sometimes("another client becomes leader", |_, state: &State| {
+                led_by(state, 2) || led_by(state, 3)
+            }),
         ],
         ..ClusterModel::new(3, settings)
     }
@@ -120,7 +124,7 @@ fn clients(settings: RecipeSettings, timer_budget: [u8; 6], timers: &[Timer]) ->
 #[test]
 fn three_clients_queue_in_any_order() {
     let model = clients(RecipeSettings::quick(), [1, 1, 1, 0, 0, 0], &[Timer::Connect]);
-    let bound = "Recipe, 3 clients that connect once each, over connections, to 3 servers";
+    let bound = "Recipe, 3 clients that connect once each, 3 servers, ordered network";
     explore(bound, ClusterModel { setup: start_service, ..model }).assert_properties();
 }
 
@@ -128,7 +132,7 @@ fn three_clients_queue_in_any_order() {
 /// reopened, and clients crash.
 fn queue_with_faults(settings: RecipeSettings, timer_budget: [u8; 6], crashes: u8, timers: &[Timer]) -> ProtocolModel {
     let mut model = clients(settings, timer_budget, timers);
-    model.properties.push(Property::sometimes("two believe that they lead", |_, state| has_two_leaders(state)));
+    model.properties.push(Property::sometimes("two clients act as leader", |_, state| has_two_leaders(state)));
     ClusterModel {
         setup: queue_all_clients,
         times: vec![0, 700 * MILLISECOND, 1_400 * MILLISECOND],
@@ -142,7 +146,7 @@ fn queue_with_faults(settings: RecipeSettings, timer_budget: [u8; 6], crashes: u
 fn queue_is_safe_when_sessions_expire() {
     let timers = [Timer::Ping, Timer::Expire, Timer::Heartbeat];
     let model = queue_with_faults(RecipeSettings::quick(), [1, 1, 1, 3, 0, 0], 0, &timers);
-    explore("Recipe, 3 clients in a queue that ping once each, three beats or times of expiry", model)
+    explore("Recipe, 3 clients in a queue, one ping each, three server heartbeats or expiry checks", model)
         .assert_properties();
 }
 
@@ -150,7 +154,7 @@ fn queue_is_safe_when_sessions_expire() {
 fn queue_is_safe_when_a_client_changes_servers() {
     let timers = [Timer::Read, Timer::Connect, Timer::Expire];
     let model = queue_with_faults(RecipeSettings::quick(), [0, 2, 0, 1, 0, 0], 0, &timers);
-    explore("Recipe, 3 clients in a queue of which the second changes its server, one expiry", model)
+    explore("Recipe, 3 clients in a queue, N2 reconnects to another server, one expiry check", model)
         .assert_properties();
 }
 
@@ -158,13 +162,13 @@ fn queue_is_safe_when_a_client_changes_servers() {
 fn queue_is_safe_with_one_crash() {
     let timers = [Timer::Ping, Timer::Expire];
     let model = queue_with_faults(RecipeSettings::quick(), [0, 1, 1, 1, 0, 0], 1, &timers);
-    explore("Recipe, 3 clients in a queue, one crashes, one expiry", model).assert_properties();
+    explore("Recipe, 3 clients in a queue, one crash, one expiry check", model).assert_properties();
 }
 
 /// The model checker finds the violations that disabled rules cause.
-mod switches {
+mod disabled_rules {
     use super::*;
-    use conclave_engine::protocols::zookeeper::rule_switches::{Switch, Switches};
+    use conclave_engine::protocols::zookeeper::rule_switches::Switch;
 
     fn without(rule: Switch) -> RecipeSettings {
         RecipeSettings::quick().without(rule)
@@ -174,15 +178,15 @@ mod switches {
     fn detects_a_client_that_leads_on_a_watch_event() {
         let timers = [Timer::Ping, Timer::Expire, Timer::Heartbeat];
         let model = queue_with_faults(without(Switch::LeadOnWatchEvent), [1, 1, 1, 3, 0, 0], 0, &timers);
-        let checker = explore("Recipe that leads on the event", model);
-        assert!(checker.discovery("of those with a znode the lowest leads").is_some());
+        let checker = explore("Recipe that assumes leadership on a watch event", model);
+        assert!(checker.discovery("a leader with a live znode has the lowest one").is_some());
     }
 
     #[test]
     fn detects_a_watch_that_is_not_restored() {
         let timers = [Timer::Read, Timer::Connect, Timer::Expire];
         let model = queue_with_faults(without(Switch::SkipWatchRestore), [0, 2, 0, 1, 0, 0], 0, &timers);
-        let checker = explore("Recipe that sets no watch again", model);
-        assert!(checker.discovery("nobody waits in vain").is_some());
+        let checker = explore("Recipe that does not restore watches", model);
+        assert!(checker.discovery("no watch event is lost").is_some());
     }
 }
