@@ -1,5 +1,6 @@
 //! The leader election protocols, as pure state machines that don't depend on each other.
-//! To add one, create a directory here, a catalog in `locales/` and a line in `for_all_protocols!`.
+//! To add one, implement `sim::protocol::Protocol` in a new directory here, then add a catalog in `locales/` and a line
+//! in `for_all_protocols!`.
 
 pub mod aliases;
 pub mod bully;
@@ -22,8 +23,8 @@ use crate::sim::network::message::Shape;
 /// The first protocol is the default and is part of the web app's first load.
 #[macro_export]
 macro_rules! for_all_protocols {
-    ($take:ident) => {
-        $take! {
+    ($callback:ident) => {
+        $callback! {
             raft 1 raft::Raft;
             paxos 3 paxos::Paxos;
             zab 4 zab::Zab;

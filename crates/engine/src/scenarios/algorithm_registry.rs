@@ -12,7 +12,7 @@ use crate::sim::config::validation_error::ValidationError;
 use crate::sim::faults::slow_disk::DiskConfig;
 use crate::sim::fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS};
 use crate::sim::network::message::{Message, MessageKind};
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
 use crate::sim::simulation::Simulation;
 use crate::sim::world::{World, WorldConfig};
 use std::fmt;
@@ -27,8 +27,6 @@ pub struct Registration {
     /// Builds the vtable. `None` if the protocol is loaded lazily.
     init: Option<fn() -> ProtocolVtable>,
     vtable: OnceLock<ProtocolVtable>,
-    /// Variant that supports disabling rules. Takes precedence over `vtable` once loaded.
-    vtable_with_switches: OnceLock<ProtocolVtable>,
 }
 
 /// A protocol's metadata and entry points, with its types erased.
@@ -57,10 +55,8 @@ impl ProtocolVtable {
             message_kinds: P::Message::KINDS,
             presets: preset_names::<P::Settings>,
             preset_value: preset_value::<P::Settings>,
-            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| P::server_count(&settings)),
-            has_tokens: |scenario| {
-                resolve_settings::<P>(scenario).is_ok_and(|settings| P::has_fencing_tokens(&settings))
-            },
+            servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| settings.server_count()),
+            has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
             config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
             open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?))),
         }
@@ -71,14 +67,11 @@ impl Registration {
     pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
         let is_linked = key == DEFAULT_KEY || cfg!(not(feature = "split"));
         let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
-        Registration { id, key, init, vtable: OnceLock::new(), vtable_with_switches: OnceLock::new() }
+        Registration { id, key, init, vtable: OnceLock::new() }
     }
 
     /// Returns `None` until the protocol is loaded.
     fn vtable(&self) -> Option<&ProtocolVtable> {
-        if let Some(vtable) = self.vtable_with_switches.get() {
-            return Some(vtable);
-        }
         match self.init {
             Some(init) => Some(self.vtable.get_or_init(init)),
             None => self.vtable.get(),
@@ -122,7 +115,7 @@ impl Algorithm {
         self.0.vtable().map_or(&[], |vtable| vtable.fields)
     }
 
-    /// Rules that can be disabled. Empty if the loaded code does not support disabling rules.
+    /// Rules that can be disabled. Empty until the algorithm is loaded.
     pub fn switches(self) -> &'static [DisableableRule] {
         self.0.vtable().map_or(&[], |vtable| vtable.switches)
     }
@@ -259,9 +252,10 @@ fn config_warning<P: Protocol>(config: &WorldConfig<P>) -> Option<&'static str> 
     let settings_for = |node| override_for(ProcessId::Node(node)).unwrap_or(&config.settings).clone();
     let node_settings: Vec<P::Settings> = (1..=config.nodes).map(settings_for).collect();
     let round_trip = 2 * config.network.latency.0;
-    let always_times_out = |settings| P::vote_timeout(settings).is_some_and(|timeout| timeout <= round_trip);
+    let always_times_out =
+        |settings: &P::Settings| settings.vote_timeout().is_some_and(|timeout| timeout <= round_trip);
     let has_uniform_links = config.nodes > 1 && config.links.is_empty();
-    P::settings_warning(&node_settings)
+    P::Settings::warning(&node_settings)
         .or_else(|| (has_uniform_links && node_settings.iter().all(always_times_out)).then_some("slow_wires"))
 }
 
@@ -275,7 +269,7 @@ fn missing_process_error(process: ProcessId) -> ValidationError {
 
 fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, ScenarioError> {
     let settings = resolve_settings::<P>(scenario)?;
-    let topology = Topology { nodes: scenario.nodes, servers: P::server_count(&settings) };
+    let topology = Topology { nodes: scenario.nodes, servers: settings.server_count() };
     let mut config = WorldConfig::<P>::new(scenario.nodes, scenario.seed, settings.clone());
     config.network = scenario.network;
     config.pauses = scenario.pauses;
@@ -301,7 +295,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
         }
         let mut disk = P::Disk::default();
         let mut seed_field = |(field, value): &(String, DataValue)| {
-            P::init_disk_field(&mut disk, topology, process, field, value)
+            disk.set_initial_field(topology, process, field, value)
                 .map_err(|error| ScenarioError::new(format!("{path}.{field}"), error))
         };
         // A field may depend on a later one, so failed fields are retried at the end.
@@ -309,7 +303,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
         failed.into_iter().try_for_each(seed_field)?;
         config.disks.push((process, disk));
     }
-    P::reconcile_disks(&mut config.disks);
+    P::Disk::reconcile(&mut config.disks);
     Ok(config)
 }
 
@@ -320,13 +314,7 @@ pub fn register<P: Protocol>(id: &str) {
     }
 }
 
-/// Registers the variant of the default protocol whose rules can be disabled. Its code is linked into the calling
-/// chunk.
-pub fn register_with_switches<P: Protocol>() {
-    REGISTRY[0].vtable_with_switches.get_or_init(ProtocolVtable::new::<P>);
-}
-
-macro_rules! listed {
+macro_rules! define_registry {
     ($($id:ident $key:literal $module:ident::$process:ident;)*) => {
         /// All protocols, in menu order.
         pub static REGISTRY: [Registration; [$($key),*].len()] =
@@ -335,4 +323,4 @@ macro_rules! listed {
         const DEFAULT_KEY: u8 = [$($key),*][0];
     };
 }
-crate::for_all_protocols!(listed);
+crate::for_all_protocols!(define_registry);

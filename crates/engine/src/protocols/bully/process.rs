@@ -3,17 +3,14 @@
 use super::disk::{BullyDisk, BullyRecord};
 use super::invariants::Invariants;
 use super::message::{Attempt, BullyMessage};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::BullySettings;
 use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::request::AdminCommand;
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Bully>;
@@ -116,27 +113,9 @@ impl Protocol for Bully {
     type Disk = BullyDisk;
     type Checker = Invariants;
 
-    fn has_fencing_tokens(_settings: &BullySettings) -> bool {
-        false
-    }
-
-    fn settings_warning(nodes: &[BullySettings]) -> Option<&'static str> {
-        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
-    }
-
-    fn init_disk_field(
-        disk: &mut BullyDisk,
-        _: Topology,
-        _: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(field, value)
-    }
-
     /// Persists a new incarnation number. The node starts an election once it is durable (B-1).
     fn on_start(disk: &BullyDisk, fx: &mut Fx<'_>) -> Bully {
-        let reuse_incarnation = switched(fx.settings, Switch::ReuseIncarnation);
+        let reuse_incarnation = fx.settings.switches.contains(Switch::ReuseIncarnation);
         let incarnation = if reuse_incarnation { 1 } else { disk.incarnation.saturating_add(1) };
         let incarnation_write = Some(fx.persist(BullyRecord::Incarnation(incarnation)));
         Bully {
@@ -179,11 +158,6 @@ impl Protocol for Bully {
         }
     }
 
-    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        // Bully only elects a coordinator and has no log to write to.
-        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
-    }
-
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         match command {
             AdminCommand::TimeoutNow => self.suspect_coordinator(fx),
@@ -197,21 +171,13 @@ impl Protocol for Bully {
     }
 
     fn role_state(&self) -> RoleState {
-        let (role, title) = match self.state {
+        let (role, label_id) = match self.state {
             State::Follower { .. } => (Role::Follower, "follower"),
             State::Electing => (Role::Candidate, "electing"),
             State::Waiting { .. } => (Role::Candidate, "waiting"),
             State::Coordinator => (Role::Leader, "coordinator"),
         };
         // Bully has no majority-agreed counter that could serve as a term or fencing token.
-        RoleState { role, label_id: title, term: None, leader: self.coordinator(), token: None }
-    }
-
-    fn inspect(&self, disk: &BullyDisk, inspection: &mut Inspection) {
-        self.fill_inspection(disk, inspection);
-    }
-
-    fn inspect_disk(disk: &BullyDisk, inspection: &mut Inspection) {
-        disk.fill_inspection(inspection);
+        RoleState { role, label_id, term: None, leader: self.coordinator(), token: None }
     }
 }

@@ -1,7 +1,8 @@
 //! Bully settings and presets. The literature gives formulas for the timeouts but no defaults (B-2).
 
-use super::rule_switches::{Switch, Switches, switched};
+use super::rule_switches::{Switch, Switches};
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 /// Which Coordinator announcements a node accepts (B-7).
@@ -65,7 +66,7 @@ impl BullySettings {
 
     /// T, or half of it under `Switch::HalveAnswerTimeout`.
     pub(super) fn effective_answer_timeout(&self) -> Micros {
-        if switched(self, Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
+        if self.switches.contains(Switch::HalveAnswerTimeout) { self.answer_timeout / 2 } else { self.answer_timeout }
     }
 
     /// Time after the last crash, boot or fault by which every live node follows the highest one. Covers failure
@@ -114,7 +115,7 @@ impl Settings for BullySettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             ANSWER_TIMEOUT_KEY => Value::Duration(self.answer_timeout),
             1 => Value::Duration(self.coordinator_timeout),
             2 => Value::Duration(self.heartbeat_interval),
@@ -126,7 +127,7 @@ impl Settings for BullySettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (ANSWER_TIMEOUT_KEY, Value::Duration(duration)) => self.answer_timeout = duration,
             (1, Value::Duration(duration)) => self.coordinator_timeout = duration,
             (2, Value::Duration(duration)) => self.heartbeat_interval = duration,
@@ -136,5 +137,15 @@ impl Settings for BullySettings {
             (5, Value::Count(count)) => self.quorum = count,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for BullySettings {
+    fn has_fencing_tokens(&self) -> bool {
+        false
+    }
+
+    fn warning(nodes: &[BullySettings]) -> Option<&'static str> {
+        nodes.iter().find(|settings| settings.silence_timeout <= settings.heartbeat_interval).map(|_| "late_heartbeat")
     }
 }

@@ -2,22 +2,17 @@
 
 use super::broker::Broker;
 use super::controller::Controller;
-use super::disk::{self, Disk};
-use super::inspect;
+use super::disk::Disk;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::settings::KafkaSettings;
 use crate::sim::checks::client_history::WriteDigest;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{self, Protocol, WriteId};
+use crate::sim::protocol::{self, Disk as _, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
-use crate::sim::time::Micros;
 
 pub type Fx<'a> = Effects<'a, Process>;
 
@@ -63,28 +58,6 @@ impl Protocol for Process {
     type Timer = Timer;
     type Disk = Disk;
     type Checker = Invariants;
-
-    fn server_count(_settings: &KafkaSettings) -> u8 {
-        1
-    }
-
-    fn settings_warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(me, field, value)
-    }
-
-    fn reconcile_disks(disks: &mut Vec<(ProcessId, Disk)>) {
-        disk::seed_controller_epoch(disks);
-    }
 
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
@@ -140,22 +113,11 @@ impl Protocol for Process {
         }
     }
 
-    fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
-        match self {
-            Process::Controller(controller) => controller.leader_session_window(settings),
-            Process::Broker(_) => None,
-        }
-    }
-
     fn digest_at(&self, offset: u64) -> Option<WriteDigest> {
         match self {
-            Process::Broker(broker) => broker.disk.digest(offset),
+            Process::Broker(broker) => broker.disk.digest_at(offset),
             Process::Controller(_) => None,
         }
-    }
-
-    fn digest_on_disk(disk: &Disk, offset: u64) -> Option<WriteDigest> {
-        disk.digest(offset)
     }
 
     fn role_state(&self) -> RoleState {
@@ -163,7 +125,7 @@ impl Protocol for Process {
         let epoch = broker.partition.leader_epoch;
         let term = (epoch > 0).then(|| Term::new(epoch.into()));
         let is_leader = broker.leader_state.is_some();
-        let title = match (is_leader, broker.partition.is_in_sync(broker.me)) {
+        let label_id = match (is_leader, broker.partition.is_in_sync(broker.me)) {
             (true, _) => "leader",
             (false, true) => "in_sync",
             (false, false) => "out_of_sync",
@@ -171,25 +133,10 @@ impl Protocol for Process {
         let leader = broker.partition.leader;
         RoleState {
             role: if is_leader { Role::Leader } else { Role::Follower },
-            label_id: title,
+            label_id,
             term,
             leader: (leader > 0).then_some(ProcessId::Node(leader)),
             token: term.filter(|_| is_leader),
-        }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        match self {
-            Process::Broker(broker) => inspect::broker(broker, disk, inspection),
-            Process::Controller(_) => inspect::controller(disk, inspection),
-        }
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        if disk.partition.controller_epoch > 0 {
-            inspect::controller(disk, inspection);
-        } else {
-            inspect::log(disk, 0, inspection);
         }
     }
 }

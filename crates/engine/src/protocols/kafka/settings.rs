@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -100,7 +101,7 @@ impl Settings for KafkaSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.session_timeout),
             1 => Value::Duration(self.heartbeat_interval),
             2 => Value::Duration(self.lag_time),
@@ -116,7 +117,7 @@ impl Settings for KafkaSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.session_timeout = duration,
             (1, Value::Duration(duration)) => self.heartbeat_interval = duration,
             (2, Value::Duration(duration)) => self.lag_time = duration,
@@ -129,5 +130,15 @@ impl Settings for KafkaSettings {
             (9, Value::Bool(enabled)) => self.zookeeper_mode = enabled,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for KafkaSettings {
+    fn server_count(&self) -> u8 {
+        1
+    }
+
+    fn warning(nodes: &[KafkaSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.session_timeout <= settings.heartbeat_interval).then_some("late_heartbeat")
     }
 }

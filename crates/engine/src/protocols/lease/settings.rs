@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -188,7 +189,7 @@ impl Settings for LeaseSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.lease_duration),
             RENEW_DEADLINE_KEY => Value::Duration(self.renew_deadline),
             2 => Value::Duration(self.retry_period),
@@ -207,7 +208,7 @@ impl Settings for LeaseSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.lease_duration = duration,
             (RENEW_DEADLINE_KEY, Value::Duration(duration)) => self.renew_deadline = duration,
             (2, Value::Duration(duration)) => self.retry_period = duration,
@@ -223,5 +224,25 @@ impl Settings for LeaseSettings {
             (12, Value::Count(bytes)) => self.max_lag_bytes = bytes,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for LeaseSettings {
+    fn has_fencing_tokens(&self) -> bool {
+        self.sequencer
+    }
+
+    fn server_count(&self) -> u8 {
+        1
+    }
+
+    fn warning(nodes: &[LeaseSettings]) -> Option<&'static str> {
+        let deadline_too_short = |settings: &LeaseSettings| settings.renew_deadline < settings.retry_period;
+        if nodes.iter().any(|settings| deadline_too_short(settings) && !settings.renews_in_rounds) {
+            return Some("late_renewal");
+        }
+        // client-go rejects this combination (leaderelection.go, NewLeaderElector).
+        let deadline_too_long = |settings: &LeaseSettings| settings.renew_deadline >= settings.lease_duration;
+        nodes.iter().find(|settings| deadline_too_long(settings) && settings.grace_period == 0).map(|_| "late_deadline")
     }
 }

@@ -6,23 +6,19 @@ use super::leader::Leader;
 use super::membership::{initial_voters, latest_voters};
 use super::message::PaxosMessage;
 use super::probe::HeartbeatId;
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::checks::client_history::WriteDigest;
 use crate::sim::cluster::membership::{Members, MembershipChange};
 use crate::sim::cluster::node_set::NodeSet;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
 use crate::sim::protocol::{Protocol, Timer, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::{Reason, Rule};
-use crate::sim::time::Micros;
 use std::collections::BTreeMap;
 
 pub(super) type Fx<'a> = Effects<'a, Paxos>;
@@ -183,24 +179,6 @@ impl Protocol for Paxos {
 
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
-    fn settings_warning(nodes: &[PaxosSettings]) -> Option<&'static str> {
-        nodes.iter().any(|settings| settings.leader_timeout <= settings.heartbeat).then_some("late_heartbeat")
-    }
-
-    fn vote_timeout(settings: &PaxosSettings) -> Option<Micros> {
-        Some(settings.round_timeout)
-    }
-
-    fn init_disk_field(
-        disk: &mut PaxosDisk,
-        topology: Topology,
-        _: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.set_initial_field(topology, field, value)
-    }
-
     fn on_start(disk: &PaxosDisk, fx: &mut Fx<'_>) -> Paxos {
         let mut node = Paxos {
             me: fx.me,
@@ -316,11 +294,6 @@ impl Protocol for Paxos {
         value.map(Value::digest)
     }
 
-    fn digest_on_disk(disk: &PaxosDisk, slot: u64) -> Option<WriteDigest> {
-        let accepted = disk.accepted.get(&slot).map(|accepted| accepted.value);
-        disk.chosen.get(slot as usize - 1).copied().or(accepted).map(Value::digest)
-    }
-
     fn role_state(&self) -> RoleState {
         match &self.phase {
             Phase::Follower { leader } => RoleState {
@@ -357,26 +330,18 @@ impl Protocol for Paxos {
             },
         }
     }
-
-    fn inspect(&self, disk: &PaxosDisk, inspection: &mut Inspection) {
-        self.describe(disk, inspection);
-    }
-
-    fn inspect_disk(disk: &PaxosDisk, inspection: &mut Inspection) {
-        disk.describe(inspection);
-    }
 }
 
 impl Paxos {
     /// Discards the state that disabled rules say is lost in a crash.
     fn apply_forget_switches(&mut self, fx: &Fx<'_>) {
-        if switched(fx.settings, Switch::ForgetPromises) {
+        if fx.settings.switches.contains(Switch::ForgetPromises) {
             self.promised = self.accepted.values().map(|accepted| accepted.ballot).max().unwrap_or_default();
         }
-        if switched(fx.settings, Switch::ForgetAccepted) {
+        if fx.settings.switches.contains(Switch::ForgetAccepted) {
             self.accepted.clear();
         }
-        if switched(fx.settings, Switch::ForgetBallots) {
+        if fx.settings.switches.contains(Switch::ForgetBallots) {
             (self.last_ballot_number, self.highest_seen) = (0, Ballot::default());
         }
     }

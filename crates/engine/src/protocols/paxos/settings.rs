@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -151,7 +152,7 @@ impl Settings for PaxosSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             MODE => Value::Choice(self.mode as u8),
             1 => Value::Duration(self.heartbeat),
             2 => Value::Duration(self.leader_timeout),
@@ -172,7 +173,7 @@ impl Settings for PaxosSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (MODE, Value::Choice(0)) => self.mode = Mode::SingleDecree,
             (MODE, Value::Choice(_)) => self.mode = Mode::Multi,
             (1, Value::Duration(duration)) => self.heartbeat = duration,
@@ -191,5 +192,15 @@ impl Settings for PaxosSettings {
             (14, Value::Count(count)) => self.members = count as u8,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for PaxosSettings {
+    fn warning(nodes: &[PaxosSettings]) -> Option<&'static str> {
+        nodes.iter().any(|settings| settings.leader_timeout <= settings.heartbeat).then_some("late_heartbeat")
+    }
+
+    fn vote_timeout(&self) -> Option<Micros> {
+        Some(self.round_timeout)
     }
 }

@@ -1,12 +1,13 @@
 //! Inspector output for a ring node.
 
+use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
-use crate::sim::inspection::{DisplayValue, Inspection};
+use crate::sim::inspection::{DisplayValue, Inspect, Inspection};
 use crate::sim::protocol::Timer;
 
-impl Ring {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
-        let (line, timer) = match self.state {
+impl Inspect for Ring {
+    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
+        let (subtitle, timer) = match self.state {
             State::Follower { leader: Some(leader) } => {
                 (("follows", DisplayValue::Process(leader)), RingTimer::LeaderTimeout)
             }
@@ -14,7 +15,7 @@ impl Ring {
             State::Participant => (("takes_part", DisplayValue::Empty), RingTimer::Election),
             State::Leader => (("leads", DisplayValue::Empty), RingTimer::Heartbeat),
         };
-        inspection.subtitle = Some(line);
+        inspection.subtitle = Some(subtitle);
         inspection.displayed_timer = Some(timer.number());
         let optional_node = |node: Option<_>| node.map_or(DisplayValue::Empty, DisplayValue::Process);
         inspection.add_row("leader", optional_node(self.leader()));

@@ -4,14 +4,11 @@ use super::disk::RingDisk;
 use super::invariants::Invariants;
 use super::message::RingMessage;
 use super::settings::{Direction, RingSettings};
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{Protocol, Timer, WriteId};
-use crate::sim::request::{AdminCommand, Request, RequestId, Response};
+use crate::sim::protocol::{Protocol, Timer};
+use crate::sim::request::AdminCommand;
 use crate::sim::rule::{Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Ring>;
@@ -109,27 +106,6 @@ impl Protocol for Ring {
     type Disk = RingDisk;
     type Checker = Invariants;
 
-    fn has_fencing_tokens(_settings: &RingSettings) -> bool {
-        false
-    }
-
-    fn settings_warning(nodes: &[RingSettings]) -> Option<&'static str> {
-        nodes
-            .iter()
-            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
-            .then_some("late_heartbeat")
-    }
-
-    fn init_disk_field(
-        _: &mut RingDisk,
-        _: Topology,
-        _: ProcessId,
-        field: &str,
-        _: &DataValue,
-    ) -> Result<(), ValidationError> {
-        Err(ValidationError::new("ring_keeps", &[&field]))
-    }
-
     /// Starts as a follower, since an existing leader's heartbeat will arrive soon.
     fn on_start(_disk: &RingDisk, fx: &mut Fx<'_>) -> Ring {
         let mut ring = Ring {
@@ -167,12 +143,6 @@ impl Protocol for Ring {
         }
     }
 
-    fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Fx<'_>) {}
-
-    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        fx.respond(id, Response::Rejected(Reason("keeps_no_log")));
-    }
-
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         match command {
             AdminCommand::TimeoutNow => self.suspect_leader(fx),
@@ -186,18 +156,12 @@ impl Protocol for Ring {
     }
 
     fn role_state(&self) -> RoleState {
-        let (role, title) = match self.state {
+        let (role, label_id) = match self.state {
             State::Follower { .. } => (Role::Follower, "follower"),
             State::Participant => (Role::Candidate, "participant"),
             State::Leader => (Role::Leader, "leader"),
         };
         // The ring election has no terms and therefore no fencing token.
-        RoleState { role, label_id: title, term: None, leader: self.leader(), token: None }
+        RoleState { role, label_id, term: None, leader: self.leader(), token: None }
     }
-
-    fn inspect(&self, _disk: &RingDisk, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn inspect_disk(_disk: &RingDisk, _inspection: &mut Inspection) {}
 }

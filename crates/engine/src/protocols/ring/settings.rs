@@ -2,6 +2,7 @@
 
 use super::rule_switches::Switches;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::ProtocolSettings;
 use crate::sim::time::{HOUR, MILLISECOND, Micros, SECOND};
 
 /// The direction in which messages travel around the ring.
@@ -78,7 +79,7 @@ impl Settings for RingSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Range(self.leader_timeout.0, self.leader_timeout.1),
             1 => Value::Duration(self.election_timeout),
             2 => Value::Duration(self.ack_timeout),
@@ -89,7 +90,7 @@ impl Settings for RingSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Range(low, high)) => self.leader_timeout = (low, high),
             (1, Value::Duration(duration)) => self.election_timeout = duration,
             (2, Value::Duration(duration)) => self.ack_timeout = duration,
@@ -98,5 +99,18 @@ impl Settings for RingSettings {
             (4, Value::Choice(_)) => self.direction = Direction::Descending,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for RingSettings {
+    fn has_fencing_tokens(&self) -> bool {
+        false
+    }
+
+    fn warning(nodes: &[RingSettings]) -> Option<&'static str> {
+        nodes
+            .iter()
+            .any(|settings| settings.leader_timeout.0 <= settings.heartbeat_interval)
+            .then_some("late_heartbeat")
     }
 }

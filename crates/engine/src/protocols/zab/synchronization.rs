@@ -5,7 +5,7 @@ use super::disk::{Record, Txn};
 use super::message::{Message, Packet};
 use super::process::{Fx, Zab, rule};
 use super::role::{Progress, ServerRole, ZabPhase};
-use super::rule_switches::{Switch, switched};
+use super::rule_switches::Switch;
 use super::timer::Timer;
 use super::zxid::Zxid;
 use crate::sim::cluster::process_id::ProcessId;
@@ -75,7 +75,7 @@ impl Zab {
         for server in ready {
             self.synchronize(server, fx);
         }
-        if switched(fx.settings, Switch::ServeBeforeQuorum) {
+        if fx.settings.switches.contains(Switch::ServeBeforeQuorum) {
             self.establish(fx);
         }
         self.count_new_leader_acks(fx);
@@ -172,7 +172,7 @@ impl Zab {
     pub(super) fn on_diff(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         fx.because(rule(16));
         let last_zxid = self.disk.last_zxid();
-        if let Some(following) = self.begin_synchronization(fx) {
+        if let Some(following) = self.begin_synchronization() {
             following.sync_mode = Some(SyncMode::Diff);
             following.committed = to.min(last_zxid);
         }
@@ -180,11 +180,11 @@ impl Zab {
 
     pub(super) fn on_trunc(&mut self, to: Zxid, fx: &mut Fx<'_>) {
         fx.because(rule(16));
-        let Some(following) = self.begin_synchronization(fx) else { return };
+        let Some(following) = self.begin_synchronization() else { return };
         following.sync_mode = Some(SyncMode::Trunc(to));
         following.committed = to;
         let leader = following.leader;
-        if switched(fx.settings, Switch::SkipTruncation) {
+        if fx.settings.switches.contains(Switch::SkipTruncation) {
             return;
         }
         if to.is_epoch_start() || self.disk.history.iter().any(|txn| txn.zxid == to) {
@@ -208,11 +208,11 @@ impl Zab {
     pub(super) fn on_snap(&mut self, history: Vec<Txn>, fx: &mut Fx<'_>) {
         fx.because(rule(16));
         let last = history.last().map_or(Zxid::ZERO, |txn| txn.zxid);
-        let Some(following) = self.begin_synchronization(fx) else { return };
+        let Some(following) = self.begin_synchronization() else { return };
         following.sync_mode = Some(SyncMode::Snap);
         following.committed = last;
         following.pending_txns.clear();
-        if switched(fx.settings, Switch::SaveEpochBeforeHistory) {
+        if fx.settings.switches.contains(Switch::SaveEpochBeforeHistory) {
             following.pending_txns = history;
             return;
         }
@@ -230,7 +230,7 @@ impl Zab {
         fx.persist(record);
     }
 
-    fn begin_synchronization(&mut self, _fx: &mut Fx<'_>) -> Option<&mut super::role::Following> {
+    fn begin_synchronization(&mut self) -> Option<&mut super::role::Following> {
         let ServerRole::Following(following) = &mut self.role else { return None };
         following.phase = ZabPhase::Synchronization;
         Some(following)
@@ -247,7 +247,7 @@ impl Zab {
         if let Some(history) = following.snapshot.take() {
             self.replace_history(history, fx);
         }
-        let epoch_first = switched(fx.settings, Switch::SaveEpochBeforeHistory);
+        let epoch_first = fx.settings.switches.contains(Switch::SaveEpochBeforeHistory);
         self.disk.current_epoch = epoch;
         let mut last_write = None;
         if epoch_first {
@@ -258,7 +258,7 @@ impl Zab {
                 last_write = Some(self.append(txn, fx));
             }
         }
-        if !epoch_first && !switched(fx.settings, Switch::SkipEpochPersistence) {
+        if !epoch_first && !fx.settings.switches.contains(Switch::SkipEpochPersistence) {
             last_write = Some(fx.persist(Record::CurrentEpoch(epoch)));
         }
         let mut acknowledge = |zxid| {

@@ -2,23 +2,18 @@
 
 use super::client::Client;
 use super::disk::Disk;
-use super::inspect;
 use super::invariants::Invariants;
 use super::message::Message;
 use super::recipe::Step;
 use super::server::Server;
-use super::settings::{ENSEMBLE_SIZE, RecipeSettings};
+use super::settings::RecipeSettings;
 use super::timer::Timer;
-use crate::sim::cluster::process_id::{ProcessId, Topology};
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::config::data_value::DataValue;
-use crate::sim::config::validation_error::ValidationError;
 use crate::sim::effects::Effects;
-use crate::sim::inspection::Inspection;
-use crate::sim::protocol::{LinkChange, Protocol, Transport, WriteId};
+use crate::sim::protocol::{LinkChange, Protocol, WriteId};
 use crate::sim::request::{AdminCommand, Request, RequestId, Response};
 use crate::sim::rule::Reason;
-use crate::sim::time::Micros;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 pub type Fx<'a> = Effects<'a, Process>;
@@ -52,25 +47,6 @@ impl Protocol for Process {
     type Timer = Timer;
     type Disk = Disk;
     type Checker = Invariants;
-
-    fn server_count(_settings: &RecipeSettings) -> u8 {
-        ENSEMBLE_SIZE
-    }
-
-    /// Clients and servers use TCP. Clients never talk to each other.
-    fn transport(_settings: &RecipeSettings, from: ProcessId, to: ProcessId) -> Transport {
-        if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
-    }
-
-    fn init_disk_field(
-        disk: &mut Disk,
-        _topology: Topology,
-        me: ProcessId,
-        field: &str,
-        value: &DataValue,
-    ) -> Result<(), ValidationError> {
-        disk.seed(me, field, value)
-    }
 
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {
@@ -156,16 +132,15 @@ impl Protocol for Process {
         }
     }
 
-    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
-        self.server()?.leader_session_window(settings.tick_time)
-    }
-
     fn role_state(&self) -> RoleState {
         let Process::Client(client) = self else {
-            return RoleState { label_id: self.server().map_or("", |server| server.title()), ..RoleState::default() };
+            return RoleState {
+                label_id: self.server().map_or("", |server| server.label_id()),
+                ..RoleState::default()
+            };
         };
         let term = client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(own.czxid));
-        let title = match client.step {
+        let label_id = match client.step {
             _ if client.is_leader => "leader",
             Step::Resigned => "resigned",
             _ if client.session.is_none() => "without_session",
@@ -175,21 +150,10 @@ impl Protocol for Process {
         };
         RoleState {
             role: if client.is_leader { Role::Leader } else { Role::Follower },
-            label_id: title,
+            label_id,
             term,
             leader: client.known_leader(),
             token: client.own_znode.filter(|_| client.is_leader).map(|own| Term::new(client.fencing_token(&own))),
         }
-    }
-
-    fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
-        match self {
-            Process::Client(client) => inspect::client(client, inspection),
-            Process::Server(server) => inspect::server(server, disk, inspection),
-        }
-    }
-
-    fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
-        inspect::disk(disk, inspection);
     }
 }

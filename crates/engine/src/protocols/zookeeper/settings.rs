@@ -1,7 +1,9 @@
 //! Settings and presets for the ZooKeeper clients, the recipe and the ensemble.
 
 use super::rule_switches::Switches;
+use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value};
+use crate::sim::protocol::{ProtocolSettings, Transport};
 use crate::sim::time::{HOUR, MILLISECOND, MINUTE, Micros, SECOND};
 
 pub const ENSEMBLE_SIZE: u8 = 3;
@@ -96,7 +98,7 @@ impl Settings for RecipeSettings {
 
     fn value(&self, key: u8) -> Value {
         match key {
-            DISABLED_RULES_KEY => self.switches.value(),
+            DISABLED_RULES_KEY => Value::Count(self.switches.bits()),
             0 => Value::Duration(self.session_timeout),
             1 => Value::Duration(self.tick_time),
             2 => Value::Count(self.sync_limit.into()),
@@ -112,7 +114,7 @@ impl Settings for RecipeSettings {
 
     fn set(&mut self, key: u8, value: Value) {
         match (key, value) {
-            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::read(bits),
+            (DISABLED_RULES_KEY, Value::Count(bits)) => self.switches = Switches::from_bits(bits),
             (0, Value::Duration(duration)) => self.session_timeout = duration,
             (1, Value::Duration(duration)) => self.tick_time = duration,
             (2, Value::Count(count)) => self.sync_limit = count as u32,
@@ -125,5 +127,16 @@ impl Settings for RecipeSettings {
             (9, Value::Duration(duration)) => self.max_session_timeout = duration,
             _ => {}
         }
+    }
+}
+
+impl ProtocolSettings for RecipeSettings {
+    fn server_count(&self) -> u8 {
+        ENSEMBLE_SIZE
+    }
+
+    /// Clients and servers use TCP. Clients never talk to each other.
+    fn transport(&self, from: ProcessId, to: ProcessId) -> Transport {
+        if from.is_node() && to.is_node() { Transport::Datagram } else { Transport::Connection }
     }
 }

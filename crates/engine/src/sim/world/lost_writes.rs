@@ -7,7 +7,7 @@ use crate::sim::checks::leadership_metrics::Status;
 use crate::sim::cluster::process_id::ProcessId;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::event::EventKind;
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Disk, Protocol};
 use crate::sim::request::{RequestId, Response, ShortText};
 
 impl<P: Protocol> World<P> {
@@ -17,7 +17,7 @@ impl<P: Protocol> World<P> {
         let event = self.kernel.record(process, EventKind::ClientResponse { id, response });
         let digest = match response {
             Response::Written { index } => self.processes[slot].as_ref().and_then(|instance| instance.digest_at(index)),
-            Response::Read { as_of } if P::RECORDS_READ_VALUES => self.read_result(slot, id, as_of),
+            Response::Read { as_of } => self.read_result(slot, id, as_of),
             _ => None,
         };
         if self.kernel.clients.record_response((self.kernel.now, event), id, response, digest) {
@@ -50,7 +50,7 @@ impl<P: Protocol> World<P> {
         let has_write = |slot: usize, index: u64, digest: WriteDigest| {
             let stored = match &self.processes[slot] {
                 Some(instance) => instance.digest_at(index),
-                None => P::digest_on_disk(&self.disks[slot], index),
+                None => self.disks[slot].digest_at(index),
             };
             stored == Some(digest)
         };
