@@ -17,7 +17,7 @@ use conclave_learn::lesson::walkthrough::Walkthrough;
 use conclave_learn::prediction::practice;
 use conclave_learn::{interview, lesson, real_systems};
 #[cfg(feature = "logs")]
-use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::analyze::tenure_inference::find_tenures;
 #[cfg(feature = "logs")]
 use conclave_logs::pipeline::{LogFile, parse_logs};
 #[cfg(feature = "logs")]
@@ -247,8 +247,8 @@ fn log_reports_come_from_catalogs() {
         .map(|name| (name.into(), fs::read(format!("tests/golden/logs/etcd-majority-lost/{name}.log")).expect("a log")))
         .into();
     let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
-    let record = parse_logs(&files, 0).expect("logs of etcd");
-    let report = build_report(&record, &find_tenures(&record));
+    let log = parse_logs(&files, 0).expect("logs of etcd");
+    let report = build_report(&log, &find_tenures(&log));
     report.lines.iter().chain(&report.causes).for_each(|line| detector.scan("a log", line));
     detector.assert_clean();
 }

@@ -4,14 +4,14 @@ use crate::input::{read_bytes, report_errors};
 use crate::output::exit_code;
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::tenures::{Tenure, find_tenures};
+use conclave_logs::analyze::tenure::Tenure;
+use conclave_logs::analyze::tenure_inference::find_tenures;
 use conclave_logs::pipeline::{LogError, LogFile, parse_logs};
 use conclave_logs::replay::ObservedRun;
 use conclave_logs::replay::invariants::ObservedInvariant;
-use conclave_logs::replay::observed_run::render_trace_with;
 use conclave_logs::report::summary::LogSummary;
 use conclave_logs::report::text::{Report, build_report};
-use conclave_logs::report::trace::trace_lines;
+use conclave_logs::report::trace::{format_trace, trace_lines};
 use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
 use conclave_render::theme::Theme;
 use conclave_text::messages::log_report;
@@ -56,28 +56,28 @@ pub fn log(args: &LogArgs) -> ExitCode {
     }
     let files: Vec<LogFile> = files.iter().map(|(name, bytes)| LogFile { name, bytes }).collect();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).ok().and_then(|now| i64::try_from(now.as_micros()).ok());
-    let record = match parse_logs(&files, now.unwrap_or(0)) {
-        Ok(record) => record,
+    let log = match parse_logs(&files, now.unwrap_or(0)) {
+        Ok(log) => log,
         Err(LogError::UnknownFormat) => return report_errors(&[t!("logs-error-unrecognized")]),
         Err(LogError::NoTimestamps(system)) => return report_errors(&[log_report::no_timestamps(system)]),
         Err(LogError::NoLeadership(system)) => return report_errors(&[log_report::no_leadership(system)]),
     };
-    exit_code(print_analysis(&record, args))
+    exit_code(print_analysis(&log, args))
 }
 
-fn print_analysis(record: &ClusterLog, args: &LogArgs) -> io::Result<()> {
+fn print_analysis(log: &ClusterLog, args: &LogArgs) -> io::Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
-    let terms = find_tenures(record);
-    let report = build_report(record, &terms);
+    let tenures = find_tenures(log);
+    let report = build_report(log, &tenures);
     if args.text {
-        for line in report.lines.iter().chain(violations(record, &terms, &report).iter().flatten()) {
+        for line in report.lines.iter().chain(violations(log, &tenures, &report).iter().flatten()) {
             // Names come from untrusted logs, so replace control characters that a terminal would interpret.
             writeln!(out, "{}", line.replace(char::is_control, "\u{fffd}"))?;
         }
         return out.flush();
     }
     if args.svg || args.animated_svg || args.sequence || args.mermaid {
-        if let Some(run) = ObservedRun::parse(&render_trace_with(record, &terms, &report)) {
+        if let Some(run) = ObservedRun::parse(&format_trace(log, &tenures, &report)) {
             let (at, window) = (run.initial_time(), run.initial_range());
             let diagram = match args {
                 LogArgs { animated_svg: true, .. } => run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Auto),
@@ -92,20 +92,20 @@ fn print_analysis(record: &ClusterLog, args: &LogArgs) -> io::Result<()> {
         return out.flush();
     }
     if args.events {
-        for event in trace_lines(record, &terms) {
+        for event in trace_lines(log, &tenures) {
             writeln!(out, "{}", to_json_line(&event))?;
         }
     }
-    let mut summary = LogSummary::new(record, &terms, &report);
-    summary.violations = violations(record, &terms, &report);
+    let mut summary = LogSummary::new(log, &tenures, &report);
+    summary.violations = violations(log, &tenures, &report);
     writeln!(out, "{}", to_json_line(&summary))?;
     out.flush()
 }
 
 /// Describes each invariant violation in the logs. Returns `None` if the logs have too little data to check any
 /// invariant.
-fn violations(record: &ClusterLog, terms: &[Tenure], report: &Report) -> Option<Vec<String>> {
-    let invariants = ObservedRun::parse(&render_trace_with(record, terms, report))?.check_invariants();
+fn violations(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> Option<Vec<String>> {
+    let invariants = ObservedRun::parse(&format_trace(log, tenures, report))?.check_invariants();
     let describe_violation = |invariant: &ObservedInvariant| {
         Some(t!("report-violation", property = invariant.text, evidence = invariant.violation.as_ref()?))
     };

@@ -1,12 +1,25 @@
 //! Analyzes the logs of real clusters: who led when, in which term, and why leadership changed.
 //!
-//! The stages are `decode`, `split`, `parse`, `analyze`, `report` and `replay`, and no stage imports a later one. Start
-//! at `pipeline`, which turns files into a `ClusterLog`.
+//! | Stage | Input | Output |
+//! |---|---|---|
+//! | `decode` | the bytes of a file | plain text |
+//! | `split` | text | lines in time order, each split into prefixes, timestamp and message |
+//! | `parse` | lines | the events that each process logged (`ParsedLogs`) |
+//! | `analyze` | events | one timeline (`ClusterLog`), tenures, outages and their causes |
+//! | `report` | findings | the text report, the summary and the trace |
+//! | `replay` | a trace | an `ObservedRun`, which is shown like a simulated run |
+//!
+//! Start at `pipeline`, which runs the first five stages. No stage imports `pipeline` or a later stage, and the shared
+//! modules (`file_names`, `progress`, `strings` and `time`) import no stage. `tests/logs/stage_order.rs` checks this.
 
 pub mod analyze;
 pub mod decode;
+pub mod file_names;
 pub mod parse;
 pub mod pipeline;
+pub mod progress;
 pub mod replay;
 pub mod report;
 pub mod split;
+pub mod strings;
+pub mod time;

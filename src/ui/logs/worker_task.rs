@@ -1,9 +1,8 @@
 //! The log parsing task that runs in a web worker.
 
 use crate::ui::loading::chunk_macro::part;
-use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress};
+use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress, render_trace};
 use conclave_logs::replay::ObservedRun;
-use conclave_logs::replay::observed_run::render_trace;
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use js_sys::{Array, Function, Reflect, Uint8Array};

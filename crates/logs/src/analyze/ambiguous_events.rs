@@ -1,7 +1,10 @@
 //! Resolves events whose meaning depends on the surrounding events.
 
+use super::cluster_log::SLACK;
 use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A real step-down has other events within these windows, because peers notice its cause or its effect.
 const WINDOW_BEFORE: LogTime = 40 * SECOND;
@@ -20,4 +23,48 @@ pub fn resolve_no_leader_events(events: &mut [LogEvent]) {
             };
         }
     }
+}
+
+/// Fills in the leader of `LostLeader` events that name none: a peer that just disconnected, else the last known
+/// leader.
+pub fn infer_lost_leaders(events: &mut [LogEvent]) {
+    let mut seen: BTreeMap<MemberId, MemberId> = BTreeMap::new();
+    let mut current_leader = None;
+    for index in 0..events.len() {
+        let LogEvent { at, member, kind, .. } = events[index];
+        match kind {
+            LogEventKind::BecameLeader { .. } | LogEventKind::ActedAsLeader => current_leader = Some(member),
+            LogEventKind::SawLeader { leader, .. } | LogEventKind::BecameFollower { leader: Some(leader), .. } => {
+                seen.insert(member, leader);
+            }
+            LogEventKind::LostLeader { leader: None, term } => {
+                let later = events[index..].iter().take_while(|event| event.at < at + SLACK);
+                let earlier = events[..index].iter().rev().take_while(|event| event.at > at - SLACK);
+                let near = later.chain(earlier).filter_map(|event| match event.kind {
+                    LogEventKind::LostPeer { peer, .. } if peer != member => Some(((event.at - at).abs(), peer)),
+                    _ => None,
+                });
+                let disconnected = near.min_by_key(|(distance, _)| *distance).map(|(_, peer)| peer);
+                let leader = disconnected
+                    .or_else(|| seen.get(&member).copied())
+                    .or(current_leader)
+                    .or_else(|| initial_leader(&events[index..]));
+                events[index].kind = LogEventKind::LostLeader { leader, term };
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The first member that steps down without having been elected, and so must have led from the start.
+fn initial_leader(events: &[LogEvent]) -> Option<MemberId> {
+    let mut elected = BTreeSet::new();
+    events.iter().find_map(|event| match event.kind {
+        LogEventKind::BecameLeader { .. } => {
+            elected.insert(event.member);
+            None
+        }
+        LogEventKind::SteppedDown(_) => Some(event.member).filter(|member| !elected.contains(member)),
+        _ => None,
+    })
 }

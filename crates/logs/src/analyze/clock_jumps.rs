@@ -1,10 +1,11 @@
 //! Detects clock jumps in the middle of a log and shifts the later timestamps to make time continuous.
 
-use super::clock_skew::{ClockOffset, EventRef, Transit, message_transits};
+use super::clock_skew::{EventRef, Transit, message_transits};
+use super::cluster_log::ClockOffset;
 use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::registry::LogSource;
-use crate::split::member_names::{MemberId, MemberNames};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::{MemberId, MemberNames};
+use crate::parse::source::LogSource;
+use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
 /// More backward jumps than this suggest concatenated logs rather than an adjusted clock.

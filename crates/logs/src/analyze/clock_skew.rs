@@ -1,33 +1,17 @@
 //! Detects and corrects clock skew between members, using messages that appear to arrive before they were sent.
 
+use super::cluster_log::{ClockOffset, QUARTER_HOUR};
 use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::registry::LogSource;
-use crate::split::member_names::{MemberId, MemberNames};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::{MemberId, MemberNames};
+use crate::parse::source::LogSource;
+use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long after an event its line may be logged.
 const TOLERANCE: LogTime = SECOND / 4;
 
-/// Time zone offsets are multiples of 15 minutes.
-const QUARTER_HOUR: LogTime = 900 * SECOND;
-
 /// The logs of one incident start and end within this time of each other.
 const SPAN_TOLERANCE: LogTime = 60 * SECOND;
-
-/// How far a member's clock was ahead of the others. Negative if it was behind.
-#[derive(Clone, Copy, Debug)]
-pub struct ClockOffset {
-    pub member: MemberId,
-    pub offset: LogTime,
-}
-
-impl ClockOffset {
-    /// Whether the offset is a time zone difference rather than skew.
-    pub fn is_time_zone(&self) -> bool {
-        self.offset % QUARTER_HOUR == 0
-    }
-}
 
 /// Shifts skewed logs to the median clock and returns the offsets that it corrected.
 pub fn correct_skew(names: &MemberNames, sources: &mut [LogSource], events: &mut [LogEvent]) -> Vec<ClockOffset> {

@@ -1,20 +1,31 @@
 //! The merged, time-ordered events of all logs, with one id and one name per member.
 
-use super::clock_skew::{self, ClockOffset};
-use super::member_identity::{
-    find_duplicate_members, identify_by_elimination, identify_by_number, identify_by_own_lines, identify_by_peers,
-    identify_leaders, identify_lost_peers, name_from_labels, name_remaining, strip_compose_suffixes,
-};
 use super::membership::Membership;
-use super::{ambiguous_events, clock_jumps};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind};
-use crate::parse::registry::{LogSource, System};
-use crate::split::member_names::{MemberId, MemberNames, NameOrigin};
-use crate::split::timestamp::{LogTime, SECOND};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::parse::event::LogEvent;
+use crate::parse::member_names::{MemberId, MemberNames};
+use crate::parse::system::System;
+use crate::time::{LogTime, SECOND};
+use std::collections::BTreeMap;
 
 /// Lines about the same occurrence are logged within this time of each other.
 pub const SLACK: LogTime = 2 * SECOND;
+
+/// Time zone offsets are multiples of 15 minutes.
+pub const QUARTER_HOUR: LogTime = 900 * SECOND;
+
+/// How far a member's clock was ahead of the others. Negative if it was behind.
+#[derive(Clone, Copy, Debug)]
+pub struct ClockOffset {
+    pub member: MemberId,
+    pub offset: LogTime,
+}
+
+impl ClockOffset {
+    /// Whether the offset is a time zone difference rather than skew.
+    pub fn is_time_zone(&self) -> bool {
+        self.offset % QUARTER_HOUR == 0
+    }
+}
 
 /// A peer lost its connection to a member, or gave up on it as leader.
 #[derive(Clone, Copy, Debug)]
@@ -34,16 +45,16 @@ pub struct ClusterLog {
     pub members: Vec<MemberId>,
     pub events: Vec<LogEvent>,
     /// Each member's indices into `events`.
-    event_indices: BTreeMap<MemberId, Vec<usize>>,
+    pub(super) event_indices: BTreeMap<MemberId, Vec<usize>>,
     /// (time, winner, index of the next election with a different winner).
-    elections: Vec<(LogTime, MemberId, usize)>,
+    pub(super) elections: Vec<(LogTime, MemberId, usize)>,
     /// The timestamps of each member's lines.
-    lines: BTreeMap<MemberId, Vec<LogTime>>,
+    pub(super) lines: BTreeMap<MemberId, Vec<LogTime>>,
     /// When peers lost contact with each member.
-    losses: BTreeMap<MemberId, Vec<ContactLoss>>,
+    pub(super) losses: BTreeMap<MemberId, Vec<ContactLoss>>,
     pub membership: Membership,
     /// When the PID in each member's log changed.
-    process_starts: BTreeMap<MemberId, Vec<LogTime>>,
+    pub(super) process_starts: BTreeMap<MemberId, Vec<LogTime>>,
     /// The time of the first line in any log.
     pub first: LogTime,
     pub last: LogTime,
@@ -66,122 +77,6 @@ pub struct ClusterLog {
 }
 
 impl ClusterLog {
-    pub fn new(
-        system: &'static System,
-        mut names: MemberNames,
-        mut sources: Vec<LogSource>,
-        mut events: Vec<LogEvent>,
-        (unparsed_lines, unparsed_samples): (u64, Vec<String>),
-    ) -> ClusterLog {
-        strip_compose_suffixes(&mut sources);
-        identify_by_own_lines(&mut names, &sources);
-        identify_by_number(&mut names, &sources);
-        identify_by_peers(&mut names, &sources, &events);
-        identify_leaders(&mut names, &sources, &events, system.uses_lock);
-        identify_by_peers(&mut names, &sources, &events);
-        identify_lost_peers(&mut names, &sources, &events);
-        let backward_jumps = clock_jumps::correct_backward_jumps(&mut sources, &mut events);
-        let forward_jumps = clock_jumps::correct_forward_jumps(&names, &mut sources, &mut events);
-        let offsets = clock_skew::correct_skew(&names, &mut sources, &mut events);
-        let (mut time_zones, clock_skews): (Vec<ClockOffset>, Vec<ClockOffset>) =
-            offsets.into_iter().partition(ClockOffset::is_time_zone);
-        time_zones.extend(clock_skew::align_time_zones(&names, &mut sources, &mut events));
-        name_from_labels(&mut names, &sources);
-        names.merge_equal_names();
-        identify_by_elimination(&mut names, &sources, &events);
-        let is_unknown = |source: &&LogSource| source.is_leader_only && names.name(source.owner).is_empty();
-        let (unknown_leaders, unknown): (Vec<&LogSource>, Vec<&LogSource>) =
-            sources.iter().filter(is_unknown).partition(|source| {
-                let became_leader = |event: &LogEvent| {
-                    event.member == source.owner && matches!(event.kind, LogEventKind::BecameLeader { .. })
-                };
-                // A leader with no peers has not led anyone yet.
-                !source.peers.is_empty() && events.iter().any(became_leader)
-            });
-        for (index, source) in unknown_leaders.iter().enumerate() {
-            let suffix = if index > 0 { format!(" {}", index + 1) } else { String::new() };
-            names.set_name(source.owner, NameOrigin::Elimination, &format!("{}{suffix}", source.label));
-        }
-        let unknown_leaders: Vec<MemberId> = unknown_leaders.iter().map(|source| source.owner).collect();
-        let writers =
-            |source: &LogSource| source.writers.iter().map(|&id| names.resolve(id)).collect::<BTreeSet<MemberId>>();
-        let unattributed = sources.iter().filter(|source| writers(source).len() > 1 || source.is_unattributed);
-        let unattributed: BTreeSet<MemberId> = unattributed.chain(unknown).map(|source| source.owner).collect();
-        // A loss counts even if the member that reported it is unknown.
-        let mut loss_events: Vec<LogEvent> = events
-            .iter()
-            .filter(|event| unattributed.contains(&event.member))
-            .filter(|event| {
-                matches!(event.kind, LogEventKind::LostLeader { leader: Some(_), .. } | LogEventKind::LostPeer { .. })
-            })
-            .map(|event| LogEvent { kind: event.kind.map_members(|id| names.resolve(id)), ..event.clone() })
-            .collect();
-        events.retain(|event| !unattributed.contains(&event.member));
-        events.retain(|event| {
-            !matches!(
-                event.kind,
-                LogEventKind::Sent(_) | LogEventKind::Received { .. } | LogEventKind::ClockAhead { .. }
-            )
-        });
-        for event in &mut events {
-            event.member = names.resolve(event.member);
-            event.kind = event.kind.map_members(|id| names.resolve(id));
-        }
-        events.sort_by_key(|event| event.at);
-        dedup_events(&mut events);
-        ambiguous_events::resolve_no_leader_events(&mut events);
-        infer_lost_leaders(&mut events);
-        loss_events.extend(events.iter().cloned());
-        loss_events.sort_by_key(|event| event.at);
-        let losses = collect_losses(&loss_events);
-        let mut event_indices: BTreeMap<MemberId, Vec<usize>> = BTreeMap::new();
-        events.iter().enumerate().for_each(|(index, event)| event_indices.entry(event.member).or_default().push(index));
-        let mut lines: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
-        for &(at, member) in
-            sources.iter().flat_map(|source| &source.lines).filter(|(_, member)| !unattributed.contains(member))
-        {
-            lines.entry(names.resolve(member)).or_default().push(at);
-        }
-        lines.values_mut().for_each(|lines| lines.sort_unstable());
-        let mut members: BTreeSet<MemberId> = lines.keys().copied().collect();
-        members.extend(events.iter().flat_map(|event| [Some(event.member), event.kind.other_member()]).flatten());
-        let mut members: Vec<MemberId> = members.into_iter().filter(|&id| names.is_shown(id)).collect();
-        name_remaining(&mut names, &sources, &members);
-        members.sort_by_key(|&id| names.name(id).to_owned());
-        let mut process_starts: BTreeMap<MemberId, Vec<LogTime>> = BTreeMap::new();
-        for &(at, member) in sources.iter().flat_map(|source| &source.process_starts) {
-            process_starts.entry(names.resolve(member)).or_default().push(at);
-        }
-        let duplicate_members = find_duplicate_members(&names, &sources);
-        let timeout = sources.iter().find_map(|source| source.timeout);
-        let first = lines.values().filter_map(|lines| lines.first()).min().copied().unwrap_or(0);
-        let last = lines.values().filter_map(|lines| lines.last()).max().copied().unwrap_or(0);
-        ClusterLog {
-            system,
-            version: None,
-            names,
-            members,
-            lines,
-            first,
-            last,
-            timeout,
-            clock_skews,
-            backward_jumps,
-            forward_jumps,
-            time_zones,
-            membership: Membership::from_events(&events),
-            event_indices,
-            elections: index_elections(&events),
-            events,
-            losses,
-            process_starts,
-            duplicate_members,
-            unknown_leaders,
-            unparsed_lines,
-            unparsed_samples,
-        }
-    }
-
     pub fn name(&self, id: MemberId) -> &str {
         self.names.name(id)
     }
@@ -269,95 +164,4 @@ impl ClusterLog {
         let lines = self.lines_of(id);
         lines.get(lines.partition_point(|&line| line <= at)).copied()
     }
-}
-
-/// Drops repeated events. Followers keep naming their leader, and each connection to a lost peer is logged separately.
-fn dedup_events(events: &mut Vec<LogEvent>) {
-    let mut last: BTreeMap<MemberId, (LogTime, LogEventKind)> = BTreeMap::new();
-    events.retain(|event| {
-        let before = last.insert(event.member, (event.at, event.kind));
-        let Some((at, previous_kind)) = before.filter(|(_, previous_kind)| *previous_kind == event.kind) else {
-            return true;
-        };
-        match previous_kind {
-            LogEventKind::SawLeader { .. } | LogEventKind::BecameFollower { .. } | LogEventKind::StoreFailed => false,
-            LogEventKind::LostPeer { .. } | LogEventKind::FoundPeer { .. } => event.at - at > SLACK,
-            _ => true,
-        }
-    });
-}
-
-/// Fills in the leader of `LostLeader` events that name none: a peer that just disconnected, else the last known
-/// leader.
-fn infer_lost_leaders(events: &mut [LogEvent]) {
-    let mut seen: BTreeMap<MemberId, MemberId> = BTreeMap::new();
-    let mut current_leader = None;
-    for index in 0..events.len() {
-        let LogEvent { at, member, kind, .. } = events[index];
-        match kind {
-            LogEventKind::BecameLeader { .. } | LogEventKind::ActedAsLeader => current_leader = Some(member),
-            LogEventKind::SawLeader { leader, .. } | LogEventKind::BecameFollower { leader: Some(leader), .. } => {
-                seen.insert(member, leader);
-            }
-            LogEventKind::LostLeader { leader: None, term } => {
-                let later = events[index..].iter().take_while(|event| event.at < at + SLACK);
-                let earlier = events[..index].iter().rev().take_while(|event| event.at > at - SLACK);
-                let near = later.chain(earlier).filter_map(|event| match event.kind {
-                    LogEventKind::LostPeer { peer, .. } if peer != member => Some(((event.at - at).abs(), peer)),
-                    _ => None,
-                });
-                let disconnected = near.min_by_key(|(distance, _)| *distance).map(|(_, peer)| peer);
-                let leader = disconnected
-                    .or_else(|| seen.get(&member).copied())
-                    .or(current_leader)
-                    .or_else(|| initial_leader(&events[index..]));
-                events[index].kind = LogEventKind::LostLeader { leader, term };
-            }
-            _ => {}
-        }
-    }
-}
-
-/// The first member that steps down without having been elected, and so must have led from the start.
-fn initial_leader(events: &[LogEvent]) -> Option<MemberId> {
-    let mut elected = BTreeSet::new();
-    events.iter().find_map(|event| match event.kind {
-        LogEventKind::BecameLeader { .. } => {
-            elected.insert(event.member);
-            None
-        }
-        LogEventKind::SteppedDown(_) => Some(event.member).filter(|member| !elected.contains(member)),
-        _ => None,
-    })
-}
-
-fn index_elections(events: &[LogEvent]) -> Vec<(LogTime, MemberId, usize)> {
-    let is_election = |event: &&LogEvent| matches!(event.kind, LogEventKind::BecameLeader { leader_kind, .. } if leader_kind != LeaderKind::Configured);
-    let mut elections: Vec<(LogTime, MemberId, usize)> = events
-        .iter()
-        .filter(is_election)
-        .enumerate()
-        .map(|(index, event)| (event.at, event.member, index + 1))
-        .collect();
-    for index in (1..elections.len()).rev() {
-        if elections[index - 1].1 == elections[index].1 {
-            elections[index - 1].2 = elections[index].2;
-        }
-    }
-    elections
-}
-
-fn collect_losses(events: &[LogEvent]) -> BTreeMap<MemberId, Vec<ContactLoss>> {
-    let mut losses: BTreeMap<MemberId, Vec<ContactLoss>> = BTreeMap::new();
-    for &LogEvent { at, member, kind, .. } in events {
-        let (lost, closed, as_leader) = match kind {
-            LogEventKind::LostLeader { leader: Some(lost), .. } => (lost, false, true),
-            LogEventKind::LostPeer { peer, closed } => (peer, closed, false),
-            _ => continue,
-        };
-        if lost != member {
-            losses.entry(lost).or_default().push(ContactLoss { at, reporter: member, closed, as_leader });
-        }
-    }
-    losses
 }

@@ -3,10 +3,10 @@
 use super::cluster_log::{ClusterLog, SLACK};
 use super::isolation::{Isolation, detect_isolation};
 use super::outages::Outage;
-use super::tenures::{Tenure, TenureEnd};
+use super::tenure::{Tenure, TenureEnd};
 use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
 
 /// How long a restart, handover request or store failure remains a plausible cause.
 const CAUSE_WINDOW: LogTime = 30 * SECOND;

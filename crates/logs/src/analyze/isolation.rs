@@ -2,8 +2,8 @@
 
 use super::cluster_log::{ClusterLog, SLACK};
 use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
 /// A resumed process hears from its peers within this time. An isolated one does not.

@@ -1,10 +1,10 @@
 //! Collects leadership claims, the raw material for tenures, from the logs of leaders and their peers.
 
 use super::cluster_log::{ClusterLog, SLACK};
-use super::tenures::{TRANSITION_WINDOW, Tenure, TenureEnd};
+use super::tenure::{TRANSITION_WINDOW, Tenure, TenureEnd};
 use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::LogTime;
+use crate::parse::member_names::MemberId;
+use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A tenure as the leader claims it or as its peers report it.

@@ -1,9 +1,9 @@
 //! Works out which ids, addresses and files belong to the same member, and names each member.
 
 use crate::parse::event::{LogEvent, LogEventKind};
-use crate::parse::registry::LogSource;
-use crate::split::member_names::{MemberId, MemberNames, NameOrigin};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::{MemberId, MemberNames, NameOrigin};
+use crate::parse::source::LogSource;
+use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Peers learn of a new leader within this time if it announces itself.

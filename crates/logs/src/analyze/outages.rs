@@ -2,8 +2,8 @@
 
 use super::cluster_log::ClusterLog;
 use crate::parse::event::LogEventKind;
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
 /// Start events within this time may belong to the same startup.

@@ -2,9 +2,9 @@
 
 use super::cluster_log::ClusterLog;
 use super::leadership_claims::Claim;
-use super::tenures::Tenure;
+use super::tenure::Tenure;
 use crate::parse::event::LeaderKind;
-use crate::split::member_names::MemberId;
+use crate::parse::member_names::MemberId;
 use std::collections::BTreeMap;
 
 /// For each claim, the indices of the claims that follow it.

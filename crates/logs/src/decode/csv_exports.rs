@@ -1,9 +1,10 @@
 //! Unwraps CSV exports (Kibana, Grafana, Datadog, CloudWatch, Splunk) into plain log lines.
 
 use super::encoding::{decode_line, line_terminator, lines};
-use super::json_exports::{
-    MESSAGE_FIELDS, SAMPLE_LINES, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, unwrap_json_line, write_line,
+use super::export_records::{
+    MESSAGE_FIELDS, SAMPLE_LINES, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line,
 };
+use super::json_exports::unwrap_json_line;
 use csv::{ReaderBuilder, StringRecord};
 
 /// Returns `None` if the file is not a table. The header row may follow a title or Excel's `sep=` line.
@@ -58,32 +59,4 @@ fn unwrap_rows(file: &[u8], header: &str, delimiter: u8) -> Option<String> {
         }
     }
     Some(out)
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::decode::json_exports::unwrap_export;
-    use std::borrow::Cow;
-
-    fn unwrap_str(file: &str) -> String {
-        String::from_utf8(unwrap_export(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
-    }
-
-    #[test]
-    fn csv_rows_unwrap_to_log_lines() {
-        for (file, expected) in [
-            ("\"Line\"\n\"say \"\"hi\"\"\"\n", "say \"hi\"\n"),
-            ("Date;Host;Message\nnow;a;one\nthen;b;two\n", "a | now one\nb | then two\n"),
-            (
-                "@timestamp,host,pod,message\nnow,a,etcd-0,one\nthen,a,etcd-1,two\n",
-                "etcd-0 | now one\netcd-1 | then two\n",
-            ),
-            ("sep=;\nDate;Host;Message\nnow; a;one\n", "a | now one\n"),
-            ("The leader is gone\n\nDate,Host,Message\nnow,a,one\n", "a | now one\n"),
-            ("a line, and no table\nlog\n", "a line, and no table\nlog\n"),
-            ("it is gone\nand, message\n", "it is gone\nand, message\n"),
-        ] {
-            assert_eq!(unwrap_str(file), expected, "{file}");
-        }
-    }
 }

@@ -1,75 +1,18 @@
 //! Unwraps the JSON exports of log collectors (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into
 //! plain log lines.
 
-use super::csv_exports;
-use super::encoding::{decode_line, line_terminator, lines};
-use crate::split::file_names::file_stem;
+use super::encoding::{decode_line, line_terminator};
+use super::export_records::{MESSAGE_FIELDS, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line};
 use conclave_formats::syntax::json_compact::{RawNumber, to_json_line};
 use jsonc_parser::ast::{Object, ObjectPropName, Value};
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
-use std::fmt::Write;
-
-/// Field names for the message, and below for its time and writer, in order of preference. Dots select nested fields.
-pub const MESSAGE_FIELDS: &[&str] =
-    &["message", "log", "line", "textpayload", "jsonpayload", "_raw", "content", "@message", "body", "_source"];
-pub const TIME_FIELDS: &[&str] =
-    &["@timestamp", "timestamp", "__realtime_timestamp", "time", "date", "_time", "ts", "tsns", "datetime", "asctime"];
-pub const WRITER_FIELDS: &[&str] = &[
-    "kubernetes.pod.name",
-    "kubernetes.pod_name",
-    "pod_name",
-    "pod",
-    "labels.pod",
-    "resource.labels.pod_name",
-    "kubernetes.container_name",
-    "container.name",
-    "container_name",
-    "container",
-    "labels.container",
-    "host.name",
-    "hostname",
-    "_hostname",
-    "host",
-    "instance",
-    "labels.instance",
-    "@logstream",
-    "log.file.path",
-    "filename",
-    "service",
-];
 
 /// Fields that only supported systems write. Lines that have one are left as they are.
 const NATIVE_FIELDS: &[&str] = &["at_us", "@module", "@level"];
 
-/// How many lines are inspected to detect the export format.
-pub const SAMPLE_LINES: usize = 20;
 const MAX_DEPTH: u8 = 4;
-
-/// Size limit for CSV and multi-line JSON, which are parsed as a whole in memory.
-const MAX_DOCUMENT_BYTES: usize = 64 << 20;
-
-/// Converts a JSON or CSV export to log lines. Returns any other file unchanged.
-pub fn unwrap_export(file: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
-    // Skip the opening fence or comment of a pasted code block.
-    let is_content = |line: &&[u8]| !line.is_empty() && !line.starts_with(b"```") && !line.starts_with(b"//");
-    let Some(first) = lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(is_content) else {
-        return file;
-    };
-    let is_array = first == b"[" || first.starts_with(b"[{");
-    let unwrapped =
-        match lines(&file).take(SAMPLE_LINES).map(<[u8]>::trim_ascii_start).find(|line| line.starts_with(b"{")) {
-            Some(record) if !is_array && unwrap_json_line(&decode_line(record)).is_some() => {
-                Some(unwrap_json_lines(&file))
-            }
-            Some(record) if parse_json(&decode_line(record)).is_some_and(|record| is_native_line(&record)) => None,
-            _ if file.len() > MAX_DOCUMENT_BYTES => None,
-            _ if first.starts_with(b"{") || first.starts_with(b"[") => unwrap_json_document(&file),
-            _ => csv_exports::unwrap_csv(&file),
-        };
-    unwrapped.map_or(file, |lines| Cow::Owned(lines.into_bytes()))
-}
 
 const JSON_OPTIONS: ParseOptions = ParseOptions {
     allow_comments: false,
@@ -95,7 +38,13 @@ pub fn unwrap_json_line(line: &str) -> Option<String> {
     unwrap_record(&record, MAX_DEPTH, &mut out).then_some(out)
 }
 
-fn unwrap_json_lines(file: &[u8]) -> String {
+/// Whether the line is a system's own JSON log line, which needs no unwrapping.
+pub fn is_native_json_line(line: &str) -> bool {
+    parse_json(line).is_some_and(|record| is_native_line(&record))
+}
+
+/// Unwraps a file with one record per line. Keeps any other lines as they are.
+pub fn unwrap_json_lines(file: &[u8]) -> String {
     let mut out = String::with_capacity(file.len());
     let file = file.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file);
     let terminator = line_terminator(file);
@@ -113,7 +62,7 @@ fn unwrap_json_lines(file: &[u8]) -> String {
 }
 
 /// Unwraps a single JSON document, or a sequence of pretty-printed records.
-fn unwrap_json_document(file: &[u8]) -> Option<String> {
+pub fn unwrap_json_document(file: &[u8]) -> Option<String> {
     let file = decode_line(file);
     let file = file.get(file.find(['{', '['])?..=file.rfind(['}', ']'])?)?;
     let mut out = String::new();
@@ -244,63 +193,4 @@ fn find_field<'r, 't>(record: &'r Object<'t>, path: &str) -> Option<&'r Value<'t
         let (first, rest) = path.split_once('.')?;
         find_field(field_named(first)?.value.as_object()?, rest)
     })
-}
-
-/// Appends `text` with a prefix in the format of `docker compose logs`, which the next stage understands.
-pub fn write_line(writer: &str, at: &str, text: &str, out: &mut String) {
-    let writer: String = file_stem(writer.trim().trim_matches('/'))
-        .chars()
-        .map(|ch| if ch.is_ascii_alphanumeric() || matches!(ch, '-' | '_' | '.') { ch } else { '-' })
-        .collect();
-    for line in text.lines().filter(|line| !line.trim().is_empty()) {
-        if !writer.is_empty() {
-            let _ = write!(out, "{writer} | ");
-        }
-        if !at.is_empty() {
-            let _ = write!(out, "{at} ");
-        }
-        out.push_str(line);
-        out.push('\n');
-    }
-}
-
-/// Converts an integer Unix timestamp (seconds to nanoseconds) to decimal seconds. Returns other text unchanged.
-pub fn normalize_timestamp(text: &str) -> Cow<'_, str> {
-    let text = text.trim();
-    let is_unix_time = (10..=19).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-    match is_unix_time {
-        true => Cow::Owned(format!("{}.{}0", &text[..10], &text[10..])),
-        false => Cow::Borrowed(text),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn unwrap_str(file: &str) -> String {
-        String::from_utf8(unwrap_export(Cow::Borrowed(file.as_bytes())).into_owned()).expect("text")
-    }
-
-    #[test]
-    fn json_records_unwrap_to_log_lines() {
-        for (file, expected) in [
-            (
-                r#"{"log":"a \"b\"\n","stream":"stderr","time":"2026-12-18T23:35:45Z"}"#,
-                "2026-12-18T23:35:45Z a \"b\"\n",
-            ),
-            (
-                r#"{"__REALTIME_TIMESTAMP":"1797636945119000","_HOSTNAME":"h","SYSLOG_IDENTIFIER":"etcd","_PID":"7","MESSAGE":[104,105]}"#,
-                "1797636945.1190000 h etcd[7]: hi\n",
-            ),
-            (r#"{"@timestamp":"now","message":"hi","kubernetes":{"pod":{"name":"etcd-0"}}}"#, "etcd-0 | now hi\n"),
-            ("[\n {\"textPayload\": \"one\"},\n {\"textPayload\": \"two\"}\n]", "one\ntwo\n"),
-            ("{\n \"events\": [{\"timestamp\": 1797636945119, \"message\": \"hi\"}]\n}", "1797636945.1190 hi\n"),
-            ("{\"log\":\"one\"},\r{\"log\":\"two\"},", "one\ntwo\n"),
-            ("```json\n[\n {\"log\": \"one\"},\n {\"log\": \"two\"},\n]\n```\n", "one\ntwo\n"),
-            ("{\"msg\":\"own\"}\n{\"msg\":\"own\"}", "{\"msg\":\"own\"}\n{\"msg\":\"own\"}"),
-        ] {
-            assert_eq!(unwrap_str(file), expected, "{file}");
-        }
-    }
 }

@@ -1,7 +1,7 @@
 //! The leadership events that parsers extract from log lines.
 
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::LogTime;
+use super::member_names::MemberId;
+use crate::time::LogTime;
 
 #[derive(Clone, Debug)]
 pub struct LogEvent {

@@ -1,8 +1,32 @@
-//! Simulation profiles that several systems share.
+//! Describes how to simulate a real system, and defines the profiles that several systems share.
 
-use crate::replay::to_scenario::{DurableState, SimulationProfile};
 use conclave_engine::sim::config::settings::Value;
-use conclave_engine::sim::time::{MILLISECOND, SECOND};
+use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
+
+/// The algorithm and settings with which a real system is simulated.
+#[derive(Clone, Copy, Debug)]
+pub struct SimulationProfile {
+    pub algorithm_id: &'static str,
+    pub preset: &'static str,
+    /// The settings that differ from the preset, by their scenario file names.
+    pub overrides: &'static [(&'static str, Value)],
+    pub durable_state: DurableState,
+    /// The system's default timeout. `timeout_settings` lists the settings that scale with it.
+    pub timeout: Micros,
+    pub timeout_settings: &'static [&'static str],
+    /// The name of the setting that enables pre-vote.
+    pub pre_vote_setting: Option<&'static str>,
+}
+
+/// The persistent field, by its scenario file name, that determines who leads in which term.
+#[derive(Clone, Copy, Debug)]
+pub enum DurableState {
+    Nothing,
+    /// The last term.
+    Term(&'static str),
+    /// A zxid `[epoch, count]`. The highest one wins.
+    History(&'static str),
+}
 
 impl SimulationProfile {
     /// Raft with etcd's defaults.

@@ -1,16 +1,12 @@
 //! The events and summary of a real cluster's run, parsed from a trace.
 
-use super::trace_schema::{self, EventJson, UnparsedJson};
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::tenures::{Tenure, find_tenures};
-use crate::parse::registry::{SYSTEMS, System};
-use crate::report::summary::{LogSummary, UnixTime};
-use crate::report::text::{Report, build_report};
-use crate::report::trace::trace_lines;
-use crate::split::timestamp::LogTime;
+use super::trace_schema::{EventJson, SummaryJson};
+use crate::parse::registry::SYSTEMS;
+use crate::parse::system::System;
+use crate::report::summary::UnixTime;
+use crate::report::trace::UnparsedJson;
+use crate::time::LogTime;
 use conclave_engine::sim::time::Micros;
-use conclave_formats::syntax::json_compact::append_json_line;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -103,21 +99,6 @@ pub enum Reason {
     DiskFull,
 }
 
-/// Renders the input of `ObservedRun::parse`: the trace, samples of unparsed lines and the summary.
-pub fn render_trace(log: &ClusterLog) -> String {
-    let tenures = find_tenures(log);
-    render_trace_with(log, &tenures, &build_report(log, &tenures))
-}
-
-/// Like `render_trace`, but reuses tenures and a report that were already computed.
-pub fn render_trace_with(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> String {
-    let mut lines = Vec::new();
-    trace_lines(log, tenures).for_each(|event| append_json_line(&event, &mut lines));
-    append_json_line(&UnparsedJson { kind: "unread".into(), lines: Cow::Borrowed(&log.unparsed_samples) }, &mut lines);
-    append_json_line(&LogSummary::new(log, tenures, report), &mut lines);
-    String::from_utf8(lines).unwrap_or_default()
-}
-
 impl ObservedRun {
     /// The registry entry of the system that wrote the logs.
     pub fn known_system(&self) -> Option<&'static System> {
@@ -127,7 +108,7 @@ impl ObservedRun {
     /// Parses a trace. Returns `None` if it has no summary line.
     pub fn parse(text: &str) -> Option<ObservedRun> {
         let summary = text.lines().rev().find(|line| line.starts_with("{\"kind\":\"summary\""))?;
-        let summary: trace_schema::SummaryJson = serde_json::from_str(summary).ok()?;
+        let summary: SummaryJson = serde_json::from_str(summary).ok()?;
         let UnixTime(start_time) = summary.first_unix;
         let to_offset = |UnixTime(at): UnixTime| Micros::try_from(at - start_time).ok();
         let times = summary.cause_unix.into_iter().map(|at| at.and_then(to_offset));

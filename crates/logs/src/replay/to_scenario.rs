@@ -3,6 +3,7 @@
 use super::inferred_faults::{FaultSchedule, InferredFault};
 use super::observed_run::{ObservedKind, ObservedRun};
 use super::scene::{MAX_DRAWN_MEMBERS, process_id};
+use crate::parse::simulation_profiles::{DurableState, SimulationProfile};
 use conclave_engine::playback::recording::{Recording, UserAction};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::scenario::{InitialState, Scenario};
@@ -14,45 +15,6 @@ use conclave_engine::sim::time::{MILLISECOND, MINUTE, Micros, SECOND};
 
 /// The time that the first leader gets to win its election before any fault.
 pub const WARM_UP: Micros = 4 * SECOND;
-
-/// The algorithm and settings with which a real system is simulated.
-#[derive(Clone, Copy, Debug)]
-pub struct SimulationProfile {
-    pub algorithm_id: &'static str,
-    pub preset: &'static str,
-    /// The settings that differ from the preset, by their scenario file names.
-    pub overrides: &'static [(&'static str, Value)],
-    pub durable_state: DurableState,
-    /// The system's default timeout. `timeout_settings` lists the settings that scale with it.
-    pub timeout: Micros,
-    pub timeout_settings: &'static [&'static str],
-    /// The name of the setting that enables pre-vote.
-    pub pre_vote_setting: Option<&'static str>,
-}
-
-/// The persistent field, by its scenario file name, that determines who leads in which term.
-#[derive(Clone, Copy, Debug)]
-pub enum DurableState {
-    Nothing,
-    /// The last term.
-    Term(&'static str),
-    /// A zxid `[epoch, count]`. The highest one wins.
-    History(&'static str),
-}
-
-impl DurableState {
-    /// The field's initial value for a node after `previous_term`.
-    fn initial_field(self, previous_term: u64, is_next_leader: bool) -> Option<(String, DataValue)> {
-        match self {
-            DurableState::Term(name) if previous_term > 0 => Some((name.into(), DataValue::Number(previous_term))),
-            DurableState::History(name) => {
-                let zxid = [previous_term.max(1), if is_next_leader { 2 } else { 1 }].map(DataValue::Number);
-                Some((name.into(), DataValue::List(zxid.into())))
-            }
-            _ => None,
-        }
-    }
-}
 
 impl ObservedRun {
     /// The algorithm that simulates this system, if any.
@@ -101,7 +63,7 @@ impl ObservedRun {
         let previous_term = first.term.unwrap_or(1).saturating_sub(1);
         let nodes = 0..usize::from(nodes);
         let initial = |node: usize| {
-            let field = profile.durable_state.initial_field(previous_term, node == first.node)?;
+            let field = initial_field(profile.durable_state, previous_term, node == first.node)?;
             Some(InitialState { disk: vec![field], ..InitialState::new(process_id(node)) })
         };
         scenario.initial = nodes.clone().filter_map(initial).collect();
@@ -134,6 +96,18 @@ impl ObservedRun {
     }
 }
 
+/// The persistent field's initial value for a node after `previous_term`.
+fn initial_field(state: DurableState, previous_term: u64, is_next_leader: bool) -> Option<(String, DataValue)> {
+    match state {
+        DurableState::Term(name) if previous_term > 0 => Some((name.into(), DataValue::Number(previous_term))),
+        DurableState::History(name) => {
+            let zxid = [previous_term.max(1), if is_next_leader { 2 } else { 1 }].map(DataValue::Number);
+            Some((name.into(), DataValue::List(zxid.into())))
+        }
+        _ => None,
+    }
+}
+
 /// Changes a setting, given by its scenario file name. Ignores unknown names and invalid values.
 pub(super) fn update_setting(scenario: &mut Scenario, name: &str, change: impl Fn(Value) -> Value) {
     let Some(field) = field_by_id(scenario.algorithm.fields(), name) else { return };
@@ -150,7 +124,7 @@ pub(super) fn scale_timeouts(
     profile: &SimulationProfile,
     (numerator, denominator): (Micros, Micros),
 ) {
-    let scale = |scale: Micros| (u128::from(scale) * u128::from(numerator) / u128::from(denominator.max(1))) as Micros;
+    let scale = |time: Micros| (u128::from(time) * u128::from(numerator) / u128::from(denominator.max(1))) as Micros;
     if numerator > 10 * MINUTE {
         return;
     }

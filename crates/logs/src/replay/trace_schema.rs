@@ -1,7 +1,7 @@
 //! The JSON lines of a trace and its summary, in the form in which they are read back.
 
 use crate::report::summary::UnixTime;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::borrow::Cow;
 
 /// An event line. Missing fields get their defaults.
@@ -58,11 +58,4 @@ pub struct SummaryJson {
     pub last_unix: UnixTime,
     #[serde(default)]
     pub timeout_ms: Option<u64>,
-}
-
-/// Samples of the log lines that could not be parsed.
-#[derive(Serialize, Deserialize)]
-pub struct UnparsedJson<'a> {
-    pub kind: Cow<'a, str>,
-    pub lines: Cow<'a, [String]>,
 }

@@ -1,10 +1,10 @@
 //! Links each trace event to its cause, giving chains such as crash, lost leader, candidacy, vote, new leader.
 
-use super::trace::TraceEvent;
+use super::trace_events::TraceEvent;
 use crate::analyze::cluster_log::ClusterLog;
 use crate::parse::event::{LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
 /// How long a shutdown request, fatal error or removal can explain later events.

@@ -1,60 +1,15 @@
-//! Finds the periods without a leader and explains why they lasted as long as they did.
+//! Explains why the periods without a leader lasted as long as they did.
 
-use super::text::Reporter;
+use super::reporter::Reporter;
 use super::time_format::format_duration;
-use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::tenures::{Tenure, is_gap_observed};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::analyze::leaderless::Gap;
+use crate::analyze::tenure::Tenure;
+use crate::parse::event::{LogEvent, LogEventKind, StepDownReason};
+use crate::parse::member_names::MemberId;
+use crate::time::LogTime;
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use std::collections::BTreeSet;
-
-/// Shorter gaps are not reported.
-const MIN_GAP: LogTime = SECOND / 20;
-
-#[derive(Clone, Copy)]
-pub struct Gap {
-    pub from: LogTime,
-    /// `None` if the gap lasts to the end of the logs.
-    pub until: Option<LogTime>,
-}
-
-/// The leaderless gap after each tenure, within the same shard.
-pub fn find_gaps(log: &ClusterLog, tenures: &[Tenure]) -> Vec<Option<Gap>> {
-    let mut latest = LogTime::MIN;
-    let latest_ends: Vec<LogTime> = tenures
-        .iter()
-        .map(|tenure| {
-            latest = latest.max(tenure.until.unwrap_or(LogTime::MAX));
-            latest
-        })
-        .collect();
-    let gap_after = |(index, tenure): (usize, &Tenure)| {
-        let from = tenure.until?;
-        let until = if log.system.is_sharded {
-            Some(next_tenure(log, tenures, index)?.from?)
-        } else {
-            let started_count = tenures.partition_point(|other| other.from.is_none_or(|start| start <= from));
-            if latest_ends[started_count - 1] > from {
-                return None;
-            }
-            tenures.get(started_count).and_then(|next| next.from)
-        };
-        let end = until.unwrap_or(log.last);
-        (end - from > MIN_GAP && is_gap_observed(log, tenure, from, end)).then_some(Gap { from, until })
-    };
-    tenures.iter().enumerate().map(gap_after).collect()
-}
-
-/// The tenure that follows the one at `index` in the same shard.
-pub fn next_tenure<'a>(log: &ClusterLog, tenures: &'a [Tenure], index: usize) -> Option<&'a Tenure> {
-    tenures[index + 1..].iter().find(|next| match log.system.is_sharded {
-        true => next.replaces == Some(tenures[index].leader),
-        false => !next.resumed && next.leader_kind != LeaderKind::Configured,
-    })
-}
 
 impl Reporter<'_> {
     /// Describes the gap after a tenure if it has a known reason or lasts to the end of the logs.

@@ -2,8 +2,9 @@
 
 use super::text::Report;
 use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::tenures::{Tenure, leaderless_time};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::analyze::leaderless::leaderless_time;
+use crate::analyze::tenure::Tenure;
+use crate::time::{LogTime, SECOND};
 use conclave_formats::syntax::json_compact::RawNumber;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;

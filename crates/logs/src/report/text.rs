@@ -1,18 +1,19 @@
 //! The incident report: about ten sentences on what happened and why.
 
-use super::leaderless_gaps::{Gap, find_gaps, next_tenure};
-use super::time_format::{format_clock, format_date, format_duration, has_date, same_day};
+use super::reporter::Reporter;
+use super::time_format::{format_date, format_duration, has_date, same_day};
 use crate::analyze::cluster_log::{ClusterLog, SLACK};
 use crate::analyze::end_causes::{EndCause, StopKind, end_cause};
 use crate::analyze::isolation::Isolation;
-use crate::analyze::outages::{Outage, find_outages};
-use crate::analyze::tenures::Tenure;
+use crate::analyze::leaderless::find_gaps;
+use crate::analyze::outages::find_outages;
+use crate::analyze::tenure::Tenure;
 use crate::parse::event::{LeaderKind, LogEventKind};
-use crate::split::member_names::{MemberId, NameOrigin};
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::parse::member_names::{MemberId, NameOrigin};
+use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report;
 use conclave_text::t;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// With more changes than this, the report omits those in the middle.
 const MAX_CHANGES: usize = 7;
@@ -93,36 +94,7 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     Report { causes, cause_times, lines }
 }
 
-pub struct Reporter<'a> {
-    pub log: &'a ClusterLog,
-    pub tenures: &'a [Tenure],
-    pub outages: Vec<Outage>,
-    /// The leaderless gap after each tenure, if any.
-    pub gaps: Vec<Option<Gap>>,
-    /// The sentence that explains each gap, if any.
-    pub gap_sentences: Vec<Option<String>>,
-    /// Maps the end of each gap to the index of the tenure before it.
-    pub tenure_by_gap_end: BTreeMap<LogTime, usize>,
-    pub vocab: log_report::Vocabulary,
-}
-
 impl Reporter<'_> {
-    pub fn name(&self, id: MemberId) -> &str {
-        self.log.name(id)
-    }
-
-    pub fn names(&self, ids: &[MemberId]) -> Vec<&str> {
-        ids.iter().map(|&id| self.name(id)).collect()
-    }
-
-    /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.
-    pub fn format_time(&self, at: LogTime) -> String {
-        match same_day(self.log.first, self.log.last) {
-            true => format_clock(at),
-            false => format!("{}, {}", format_date(at), format_clock(at)),
-        }
-    }
-
     fn introduction(&self) -> String {
         let ClusterLog { first, last, .. } = *self.log;
         let has_day = has_date(first) && same_day(first, last);
@@ -195,10 +167,6 @@ impl Reporter<'_> {
             details += &log_report::other_candidates(&self.names(&rivals.into_iter().collect::<Vec<MemberId>>()));
         }
         details
-    }
-
-    pub fn successor(&self, index: usize) -> Option<&Tenure> {
-        next_tenure(self.log, self.tenures, index)
     }
 
     /// Whether a replaced leader restarted and does not know yet that it was replaced.

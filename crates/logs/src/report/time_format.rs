@@ -1,6 +1,6 @@
 //! Formats dates, times of day and durations for people, in UTC.
 
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report;
 use conclave_text::t;
 use jiff::Timestamp;

@@ -2,25 +2,16 @@
 //! both.
 
 use super::event_causes::event_causes;
-use super::summary::UnixTime;
+use super::summary::{LogSummary, UnixTime};
+use super::text::Report;
+use super::trace_events::{TraceEvent, collect_events};
 use crate::analyze::cluster_log::ClusterLog;
-use crate::analyze::outages::find_outages;
-use crate::analyze::tenures::{Tenure, TenureEnd};
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
-use serde::Serialize;
-use std::collections::BTreeMap;
-
-#[derive(Clone)]
-pub enum TraceEvent {
-    Logged(LogEventKind),
-    TenureStart(Tenure),
-    /// Inferred: the process exited.
-    Down,
-    /// Inferred: the process was paused or isolated.
-    Unresponsive,
-}
+use crate::analyze::tenure::Tenure;
+use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::member_names::MemberId;
+use conclave_formats::syntax::json_compact::append_json_line;
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 
 #[derive(Serialize)]
 pub struct TraceLine<'a> {
@@ -73,12 +64,28 @@ enum Details<'a> {
     Empty {},
 }
 
+/// Samples of the log lines that could not be parsed.
+#[derive(Serialize, Deserialize)]
+pub struct UnparsedJson<'a> {
+    pub kind: Cow<'a, str>,
+    pub lines: Cow<'a, [String]>,
+}
+
+/// The trace as a file: its events, samples of unparsed lines and the summary. This is the input of the replay stage.
+pub fn format_trace(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> String {
+    let mut lines = Vec::new();
+    trace_lines(log, tenures).for_each(|event| append_json_line(&event, &mut lines));
+    append_json_line(&UnparsedJson { kind: "unread".into(), lines: Cow::Borrowed(&log.unparsed_samples) }, &mut lines);
+    append_json_line(&LogSummary::new(log, tenures, report), &mut lines);
+    String::from_utf8(lines).unwrap_or_default()
+}
+
 /// The trace, one line per event.
 pub fn trace_lines<'a>(log: &'a ClusterLog, tenures: &[Tenure]) -> impl Iterator<Item = TraceLine<'a>> {
     let events = collect_events(log, tenures);
     let causes = event_causes(log, &events);
     events.into_iter().zip(causes).enumerate().map(|(number, ((at, member, event), cause))| {
-        let member_index = log.members.iter().position(|member_index| *member_index == member);
+        let member_index = log.members.iter().position(|&id| id == member);
         let line = TraceLine {
             at_us: u64::try_from(at - log.first).unwrap_or(0),
             at_unix: UnixTime(at),
@@ -110,59 +117,6 @@ pub fn trace_lines<'a>(log: &'a ClusterLog, tenures: &[Tenure]) -> impl Iterator
     })
 }
 
-/// Logged and inferred events in time order.
-fn collect_events(log: &ClusterLog, tenures: &[Tenure]) -> Vec<(LogTime, MemberId, TraceEvent)> {
-    let is_traced = |kind: LogEventKind| {
-        !matches!(
-            kind,
-            LogEventKind::BecameLeader { .. }
-                | LogEventKind::ActedAsLeader
-                | LogEventKind::InTerm { .. }
-                | LogEventKind::MonitoringStarted
-                | LogEventKind::Isolated
-        )
-    };
-    // One startup may log several start events.
-    let mut started: BTreeMap<MemberId, LogTime> = BTreeMap::new();
-    let mut is_repeated_start = |event: &LogEvent| {
-        let is_start = event.kind == LogEventKind::Started && !log.system.is_complete;
-        is_start && started.insert(event.member, event.at).is_some_and(|before| event.at - before < SECOND)
-    };
-    let logged = log.events.iter().filter(|event| is_traced(event.kind) && !is_repeated_start(event));
-    let mut events: Vec<(LogTime, MemberId, TraceEvent)> =
-        logged.map(|event| (event.at, event.member, TraceEvent::Logged(event.kind))).collect();
-    let outages = if log.system.is_complete { Vec::new() } else { find_outages(log) };
-    events.extend(outages.iter().map(|outage| (outage.from, outage.member, TraceEvent::Down)));
-    for tenure in tenures {
-        // The leader may have been lost before the first line.
-        let first = log.first.min(tenure.until.unwrap_or(log.first));
-        events.push((tenure.from.unwrap_or(first), tenure.leader, TraceEvent::TenureStart(tenure.clone())));
-        if let (Some(until), Some(TenureEnd::Lost | TenureEnd::Restarted)) = (tenure.until, tenure.end)
-            && !outages.iter().any(|outage| outage.member == tenure.leader && outage.from == until)
-        {
-            events.push((until, tenure.leader, TraceEvent::Unresponsive));
-        }
-    }
-    // Break ties: the initial leader first, then failures and what peers noticed, and a winner after its votes.
-    events.sort_by_key(|(at, _, event)| match event {
-        TraceEvent::TenureStart(tenure) if tenure.from.is_none() => (*at, 0),
-        TraceEvent::Down
-        | TraceEvent::Unresponsive
-        | TraceEvent::Logged(LogEventKind::Crashed | LogEventKind::Paused) => (*at, 1),
-        // A cause sorts before its effects.
-        TraceEvent::Logged(
-            LogEventKind::Handover { .. }
-            | LogEventKind::LostLeader { .. }
-            | LogEventKind::ShutdownRequested
-            | LogEventKind::FatalError { .. }
-            | LogEventKind::Left,
-        ) => (*at, 2),
-        TraceEvent::Logged(_) => (*at, 3),
-        TraceEvent::TenureStart(_) => (*at, 4),
-    });
-    events
-}
-
 fn kind_id(event: &TraceEvent) -> &'static str {
     match event {
         TraceEvent::TenureStart(_) => "became",
@@ -180,7 +134,7 @@ impl<'a> TraceLine<'a> {
     fn with_details(self, log: &'a ClusterLog, kind: LogEventKind) -> TraceLine<'a> {
         let name_of = |member: MemberId| log.name(member);
         let role = |role, term, leader: Option<MemberId>| Details::Role { role, term, follows: leader.map(name_of) };
-        let named = |named, peer: Option<MemberId>, term| Details::Event { name: named, peer: peer.map(name_of), term };
+        let named = |name, peer: Option<MemberId>, term| Details::Event { name, peer: peer.map(name_of), term };
         match kind {
             LogEventKind::BecameFollower { leader, term } => {
                 TraceLine { details: role("follower", term, leader), ..self }

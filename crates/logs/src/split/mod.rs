@@ -1,8 +1,6 @@
-//! Stage 2, text to per-member lines: strips prefixes, parses timestamps, orders lines and separates members that share a file.
+//! Stage 2, text to lines: groups rotated files, strips prefixes, parses timestamps and restores the time order.
 
-pub mod file_names;
-pub mod member_names;
-pub mod mixed_files;
 pub mod ordering;
 pub mod prefixes;
+pub mod rotation;
 pub mod timestamp;

@@ -1,9 +1,9 @@
 //! Restores the time order of the lines in a file.
 
 use super::prefixes::{LogLine, normalize_text, strip_prefixes};
-use super::timestamp::{LogTime, SECOND};
 use crate::decode::encoding::{decode_line, lines};
-use crate::parse::registry::System;
+use crate::progress::Progress;
+use crate::time::{LogTime, SECOND};
 use std::borrow::Cow;
 
 /// A file is sorted if more than one line in this many is older than the line before it.
@@ -13,39 +13,30 @@ const DISORDER_RATIO: usize = 10;
 pub struct RawLine<'a> {
     pub bytes: &'a [u8],
     pub parsed: Option<LogLine<'a>>,
-    /// Whether the line matches the detected system.
-    pub is_recognized: bool,
 }
 
-/// Splits a file into lines and sorts them by time if they are shuffled. Concatenated logs keep their order. Calls
-/// `on_line` with each line's length in bytes.
-pub fn ordered_lines<'a>(
-    bytes: &'a [u8],
-    system: &System,
-    now: LogTime,
-    on_line: &mut dyn FnMut(usize),
-) -> Vec<RawLine<'a>> {
+/// Splits a file into lines and sorts them by time if they are shuffled. Concatenated logs keep their order.
+pub fn ordered_lines<'a>(bytes: &'a [u8], now: LogTime, progress: &mut Progress) -> Vec<RawLine<'a>> {
     let mut last = LogTime::MIN;
     let (mut backward, mut forward) = (0, 0);
     let mut timed: Vec<(LogTime, RawLine)> = Vec::new();
     for bytes in lines(bytes) {
-        on_line(bytes.len() + 1);
-        let classify = |line: &LogLine| (line.at, (system.score)(line) > 0);
-        let ((time, is_recognized), line) = match decode_line(bytes) {
+        progress.count_line(bytes);
+        let (time, line) = match decode_line(bytes) {
             Cow::Borrowed(text) => match normalize_text(text) {
                 Cow::Borrowed(text) => {
                     let line = strip_prefixes(text, now);
-                    (classify(&line), Some(line))
+                    (line.at, Some(line))
                 }
-                Cow::Owned(text) => (classify(&strip_prefixes(&text, now)), None),
+                Cow::Owned(text) => (strip_prefixes(&text, now).at, None),
             },
-            Cow::Owned(text) => (classify(&strip_prefixes(&normalize_text(&text), now)), None),
+            Cow::Owned(text) => (strip_prefixes(&normalize_text(&text), now).at, None),
         };
         let at = time.map_or(last, |at| clamp_coarse_time(last, at));
         backward += usize::from(at < last);
         forward += usize::from(at > last && last > LogTime::MIN);
         last = at;
-        timed.push((at, RawLine { bytes, parsed: line, is_recognized }));
+        timed.push((at, RawLine { bytes, parsed: line }));
     }
     // Lines must stay under their file headers.
     let has_headers = || timed.iter().any(|(_, line)| line.bytes.starts_with(b"==> "));

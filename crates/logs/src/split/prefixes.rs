@@ -1,7 +1,8 @@
 //! Strips what other tools add to a log line: color codes, container, pod and host names, and extra timestamps.
 
-use super::timestamp::{LogTime, SECOND, parse_timestamp};
-use crate::parse::patterns::{field_value, find_byte_where, split_around};
+use super::timestamp::parse_timestamp;
+use crate::strings::{field_value, find_byte_where, split_around};
+use crate::time::{LogTime, SECOND};
 use std::borrow::Cow;
 
 /// The end of the year 9999. Later timestamps are invalid.

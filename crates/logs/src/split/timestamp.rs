@@ -1,12 +1,9 @@
 //! Parses the timestamp formats that appear in logs.
 
+use crate::time::{LogTime, SECOND};
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 
-/// Microseconds, as a Unix timestamp or a signed duration.
-pub type LogTime = i64;
-
-pub const SECOND: LogTime = 1_000_000;
 const DAY: LogTime = 86_400 * SECOND;
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 

@@ -2,11 +2,11 @@
 
 use crate::recorded::{Logs, leaders, load_fixture, parse_logs};
 use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::analyze::tenure_inference::find_tenures;
 use conclave_logs::report::text::build_report;
 
-fn report_text(record: &ClusterLog) -> String {
-    build_report(record, &find_tenures(record)).lines.concat()
+fn report_text(log: &ClusterLog) -> String {
+    build_report(log, &find_tenures(log)).lines.concat()
 }
 
 /// The restarted member casts no votes, so only its connection events show which clocks agree with its own.
@@ -23,9 +23,9 @@ fn clock_that_disagrees_with_the_majority_is_corrected() {
         2026-12-18 10:00:06.215000 I | rafthttp: peer aaaaaaaa00000001 became active\n";
     let logs = [("n1.log", restarted), ("n2.log", ahead), ("n3.log", leader)];
     let logs: Logs = logs.map(|(name, text)| (name.to_owned(), text.to_owned())).into();
-    let record = parse_logs(&logs);
-    assert_eq!(leaders(&record), ["n3 3 1797588002.130 -"]);
-    let skewed: Vec<&str> = record.clock_skews.iter().map(|skew| record.name(skew.member)).collect();
+    let log = parse_logs(&logs);
+    assert_eq!(leaders(&log), ["n3 3 1797588002.130 -"]);
+    let skewed: Vec<&str> = log.clock_skews.iter().map(|skew| log.name(skew.member)).collect();
     assert_eq!(skewed, ["n2"]);
 }
 
@@ -52,8 +52,8 @@ fn sentinel_votes_reveal_clock_skew() {
         ("b.log", voter_log("09.785", second)),
         ("c.log", voter_log("10.485", third)),
     ];
-    let record = parse_logs(&logs.map(|(name, text)| (name.to_owned(), text)).into());
-    let skewed: Vec<&str> = record.clock_skews.iter().map(|skew| record.name(skew.member)).collect();
+    let log = parse_logs(&logs.map(|(name, text)| (name.to_owned(), text)).into());
+    let skewed: Vec<&str> = log.clock_skews.iter().map(|skew| log.name(skew.member)).collect();
     assert_eq!(skewed, ["c"]);
 }
 
@@ -68,9 +68,9 @@ fn time_keeps_increasing_after_a_backward_clock_jump() {
         + &raft("05:19", "follower at term 3")
         + &raft("05:00", "candidate at term 4")
         + &raft("05:01", "leader at term 4");
-    let record = parse_logs(&vec![("n1.log".into(), text)]);
-    assert_eq!(leaders(&record), ["n1 2 1797588000.100 1797588319.100", "n1 4 1797588320.100 -"]);
-    let report = build_report(&record, &find_tenures(&record)).lines.concat();
+    let log = parse_logs(&vec![("n1.log".into(), text)]);
+    assert_eq!(leaders(&log), ["n1 2 1797588000.100 1797588319.100", "n1 4 1797588320.100 -"]);
+    let report = build_report(&log, &find_tenures(&log)).lines.concat();
     assert!(report.contains("The clock on n1 jumped back by 19.0 s"), "{report}");
 }
 
@@ -100,12 +100,12 @@ fn logs_with_forward_jump(extra_lines: &str) -> Logs {
 
 #[test]
 fn forward_clock_jump_is_not_treated_as_a_gap() {
-    let record = parse_logs(&logs_with_forward_jump(""));
-    assert_eq!(leaders(&record)[1], "n2 3 1797588601.115 -");
+    let log = parse_logs(&logs_with_forward_jump(""));
+    assert_eq!(leaders(&log)[1], "n2 3 1797588601.115 -");
     assert!(
-        report_text(&record).contains("The clock on n2 appears to have jumped forward by 59 min"),
+        report_text(&log).contains("The clock on n2 appears to have jumped forward by 59 min"),
         "{}",
-        report_text(&record)
+        report_text(&log)
     );
 }
 
@@ -115,13 +115,13 @@ fn etcd_clock_warning_reveals_a_jump() {
     let drift = "2026-12-18 11:05:00.200000 W | rafthttp: the clock difference against peer cccccccc00000003 is too high [1h0m0.001s > 1s]\n";
     let mut logs = logs_with_forward_jump(drift);
     logs[1].1 = logs[1].1.lines().take(2).map(|line| format!("{line}\n")).collect();
-    let record = parse_logs(&logs);
+    let log = parse_logs(&logs);
     assert!(
-        report_text(&record).contains("The clock on n2 appears to have jumped forward by 60 min"),
+        report_text(&log).contains("The clock on n2 appears to have jumped forward by 60 min"),
         "{}",
-        report_text(&record)
+        report_text(&log)
     );
-    assert_eq!(record.last, 1_797_588_601_104_000);
+    assert_eq!(log.last, 1_797_588_601_104_000);
 }
 
 /// Patroni logs local time without a time zone.
@@ -131,11 +131,7 @@ fn logs_from_different_time_zones_are_aligned() {
     let expected = leaders(&parse_logs(&logs));
     logs[1].1 = logs[1].1.replace("2026-12-18 23:", "2026-12-18 21:");
     logs[2].1 = logs[2].1.replace("2026-12-18 23:", "2026-12-18 18:");
-    let record = parse_logs(&logs);
-    assert_eq!(leaders(&record), expected);
-    assert!(
-        report_text(&record).contains("pg2 appears to use a time zone that is 2 h behind"),
-        "{}",
-        report_text(&record)
-    );
+    let log = parse_logs(&logs);
+    assert_eq!(leaders(&log), expected);
+    assert!(report_text(&log).contains("pg2 appears to use a time zone that is 2 h behind"), "{}", report_text(&log));
 }

@@ -1,7 +1,7 @@
 //! Parsing the logs of Consul, Nomad and Vault, which embed hashicorp/raft.
 
 use crate::recorded::{leaders, parse_logs, summarize_leaders};
-use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::analyze::tenure_inference::find_tenures;
 use conclave_logs::report::text::build_report;
 
 #[test]
@@ -39,8 +39,8 @@ fn consul_gossip_dates_the_loss_of_a_leader() {
         + &line("29.0", ".raft: entering candidate state: node=\"Node at 10.0.0.1:8300 [Candidate]\" term=3")
         + &line("30.0", ".raft: entering leader state: leader=\"Node at 10.0.0.1:8300 [Leader]\"");
     let leader_log = both + &line("05.0", ".raft: entering leader state: leader=\"Node at 10.0.0.2:8300 [Leader]\"");
-    let record = parse_logs(&vec![("a.log".into(), follower_log), ("b.log".into(), leader_log)]);
-    assert_eq!(leaders(&record), ["s2 2 1797588005.000 1797588021.000", "s1 3 1797588030.000 -"]);
+    let log = parse_logs(&vec![("a.log".into(), follower_log), ("b.log".into(), leader_log)]);
+    assert_eq!(leaders(&log), ["s2 2 1797588005.000 1797588021.000", "s1 3 1797588030.000 -"]);
 }
 
 /// Based on logs recorded from Vault 2.0.
@@ -58,8 +58,8 @@ fn vault_handover_and_late_logged_timeout_are_recognized() {
     };
     let step_down = "2026-12-18T10:00:29.059Z [WARN]  core: stepping down from active operation to standby\n\
         2026-12-18T10:00:29.700Z [INFO]  storage.raft: entering follower state: follower=\"Node at 127.0.0.1:18211 [Follower]\" leader-address= leader-id=\n";
-    let record = parse_with(step_down, "");
-    let report = build_report(&record, &find_tenures(&record));
+    let log = parse_with(step_down, "");
+    let report = build_report(&log, &find_tenures(&log));
     assert!(
         report.causes[0].contains("v1 handed leadership to v2 on request. This was a planned handover"),
         "{:?}",
@@ -88,10 +88,10 @@ fn leaders_in_merged_json_logs_are_identified_by_their_peers() {
         line(time, "heartbeat timeout reached, starting election", &format!(",\"last-leader-id\":\"{leader}\""))
     };
     let analyze = |text: String| {
-        let record = parse_logs(&vec![("all.log".into(), text)]);
-        let lines = build_report(&record, &find_tenures(&record)).lines.concat();
+        let log = parse_logs(&vec![("all.log".into(), text)]);
+        let lines = build_report(&log, &find_tenures(&log)).lines.concat();
         let prefixes: Vec<String> =
-            leaders(&record).iter().map(|prefixes| prefixes[..prefixes.len().min(7)].trim().to_owned()).collect();
+            leaders(&log).iter().map(|prefixes| prefixes[..prefixes.len().min(7)].trim().to_owned()).collect();
         (prefixes, lines)
     };
     let candidate = line("20.01", "entering candidate state", ",\"node\":{},\"term\":3");
@@ -108,13 +108,13 @@ fn leaders_in_merged_json_logs_are_identified_by_their_peers() {
 /// The local address in a `raft-net` error identifies the server that logged it.
 #[test]
 fn servers_are_identified_by_their_local_address() {
-    let log = |port: u32, other: u32| {
+    let log_text = |port: u32, other: u32| {
         format!(
             "2026-12-18T10:00:01.000Z [ERROR] raft-net: failed to flush response: error=\"write tcp 10.0.0.1:{port}->10.0.0.1:51542: write: broken pipe\"\n\
              2026-12-18T10:00:02.000Z [WARN]  nomad.raft: rejecting vote request since we have a leader: from=10.0.0.1:{other} leader=10.0.0.1:3\n"
         )
     };
-    let record = parse_logs(&vec![("s1.log".into(), log(1, 2)), ("s2.log".into(), log(2, 1))]);
-    let members: Vec<&str> = record.members.iter().map(|&id| record.name(id)).collect();
+    let log = parse_logs(&vec![("s1.log".into(), log_text(1, 2)), ("s2.log".into(), log_text(2, 1))]);
+    let members: Vec<&str> = log.members.iter().map(|&id| log.name(id)).collect();
     assert_eq!(members, ["10.0.0.1:3", "s1", "s2"]);
 }

@@ -51,8 +51,8 @@ fn encodings_and_wrappers_do_not_change_the_result() {
         for (variant, files) in format_variants(&load_fixture(directory)) {
             let files: Vec<(&str, &[u8])> =
                 files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();
-            let record = parse_files(&files).expect("logs of a known system");
-            assert_eq!(leaders(&record), to_strings(expected), "{directory}, {variant}");
+            let log = parse_files(&files).expect("logs of a known system");
+            assert_eq!(leaders(&log), to_strings(expected), "{directory}, {variant}");
         }
     }
 }
@@ -87,8 +87,8 @@ fn members_in_a_merged_log_are_identified_by_line_content() {
         }
         lines.sort_by_key(|(at, _)| *at);
         let merged: String = lines.into_iter().map(|(_, line)| line).collect();
-        let record = parse_logs(&vec![("all.log".into(), merged)]);
-        assert_eq!(leaders(&record), to_strings(expected), "{directory}");
-        assert!(record.members.len() <= 3, "{directory}");
+        let log = parse_logs(&vec![("all.log".into(), merged)]);
+        assert_eq!(leaders(&log), to_strings(expected), "{directory}");
+        assert!(log.members.len() <= 3, "{directory}");
     }
 }

@@ -5,5 +5,6 @@ mod hashicorp;
 mod input_formats;
 mod observed_runs;
 mod recorded;
+mod stage_order;
 mod systems;
 mod traces;

@@ -9,8 +9,8 @@ use conclave_formats::document::parse_experiment;
 use conclave_formats::embed::event_tracker::EventTracker;
 use conclave_formats::embed::protocol::Event;
 use conclave_formats::url::{AppRoute, Page};
+use conclave_logs::pipeline::render_trace;
 use conclave_logs::replay::embed_status::ObservedStatus;
-use conclave_logs::replay::observed_run::render_trace;
 use conclave_logs::replay::timeline::TimeRange;
 use conclave_logs::replay::what_if::{LeaderlessStats, WhatIf};
 use conclave_logs::replay::{Liveness, ObservedRun};
@@ -89,8 +89,8 @@ fn markup_in_member_names_is_escaped() {
     let trace = r#"{"at_us":0,"kind":"became","node":1,"member":"<img src=x>","role":"leader","reign":1}
 {"at_us":9000,"kind":"crashed","node":1,"member":"<img src=x>"}
 "#;
-    let record = parse_logs(&vec![("trace.jsonl".into(), trace.into())]);
-    let run = ObservedRun::parse(&render_trace(&record)).expect("a run");
+    let log = parse_logs(&vec![("trace.jsonl".into(), trace.into())]);
+    let run = ObservedRun::parse(&render_trace(&log)).expect("a run");
     let svg =
         run.export_snapshot((0, 1), TimeRange { from: 0, length: run.length }, &BUNDLED_STYLESHEETS, Theme::Light);
     assert!(svg.contains("&lt;img") && !svg.contains("<img"));

@@ -3,10 +3,11 @@
 
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_logs::analyze::cluster_log::ClusterLog;
-use conclave_logs::analyze::tenures::{Tenure, find_tenures, leaderless_time};
-use conclave_logs::pipeline::{LogError, LogFile};
+use conclave_logs::analyze::leaderless::leaderless_time;
+use conclave_logs::analyze::tenure::Tenure;
+use conclave_logs::analyze::tenure_inference::find_tenures;
+use conclave_logs::pipeline::{LogError, LogFile, render_trace};
 use conclave_logs::replay::ObservedRun;
-use conclave_logs::replay::observed_run::render_trace;
 use conclave_logs::report::text::build_report;
 use conclave_logs::report::trace::trace_lines;
 use conclave_test_support::repo;
@@ -173,31 +174,31 @@ pub fn parse_logs(logs: &Logs) -> ClusterLog {
     parse_files(&files).expect("logs from a supported system")
 }
 
-fn format_tenure(record: &ClusterLog, tenure: &Tenure) -> String {
+fn format_tenure(log: &ClusterLog, tenure: &Tenure) -> String {
     let seconds = |at: Option<i64>| at.map_or("-".into(), |at| format!("{}.{:03}", at / 1_000_000, at / 1000 % 1000));
     let term = tenure.term.map_or("-".into(), |term| term.to_string());
-    format!("{} {term} {} {}", record.name(tenure.leader), seconds(tenure.from), seconds(tenure.until))
+    format!("{} {term} {} {}", log.name(tenure.leader), seconds(tenure.from), seconds(tenure.until))
 }
 
 /// One string per tenure: member, term, start and end, with `-` for a missing value.
-pub fn leaders(record: &ClusterLog) -> Vec<String> {
-    find_tenures(record).iter().map(|tenure| format_tenure(record, tenure)).collect()
+pub fn leaders(log: &ClusterLog) -> Vec<String> {
+    find_tenures(log).iter().map(|tenure| format_tenure(log, tenure)).collect()
 }
 
 /// Parses one log and returns its system ID, followed by each leader and its term.
 pub fn summarize_leaders(name: &str, text: &str) -> String {
-    let record = parse_logs(&vec![(name.into(), text.into())]);
-    let tenures = find_tenures(&record);
-    let leaders = tenures.iter().map(|tenure| format!("{} {:?}", record.name(tenure.leader), tenure.term));
-    format!("{}: {}", record.system.id, leaders.collect::<Vec<_>>().join(", "))
+    let log = parse_logs(&vec![(name.into(), text.into())]);
+    let tenures = find_tenures(&log);
+    let leaders = tenures.iter().map(|tenure| format!("{} {:?}", log.name(tenure.leader), tenure.term));
+    format!("{}: {}", log.system.id, leaders.collect::<Vec<_>>().join(", "))
 }
 
 #[test]
 fn recorded_logs_yield_the_expected_leaders() {
     for (directory, system, expected) in RECORDED_CASES {
-        let record = parse_logs(&load_fixture(directory));
+        let log = parse_logs(&load_fixture(directory));
         assert_eq!(
-            (record.system.id, leaders(&record).as_slice()),
+            (log.system.id, leaders(&log).as_slice()),
             (*system, to_strings(expected).as_slice()),
             "{directory}"
         );
@@ -207,9 +208,9 @@ fn recorded_logs_yield_the_expected_leaders() {
 /// The leader was paused at 00:16:49.5, and its followers logged the timeout 10 s later.
 #[test]
 fn follower_timeout_backdates_the_loss_of_the_leader() {
-    let record = parse_logs(&load_fixture("zookeeper-timed-out"));
+    let log = parse_logs(&load_fixture("zookeeper-timed-out"));
     let expected = ["zk2 2 - 1798071409.191", "zk3 3 1798071419.985 -", "zk2 2 1798071423.520 1798071424.527"];
-    assert_eq!(leaders(&record), expected);
+    assert_eq!(leaders(&log), expected);
 }
 
 /// In a merged log, a line that mentions the leader doesn't show that the leader is alive.
@@ -219,9 +220,9 @@ fn line_from_a_waiting_candidate_is_not_attributed_to_the_lease_holder() {
     let logs = load_fixture("kubernetes-two-leaders");
     let mut lines: Vec<&str> = logs.iter().flat_map(|(_, text)| text.lines()).chain([waiting_line]).collect();
     lines.sort_unstable();
-    let record = parse_logs(&vec![("all.log".into(), lines.join("\n"))]);
-    assert_eq!(leaders(&record)[0], "pod-3 - 1797637962.078 1797637969.553");
-    assert_eq!(record.members.len(), 2);
+    let log = parse_logs(&vec![("all.log".into(), lines.join("\n"))]);
+    assert_eq!(leaders(&log)[0], "pod-3 - 1797637962.078 1797637969.553");
+    assert_eq!(log.members.len(), 2);
 }
 
 #[test]
@@ -230,17 +231,16 @@ fn truncated_name_does_not_create_a_member() {
     for (_, text) in &mut logs {
         text.push_str("\n2026-12-18 23:50:40,000 INFO: no action. I am (p");
     }
-    let record = parse_logs(&logs);
-    let members: Vec<&str> = record.members.iter().map(|&id| record.name(id)).collect();
+    let log = parse_logs(&logs);
+    let members: Vec<&str> = log.members.iter().map(|&id| log.name(id)).collect();
     assert_eq!(members, ["pg1", "pg2", "pg3"]);
 }
 
 #[test]
 fn exported_trace_yields_the_same_leaders() {
     for (directory, _, expected) in RECORDED_CASES {
-        let record = parse_logs(&load_fixture(directory));
-        let lines: Vec<String> =
-            trace_lines(&record, &find_tenures(&record)).map(|event| to_json_line(&event)).collect();
+        let log = parse_logs(&load_fixture(directory));
+        let lines: Vec<String> = trace_lines(&log, &find_tenures(&log)).map(|event| to_json_line(&event)).collect();
         let reparsed = parse_logs(&vec![("-".into(), lines.join("\n"))]);
         assert_eq!((reparsed.system.id, leaders(&reparsed)), ("conclave", to_strings(expected)), "{directory}");
     }
@@ -298,8 +298,8 @@ fn report_states_causes_and_marks_inferred_ones() {
         ("kubernetes-api-silent", "Requests to the Kubernetes API had been failing"),
         ("kubernetes-two-leaders", "without restarting, so the likely cause is a pause or a network partition"),
     ] {
-        let record = parse_logs(&load_fixture(directory));
-        let report = build_report(&record, &find_tenures(&record));
+        let log = parse_logs(&load_fixture(directory));
+        let report = build_report(&log, &find_tenures(&log));
         assert!(report.causes.iter().any(|cause| cause.contains(expected)), "{directory}: {:?}", report.causes);
         assert!(report.lines.len() <= 11, "{directory}: {:?}", report.lines);
     }
@@ -328,8 +328,8 @@ fn leaderless_time_may_start_before_the_first_line() {
         + &line("01.001", "raft.node: aaaaaaaaaaaaaaa1 lost leader aaaaaaaaaaaaaaa2 at term 2")
         + &line("01.002", "aaaaaaaaaaaaaaa1 became candidate at term 3")
         + &line("01.101", "aaaaaaaaaaaaaaa1 became leader at term 3");
-    let record = parse_logs(&vec![("a.log".into(), text)]);
-    assert_eq!(leaderless_time(&record, &find_tenures(&record)), 1_100_000);
+    let log = parse_logs(&vec![("a.log".into(), text)]);
+    assert_eq!(leaderless_time(&log, &find_tenures(&log)), 1_100_000);
 }
 
 /// Truncates, splices and corrupts the recorded logs. The analysis must not panic, and its output must stay bounded.
@@ -365,11 +365,11 @@ fn corrupted_logs_never_panic() {
                 }
                 let other_zone = text.replace("T23:", "T21:").replace(" 23:", " 21:");
                 let files = [("a.log", &*bytes), ("b.log", text.as_bytes()), ("c.log", other_zone.as_bytes())];
-                if let Ok(record) = parse_files(&files) {
-                    let tenures = find_tenures(&record);
-                    build_report(&record, &tenures);
-                    trace_lines(&record, &tenures).for_each(drop);
-                    let run = ObservedRun::parse(&render_trace(&record)).expect("the exported trace parses");
+                if let Ok(log) = parse_files(&files) {
+                    let tenures = find_tenures(&log);
+                    build_report(&log, &tenures);
+                    trace_lines(&log, &tenures).for_each(drop);
+                    let run = ObservedRun::parse(&render_trace(&log)).expect("the exported trace parses");
                     run.headline(&run.member_states(run.events.len()), run.length);
                     let band =
                         run.render_timeline(&run.lanes(), &run.timeline_layout(900.0, 16.0, run.initial_range()));

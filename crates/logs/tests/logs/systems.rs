@@ -2,7 +2,7 @@
 
 use crate::recorded::{leaders, load_fixture, parse_logs, summarize_leaders};
 use conclave_logs::analyze::outages::find_outages;
-use conclave_logs::analyze::tenures::find_tenures;
+use conclave_logs::analyze::tenure_inference::find_tenures;
 use conclave_logs::report::text::build_report;
 
 #[test]
@@ -29,13 +29,13 @@ fn valkey_primary_is_parsed_like_redis_master() {
         3:X 18 Dec 2026 10:00:13.000 # +switch-master mymaster 127.0.0.1 7001 127.0.0.1 7002\n\
         3:X 18 Dec 2026 10:00:13.000 * +slave slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7002\n\
         3:X 18 Dec 2026 10:00:15.000 # +sdown slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7002\n";
-    let record = parse_logs(&vec![
+    let log = parse_logs(&vec![
         ("a.log".into(), paused.into()),
         ("b.log".into(), next.into()),
         ("s.log".into(), sentinel.into()),
     ]);
-    assert_eq!(leaders(&record), ["a - 1797588001.000 1797588010.000", "b - 1797588012.400 -"]);
-    assert!(find_tenures(&record)[1].is_elected());
+    assert_eq!(leaders(&log), ["a - 1797588001.000 1797588010.000", "b - 1797588012.400 -"]);
+    assert!(find_tenures(&log)[1].is_elected());
 }
 
 /// Since Redis 7.2, a name or address follows each node ID.
@@ -50,9 +50,9 @@ fn redis_cluster_node_ids_may_be_followed_by_names() {
              2:S 18 Dec 2026 10:00:10.200 * Failover election won: I'm the new master.\n"
         );
         let voter = format!("1:M 18 Dec 2026 10:00:10.150 * Failover auth granted to {new} ({name}) for epoch 7\n");
-        let record = parse_logs(&vec![("new.log".into(), text), ("voter.log".into(), voter)]);
-        assert_eq!(leaders(&record).last().map(String::as_str), Some("new 7 1797588010.200 -"), "{name}");
-        let report = build_report(&record, &find_tenures(&record)).lines.join(" ");
+        let log = parse_logs(&vec![("new.log".into(), text), ("voter.log".into(), voter)]);
+        assert_eq!(leaders(&log).last().map(String::as_str), Some("new 7 1797588010.200 -"), "{name}");
+        let report = build_report(&log, &find_tenures(&log)).lines.join(" ");
         assert!(
             report.starts_with("Redis cluster with") && report.contains("It received a vote from voter"),
             "{report}"
@@ -67,8 +67,8 @@ fn kubernetes_controller_logs_are_parsed() {
         E1218 10:05:10.000000       1 leaderelection.go:369] Failed to update lock: etcdserver: request timed out\n\
         I1218 10:05:12.000000       1 leaderelection.go:285] failed to renew lease kube-system/scheduler: timed out waiting for the condition\n\
         E1218 10:05:12.000000       1 server.go:242] \"Leaderelection lost\"\n";
-    let record = parse_logs(&vec![("scheduler-a.log".into(), text.into())]);
-    assert_eq!(leaders(&record), ["scheduler-a - 1797588017.000 1797588312.000"]);
+    let log = parse_logs(&vec![("scheduler-a.log".into(), text.into())]);
+    assert_eq!(leaders(&log), ["scheduler-a - 1797588017.000 1797588312.000"]);
     let newer = "I1218 10:00:00.000000       1 leaderelection.go:257] \"Attempting to acquire leader lease...\" lock=\"kube-system/scheduler\"\n\
         I1218 10:00:17.000000       1 leaderelection.go:271] \"Successfully acquired lease\" lock=\"kube-system/scheduler\"\n";
     assert_eq!(summarize_leaders("scheduler-b.log", newer), "kubernetes-lease: scheduler-b None");
@@ -76,8 +76,8 @@ fn kubernetes_controller_logs_are_parsed() {
     let json = r#"{"ts":1798138518805.1501,"caller":"leaderelection/leaderelection.go:257","msg":"attempting to acquire leader lease kube-system/kube-scheduler...","v":0}
 {"ts":1798138519439,"caller":"leaderelection/leaderelection.go:271","msg":"successfully acquired lease kube-system/kube-scheduler","v":0}
 "#;
-    let record = parse_logs(&vec![("scheduler-c.log".into(), json.into())]);
-    assert_eq!(leaders(&record), ["scheduler-c - 1798138519.439 -"]);
+    let log = parse_logs(&vec![("scheduler-c.log".into(), json.into())]);
+    assert_eq!(leaders(&log), ["scheduler-c - 1798138519.439 -"]);
 }
 
 /// Based on a trace from etcd-io/raft (August 2026) with CheckQuorum enabled, an added member and a quick restart.
@@ -100,10 +100,10 @@ fn etcd_raft_trace_shows_membership_changes_and_step_downs() {
         + &line("02.4000000", "InitState", 3, &follower_state(2), "")
         + &line("02.9000000", "BecomeLeader", 2, &leader_state(3), "")
         + &line("02.9500000", "BecomeFollower", 1, &follower_state(2), "");
-    let record = parse_logs(&vec![("trace.ndjson".into(), text)]);
-    assert_eq!(leaders(&record), ["1 2 1797588000.200 1797588002.950", "2 3 1797588002.900 -"]);
-    assert_eq!(find_outages(&record).len(), 1);
-    let report = build_report(&record, &find_tenures(&record)).lines.join(" ");
+    let log = parse_logs(&vec![("trace.ndjson".into(), text)]);
+    assert_eq!(leaders(&log), ["1 2 1797588000.200 1797588002.950", "2 3 1797588002.900 -"]);
+    assert_eq!(find_outages(&log).len(), 1);
+    let report = build_report(&log, &find_tenures(&log)).lines.join(" ");
     assert!(
         report.contains("1 lost quorum and stepped down") && report.contains("4 became a voting member"),
         "{report}"
@@ -124,8 +124,8 @@ fn etcd_raft_trace_shows_membership_changes_and_step_downs() {
         lines.push(line(&timestamp(5 * step + 1), "BecomeLeader", 2, &leader_state(3), ""));
         lines.push(line(&timestamp(40 * step), "BecomeFollower", 1, &follower_state(3), ""));
         lines.sort();
-        let record = parse_logs(&vec![("trace.ndjson".into(), lines.concat())]);
-        let cause = &build_report(&record, &find_tenures(&record)).causes[0];
+        let log = parse_logs(&vec![("trace.ndjson".into(), lines.concat())]);
+        let cause = &build_report(&log, &find_tenures(&log)).causes[0];
         assert!(cause.contains(expected), "{cause}");
     }
 }
@@ -146,10 +146,10 @@ fn lease_holder_may_release_its_lease_on_shutdown() {
         I1218 10:00:02.100000   20485 main.go:79] new leader elected: pod-1\n\
         I1218 10:00:10.000000   20485 leaderelection.go:272] \"Successfully acquired lease\" lock=\"default/example\"\n";
     for first in [example, controller] {
-        let record = parse_logs(&vec![("pod-1.log".into(), first.into()), ("pod-3.log".into(), next.into())]);
-        assert_eq!(leaders(&record)[1..], ["pod-3 - 1797588010.000 -"]);
-        assert_eq!(find_tenures(&record)[0].until, Some(1_797_588_009_000_000));
-        assert!(build_report(&record, &find_tenures(&record)).causes[0].contains("pod-1 was shut down"));
+        let log = parse_logs(&vec![("pod-1.log".into(), first.into()), ("pod-3.log".into(), next.into())]);
+        assert_eq!(leaders(&log)[1..], ["pod-3 - 1797588010.000 -"]);
+        assert_eq!(find_tenures(&log)[0].until, Some(1_797_588_009_000_000));
+        assert!(build_report(&log, &find_tenures(&log)).causes[0].contains("pod-1 was shut down"));
     }
 }
 
@@ -163,9 +163,9 @@ fn patroni_primary_is_demoted_when_the_dcs_is_unreachable() {
         2026-12-18 10:00:15,000 INFO: demoted self because DCS is not accessible and I was a leader\n\
         2026-12-18 10:00:25,000 INFO: Lock owner: pg-3; I am pg-3\n\
         2026-12-18 10:01:00,000 INFO: promoted self to leader by acquiring session lock\n";
-    let record = parse_logs(&vec![("patroni.log".into(), text.into())]);
-    assert_eq!(leaders(&record), ["pg-3 - - 1797588013.020", "pg-3 - 1797588060.000 -"]);
-    let report = build_report(&record, &find_tenures(&record));
+    let log = parse_logs(&vec![("patroni.log".into(), text.into())]);
+    assert_eq!(leaders(&log), ["pg-3 - - 1797588013.020", "pg-3 - 1797588060.000 -"]);
+    let report = build_report(&log, &find_tenures(&log));
     assert!(report.causes[0].contains("Requests to the lock service had been failing"), "{:?}", report.causes);
 }
 
@@ -180,8 +180,8 @@ fn restarted_patroni_primary_is_not_reported_as_paused() {
     let next = "2026-12-18 10:00:05,100 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n\
         2026-12-18 10:00:28,000 INFO: promoted self to leader by acquiring session lock\n\
         2026-12-18 10:00:45,000 INFO: no action. I am (pg2), the leader with the lock\n";
-    let record = parse_logs(&vec![("pg1.log".into(), killed.into()), ("pg2.log".into(), next.into())]);
-    let report = build_report(&record, &find_tenures(&record));
+    let log = parse_logs(&vec![("pg1.log".into(), killed.into()), ("pg2.log".into(), next.into())]);
+    let report = build_report(&log, &find_tenures(&log));
     assert!(report.causes[0].contains("resumes with a startup message at 10:00:40.000"), "{:?}", report.causes);
 }
 
@@ -193,8 +193,8 @@ fn tenure_of_a_paused_patroni_primary_ends_at_its_last_line() {
     let next = "2026-12-18 10:00:00,500 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n\
         2026-12-18 10:00:13,000 INFO: promoted self to leader by acquiring session lock\n\
         2026-12-18 10:00:15,000 INFO: no action. I am (pg2), the leader with the lock\n";
-    let record = parse_logs(&vec![("pg1.log".into(), paused.into()), ("pg2.log".into(), next.into())]);
-    assert_eq!(leaders(&record), ["pg1 - - 1797588002.000", "pg2 - 1797588013.000 -"]);
+    let log = parse_logs(&vec![("pg1.log".into(), paused.into()), ("pg2.log".into(), next.into())]);
+    assert_eq!(leaders(&log), ["pg1 - - 1797588002.000", "pg2 - 1797588013.000 -"]);
 }
 
 #[test]
@@ -207,8 +207,8 @@ fn zookeeper_3_4_notifications_are_parsed() {
 /// n4 replaced n2 before n3 failed, so two of the three voters were still up.
 #[test]
 fn removed_member_does_not_count_toward_quorum_loss() {
-    let record = parse_logs(&load_fixture("etcd-member-replaced"));
-    let report = build_report(&record, &find_tenures(&record)).lines.concat();
+    let log = parse_logs(&load_fixture("etcd-member-replaced"));
+    let report = build_report(&log, &find_tenures(&log)).lines.concat();
     assert!(!report.to_lowercase().contains("quorum"), "{report}");
     assert!(report.contains("n2 left at 07:36:40.653; n4 became a voting member at 07:36:46.991"), "{report}");
 }
@@ -222,8 +222,8 @@ fn immediate_restart_still_counts_as_downtime() {
         [8] 2026/12/18 10:01:00.101000 [INF] Starting nats-server\n\
         [8] 2026/12/18 10:01:00.102000 [INF]   Name:     n1\n";
     let next = "[9] 2026/12/18 10:01:00.060000 [INF] Self is new JetStream cluster metadata leader\n";
-    let record = parse_logs(&vec![("n1.log".into(), stopped.into()), ("n2.log".into(), next.into())]);
-    let report = build_report(&record, &find_tenures(&record));
+    let log = parse_logs(&vec![("n1.log".into(), stopped.into()), ("n2.log".into(), next.into())]);
+    let report = build_report(&log, &find_tenures(&log));
     assert!(report.causes[0].ends_with("n1 was shut down. It restarted at 10:01:00.101."), "{:?}", report.causes);
 }
 
@@ -238,24 +238,24 @@ fn log_without_a_server_id_is_matched_by_the_number_in_its_name() {
         )
     };
     let logs = [("zk1.log", vote("01", 2, "LEADING")), ("zk2.log", startup.to_owned())];
-    let record = parse_logs(&logs.map(|(name, text)| (name.to_owned(), text)).into());
-    let members: Vec<&str> = record.members.iter().map(|&id| record.name(id)).collect();
+    let log = parse_logs(&logs.map(|(name, text)| (name.to_owned(), text)).into());
+    let members: Vec<&str> = log.members.iter().map(|&id| log.name(id)).collect();
     assert_eq!(members, ["zk1", "zk2"]);
 }
 
 /// Both logs claim to hold the lease as pod-1.
 #[test]
 fn duplicate_member_names_are_reported() {
-    let log = |second: u32| {
+    let log_text = |second: u32| {
         let held = "INFO leader pod-1 has successfully acquired lease";
         format!("2026-12-18 10:00:0{second},000 {held}\n2026-12-18 10:00:0{},000 {held}\n", second + 5)
     };
-    let record = parse_logs(&vec![("a.log".into(), log(1)), ("b.log".into(), log(2))]);
-    let lines = build_report(&record, &find_tenures(&record)).lines.concat();
+    let log = parse_logs(&vec![("a.log".into(), log_text(1)), ("b.log".into(), log_text(2))]);
+    let lines = build_report(&log, &find_tenures(&log)).lines.concat();
     assert!(lines.contains("The logs a and b both claim to be from pod-1"), "{lines}");
     // Two copies of one log are not a name conflict.
-    let record = parse_logs(&vec![("a.log".into(), log(1)), ("copy.log".into(), log(1))]);
-    assert!(record.duplicate_members.is_empty());
+    let log = parse_logs(&vec![("a.log".into(), log_text(1)), ("copy.log".into(), log_text(1))]);
+    assert!(log.duplicate_members.is_empty());
 }
 
 /// The leader's log is empty. A member that reports losing the leader can't be that leader.

@@ -2,16 +2,15 @@
 
 use crate::observed_runs::load_observed;
 use crate::recorded::parse_logs;
-use conclave_logs::pipeline::{self, LogFile};
-use conclave_logs::replay::observed_run::render_trace;
+use conclave_logs::pipeline::{self, LogFile, render_trace};
 use conclave_logs::replay::{Liveness, ObservedRun};
 use conclave_test_support::run_summary::event_lines;
 use conclave_text::why::Question;
 
 fn parse_trace(lines: &[&str]) -> ObservedRun {
     let text = lines.join("\n");
-    let record = pipeline::parse_logs(&[LogFile { name: "trace.jsonl", bytes: text.as_bytes() }], 0).expect("a trace");
-    ObservedRun::parse(&render_trace(&record)).expect("a run")
+    let log = pipeline::parse_logs(&[LogFile { name: "trace.jsonl", bytes: text.as_bytes() }], 0).expect("a trace");
+    ObservedRun::parse(&render_trace(&log)).expect("a run")
 }
 
 #[test]
@@ -106,15 +105,15 @@ fn two_leaders_in_one_term_violate_election_safety() {
         line(30, 2, leader_fields),
         line(90, 3, leader_fields),
     ];
-    let record = parse_logs(&vec![("mine.jsonl".into(), trace[..4].concat())]);
-    let violations: Vec<String> = ObservedRun::parse(&render_trace(&record))
+    let log = parse_logs(&vec![("mine.jsonl".into(), trace[..4].concat())]);
+    let violations: Vec<String> = ObservedRun::parse(&render_trace(&log))
         .expect("a run")
         .check_invariants()
         .into_iter()
         .flat_map(|invariant| invariant.violation)
         .collect();
     assert_eq!(violations, ["m1 and m2 each became leader in term 3", "m3 voted for m1 and m2 in term 3"]);
-    let run = ObservedRun::parse(&render_trace(&record)).expect("a run");
+    let run = ObservedRun::parse(&render_trace(&log)).expect("a run");
     let explanation = run.explain(Question::Invariant(0), 0);
     assert_eq!(explanation.question, "Why was “Election Safety (at most one leader per term)” violated?");
     let steps: Vec<_> = explanation.steps.iter().map(|step| (step.at, step.text.as_str())).collect();

@@ -1,11 +1,13 @@
 //! Parser for Conclave's own trace format, as printed by `conclave-cli run --events`, `conclave-cli log --events` and
 //! compatible programs.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason};
-use crate::parse::patterns::{field_value, parse_number};
-use crate::parse::registry::{ParseContext, System};
-use crate::split::member_names::MemberId;
+use crate::parse::member_names::MemberId;
+use crate::parse::patterns::parse_number;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
+use crate::strings::field_value;
 use serde_json::{Deserializer, Value};
 
 pub const SYSTEM: System = System {
@@ -82,15 +84,15 @@ fn parse(cx: &mut ParseContext) {
             match role.as_deref() {
                 Some("leader") if field_equals("already", "true", text) => {
                     cx.emit(LogEventKind::ActedAsLeader);
-                    cx.emit(LogEventKind::InTerm { term: term });
+                    cx.emit(LogEventKind::InTerm { term });
                 }
-                Some("leader") => cx.emit(LogEventKind::BecameLeader { term: term, leader_kind, replaces: None }),
-                Some("candidate") => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
+                Some("leader") => cx.emit(LogEventKind::BecameLeader { term, leader_kind, replaces: None }),
+                Some("candidate") => cx.emit(LogEventKind::BecameCandidate { term, pre_vote: false }),
                 _ => {
                     let leader = field_value("follows", text)
                         .filter(|leader| leader != "null")
                         .map(|leader| intern_member(cx, &leader));
-                    cx.emit(LogEventKind::BecameFollower { leader, term: term });
+                    cx.emit(LogEventKind::BecameFollower { leader, term });
                 }
             }
         }
@@ -138,14 +140,14 @@ fn parse_vote(cx: &mut ParseContext, event_name: Option<&str>, writer: MemberId,
     let candidate = intern_member(cx, &peer);
     let pre_vote = field_equals("pre_vote", "true", text);
     match event_name {
-        Some("voted") => cx.emit_for(writer, LogEventKind::Voted { candidate, term: term, pre_vote }),
+        Some("voted") => cx.emit_for(writer, LogEventKind::Voted { candidate, term, pre_vote }),
         Some("refused_vote") => {
             let reason = match field_value("reason", text).as_deref() {
                 Some("has_leader") => RefusalReason::HasLeader,
                 Some("voted_or_behind") => RefusalReason::VotedOrBehind,
                 _ => RefusalReason::Unknown,
             };
-            cx.emit_for(writer, LogEventKind::RefusedVote { candidate, term: term, reason });
+            cx.emit_for(writer, LogEventKind::RefusedVote { candidate, term, reason });
         }
         _ => {}
     }

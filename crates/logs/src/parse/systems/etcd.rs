@@ -1,12 +1,14 @@
 //! Parser for etcd 3.4 and 3.5, in JSON or the older classic format (`2018-03-01 12:00:00.123456 I | raft: ..`).
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::patterns::{contains, field_value, match_pattern, parse_duration, parse_number, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
-use crate::split::member_names::NameOrigin;
+use crate::parse::member_names::NameOrigin;
+use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::strings::{contains, field_value, split_around};
+use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
 pub const SYSTEM: System = System {
@@ -232,7 +234,7 @@ fn parse_refusal(cx: &mut ParseContext, text: &str, kind: &str, from: &str, reas
     let term = text.rsplit_once("at term ").and_then(|(_, term)| parse_number(term.split(':').next()?));
     let candidate = cx.names.intern(from);
     if kind == "MsgVote" || kind == "MsgPreVote" {
-        cx.emit(LogEventKind::RefusedVote { candidate, term: term, reason });
+        cx.emit(LogEventKind::RefusedVote { candidate, term, reason });
     }
 }
 

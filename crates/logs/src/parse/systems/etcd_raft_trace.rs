@@ -1,10 +1,12 @@
 //! Parser for the JSON trace of every step of every node that etcd-io/raft writes with the `with_tla` build tag.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::patterns::{field_value, parse_number, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
+use crate::parse::patterns::parse_number;
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
+use crate::strings::{field_value, split_around};
 
 pub const SYSTEM: System = System {
     id: "etcd-raft-trace",
@@ -35,22 +37,22 @@ fn parse(cx: &mut ParseContext) {
         "InitState" => cx.emit(LogEventKind::Started),
         "BecomeLeader" => {
             cx.source.term = term;
-            cx.emit(LogEventKind::BecameLeader { term: term, leader_kind: LeaderKind::Elected, replaces: None });
+            cx.emit(LogEventKind::BecameLeader { term, leader_kind: LeaderKind::Elected, replaces: None });
         }
         // A leader steps down within its own term only when it loses quorum.
         "BecomeFollower" if cx.source.is_leader && cx.source.term == term => {
             cx.emit(LogEventKind::SteppedDown(StepDownReason::LostQuorum))
         }
-        "BecomeFollower" => cx.emit(LogEventKind::BecameFollower { leader: None, term: term }),
+        "BecomeFollower" => cx.emit(LogEventKind::BecameFollower { leader: None, term }),
         "SendAppendEntriesRequest" => {
             // The node became leader before the first line.
             if !cx.source.has_role {
-                cx.emit(LogEventKind::InTerm { term: term });
+                cx.emit(LogEventKind::InTerm { term });
             }
             cx.emit_leader_activity();
         }
         "ApplyConfChange" if cx.source.is_leader => parse_conf_change(cx, event),
-        "BecomeCandidate" => cx.emit(LogEventKind::BecameCandidate { term: term, pre_vote: false }),
+        "BecomeCandidate" => cx.emit(LogEventKind::BecameCandidate { term, pre_vote: false }),
         "SendRequestVoteResponse" => {
             let Some((_, message)) = event.split_once("\"msg\":") else { return };
             let Some(candidate) = field_value("to", message).map(|to| cx.names.intern(&to)).filter(|&to| to != writer)
@@ -58,8 +60,8 @@ fn parse(cx: &mut ParseContext) {
                 return;
             };
             let response = match message.contains("\"reject\":true") {
-                true => LogEventKind::RefusedVote { candidate, term: term, reason: RefusalReason::Unknown },
-                false => LogEventKind::Voted { candidate, term: term, pre_vote: false },
+                true => LogEventKind::RefusedVote { candidate, term, reason: RefusalReason::Unknown },
+                false => LogEventKind::Voted { candidate, term, pre_vote: false },
             };
             cx.emit(response);
         }

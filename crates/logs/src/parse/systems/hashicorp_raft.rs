@@ -1,14 +1,16 @@
 //! Parser for hashicorp/raft, on its own or in Consul, Nomad and Vault: `[INFO]  agent.server.raft: entering leader
 //! state: ..`.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
-use crate::parse::patterns::{contains, field_value, match_pattern, parse_duration, parse_number, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
-use crate::split::member_names::{MemberId, NameOrigin};
-use crate::split::mixed_files::LeaderHint;
+use crate::parse::member_names::{MemberId, NameOrigin};
+use crate::parse::mixed_files::LeaderHint;
+use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::strings::{contains, field_value, split_around};
+use crate::time::{LogTime, SECOND};
 use serde_json::{Map, Value};
 use std::borrow::Cow;
 

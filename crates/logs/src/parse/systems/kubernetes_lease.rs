@@ -1,12 +1,14 @@
 //! Parser for Kubernetes leader election in the Python client and in client-go, which most controllers use.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
-use crate::parse::patterns::{contains, field_value, match_pattern, parse_duration, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
-use crate::split::member_names::MemberId;
+use crate::parse::member_names::MemberId;
+use crate::parse::patterns::{match_pattern, parse_duration};
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::strings::{contains, field_value, split_around};
+use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
     id: "kubernetes-lease",

@@ -1,13 +1,14 @@
 //! Parser for the meta group leader of NATS JetStream: `[30972] 2026/12/18 23:47:54.924031 [INF] Self is new JetStream
 //! cluster ..`.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, RefusalReason, StepDownReason};
+use crate::parse::member_names::{MemberId, NameOrigin};
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
-use crate::split::member_names::{MemberId, NameOrigin};
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
     id: "nats-jetstream",

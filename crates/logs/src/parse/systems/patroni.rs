@@ -1,13 +1,15 @@
 //! Parser for Patroni and the PostgreSQL server that it manages: `INFO: no action. I am (pg1), the leader with the
 //! lock`.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
-use crate::parse::patterns::{contains, match_pattern, parse_number, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::SimulationProfile;
-use crate::split::member_names::MemberId;
+use crate::parse::member_names::MemberId;
+use crate::parse::patterns::{match_pattern, parse_number};
+use crate::parse::simulation_profiles::SimulationProfile;
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::SECOND;
+use crate::strings::{contains, split_around};
+use crate::time::SECOND;
 
 pub const SYSTEM: System = System {
     id: "patroni",

@@ -1,11 +1,12 @@
 //! Parsing shared by Redis Sentinel and Redis Cluster: `14469:M 18 Dec 2026 23:39:10.022 * MASTER MODE enabled (user
 //! request ..`.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::LogEventKind;
-use crate::parse::patterns::{contains, match_pattern};
-use crate::parse::registry::ParseContext;
-use crate::split::member_names::MemberId;
+use crate::parse::member_names::MemberId;
+use crate::parse::patterns::match_pattern;
 use crate::split::prefixes::LogLine;
+use crate::strings::contains;
 use std::borrow::Cow;
 
 /// The role in a line's tag: `M` (master), `S` (replica), `X` (sentinel) or `C` (child process).

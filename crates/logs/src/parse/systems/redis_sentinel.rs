@@ -4,9 +4,10 @@ use super::redis_common::{
     emit_resync_messages, intern_address, is_role_transition, link_replication_id, parse_common, redis_message,
     role_letter, was_master,
 };
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
 use crate::parse::patterns::{match_pattern, parse_number};
-use crate::parse::registry::{ParseContext, System};
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
 
 pub const SYSTEM: System = System {

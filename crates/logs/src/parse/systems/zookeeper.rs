@@ -1,11 +1,13 @@
 //! Parser for ZooKeeper 3.4 to 3.9: `[myid:2] - INFO  [QuorumPeer[myid=2](plain=..):QuorumPeer@1549] - LEADING`.
 
+use crate::parse::context::ParseContext;
 use crate::parse::event::{LeaderKind, LogEventKind, StepDownReason};
-use crate::parse::patterns::{contains, match_pattern, parse_duration, parse_number, split_around};
-use crate::parse::registry::{ParseContext, System};
-use crate::replay::to_scenario::{DurableState, SimulationProfile};
+use crate::parse::patterns::{match_pattern, parse_duration, parse_number};
+use crate::parse::simulation_profiles::{DurableState, SimulationProfile};
+use crate::parse::system::System;
 use crate::split::prefixes::LogLine;
-use crate::split::timestamp::{LogTime, SECOND};
+use crate::strings::{contains, split_around};
+use crate::time::{LogTime, SECOND};
 
 pub const SYSTEM: System = System {
     id: "zookeeper",

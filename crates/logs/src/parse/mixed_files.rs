@@ -1,7 +1,7 @@
 //! Attributes lines to members when several write to one file without a distinguishing prefix.
 
 use super::member_names::{MemberId, MemberNames};
-use super::timestamp::LogTime;
+use crate::time::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The clues that a line gives about its writer.

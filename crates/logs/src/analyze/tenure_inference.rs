@@ -4,53 +4,15 @@ use super::cluster_log::{ClusterLog, ContactLoss, SLACK};
 use super::leadership_claims::{Claim, add_peer_reports, infer_terms, own_claims, start_at_monitoring};
 use super::outages::startup_time;
 use super::successors::Successors;
-use crate::parse::event::{LeaderKind, LogEvent, LogEventKind, StepDownReason};
-use crate::split::member_names::MemberId;
-use crate::split::timestamp::{LogTime, SECOND};
+use super::tenure::{TRANSITION_WINDOW, Tenure, TenureEnd};
+use crate::parse::event::{LeaderKind, LogEvent, LogEventKind};
+use crate::parse::member_names::MemberId;
+use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A handover or election completes within this time or not at all.
-pub const TRANSITION_WINDOW: LogTime = 30 * SECOND;
 /// Shorter unelected tenures are dropped. They come from a server that starts or resumes and then learns of the new
 /// leader.
 const MIN_TENURE: LogTime = SECOND / 7;
-
-#[derive(Clone, Debug)]
-pub struct Tenure {
-    pub leader: MemberId,
-    pub term: Option<u64>,
-    /// `None` if the tenure began before the first line.
-    pub from: Option<LogTime>,
-    /// `None` if the tenure lasts to the end of the logs.
-    pub until: Option<LogTime>,
-    pub leader_kind: LeaderKind,
-    /// Only the peers' logs show this tenure.
-    pub reported_by_peers: bool,
-    /// An operator or the previous leader requested the handover.
-    pub planned: bool,
-    /// A stale leader resumed after a pause and still considers itself the leader.
-    pub resumed: bool,
-    pub end: Option<TenureEnd>,
-    /// The previous leader of the same shard.
-    pub replaces: Option<MemberId>,
-}
-
-/// How a tenure ended according to the leader's own log.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TenureEnd {
-    SteppedDown(StepDownReason),
-    Followed,
-    Restarted,
-    /// The leader logged nothing, but its peers lost it.
-    Lost,
-}
-
-impl Tenure {
-    /// Whether the tenure began with an unplanned election that the logs cover.
-    pub fn is_elected(&self) -> bool {
-        self.from.is_some() && self.leader_kind != LeaderKind::Configured && !self.planned && !self.resumed
-    }
-}
 
 /// All tenures in time order.
 pub fn find_tenures(log: &ClusterLog) -> Vec<Tenure> {
@@ -249,58 +211,4 @@ fn gone_since(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
     let is_lost = !gave_up.is_empty() && was_closed || is_majority(&gave_up) || is_majority(&disconnected);
     let keeps_logging = log.line_after(leader, since + SECOND).is_some();
     (is_lost && !keeps_logging).then_some(since)
-}
-
-/// The total time without a leader between the first leader and the last line, summed over shards in sharded systems.
-pub fn leaderless_time(log: &ClusterLog, tenures: &[Tenure]) -> LogTime {
-    if log.system.is_sharded {
-        return leaderless_shard_time(tenures);
-    }
-    // The first leader may have been lost before the first line.
-    let mut covered = match tenures.first() {
-        Some(Tenure { from: Some(from), .. }) => *from,
-        Some(Tenure { until: Some(until), .. }) => log.first.min(*until),
-        _ => log.first,
-    };
-    let mut last = tenures.first();
-    let mut total = 0;
-    for tenure in tenures {
-        let from = tenure.from.unwrap_or(covered);
-        if from > covered && last.is_some_and(|last| is_gap_observed(log, last, covered, from)) {
-            total += from - covered;
-        }
-        let until = tenure.until.unwrap_or(log.last);
-        if until >= covered {
-            (covered, last) = (until, Some(tenure));
-        }
-    }
-    match last.is_some_and(|last| is_gap_observed(log, last, covered, log.last)) {
-        true => total + (log.last - covered).max(0),
-        false => total,
-    }
-}
-
-fn leaderless_shard_time(tenures: &[Tenure]) -> LogTime {
-    let mut ends: BTreeMap<MemberId, LogTime> = BTreeMap::new();
-    let mut total = 0;
-    for simultaneous in tenures.chunk_by(|one, other| one.from == other.from) {
-        for next in simultaneous {
-            let before = [next.replaces, Some(next.leader)].into_iter().flatten();
-            let before = before.filter_map(|leader| ends.get(&leader)).max();
-            total += next.from.zip(before).map_or(0, |(from, before)| (from - before).max(0));
-        }
-        for tenure in simultaneous {
-            if let Some(until) = tenure.until {
-                let end = ends.entry(tenure.leader).or_insert(until);
-                *end = until.max(*end);
-            }
-        }
-    }
-    total
-}
-
-/// Whether the logs cover the gap after a tenure. A stopped leader's own log does not.
-pub fn is_gap_observed(log: &ClusterLog, tenure: &Tenure, from: LogTime, until: LogTime) -> bool {
-    let keeps_logging = !matches!(tenure.end, Some(TenureEnd::Restarted | TenureEnd::Lost));
-    keeps_logging || log.is_witnessed(tenure.leader, from, until)
 }

@@ -1,0 +1,165 @@
+//! The interface through which a system's parser reads a line and emits events.
+
+use super::event::{LogEvent, LogEventKind};
+use super::member_names::{MemberId, MemberNames, NameOrigin};
+use super::mixed_files::LeaderHint;
+use super::source::LogSource;
+use crate::split::prefixes::LogLine;
+use crate::time::{LogTime, SECOND};
+
+/// Fatal errors tend to repeat, so only one is emitted within this time.
+const FATAL_REPEAT_WINDOW: LogTime = 5 * SECOND;
+
+/// The current line and the state that a system's parser updates.
+pub struct ParseContext<'a> {
+    pub at: LogTime,
+    pub line: LogLine<'a>,
+    pub source_index: usize,
+    pub source: &'a mut LogSource,
+    pub names: &'a mut MemberNames,
+    pub events: &'a mut Vec<LogEvent>,
+    /// The line names its writer.
+    pub names_writer: bool,
+    /// The line's writer differs from the previous line's.
+    pub is_other_writer: bool,
+    /// What the line says about leadership, for attributing lines in mixed files.
+    pub leader_hint: Option<LeaderHint>,
+}
+
+impl ParseContext<'_> {
+    /// Records that the member with this id wrote the line.
+    pub fn set_writer(&mut self, id: &str) -> MemberId {
+        let id = self.names.intern(id);
+        self.set_writer_id(id);
+        id
+    }
+
+    pub fn set_writer_id(&mut self, id: MemberId) {
+        self.names_writer = true;
+        if self.source.writer != id {
+            self.source.writer = id;
+            self.source.writers.insert(id);
+        }
+    }
+
+    /// The id of the member with this human-readable name.
+    pub fn named_member(&mut self, name: &str) -> MemberId {
+        let id = self.names.intern(name);
+        self.names.set_name(id, NameOrigin::Stated, name);
+        id
+    }
+
+    /// Whether the line may come from a member other than the one named last.
+    fn is_writer_uncertain(&self) -> bool {
+        self.source.is_mixed && !self.names_writer
+    }
+
+    /// Records that the writer mentions `id` as a peer.
+    pub fn add_peer(&mut self, id: MemberId) {
+        self.source.peers.insert(id);
+    }
+
+    /// Records a name that the log states for its writer.
+    pub fn set_writer_name(&mut self, name: &str) {
+        if !self.is_writer_uncertain() {
+            self.names.set_name(self.source.writer, NameOrigin::Stated, name);
+        }
+    }
+
+    /// Emits an event about the line's writer.
+    pub fn emit(&mut self, kind: LogEventKind) {
+        self.emit_for(self.source.writer, kind);
+    }
+
+    pub fn emit_for(&mut self, member: MemberId, kind: LogEventKind) {
+        let is_writer_independent = matches!(
+            kind,
+            LogEventKind::SawLeader { .. }
+                | LogEventKind::LostLeader { .. }
+                | LogEventKind::LostPeer { .. }
+                | LogEventKind::Handover { .. }
+                | LogEventKind::StoreFailed
+                | LogEventKind::Joined { .. }
+                | LogEventKind::Left
+                | LogEventKind::InTerm { .. }
+        );
+        if self.is_writer_uncertain() && member == self.source.writer && !is_writer_independent {
+            return;
+        }
+        self.source.has_start |= kind == LogEventKind::Started;
+        self.source.is_caught_up &= kind != LogEventKind::Started;
+        match kind {
+            LogEventKind::BecameLeader { .. } => {
+                (self.source.is_leader, self.source.has_role, self.source.store_failed) = (true, true, false)
+            }
+            LogEventKind::Started
+            | LogEventKind::BecameFollower { .. }
+            | LogEventKind::SteppedDown(_)
+            | LogEventKind::BecameCandidate { .. } => {
+                (self.source.is_leader, self.source.has_role) = (false, true);
+            }
+            LogEventKind::SawLeader { leader, .. } if leader != member => self.source.has_role = true,
+            LogEventKind::ActedAsLeader => self.source.store_failed = false,
+            LogEventKind::StoreFailed => self.source.store_failed = true,
+            _ => {}
+        }
+        self.events.push(LogEvent { at: self.at, source: self.source_index, member, kind });
+    }
+
+    /// Emits an event that happened `age` before the line.
+    pub fn emit_earlier(&mut self, age: LogTime, kind: LogEventKind) {
+        if kind == LogEventKind::ActedAsLeader && self.is_writer_uncertain() {
+            return;
+        }
+        let member = self.source.writer;
+        self.events.push(LogEvent { at: self.at.saturating_sub(age), source: self.source_index, member, kind });
+    }
+
+    /// Emits `ActedAsLeader` unless the writer is known not to lead. A former leader may log such lines for a moment.
+    pub fn emit_leader_activity(&mut self) {
+        if self.source.is_leader || !self.source.has_role {
+            (self.source.is_leader, self.source.has_role) = (true, true);
+            self.emit(LogEventKind::ActedAsLeader);
+        }
+    }
+
+    /// Emits `FatalError` unless it repeats a recent one.
+    pub fn emit_fatal_error(&mut self, disk_full: bool) {
+        let is_repeat = |&(at, was_disk_full): &(LogTime, bool)| {
+            self.at < at + FATAL_REPEAT_WINDOW && (was_disk_full || !disk_full)
+        };
+        if !self.source.last_fatal_error.as_ref().is_some_and(is_repeat) {
+            self.source.last_fatal_error = Some((self.at, disk_full));
+            self.emit(LogEventKind::FatalError { disk_full });
+        }
+    }
+
+    /// Whether the timestamp has the subsecond precision needed to compare clocks.
+    pub fn has_precise_time(&self) -> bool {
+        self.line.at.is_some_and(|at| at % SECOND != 0)
+    }
+
+    /// Records a sent message for skew detection. `message` must match what the receiver logs.
+    pub fn emit_sent(&mut self, message: &[&str]) {
+        if self.has_precise_time() {
+            self.emit(LogEventKind::Sent(message_digest(message)));
+        }
+    }
+
+    pub fn emit_received(&mut self, from: &str, message: &[&str]) {
+        let from = self.names.intern(from);
+        self.emit_received_from(from, message);
+    }
+
+    pub fn emit_received_from(&mut self, from: MemberId, message: &[&str]) {
+        if self.has_precise_time() {
+            self.emit(LogEventKind::Received { from, message: message_digest(message) });
+        }
+    }
+}
+
+/// A stable hash of a message (FNV-1a).
+fn message_digest(parts: &[&str]) -> u64 {
+    let bytes = parts.iter().flat_map(|part| part.bytes().chain([0]));
+    bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+}

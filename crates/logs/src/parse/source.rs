@@ -1,0 +1,136 @@
+//! The log of one process.
+
+use super::member_names::{MemberId, MemberNames};
+use crate::time::LogTime;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The log of one process, and the parser state carried between its lines.
+pub struct LogSource {
+    /// A placeholder id for the writer until it is identified.
+    pub owner: MemberId,
+    /// The writer of the latest line.
+    pub writer: MemberId,
+    pub writers: BTreeSet<MemberId>,
+    /// The index of the file that contains this source.
+    pub file: usize,
+    /// The name of the file, pod or container.
+    pub label: String,
+    /// The host and program, if several write to one file.
+    pub process: Option<(String, String)>,
+    pub port: Option<String>,
+    /// The address from which the process responds to peers.
+    pub address: Option<String>,
+    /// Several members share this source, so a line that does not name its writer may be another member's.
+    pub is_mixed: bool,
+    /// Holds the lines of a mixed file before the first one that names its writer.
+    pub is_unattributed: bool,
+    /// Holds only the leader-only lines of one election's winner in a mixed file.
+    pub is_leader_only: bool,
+    /// The members that this source mentions as peers.
+    pub peers: BTreeSet<MemberId>,
+    /// No single member could have written all of the lines.
+    pub is_inconsistent: bool,
+    /// The state that the process entered last, in the log's own words.
+    pub state: &'static str,
+    /// The time and writer of each line, in file order.
+    pub lines: Vec<(LogTime, MemberId)>,
+    /// Where timestamps jump backward, as (event index, line index).
+    pub backward_jumps: Vec<(usize, usize)>,
+    /// Gaps of more than a second, as (event index, line index).
+    pub silences: Vec<(usize, usize)>,
+    /// The PID of the latest line. `process_starts` has the time and writer of each PID change.
+    pub pid: Option<u32>,
+    pub process_starts: Vec<(LogTime, MemberId)>,
+    pub term: Option<u64>,
+    pub is_leader: bool,
+    /// The member's role is known.
+    pub has_role: bool,
+    /// The log includes a process start.
+    pub has_start: bool,
+    pub store_failed: bool,
+    /// The time of the last fatal error, and whether the disk was full.
+    pub last_fatal_error: Option<(LogTime, bool)>,
+    /// The node loaded a cluster configuration from an earlier run.
+    pub is_configured: bool,
+    pub leader: Option<MemberId>,
+    /// A peer that a later line refers to, usually the last one to request a vote.
+    pub pending_peer: Option<MemberId>,
+    /// The replication offset of the pending partial resync.
+    pub resync_offset: String,
+    pub has_followers: bool,
+    /// The numeric ids of the current voters.
+    pub voters: BTreeSet<u64>,
+    /// Startup is complete, so the member is no longer replaying its history.
+    pub is_caught_up: bool,
+    /// Every process start has its own line in the log.
+    pub logs_starts: bool,
+    /// When the member became a follower, if its role was unknown until then.
+    pub first_follower_at: Option<LogTime>,
+    /// The election timeout or lease duration, if the log states it.
+    pub timeout: Option<LogTime>,
+    /// A timeout rather than a handover triggered the election, or the member just lost its leader.
+    pub timed_out: bool,
+    /// When a connection closed whose peer has not been named yet.
+    pub disconnected_at: Option<LogTime>,
+    /// Maps connection ids to peers.
+    pub connections: BTreeMap<String, MemberId>,
+    /// When each peer was given up on and, for a former leader, when it was rediscovered as a follower.
+    pub lost_peers: BTreeMap<MemberId, (LogTime, Option<LogTime>)>,
+}
+
+impl LogSource {
+    pub fn new(owner: MemberId, file: usize, label: &str) -> LogSource {
+        LogSource {
+            owner,
+            file,
+            process: None,
+            writer: owner,
+            writers: BTreeSet::new(),
+            label: label.into(),
+            port: None,
+            address: None,
+            is_mixed: false,
+            is_unattributed: false,
+            is_leader_only: false,
+            peers: BTreeSet::new(),
+            is_inconsistent: false,
+            state: "",
+            lines: Vec::new(),
+            backward_jumps: Vec::new(),
+            silences: Vec::new(),
+            pid: None,
+            process_starts: Vec::new(),
+            term: None,
+            is_leader: false,
+            has_role: false,
+            has_start: false,
+            store_failed: false,
+            last_fatal_error: None,
+            is_configured: false,
+            leader: None,
+            pending_peer: None,
+            resync_offset: String::new(),
+            has_followers: false,
+            voters: BTreeSet::new(),
+            is_caught_up: true,
+            logs_starts: false,
+            first_follower_at: None,
+            timeout: None,
+            timed_out: false,
+            disconnected_at: None,
+            connections: BTreeMap::new(),
+            lost_peers: BTreeMap::new(),
+        }
+    }
+
+    /// Whether other members' lines may be interleaved with this source's.
+    pub fn is_interleaved(&self) -> bool {
+        self.is_mixed || self.is_leader_only
+    }
+
+    /// True if the lines are inconsistent or name a writer as its own peer.
+    pub fn has_several_writers(&self, names: &MemberNames) -> bool {
+        let peers: BTreeSet<MemberId> = self.peers.iter().map(|&id| names.resolve(id)).collect();
+        self.is_inconsistent || self.writers.iter().any(|&id| peers.contains(&names.resolve(id)))
+    }
+}

@@ -1,0 +1,29 @@
+//! What the pipeline needs to know about a supported system. Each file in `systems` defines one.
+
+use super::context::ParseContext;
+use super::simulation_profiles::SimulationProfile;
+use crate::split::prefixes::LogLine;
+
+/// A system whose logs can be parsed.
+pub struct System {
+    pub id: &'static str,
+    /// How strongly a line indicates this system. 0 means no match.
+    pub score: fn(&LogLine) -> u32,
+    pub parse: fn(&mut ParseContext),
+    /// The text that precedes the version number in startup lines.
+    pub version_prefixes: &'static [&'static str],
+    /// Each shard has its own leader.
+    pub is_sharded: bool,
+    /// Some members only elect the leader and never lead themselves.
+    pub has_sentinels: bool,
+    /// A leader needs a majority of all members.
+    pub uses_quorum: bool,
+    /// Each leader has a higher term than the previous one.
+    pub uses_terms: bool,
+    /// The holder of a lock or lease is the leader.
+    pub uses_lock: bool,
+    /// Nothing needs to be inferred, because every tenure ends with an explicit event.
+    pub is_complete: bool,
+    /// How to simulate the system, if any algorithm fits.
+    pub simulation: Option<SimulationProfile>,
+}

@@ -1,0 +1,21 @@
+//! Reports how much of the input has been processed.
+
+const STEP_BYTES: usize = 1 << 18;
+
+pub struct Progress<'a> {
+    pub bytes_read: usize,
+    pub total_bytes: usize,
+    /// Called with `bytes_read` and `total_bytes`, once per `STEP_BYTES`.
+    pub on_progress: &'a mut dyn FnMut(usize, usize),
+}
+
+impl Progress<'_> {
+    /// Counts a line and its terminator as read.
+    pub fn count_line(&mut self, line: &[u8]) {
+        let before = self.bytes_read / STEP_BYTES;
+        self.bytes_read += line.len() + 1;
+        if self.bytes_read / STEP_BYTES > before {
+            (self.on_progress)(self.bytes_read, self.total_bytes);
+        }
+    }
+}

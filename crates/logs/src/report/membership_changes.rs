@@ -1,0 +1,36 @@
+//! Describes which members joined or left the cluster.
+
+use super::reporter::Reporter;
+use crate::parse::event::{LogEvent, LogEventKind};
+use crate::parse::member_names::MemberId;
+use conclave_text::messages::log_report;
+use conclave_text::t;
+use std::collections::BTreeMap;
+
+/// The report lists only each member's last change, for at most this many members.
+const MAX_REPORTED_CHANGES: usize = 7;
+
+impl Reporter<'_> {
+    pub fn describe_membership_changes(&self) -> Option<String> {
+        let mut last: BTreeMap<MemberId, &LogEvent> = BTreeMap::new();
+        for event in &self.log.events {
+            // Every member logs the same change, so keep only the first report.
+            if matches!(event.kind, LogEventKind::Joined { .. } | LogEventKind::Left)
+                && last.get(&event.member).is_none_or(|last| last.kind != event.kind)
+            {
+                last.insert(event.member, event);
+            }
+        }
+        let mut last: Vec<&LogEvent> = last.into_values().collect();
+        last.sort_by_key(|event| event.at);
+        let describe = |event: &&LogEvent| {
+            let (member, at) = (self.name(event.member), self.format_time(event.at));
+            match event.kind {
+                LogEventKind::Joined { is_voter: true } => t!("report-membership-voter", who = member, at),
+                LogEventKind::Joined { .. } => t!("report-membership-learner", who = member, at),
+                _ => t!("report-membership-left", who = member, at),
+            }
+        };
+        log_report::members_changed(&last.iter().take(MAX_REPORTED_CHANGES).map(describe).collect::<Vec<String>>())
+    }
+}

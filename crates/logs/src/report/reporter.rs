@@ -1,0 +1,46 @@
+//! The findings that the report's sentences draw on, and the formatting that they share.
+
+use super::time_format::{format_clock, format_date, same_day};
+use crate::analyze::cluster_log::ClusterLog;
+use crate::analyze::leaderless::{Gap, next_tenure};
+use crate::analyze::outages::Outage;
+use crate::analyze::tenure::Tenure;
+use crate::parse::member_names::MemberId;
+use crate::time::LogTime;
+use conclave_text::messages::log_report;
+use std::collections::BTreeMap;
+
+pub struct Reporter<'a> {
+    pub log: &'a ClusterLog,
+    pub tenures: &'a [Tenure],
+    pub outages: Vec<Outage>,
+    /// The leaderless gap after each tenure, if any.
+    pub gaps: Vec<Option<Gap>>,
+    /// The sentence that explains each gap, if any.
+    pub gap_sentences: Vec<Option<String>>,
+    /// Maps the end of each gap to the index of the tenure before it.
+    pub tenure_by_gap_end: BTreeMap<LogTime, usize>,
+    pub vocab: log_report::Vocabulary,
+}
+
+impl Reporter<'_> {
+    pub fn name(&self, id: MemberId) -> &str {
+        self.log.name(id)
+    }
+
+    pub fn names(&self, ids: &[MemberId]) -> Vec<&str> {
+        ids.iter().map(|&id| self.name(id)).collect()
+    }
+
+    /// Formats a time as `23:35:45.119`, adding the date if the logs span several days.
+    pub fn format_time(&self, at: LogTime) -> String {
+        match same_day(self.log.first, self.log.last) {
+            true => format_clock(at),
+            false => format!("{}, {}", format_date(at), format_clock(at)),
+        }
+    }
+
+    pub fn successor(&self, index: usize) -> Option<&Tenure> {
+        next_tenure(self.log, self.tenures, index)
+    }
+}
