@@ -3,9 +3,10 @@
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::{END_OF_TIME, Micros};
+use conclave_formats::document::DocumentError;
 use conclave_formats::report::event_log::{export_json_lines, replay_to};
 use conclave_formats::report::run_summary::RunSummary;
-use conclave_formats::run_source::RunSource;
+use conclave_formats::run_source::{RunSource, RunSourceError};
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_render::export::snapshot::export_snapshot;
 use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
@@ -24,8 +25,25 @@ pub struct Run {
 }
 
 /// The input does not describe a valid run. Displays one line per problem.
+///
+/// ```
+/// let error = conclave::Run::read("algorithm: raft\nnodes: many\nseeed: 7").unwrap_err();
+/// assert_eq!((error.line(), error.path()), (Some(2), Some("nodes")));
+///
+/// let typo = &error.problems()[1];
+/// assert_eq!((typo.line(), typo.path()), (Some(3), Some("seeed")));
+/// println!("{}", typo.message());
+/// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Error(Vec<String>);
+pub struct Error(Vec<Problem>);
+
+/// One problem in the input. Displays the message together with its field path and line, if it has them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Problem {
+    line: Option<u32>,
+    path: String,
+    message: String,
+}
 
 impl Run {
     /// Parses the text of a scenario file (not its path), a link, a URL of the web app, or the name of a built-in scenario
@@ -36,7 +54,7 @@ impl Run {
     /// # Errors
     /// The text is in none of these formats, or the scenario is invalid.
     pub fn read(text: &str) -> Result<Run, Error> {
-        let source = RunSource::parse(text).map_err(Error)?;
+        let source = RunSource::parse(text).map_err(Error::new)?;
         let recording = source.recordings[0].clone();
         Ok(Run { until: source.end_moment(&recording), url: source.url, recording })
     }
@@ -74,18 +92,72 @@ impl Run {
     pub fn picture(&self) -> String {
         let simulation =
             replay_to(&self.recording, self.until, conclave_engine::sim::history::DEFAULT_CAPACITY).expect(CHECKED);
-        let origin = ExportContext::new(&self.recording, &self.url, BUNDLED_STYLESHEETS, Theme::Auto);
-        export_snapshot(simulation.as_ref(), &origin)
+        let context = ExportContext::new(&self.recording, &self.url, BUNDLED_STYLESHEETS, Theme::Auto);
+        export_snapshot(simulation.as_ref(), &context)
     }
 }
 
 /// Parsing already opened the scenario once, so opening it again cannot fail.
 const CHECKED: &str = "the scenario was validated during parsing";
 
+impl Error {
+    /// The problems in the input, ordered by line. There is always at least one.
+    pub fn problems(&self) -> &[Problem] {
+        &self.0
+    }
+
+    /// The [line](Problem::line) of the first problem.
+    pub fn line(&self) -> Option<u32> {
+        self.0.first()?.line()
+    }
+
+    /// The [field path](Problem::path) of the first problem.
+    pub fn path(&self) -> Option<&str> {
+        self.0.first()?.path()
+    }
+
+    // Not a `From` impl, which would expose an internal type in the public API.
+    fn new(error: RunSourceError) -> Error {
+        let in_document = |DocumentError { line, path, message }| Problem { line: Some(line), path, message };
+        let in_url = |message| Problem { line: None, path: String::new(), message };
+        Error(match error {
+            RunSourceError::Document(errors) => errors.into_iter().map(in_document).collect(),
+            other => other.messages().into_iter().map(in_url).collect(),
+        })
+    }
+}
+
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.join("\n"))
+        f.write_str(&self.0.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n"))
     }
 }
 
 impl std::error::Error for Error {}
+
+impl Problem {
+    /// The line of the input, starting at 1. `None` for a problem in a link or URL.
+    pub fn line(&self) -> Option<u32> {
+        self.line
+    }
+
+    /// The path of the invalid field, such as `script[0].at`. `None` if the problem concerns no particular field, as
+    /// with a syntax error or a URL.
+    pub fn path(&self) -> Option<&str> {
+        (!self.path.is_empty()).then_some(&self.path)
+    }
+
+    /// What is wrong, without the line and field path. The wording may change between releases.
+    pub fn message(&self) -> &str {
+        &self.message
+    }
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.clone() {
+            Problem { line: Some(line), path, message } => DocumentError { line, path, message }.fmt(f),
+            Problem { message, .. } => f.write_str(&message),
+        }
+    }
+}

@@ -1,10 +1,10 @@
 //! `conclave-cli check`: validates files and reports each problem with its location.
 
-use crate::input::{ReadError, format_problem, format_warning, read_text, report_errors};
+use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::print_stderr;
 use conclave_formats::document::DocumentError;
 use conclave_formats::run_source::RunSource;
-use conclave_learn::validate::validate as check_document;
+use conclave_learn::validate::validate;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -26,15 +26,11 @@ pub fn check(args: &CheckArgs) -> ExitCode {
 }
 
 fn check_file(file: &str) -> Result<Vec<DocumentError>, Vec<DocumentError>> {
-    let file_error = |message: String| DocumentError { line: 1, path: String::new(), message };
-    let text = read_text(file).map_err(|error| match error {
-        ReadError::Io(error) => vec![file_error(error.to_string())],
-        ReadError::Content(problem) => vec![problem],
-    })?;
+    let text = read_text(file).map_err(|error| vec![error.into()])?;
     if RunSource::is_reference(&text) {
         return RunSource::parse(&text)
             .map(|_| Vec::new())
-            .map_err(|problems| problems.into_iter().map(file_error).collect());
+            .map_err(|error| error.messages().iter().map(|message| DocumentError::at_line(1, message)).collect());
     }
-    check_document(&text).map(|(_, warnings)| warnings)
+    validate(&text).map(|(_, warnings)| warnings)
 }

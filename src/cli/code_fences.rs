@@ -34,7 +34,7 @@ pub fn find_code_blocks<'a>(markdown: &'a str, language: &str) -> Vec<CodeBlock<
             text.push('\n');
         }
         if block_language == language {
-            blocks.push(CodeBlock { first_line, line_count: line_count, prefix, text });
+            blocks.push(CodeBlock { first_line, line_count, prefix, text });
         }
     }
     blocks

@@ -17,6 +17,7 @@ use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
 use conclave_render::export::svg_document::ExportContext;
 use conclave_render::export::transcript::export_transcript;
 use conclave_render::theme::Theme;
+use std::error::Error;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -70,14 +71,18 @@ pub struct ExportArgs {
     output: Option<String>,
 }
 
-fn parse_theme(name: &str) -> Result<Theme, String> {
-    Theme::from_name(name).ok_or_else(|| "expected auto, light or dark".to_owned())
+#[derive(Debug, thiserror::Error)]
+#[error("expected auto, light or dark")]
+struct ThemeError;
+
+fn parse_theme(name: &str) -> Result<Theme, ThemeError> {
+    Theme::from_name(name).ok_or(ThemeError)
 }
 
 pub fn export(args: &ExportArgs) -> ExitCode {
     let text = match render(args) {
         Ok(text) => text,
-        Err(problems) => return report_errors(&problems),
+        Err(error) => return report_errors(&[error]),
     };
     let Some(file) = &args.output else { return print_text(&text) };
     match std::fs::write(file, text) {
@@ -89,7 +94,7 @@ pub fn export(args: &ExportArgs) -> ExitCode {
     }
 }
 
-fn render(args: &ExportArgs) -> Result<String, Vec<String>> {
+fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     let source = load_source(&args.run)?;
     // For a comparison link, export the first run.
     let recording = &source.recordings[0];
@@ -99,13 +104,11 @@ fn render(args: &ExportArgs) -> Result<String, Vec<String>> {
         None => source.absolute_url(base),
     };
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
-    let format = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
-    let origin =
-        ExportContext { image_size: format, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
-    let single_error = |problem: String| vec![problem];
-    let player = source.player_at(recording, args.at).map_err(single_error)?;
+    let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
+    let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
+    let player = source.player_at(recording, args.at)?;
     if args.svg {
-        return Ok(export_snapshot(player.sim(), &origin));
+        return Ok(export_snapshot(player.sim(), &context));
     }
     let (span, has_default_start) = match (args.from, args.to, source.view.stop) {
         // The range that an embed with this URL plays.
@@ -121,11 +124,11 @@ fn render(args: &ExportArgs) -> Result<String, Vec<String>> {
         ExportArgs { transcript: true, .. } => export_transcript,
         _ => export_mermaid,
     };
-    match renderer(recording, span, &origin) {
-        Err(problem) if has_default_start => shorter_spans(span)
-            .find_map(|span| renderer(recording, span, &origin).ok())
-            .ok_or_else(|| single_error(problem)),
-        result => result.map_err(single_error),
+    match renderer(recording, span, &context) {
+        Err(error) if has_default_start => {
+            Ok(shorter_spans(span).find_map(|span| renderer(recording, span, &context).ok()).ok_or(error)?)
+        }
+        result => Ok(result?),
     }
 }
 

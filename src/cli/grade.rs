@@ -1,8 +1,8 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
-use crate::input::{read_bytes, read_text, report_errors};
+use crate::input::{FileError, read_bytes, read_text, report_errors};
 use crate::output::{exit_code, print_stderr, print_text};
-use crate::submissions::{Submission, parse_submissions};
+use crate::submissions::{Submission, TableError, parse_submissions};
 use conclave_engine::playback::recording::Recording;
 use conclave_learn::exercise::parse::parse_exercise;
 use conclave_learn::exercise::{Exercise, submission};
@@ -21,18 +21,16 @@ pub struct GradeArgs {
 
 pub fn grade(args: &GradeArgs) -> ExitCode {
     let GradeArgs { exercise: file, answers } = args;
-    let exercise = match read_text(file)
-        .map_err(|error| vec![error.to_string()])
-        .and_then(|text| parse_exercise(&text).map_err(|problems| problems.iter().map(ToString::to_string).collect()))
-    {
-        Ok(exercise) => exercise,
-        Err(problems) => {
-            return report_errors(&problems.iter().map(|problem| format!("{file}: {problem}")).collect::<Vec<_>>());
+    let exercise = match read_text(file).map(|text| parse_exercise(&text)) {
+        Ok(Ok(exercise)) => exercise,
+        Ok(Err(errors)) => {
+            return report_errors(&errors.iter().map(|error| FileError::new(file, error)).collect::<Vec<_>>());
         }
+        Err(error) => return report_errors(&[FileError::new(file, error)]),
     };
-    let table = match read_bytes(answers).and_then(parse_submissions) {
+    let table = match read_bytes(answers).map_err(TableError::Io).and_then(parse_submissions) {
         Ok(table) => table,
-        Err(problem) => return report_errors(&[format!("{answers}: {problem}")]),
+        Err(error) => return report_errors(&[FileError::new(answers, error)]),
     };
     for problem in &table.warnings {
         print_stderr(format_args!("{answers}: {problem}"));
@@ -62,7 +60,7 @@ fn grade_to_csv(exercise: &Exercise, submissions: &[Submission]) -> io::Result<V
                 }
                 (result.faults.to_string(), result.failure, same_as.unwrap_or_default())
             }
-            Err(problem) => (String::new(), Some(problem), String::new()),
+            Err(error) => (String::new(), Some(error.to_string()), String::new()),
         };
         let solved = if problem.is_none() { "yes" } else { "no" };
         out.write_record([

@@ -1,7 +1,7 @@
 //! `conclave-cli html`: prints HTML that embeds a scenario, with an image and text as a fallback for readers without
 //! JavaScript.
 
-use crate::input::{ReadError, format_problem, format_warning, read_text, report_errors};
+use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::{print_stderr, print_text};
 use conclave_formats::document::DocumentError;
 use conclave_formats::document::warnings::validate_scenario;
@@ -26,10 +26,7 @@ pub struct HtmlArgs {
 
 pub fn html(args: &HtmlArgs) -> ExitCode {
     let name = args.name.as_ref().unwrap_or(&args.file);
-    let text = read_text(&args.file).map_err(|error| match error {
-        ReadError::Io(error) => vec![file_error(error.to_string())],
-        ReadError::Content(problem) => vec![problem],
-    });
+    let text = read_text(&args.file).map_err(|error| vec![error.into()]);
     match text.and_then(|text| embed_html(&text, name, args.above, &args.site)) {
         Ok(html) => print_text(format!("{html}\n")),
         Err(problems) => {
@@ -39,14 +36,10 @@ pub fn html(args: &HtmlArgs) -> ExitCode {
     }
 }
 
-fn file_error(message: String) -> DocumentError {
-    DocumentError { line: 1, path: String::new(), message }
-}
-
 /// Builds the embed HTML for a scenario that starts `line_offset` lines into `file`. Prints warnings to standard error.
 pub fn embed_html(text: &str, file: &str, line_offset: u32, site: &str) -> Result<String, Vec<DocumentError>> {
     let (recording, warnings) = validate_scenario(text)?;
     warnings.iter().for_each(|problem| print_stderr(format_warning(file, line_offset, problem)));
     element_with_fallback(&RunSource::from_recording(recording), site, text)
-        .map_err(|message| vec![file_error(message)])
+        .map_err(|error| vec![DocumentError::at_line(1, error)])
 }

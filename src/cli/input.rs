@@ -5,6 +5,7 @@ use conclave_formats::document::DocumentError;
 use conclave_formats::syntax::encoding_and_file_type;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_text::t;
+use std::fmt::Display;
 use std::fs::File;
 use std::io;
 use std::io::Read;
@@ -27,10 +28,10 @@ fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
 pub fn read_text(file: &str) -> Result<String, ReadError> {
     // Allow for UTF-16, which takes two bytes per character plus a byte order mark.
     let limit = 2 * MAX_INPUT_BYTES + 2;
-    let mut bytes = read_up_to(file, limit as u64 + 1).map_err(ReadError::Io)?;
+    let mut bytes = read_up_to(file, limit as u64 + 1)?;
     let fits = bytes.len() <= limit;
     bytes.truncate(if fits { limit } else { 4_000 });
-    let text = encoding_and_file_type::decode_text(bytes).map_err(ReadError::Content);
+    let text = encoding_and_file_type::decode_text(bytes).map_err(|error| ReadError::Content(error.into()));
     if fits {
         return text;
     }
@@ -41,31 +42,50 @@ pub fn read_text(file: &str) -> Result<String, ReadError> {
             None => t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20),
         },
     };
-    Err(ReadError::Content(DocumentError { line: 1, path: String::new(), message }))
+    Err(ReadError::Content(DocumentError::at_line(1, message)))
 }
 
 /// Reads a whole file, or standard input for `-`.
-pub fn read_bytes(file: &str) -> Result<Vec<u8>, String> {
-    read_up_to(file, u64::MAX).map_err(|error| error.to_string())
+pub fn read_bytes(file: &str) -> io::Result<Vec<u8>> {
+    read_up_to(file, u64::MAX)
 }
 
 /// Reads a UTF-8 file of any size, such as saved lab measurements.
-pub fn read_utf8(file: &str) -> Result<String, String> {
-    String::from_utf8(read_bytes(file)?).map_err(|_| t!("files-not-utf8").into())
+pub fn read_utf8(file: &str) -> Result<String, ReadError> {
+    String::from_utf8(read_bytes(file)?).map_err(|_| ReadError::NotUtf8)
 }
 
+#[derive(Debug, thiserror::Error)]
 pub enum ReadError {
-    Io(io::Error),
+    #[error(transparent)]
+    Io(#[from] io::Error),
+    #[error("{}", t!("files-not-utf8"))]
+    NotUtf8,
     /// The content is not text or is too large.
+    #[error(transparent)]
     Content(DocumentError),
 }
 
-impl std::fmt::Display for ReadError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            ReadError::Io(error) => error.fmt(f),
-            ReadError::Content(problem) => problem.fmt(f),
+impl From<ReadError> for DocumentError {
+    fn from(error: ReadError) -> DocumentError {
+        match error {
+            ReadError::Content(error) => error,
+            other => DocumentError::at_line(1, other),
         }
+    }
+}
+
+/// Any problem with a file, prefixed with the file's name.
+#[derive(Debug, thiserror::Error)]
+#[error("{file}: {message}")]
+pub struct FileError {
+    file: String,
+    message: String,
+}
+
+impl FileError {
+    pub fn new(file: &str, problem: impl Display) -> FileError {
+        FileError { file: file.into(), message: problem.to_string() }
     }
 }
 
@@ -83,7 +103,7 @@ pub fn format_warning(file: &str, line_offset: u32, problem: &DocumentError) -> 
 }
 
 /// Prints each problem to standard error and returns `EXIT_BAD_INPUT`.
-pub fn report_errors(problems: &[impl std::fmt::Display]) -> ExitCode {
+pub fn report_errors(problems: &[impl Display]) -> ExitCode {
     problems.iter().for_each(print_stderr);
     ExitCode::from(EXIT_BAD_INPUT)
 }

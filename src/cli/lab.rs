@@ -1,12 +1,12 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
-use crate::input::{read_text, read_utf8 as read_file, report_errors};
+use crate::input::{FileError, read_text, read_utf8, report_errors};
 use crate::output::exit_code;
 use conclave_engine::lab::batch::run_seeds;
 use conclave_engine::lab::experiment::Experiment;
 use conclave_engine::lab::samples::Samples;
 use conclave_engine::lab::trial::TrialRunner;
-use conclave_formats::document::{DocumentError, parse_experiment};
+use conclave_formats::document::parse_experiment;
 use conclave_formats::report::lab_csv::{csv_header, parse_csv, write_csv_rows};
 use conclave_formats::report::lab_json::LabSummaryLine;
 use conclave_formats::syntax::json_compact::to_json_line;
@@ -37,21 +37,25 @@ pub struct LabArgs {
     rows: Vec<String>,
 }
 
-fn parse_seeds(text: &str) -> Result<(u64, u64), String> {
+#[derive(Debug, thiserror::Error)]
+#[error("expected a range of whole numbers from low to high, such as 1..1000")]
+struct SeedRangeError;
+
+fn parse_seeds(text: &str) -> Result<(u64, u64), SeedRangeError> {
     let bounds = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
     let bounds = bounds.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
     match bounds {
         Some((first, last)) if first <= last && last - first < conclave_engine::lab::experiment::MAX_TRIALS => {
             Ok((first, last))
         }
-        _ => Err("expected a range of whole numbers from low to high, such as 1..1000".into()),
+        _ => Err(SeedRangeError),
     }
 }
 
 pub fn lab(args: &LabArgs) -> ExitCode {
     let text = match read_text(&args.file) {
         Ok(text) => text,
-        Err(message) => return report_errors(&[format!("{}: {message}", args.file)]),
+        Err(error) => return report_errors(&[FileError::new(&args.file, error)]),
     };
     let experiment = match parse_experiment(&text) {
         Ok(experiment) => experiment,
@@ -62,11 +66,11 @@ pub fn lab(args: &LabArgs) -> ExitCode {
         (Some((first, last)), _) => last - first + 1,
         (None, trials) => trials.unwrap_or(experiment.trials),
     };
-    let samples = match args.rows.is_empty() {
-        true => run_trials(&experiment, first, trials),
-        false => match merge_csv_files(&experiment, &args.rows) {
+    let samples = match args.rows.split_first() {
+        None => run_trials(&experiment, first, trials),
+        Some((file, more_files)) => match merge_csv_files(&experiment, file, more_files) {
             Ok(samples) => samples,
-            Err(message) => return report_errors(&[message]),
+            Err(error) => return report_errors(&[error]),
         },
     };
     exit_code(print_results(&experiment, &samples, args.csv))
@@ -79,8 +83,8 @@ fn run_trials(experiment: &Experiment, first: u64, trials: u64) -> Samples {
         .collect();
     let run_batch = |&(case, from): &(usize, u64)| {
         // This cannot fail, because parsing validated every case.
-        let mut bench = TrialRunner::new(&experiment.cases[case]).ok()?;
-        Some((case, run_seeds(&mut bench, experiment, first + from, BATCH_SIZE.min(trials - from))))
+        let mut runner = TrialRunner::new(&experiment.cases[case]).ok()?;
+        Some((case, run_seeds(&mut runner, experiment, first + from, BATCH_SIZE.min(trials - from))))
     };
     let results: Vec<Option<(usize, Vec<u64>)>> = batches.par_iter().map(run_batch).collect();
     let mut samples = Samples::empty(experiment, first);
@@ -91,17 +95,16 @@ fn run_trials(experiment: &Experiment, first: u64, trials: u64) -> Samples {
 }
 
 /// Merges the measurements from files saved with `--csv`.
-fn merge_csv_files(experiment: &Experiment, files: &[String]) -> Result<Samples, String> {
-    let mut merged: Option<Samples> = None;
-    for file in files {
-        let text = read_file(file).map_err(|message| format!("{file}: {message}"))?;
-        let samples = parse_csv(experiment, &text).map_err(|problem: DocumentError| format!("{file}: {problem}"))?;
-        match &mut merged {
-            None => merged = Some(samples),
-            Some(merged) => merged.append(&samples).map_err(|error| format!("{file}: {error}"))?,
-        }
+fn merge_csv_files(experiment: &Experiment, first: &str, rest: &[String]) -> Result<Samples, FileError> {
+    let read_samples = |file: &str| {
+        let text = read_utf8(file).map_err(|error| FileError::new(file, error))?;
+        parse_csv(experiment, &text).map_err(|error| FileError::new(file, error))
+    };
+    let mut merged = read_samples(first)?;
+    for file in rest {
+        merged.append(&read_samples(file)?).map_err(|error| FileError::new(file, error))?;
     }
-    merged.ok_or_else(|| "no rows to read".into())
+    Ok(merged)
 }
 
 fn print_results(experiment: &Experiment, samples: &Samples, csv: bool) -> io::Result<()> {

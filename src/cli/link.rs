@@ -18,6 +18,6 @@ pub struct LinkArgs {
 pub fn link(args: &LinkArgs) -> ExitCode {
     match load_source(&args.file) {
         Ok(source) => print_text(format!("{}\n", source.absolute_url(&args.base))),
-        Err(problems) => report_errors(&problems),
+        Err(error) => report_errors(&[error]),
     }
 }

@@ -13,7 +13,7 @@ use std::process::ExitCode;
 #[derive(clap::Args)]
 pub struct MdBookArgs {
     #[command(subcommand)]
-    question: Option<MdBookCommand>,
+    command: Option<MdBookCommand>,
 }
 
 #[derive(clap::Subcommand)]
@@ -23,7 +23,7 @@ enum MdBookCommand {
 }
 
 pub fn mdbook(args: &MdBookArgs) -> ExitCode {
-    if let Some(MdBookCommand::Supports { renderer }) = &args.question {
+    if let Some(MdBookCommand::Supports { renderer }) = &args.command {
         return ExitCode::from(u8::from(renderer != "html"));
     }
     let (context, mut book): (Value, Value) = match serde_json::from_reader(io::stdin().lock()) {

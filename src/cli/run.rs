@@ -48,7 +48,7 @@ pub struct RunArgs {
 pub fn run(args: &RunArgs) -> ExitCode {
     let source = match load_source(&args.file) {
         Ok(source) => source,
-        Err(problems) => return report_errors(&problems),
+        Err(error) => return report_errors(&[error]),
     };
     source.warnings.iter().for_each(|problem| print_stderr(format_args!("warning: {}", problem.message)));
     let mut printer = Printer { out: BufWriter::new(io::stdout().lock()), buffer: Vec::new() };

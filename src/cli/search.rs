@@ -1,8 +1,8 @@
 //! `conclave-cli search`: finds a counterexample and minimizes it.
 
-use crate::input::{read_text, report_errors};
+use crate::input::{FileError, read_text, report_errors};
 use crate::output::{print_stderr, print_text};
-use crate::source::{load_source, load_source_and_faults};
+use crate::source::{SourceError, load_source, load_source_and_faults};
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::scenarios::scenario::Scenario;
 use conclave_engine::search::explore::{MAX_RUN_TIME, Search};
@@ -11,7 +11,7 @@ use conclave_engine::search::minimize::time_to_goal;
 use conclave_engine::search::turning_point::{Likelihood, estimate_likelihoods, turning_point};
 use conclave_engine::sim::time::Micros;
 use conclave_formats::document::scenario::disabled_rules::{find_rule_mask, unknown_rule_message};
-use conclave_formats::document::search_goal::{parse_search_goal, why_unreachable};
+use conclave_formats::document::search_goal::{SearchGoalError, parse_search_goal, why_unreachable};
 use conclave_formats::document::{format_scenario_json, parse_duration};
 use conclave_formats::report::counterexample::CounterexampleReport;
 use conclave_text::formatting::format_instant;
@@ -39,7 +39,7 @@ pub struct SearchArgs {
     /// The outcome to search for: "violation", "two writers", "lost write", "stale read", "leaderless for 5s",
     /// "split vote twice", or any "when" condition of a script.
     #[arg(long = "for", value_name = "GOAL", value_parser = parse_goal_arg)]
-    wanted: GoalArg,
+    target: GoalArg,
     /// Disable a rule before searching, by name (no_log_check) or by number. Can be repeated.
     #[arg(long, value_name = "ID", value_delimiter = ',')]
     without: Vec<String>,
@@ -62,17 +62,17 @@ struct GoalArg {
     text: String,
 }
 
-fn parse_goal_arg(text: &str) -> Result<GoalArg, String> {
+fn parse_goal_arg(text: &str) -> Result<GoalArg, SearchGoalError> {
     Ok(GoalArg { goal: parse_search_goal(text)?, text: text.into() })
 }
 
 pub fn search(args: &SearchArgs) -> ExitCode {
     let (source, faults) = match load_source_and_faults(&args.file) {
         Ok(input) => input,
-        Err(problems) => return report_errors(&problems),
+        Err(error) => return report_errors(&[error]),
     };
-    let Recording { mut scenario, actions: interventions } = source.recordings[0].clone();
-    if !interventions.is_empty() {
+    let Recording { mut scenario, actions } = source.recordings[0].clone();
+    if !actions.is_empty() {
         return report_errors(&[t!("error-base-has-interventions")]);
     }
     let mut disabled = scenario.disabled_rule_mask();
@@ -89,8 +89,8 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     }
     scenario.set_disabled_rules(disabled);
     if !args.found.is_empty() {
-        return match shortest_of_files(&args.found, &scenario, args.wanted.goal) {
-            Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.wanted),
+        return match shortest_of_files(&args.found, &scenario, args.target.goal) {
+            Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.target),
             Ok(None) => {
                 print_stderr(search::no_search_succeeded(args.found.len()));
                 ExitCode::from(EXIT_NOT_FOUND)
@@ -98,12 +98,12 @@ pub fn search(args: &SearchArgs) -> ExitCode {
             Err(problems) => report_errors(&problems),
         };
     }
-    if let Some(reason) = why_unreachable(args.wanted.goal, &Words::for_algorithm(scenario.algorithm.id())) {
+    if let Some(reason) = why_unreachable(args.target.goal, &Words::for_algorithm(scenario.algorithm.id())) {
         print_stderr(reason);
         return ExitCode::from(EXIT_NOT_FOUND);
     }
     let base_entries = scenario.script.len();
-    let search = Search::new(scenario, args.wanted.goal, faults, args.seed);
+    let search = Search::new(scenario, args.target.goal, faults, args.seed);
     let start = Instant::now();
     let elapsed = || u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX);
     let (round, found) = match search_in_parallel(&search, args.budget, &elapsed) {
@@ -116,7 +116,7 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     let entries = found.script.len() - base_entries;
     let (minimized, at) = search.minimize(found);
     print_stderr(search::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
-    print_counterexample(minimized, at, &args.wanted)
+    print_counterexample(minimized, at, &args.target)
 }
 
 /// Prints the scenario file to standard output and its explanation to standard error.
@@ -162,7 +162,11 @@ fn search_in_parallel(
 
 /// Of the saved counterexamples in `files`, returns the one with the fewest script entries and the time it meets the
 /// goal.
-fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Option<(Scenario, Micros)>, Vec<String>> {
+fn shortest_of_files(
+    files: &[String],
+    base: &Scenario,
+    goal: Goal,
+) -> Result<Option<(Scenario, Micros)>, Vec<FileError>> {
     let (mut candidates, mut problems) = (Vec::new(), Vec::new());
     for file in files {
         if read_text(file).is_ok_and(|text| text.trim().is_empty()) {
@@ -170,15 +174,19 @@ fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Op
         }
         let found = match load_source(file) {
             Ok(source) => source.recordings[0].scenario.clone(),
-            Err(errors) => {
-                problems.extend(errors.into_iter().map(|problem| format!("{file}: {problem}")));
+            Err(SourceError::Unreadable(error)) => {
+                problems.push(FileError::new(file, error));
+                continue;
+            }
+            Err(SourceError::Invalid(error)) => {
+                problems.extend(error.messages().iter().map(|message| FileError::new(file, message)));
                 continue;
             }
         };
         let is_same = found.algorithm == base.algorithm && found.disabled_rule_mask() == base.disabled_rule_mask();
         match time_to_goal(&found, goal, 2 * MAX_RUN_TIME).filter(|_| is_same) {
             Some(at) => candidates.push((found, at)),
-            None => problems.push(format!("{file}: {}", t!("search-cli-mismatch"))),
+            None => problems.push(FileError::new(file, t!("search-cli-mismatch"))),
         }
     }
     if !problems.is_empty() {
@@ -191,7 +199,7 @@ fn shortest_of_files(files: &[String], base: &Scenario, goal: Goal) -> Result<Op
 }
 
 /// Prints the counterexample's steps, its outcome, and the last time at which the outcome was still avoidable.
-fn print_steps(found: &CounterexampleReport, odds: &[Likelihood]) {
+fn print_steps(found: &CounterexampleReport, likelihoods: &[Likelihood]) {
     let omitted = found.steps.len().saturating_sub(MAX_STEPS_SHOWN);
     if omitted > 0 {
         print_stderr(search::lines_omitted(omitted));
@@ -200,5 +208,5 @@ fn print_steps(found: &CounterexampleReport, odds: &[Likelihood]) {
         .iter()
         .for_each(|line| print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text)));
     print_stderr(format_args!("{}. {}", found.outcome.title, found.outcome.details));
-    print_stderr(search::avoidable_until(turning_point(odds)));
+    print_stderr(search::avoidable_until(turning_point(likelihoods)));
 }

@@ -1,18 +1,26 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
-use crate::input::read_text;
+use crate::input::{FileError, read_text};
 use conclave_formats::document::search_goal::parse_search_faults;
-use conclave_formats::run_source::RunSource;
+use conclave_formats::run_source::{RunSource, RunSourceError};
 use std::path::Path;
+
+#[derive(Debug, thiserror::Error)]
+pub enum SourceError {
+    #[error(transparent)]
+    Unreadable(#[from] FileError),
+    #[error(transparent)]
+    Invalid(#[from] RunSourceError),
+}
 
 /// # Errors
 /// The argument is not a file, a link or a built-in scenario, or its content is invalid.
-pub fn load_source(argument: &str) -> Result<RunSource, Vec<String>> {
-    RunSource::parse(&resolve_text(argument)?)
+pub fn load_source(argument: &str) -> Result<RunSource, SourceError> {
+    Ok(RunSource::parse(&resolve_text(argument)?)?)
 }
 
 /// Like `load_source`, but also returns the action ids in the file's `faults` field, which may be empty.
-pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static str>), Vec<String>> {
+pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static str>), SourceError> {
     let text = resolve_text(argument)?;
     let source = RunSource::parse(&text)?;
     // URLs and built-in scenario names have no `faults` field.
@@ -21,12 +29,12 @@ pub fn load_source_and_faults(argument: &str) -> Result<(RunSource, Vec<&'static
     Ok((source, faults))
 }
 
-fn resolve_text(argument: &str) -> Result<String, Vec<String>> {
+fn resolve_text(argument: &str) -> Result<String, FileError> {
     if argument == "-" || Path::new(argument).exists() {
-        return read_text(argument).map_err(|error| vec![format!("{argument}: {error}")]);
+        return read_text(argument).map_err(|error| FileError::new(argument, error));
     }
     match RunSource::is_reference(argument) {
         true => Ok(argument.into()),
-        false => Err(vec![format!("{argument}: no such file, and not a link or a built-in scenario")]),
+        false => Err(FileError::new(argument, "no such file, and not a link or a built-in scenario")),
     }
 }

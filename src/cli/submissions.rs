@@ -1,10 +1,12 @@
 //! Parses the table of student names and links for `conclave-cli grade`, as exported by spreadsheets and online forms.
 
 use crate::submission_columns::Columns;
-use conclave_formats::syntax::encoding_and_file_type;
+use conclave_formats::document::DocumentError;
+use conclave_formats::syntax::encoding_and_file_type::{self, DecodeError};
 use conclave_formats::url::parser::is_invisible;
 use conclave_learn::exercise::submission::looks_like_run;
 use conclave_text::t;
+use std::io;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Submission {
@@ -19,12 +21,26 @@ pub struct SubmissionTable {
     pub warnings: Vec<String>,
 }
 
+#[derive(Debug, thiserror::Error)]
+pub enum TableError {
+    #[error(transparent)]
+    Io(io::Error),
+    #[error("{}", t!("grade-csv-workbook"))]
+    Workbook,
+    #[error("{}", t!("grade-csv-wrong-type", kind))]
+    WrongType { kind: &'static str },
+    #[error("{}", .0.message)]
+    Encoding(DocumentError),
+    #[error("{}", t!("grade-csv-unclosed-quote", name))]
+    UnclosedQuote { name: String },
+}
+
 /// Cell delimiters to try, in order of preference.
 const DELIMITERS: [u8; 4] = [b',', b';', b'\t', b'|'];
 
 /// # Errors
 /// The file is not a text table, or has an unclosed quote.
-pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, String> {
+pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, TableError> {
     let mut warnings = Vec::new();
     // Text copied from HTML source has its ampersands escaped.
     let text = decode_text(bytes, &mut warnings)?.replace("&amp;", "&");
@@ -43,10 +59,8 @@ pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, String> {
             .unwrap_or_default(),
     };
     if let Some(row) = rows.iter().find(|row| row.iter().any(|cell| has_unclosed_quote(cell))) {
-        return Err(t!(
-            "grade-csv-unclosed-quote",
-            name = row.first().map_or("", |cell| cell.lines().next().unwrap_or(""))
-        ));
+        let name = row.first().and_then(|cell| cell.lines().next()).unwrap_or("");
+        return Err(TableError::UnclosedQuote { name: name.into() });
     }
     let submissions = Columns::detect(&rows).submissions(&rows);
     if submissions.is_empty() {
@@ -55,24 +69,22 @@ pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, String> {
     Ok(SubmissionTable { submissions, warnings })
 }
 
-fn decode_text(bytes: Vec<u8>, warnings: &mut Vec<String>) -> Result<String, String> {
+fn decode_text(bytes: Vec<u8>, warnings: &mut Vec<String>) -> Result<String, TableError> {
     if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-        return Err(t!("grade-csv-workbook").into());
+        return Err(TableError::Workbook);
     }
     if let Some(format) = encoding_and_file_type::detect_binary_format(&bytes) {
-        return Err(t!("grade-csv-wrong-type", kind = format));
+        return Err(TableError::WrongType { kind: format });
     }
-    encoding_and_file_type::decode_text(bytes.clone()).or_else(|problem| {
-        if problem.message != t!("files-not-utf8") {
-            return Err(if bytes.contains(&0) {
-                t!("grade-csv-wrong-type", kind = t!("files-format-binary"))
-            } else {
-                problem.message
-            });
+    match encoding_and_file_type::decode_text(bytes.clone()) {
+        Ok(text) => Ok(text),
+        Err(DecodeError::NotUtf8 { .. }) => {
+            warnings.push(t!("grade-csv-not-utf8").into());
+            Ok(bytes.into_iter().map(decode_windows_1252).collect())
         }
-        warnings.push(t!("grade-csv-not-utf8").into());
-        Ok(bytes.into_iter().map(decode_windows_1252).collect())
-    })
+        Err(_) if bytes.contains(&0) => Err(TableError::WrongType { kind: t!("files-format-binary") }),
+        Err(error) => Err(TableError::Encoding(error.into())),
+    }
 }
 
 /// Windows-1252 matches Latin-1 except for the bytes 0x80 to 0x9F.

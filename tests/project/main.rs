@@ -8,5 +8,6 @@ mod doc_examples;
 mod no_hardcoded_text;
 mod protocol_docs;
 mod protocol_text;
+mod public_api;
 mod sentence_length;
 mod settings_docs;

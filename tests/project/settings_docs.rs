@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods, reason = "reads the rule reference")]
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::document::{aliases, written_value};
+use conclave_formats::document::{aliases, setting_to_json};
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_test_support::golden::assert_golden;
 use conclave_text::lookup::Words;
@@ -46,7 +46,7 @@ fn settings_page_is_up_to_date() {
             let hint = words.find(&format!("setting.{}.hint", field.id)).expect("every setting has a hint");
             page += &format!("| {} | {hint} |", spellings(field.id));
             for preset in &presets {
-                let value = written_value(algorithm.preset_value(preset, field.key).expect("a value"), field.kind);
+                let value = setting_to_json(algorithm.preset_value(preset, field.key).expect("a value"), field.kind);
                 page += &format!(" {} |", to_json_line(&value).replace('"', "").replace(',', ", "));
             }
             page += "\n";

@@ -5,6 +5,7 @@ use crate::run_source::RunSource;
 use crate::setup::Setup;
 use crate::url::parser::percent_encode;
 use conclave_engine::sim::time::MILLISECOND;
+use conclave_render::export::error::ReplayError;
 use conclave_render::export::snapshot::export_snapshot;
 use conclave_render::export::stylesheet::BUNDLED_STYLESHEETS;
 use conclave_render::export::svg_document::ExportContext;
@@ -144,15 +145,15 @@ impl EmbedConfig {
 ///
 /// # Errors
 /// Fails if the preview time takes too long to reach.
-pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> Result<String, String> {
+pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> Result<String, ReplayError> {
     let recording = &source.recordings[0];
     let scenario = &recording.scenario;
     // Start before the first fault, as the web app does, so that pressing Play shows it.
     let start = Setup::from_scenario(scenario.clone()).preview_time();
     let player = source.player_at(recording, Some(start))?;
-    let origin = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto);
+    let context = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto);
     let title = match scenario.title.as_str() {
-        "" => origin.signature(),
+        "" => context.signature(),
         title => title.to_owned(),
     };
     Ok(format!(
@@ -161,7 +162,7 @@ pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> 
         player.now() / MILLISECOND,
         escape_html(&source.absolute_url(site)),
         escape_html(&title),
-        percent_encode(&export_snapshot(player.sim(), &origin)),
+        percent_encode(&export_snapshot(player.sim(), &context)),
         escape_html(document.trim_end()).replace('\n', "&#10;"),
     ))
 }

@@ -3,6 +3,7 @@
 use crate::document::DocumentError;
 use crate::document::warnings::validate_scenario;
 use crate::link::ShareLink;
+use crate::url::error::RouteError;
 use crate::url::parser::Url;
 use crate::url::{AppRoute, Page, RunSpec, ViewOptions};
 use conclave_engine::playback::bounded_seek::SeekTarget;
@@ -10,9 +11,9 @@ use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::time::{Micros, SECOND};
-use conclave_render::export::span::default_time;
+use conclave_render::export::error::ReplayError;
+use conclave_render::export::span::{default_time, replay_until};
 use conclave_render::export::svg_document::safe_link;
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 
 /// Scenario files don't specify how long to run.
@@ -32,6 +33,27 @@ pub struct RunSource {
     pub warnings: Vec<DocumentError>,
 }
 
+/// The input doesn't describe a valid run. Displays one line per problem.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.messages().join("\n"))]
+pub enum RunSourceError {
+    Document(Vec<DocumentError>),
+    Url(Vec<RouteError>),
+    /// The URL opens something other than a run, such as a lesson.
+    WebAppOnly,
+}
+
+impl RunSourceError {
+    /// One message per problem, and at least one.
+    pub fn messages(&self) -> Vec<String> {
+        match self {
+            RunSourceError::Document(errors) => errors.iter().map(ToString::to_string).collect(),
+            RunSourceError::Url(errors) => errors.iter().map(ToString::to_string).collect(),
+            RunSourceError::WebAppOnly => vec![t!("url-web-app-only").into()],
+        }
+    }
+}
+
 impl RunSource {
     /// Whether `text` is a URL, a link or a built-in scenario id, as opposed to a file name.
     pub fn is_reference(text: &str) -> bool {
@@ -39,8 +61,8 @@ impl RunSource {
     }
 
     /// # Errors
-    /// Returns at least one message for the user.
-    pub fn parse(text: &str) -> Result<RunSource, Vec<String>> {
+    /// The text doesn't describe a valid run.
+    pub fn parse(text: &str) -> Result<RunSource, RunSourceError> {
         if let Some(builtin) = BuiltinScenario::by_id(text.trim()) {
             let scenario = builtin.scenario();
             let url = format!("#/play/{}?scene={}", scenario.algorithm.id(), builtin.id);
@@ -49,10 +71,8 @@ impl RunSource {
         if Url::looks_like_url(text) {
             return parse_url(text);
         }
-        match validate_scenario(text) {
-            Ok((recording, warnings)) => Ok(RunSource { warnings, ..RunSource::from_recording(recording) }),
-            Err(errors) => Err(errors.iter().map(ToString::to_string).collect()),
-        }
+        let (recording, warnings) = validate_scenario(text).map_err(RunSourceError::Document)?;
+        Ok(RunSource { warnings, ..RunSource::from_recording(recording) })
     }
 
     pub fn from_recording(recording: Recording) -> RunSource {
@@ -83,7 +103,7 @@ impl RunSource {
             (None, Some(link), _) if link.moment.at > 0 || !link.replay_checks.is_empty() => link.moment,
             // Stopping at the very start would produce no output.
             (None, None, Some(position)) if position != SeekTarget::START => {
-                self.seek(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
+                replay_until(recording, position).map_or(at(DEFAULT_RUN_DURATION), |player| player.moment())
             }
             _ => at(DEFAULT_RUN_DURATION),
         }
@@ -93,27 +113,21 @@ impl RunSource {
     ///
     /// # Errors
     /// Fails if the position takes too long to reach.
-    pub fn player_at(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, String> {
+    pub fn player_at(&self, recording: &Recording, requested: Option<Micros>) -> Result<Player, ReplayError> {
         let link_position = self.link.as_ref().map(|link| SeekTarget::Moment(link.moment));
         let position = match requested.map(SeekTarget::At).or(self.view.start).or(link_position) {
             Some(position) => position,
             None => SeekTarget::At(default_time(recording)?),
         };
-        self.seek(recording, position)
-    }
-
-    /// Seeks the way the web app does, so that both show the same state.
-    fn seek(&self, recording: &Recording, position: SeekTarget) -> Result<Player, String> {
-        let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
-        if player.seek_bounded(position) { Ok(player) } else { Err(t!("url-seek-too-far").to_owned()) }
+        replay_until(recording, position)
     }
 }
 
-fn parse_url(text: &str) -> Result<RunSource, Vec<String>> {
-    let AppRoute { page, view, errors } = AppRoute::parse(text);
-    let errors: Vec<String> = errors.iter().filter(|error| error.affects_run()).map(ToString::to_string).collect();
+fn parse_url(text: &str) -> Result<RunSource, RunSourceError> {
+    let AppRoute { page, view, mut errors } = AppRoute::parse(text);
+    errors.retain(RouteError::affects_run);
     if !errors.is_empty() {
-        return Err(errors);
+        return Err(RunSourceError::Url(errors));
     }
     let (recordings, link) = match page {
         Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) => (vec![setup.recording()], None),
@@ -126,7 +140,7 @@ fn parse_url(text: &str) -> Result<RunSource, Vec<String>> {
         | Page::Learn { .. }
         | Page::Lab(_)
         | Page::Logs => {
-            return Err(vec![t!("url-web-app-only").to_owned()]);
+            return Err(RunSourceError::WebAppOnly);
         }
     };
     let is_usable_url = text.contains('#') && safe_link(text).is_some();

@@ -1,21 +1,32 @@
 //! Parsing helpers for the built-in content files.
 
-use conclave_formats::document::deserialize_content;
-use conclave_formats::syntax::parser::{self, Json};
+use conclave_formats::document::error::first_message;
+use conclave_formats::document::{DocumentError, deserialize_content};
+use conclave_formats::syntax::parser::{self, Json, SyntaxError};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
 /// An error in a built-in content file. Only contributors edit these files, so one message is enough.
-pub type ContentError = String;
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ContentError {
+    #[error(transparent)]
+    Syntax(SyntaxError),
+    #[error("{}", first_message(.0))]
+    InvalidFields(Vec<DocumentError>),
+    #[error("\"{0}\" is missing")]
+    MissingList(String),
+    #[error("{expected}")]
+    WrongKind { expected: &'static str },
+}
 
 /// # Errors
 /// The text is not valid JSON.
 pub fn parse_json(text: &str) -> Result<Json, ContentError> {
-    parser::parse(text).map_err(|error| error.to_string())
+    parser::parse(text).map_err(ContentError::Syntax)
 }
 
 /// # Errors
-/// Describes the first missing or invalid field.
+/// The text is malformed, or a field is missing or invalid.
 pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError> {
     deserialize_json(&parse_json(text)?)
 }
@@ -26,12 +37,12 @@ pub fn parse_content<T: DeserializeOwned>(text: &str) -> Result<T, ContentError>
 /// See `parse_content`.
 pub fn parse_list<T: DeserializeOwned>(text: &str, name: &str) -> Result<Vec<T>, ContentError> {
     let json = parse_json(text)?;
-    let list = json.member(name).ok_or_else(|| format!("\"{name}\" is missing"))?;
+    let list = json.member(name).ok_or_else(|| ContentError::MissingList(name.into()))?;
     deserialize_json(&list.json)
 }
 
 fn deserialize_json<T: DeserializeOwned>(json: &Json) -> Result<T, ContentError> {
-    deserialize_content(json).map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
+    deserialize_content(json).map_err(ContentError::InvalidFields)
 }
 
 #[derive(Deserialize)]

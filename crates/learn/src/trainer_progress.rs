@@ -103,7 +103,7 @@ impl TrainerProgress {
     pub fn parse(text: &str) -> Result<TrainerProgress, ContentError> {
         let file: ProgressFile = parse_content(text)?;
         if file.kind != FILE_KIND {
-            return Err(FILE_KIND.into());
+            return Err(ContentError::WrongKind { expected: FILE_KIND });
         }
         let entry = |(id, stored): (String, StoredItem)| {
             let StoredItem { right: correct, missed, last_s, step, due_s } = stored;

@@ -88,7 +88,7 @@ fn every_goal_can_be_parsed() {
         assert!(matches!(parse_search_goal(condition), Ok(Goal::Condition(_))), "{condition}");
     }
     assert!(parse_search_goal("leaderless for 5").is_err() && parse_search_goal("quiet").is_err());
-    assert!(parse_search_goal("world peace").expect_err("no goal").contains("two writers"));
+    assert!(parse_search_goal("world peace").expect_err("no goal").to_string().contains("two writers"));
 }
 
 #[test]

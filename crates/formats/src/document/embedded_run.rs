@@ -12,7 +12,7 @@ pub fn parse_embedded_run(input: &Located<'_>, pair_message: &str, errors: &mut 
         return match RunSource::parse(link) {
             Ok(source) if source.recordings.len() == 1 => Some(source),
             Ok(_) => errors.report(input, pair_message),
-            Err(messages) => errors.report(input, messages.join(" ")),
+            Err(error) => errors.report(input, error.messages().join(" ")),
         };
     }
     let errors_before = errors.len();

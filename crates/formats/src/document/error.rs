@@ -16,6 +16,13 @@ pub struct DocumentError {
     pub message: String,
 }
 
+impl DocumentError {
+    /// An error that concerns no particular field.
+    pub fn at_line(line: u32, message: impl fmt::Display) -> DocumentError {
+        DocumentError { line, path: String::new(), message: message.to_string() }
+    }
+}
+
 impl fmt::Display for DocumentError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.path.is_empty() {
@@ -26,6 +33,11 @@ impl fmt::Display for DocumentError {
 }
 
 impl std::error::Error for DocumentError {}
+
+/// Formats the first error, for places that have room for only one.
+pub fn first_message(errors: &[DocumentError]) -> String {
+    errors.first().map(ToString::to_string).unwrap_or_default()
+}
 
 /// A value in a document, with the field path that leads to it.
 #[derive(Clone, Debug)]
@@ -79,18 +91,21 @@ pub struct ErrorList {
 
 impl ErrorList {
     /// Records an error at `input`. Always returns `None`, so that a parser can return the result directly.
-    pub fn report<T>(&mut self, input: &Located<'_>, message: impl Into<String>) -> Option<T> {
+    pub fn report<T>(&mut self, input: &Located<'_>, message: impl fmt::Display) -> Option<T> {
         self.report_at_line(input.json.line, input.path.clone(), message)
     }
 
     /// Returns the `Ok` value, or records the error at `input`.
-    pub fn capture<T>(&mut self, input: &Located<'_>, result: Result<T, String>) -> Option<T> {
-        result.map_or_else(|message| self.report(input, message), Some)
+    pub fn capture<T>(&mut self, input: &Located<'_>, result: Result<T, impl fmt::Display>) -> Option<T> {
+        result.map_or_else(|error| self.report(input, error), Some)
     }
 
-    pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl Into<String>) -> Option<T> {
-        let error =
-            DocumentError { line, path: replace_control_chars(&path), message: replace_control_chars(&message.into()) };
+    pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl fmt::Display) -> Option<T> {
+        let error = DocumentError {
+            line,
+            path: replace_control_chars(&path),
+            message: replace_control_chars(&message.to_string()),
+        };
         if self.list.len() < MAX_ERRORS && !self.list.contains(&error) {
             self.list.push(error);
         }

@@ -4,11 +4,30 @@ use super::aliases;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_text::t;
 
+/// A field path is malformed or doesn't fit the document.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum PathError {
+    #[error("{}", t!("error-path-invalid", path))]
+    EmptySegment { path: String },
+    #[error("{}", t!("error-path-unclosed", path))]
+    UnclosedBracket { path: String },
+    #[error("{}", t!("error-path-index-invalid", index, path))]
+    InvalidIndex { path: String, index: String },
+    #[error("{}", t!("error-path-trailing", path))]
+    TrailingText { path: String },
+    #[error("{}", t!("error-path-not-object", name, path, found))]
+    NotAnObject { path: String, name: String, found: &'static str },
+    #[error("{}", t!("error-path-not-list", path))]
+    NotAList { path: String },
+    #[error("{}", t!("error-path-index-range", path, count))]
+    IndexOutOfRange { path: String, count: usize },
+}
+
 /// Sets the value at `path`, creating missing object fields along the way.
 ///
 /// # Errors
-/// Returns a message for the user if the path is malformed or doesn't fit the document.
-pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
+/// The path is malformed or doesn't fit the document.
+pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), PathError> {
     let mut current = json;
     for segment in parse_path(path)? {
         let line = value.line;
@@ -17,9 +36,9 @@ pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
                 if let Value::Null = current.value {
                     current.value = Value::Map(Vec::new());
                 }
-                let kind = current.type_name();
+                let found = current.type_name();
                 let Value::Map(members) = &mut current.value else {
-                    return Err(t!("error-path-not-object", name, path, found = kind));
+                    return Err(PathError::NotAnObject { path: path.into(), name: name.into(), found });
                 };
                 let index = match aliases::position(members, name) {
                     Some(index) => index,
@@ -33,9 +52,9 @@ pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), String> {
             Segment::Index(index) => match &mut current.value {
                 Value::List(items) => {
                     let count = items.len();
-                    items.get_mut(index).ok_or_else(|| t!("error-path-index-range", path, count))?
+                    items.get_mut(index).ok_or_else(|| PathError::IndexOutOfRange { path: path.into(), count })?
                 }
-                _ => return Err(t!("error-path-not-list", path)),
+                _ => return Err(PathError::NotAList { path: path.into() }),
             },
         };
     }
@@ -61,23 +80,25 @@ enum Segment<'a> {
     Index(usize),
 }
 
-fn parse_path(path: &str) -> Result<Vec<Segment<'_>>, String> {
+fn parse_path(path: &str) -> Result<Vec<Segment<'_>>, PathError> {
     let mut segments = Vec::new();
     for component in path.split('.') {
         let (name, mut rest) = component.split_at(component.find('[').unwrap_or(component.len()));
         if !name.is_empty() {
             segments.push(Segment::Name(name));
         } else if rest.is_empty() {
-            return Err(t!("error-path-invalid", path));
+            return Err(PathError::EmptySegment { path: path.into() });
         }
         while let Some(inside) = rest.strip_prefix('[') {
-            let (digits, after) = inside.split_once(']').ok_or_else(|| t!("error-path-unclosed", path))?;
-            let index = digits.parse().map_err(|_| t!("error-path-index-invalid", index = digits, path))?;
+            let (digits, after) =
+                inside.split_once(']').ok_or_else(|| PathError::UnclosedBracket { path: path.into() })?;
+            let index =
+                digits.parse().map_err(|_| PathError::InvalidIndex { path: path.into(), index: digits.into() })?;
             segments.push(Segment::Index(index));
             rest = after;
         }
         if !rest.is_empty() {
-            return Err(t!("error-path-trailing", path));
+            return Err(PathError::TrailingText { path: path.into() });
         }
     }
     Ok(segments)
@@ -111,7 +132,7 @@ mod tests {
             ("script[0", "is missing a closing ]"),
         ] {
             let mut json = parse(r#"{"nodes":5,"script":[{}]}"#).expect("json");
-            let message = set(&mut json, path, &value).expect_err(path);
+            let message = set(&mut json, path, &value).expect_err(path).to_string();
             assert!(message.contains(expected), "{path}: {message}");
         }
     }

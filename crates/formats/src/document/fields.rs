@@ -4,6 +4,7 @@ use super::aliases;
 use super::did_you_mean::synonyms;
 use super::error::{ErrorList, Located};
 use super::from_json::FieldHint;
+use super::value_error::ValueError;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::target_names::normalize_name;
 use conclave_text::t;
@@ -108,45 +109,40 @@ pub fn expect_list<'a>(input: &Located<'a>, errors: &mut ErrorList) -> Option<Ve
 
 impl Json {
     /// # Errors
-    /// Returns a message for the user if the value isn't a string.
-    pub fn as_str(&self) -> Result<&str, String> {
+    /// The value isn't a string.
+    pub fn as_str(&self) -> Result<&str, ValueError> {
         match &self.value {
             Value::String(text) => Ok(text),
-            Value::Number(number) => Err(t!("error-quote-number", number)),
-            _ => Err(t!("error-expected-string-found", found = self.type_name())),
+            Value::Number(number) => Err(ValueError::UnquotedNumber { number: number.clone() }),
+            _ => Err(ValueError::NotAString { found: self.type_name() }),
         }
     }
 
-    pub fn as_bool(&self) -> Result<bool, String> {
+    pub fn as_bool(&self) -> Result<bool, ValueError> {
         match &self.value {
             Value::Bool(flag) => Ok(*flag),
             Value::String(text) => match normalize_name(text).as_str() {
                 "true" => Ok(true),
                 "false" => Ok(false),
-                "on" | "yes" | "y" | "enabled" => Err(t!("error-boolean-spelling", written = text, expected = "true")),
-                "off" | "no" | "n" | "disabled" => {
-                    Err(t!("error-boolean-spelling", written = text, expected = "false"))
+                "on" | "yes" | "y" | "enabled" => {
+                    Err(ValueError::MisspelledBoolean { written: text.clone(), expected: true })
                 }
-                _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
+                "off" | "no" | "n" | "disabled" => {
+                    Err(ValueError::MisspelledBoolean { written: text.clone(), expected: false })
+                }
+                _ => Err(ValueError::NotABoolean { found: self.type_name() }),
             },
-            _ => Err(t!("error-expected-boolean-found", found = self.type_name())),
+            _ => Err(ValueError::NotABoolean { found: self.type_name() }),
         }
     }
 
     /// An integer in `min..=max`. Numeric strings are accepted too, because spreadsheets export them.
-    pub fn as_integer(&self, min: u64, max: u64) -> Result<u64, String> {
+    pub fn as_integer(&self, min: u64, max: u64) -> Result<u64, ValueError> {
         let parsed = match &self.value {
             Value::Number(text) | Value::String(text) => strip_zero_fraction(text.trim()).parse::<u64>().ok(),
             _ => None,
         };
-        parsed.filter(|number| (min..=max).contains(number)).ok_or_else(|| {
-            let bounds = if max == u64::MAX {
-                t!("error-range-minimum", min)
-            } else {
-                t!("error-range-between", min, max = max)
-            };
-            t!("error-expected-integer", range = bounds)
-        })
+        parsed.filter(|number| (min..=max).contains(number)).ok_or(ValueError::InvalidInteger { min, max })
     }
 }
 
@@ -181,9 +177,9 @@ pub fn expect_integer(input: &Located<'_>, min: u64, max: u64, errors: &mut Erro
 pub struct BoundedInt<const MIN: u64, const MAX: u64>(pub u64);
 
 impl<const MIN: u64, const MAX: u64> TryFrom<Json> for BoundedInt<MIN, MAX> {
-    type Error = String;
+    type Error = ValueError;
 
-    fn try_from(json: Json) -> Result<Self, String> {
+    fn try_from(json: Json) -> Result<Self, ValueError> {
         json.as_integer(MIN, MAX).map(BoundedInt)
     }
 }

@@ -2,6 +2,7 @@
 
 use super::deserializer::{FieldNameProbe, deserialize_value};
 use super::error::{DocumentError, ErrorList, Located};
+use super::value_error::ValueError;
 use crate::syntax::parser::Json;
 use conclave_text::t;
 use serde::de::{Expected, Unexpected};
@@ -87,6 +88,12 @@ impl std::error::Error for DeserializeError {}
 impl From<String> for DeserializeError {
     fn from(message: String) -> DeserializeError {
         DeserializeError(Some(message))
+    }
+}
+
+impl From<ValueError> for DeserializeError {
+    fn from(error: ValueError) -> DeserializeError {
+        error.to_string().into()
     }
 }
 

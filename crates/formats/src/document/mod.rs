@@ -18,6 +18,7 @@ pub mod schema;
 pub mod search_goal;
 pub mod setting_values;
 pub mod units;
+pub mod value_error;
 pub mod warnings;
 
 pub use error::DocumentError;
@@ -30,5 +31,6 @@ pub use scenario::tune_action::setting_scopes;
 pub use scenario::writer::{format_scenario_json, format_scenario_yaml, scenario_to_json};
 pub use scenario::{parse_scenario, scenario_from_json};
 pub use schema::{ExerciseDocument, ExperimentDocument, VariantDocument};
-pub use setting_values::setting_to_json as written_value;
+pub use setting_values::setting_to_json;
 pub use units::{DurationValue, duration_to_string, parse_duration, parse_probability, probability_to_string};
+pub use value_error::ValueError;

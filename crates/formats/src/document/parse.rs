@@ -23,14 +23,14 @@ pub fn parse_document_with<T>(
         return parse_document_with(&inside, convert);
     }
     let mut errors: Vec<DocumentError> =
-        syntax_errors.into_iter().map(|error| error_without_path(error.line, error.message)).collect();
+        syntax_errors.into_iter().map(|error| DocumentError::at_line(error.line, error.message)).collect();
     match json.map(|json| expect_document(&json).and_then(|()| convert(&json))) {
         Some(Ok(value)) if errors.is_empty() => return Ok(value),
         Some(Err(more)) => errors.extend(more),
         _ => {}
     }
     if let Some(description) = detect_text_format(text) {
-        return Err(vec![error_without_path(1, t!("files-not-a-scenario", format = description))]);
+        return Err(vec![DocumentError::at_line(1, t!("files-not-a-scenario", format = description))]);
     }
     errors.sort_by_key(|error| error.line);
     errors.dedup();
@@ -38,13 +38,9 @@ pub fn parse_document_with<T>(
     Err(errors)
 }
 
-fn error_without_path(line: u32, message: String) -> DocumentError {
-    DocumentError { line, path: String::new(), message }
-}
-
 /// Rejects unrelated files with a single error instead of one per field.
 fn expect_document(json: &Json) -> Result<(), Vec<DocumentError>> {
-    let fail = |message: String| Err(vec![error_without_path(json.line, message)]);
+    let fail = |message: String| Err(vec![DocumentError::at_line(json.line, message)]);
     if let Some(description) = kind::describe_other_file(json) {
         return fail(description.into());
     }

@@ -5,8 +5,9 @@ use super::aliases;
 use super::error::{DocumentError, ErrorList, Located};
 use super::fields::{expect_list, expect_str, unknown_name_message};
 use super::parse::parse_document_with;
-use super::scenario::script::{condition_names, parse_condition};
+use super::scenario::script::{ConditionError, condition_names, parse_condition};
 use super::units::parse_duration;
+use super::value_error::ValueError;
 use conclave_engine::scenarios::condition::Condition;
 use conclave_engine::scenarios::target_names::normalize_name;
 use conclave_engine::search::goal::Goal;
@@ -29,9 +30,21 @@ const EXAMPLE_GOALS: [&str; 7] = [
     "at work after 3 writes",
 ];
 
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum SearchGoalError {
+    #[error(transparent)]
+    Duration(ValueError),
+    #[error("{}", t!("error-split-vote-count"))]
+    SplitVoteCount,
+    #[error(transparent)]
+    Condition(ConditionError),
+    #[error("{}", unknown_name_message(t!("error-kind-goal"), .0, condition_names().chain(EXAMPLE_GOALS)))]
+    Unknown(String),
+}
+
 /// # Errors
 /// The text is not a valid goal.
-pub fn parse_search_goal(input: &str) -> Result<Goal, String> {
+pub fn parse_search_goal(input: &str) -> Result<Goal, SearchGoalError> {
     let name = normalize_name(input);
     match name.as_str() {
         "two writers" => return Ok(Goal::TwoWriters),
@@ -40,20 +53,17 @@ pub fn parse_search_goal(input: &str) -> Result<Goal, String> {
         _ => {}
     }
     if let Some(time) = name.strip_prefix("leaderless for ") {
-        return parse_duration(time).map(Goal::LeaderlessFor);
+        return parse_duration(time).map(Goal::LeaderlessFor).map_err(SearchGoalError::Duration);
     }
     if let Some(times) = name.strip_prefix("split vote ") {
         let times = if times == "twice" { Some(2) } else { times.trim_end_matches(" times").parse().ok() };
-        return times
-            .filter(|&times| times > 0)
-            .map(Goal::SplitVotes)
-            .ok_or_else(|| t!("error-split-vote-count").into());
+        return times.filter(|&times| times > 0).map(Goal::SplitVotes).ok_or(SearchGoalError::SplitVoteCount);
     }
     match parse_condition(input) {
         Ok(Condition::Violation) => Ok(Goal::Violation),
         Ok(condition) => Ok(Goal::Condition(condition)),
-        Err(message) if name.starts_with("quiet") || name.starts_with("at work") => Err(message),
-        Err(_) => Err(unknown_name_message(t!("error-kind-goal"), input, condition_names().chain(EXAMPLE_GOALS))),
+        Err(ConditionError::Unknown(name)) => Err(SearchGoalError::Unknown(name)),
+        Err(error) => Err(SearchGoalError::Condition(error)),
     }
 }
 
@@ -69,28 +79,28 @@ pub fn why_unreachable(goal: Goal, words: &Words) -> Option<String> {
 /// The file or the list is invalid.
 pub fn parse_search_faults(text: &str) -> Result<Vec<&'static str>, Vec<DocumentError>> {
     parse_document_with(text, |json| {
-        let mut problems = ErrorList::default();
+        let mut errors = ErrorList::default();
         let document = Located { json, path: String::new() };
-        let ids = document.child(FAULTS_KEY).and_then(|node| parse_fault_list(&node, &mut problems));
-        if problems.is_empty() { Ok(ids.unwrap_or_default()) } else { Err(problems.into_sorted()) }
+        let ids = document.child(FAULTS_KEY).and_then(|node| parse_fault_list(&node, &mut errors));
+        if errors.is_empty() { Ok(ids.unwrap_or_default()) } else { Err(errors.into_sorted()) }
     })
 }
 
-pub fn parse_fault_list(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<&'static str>> {
-    let nodes = expect_list(node, problems)?;
+pub fn parse_fault_list(node: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<&'static str>> {
+    let nodes = expect_list(node, errors)?;
     if nodes.is_empty() {
-        return problems.report(node, t!("error-empty"));
+        return errors.report(node, t!("error-empty"));
     }
-    nodes.iter().map(|name| parse_fault_id(name, problems)).collect()
+    nodes.iter().map(|name| parse_fault_id(name, errors)).collect()
 }
 
-fn parse_fault_id(node: &Located<'_>, problems: &mut ErrorList) -> Option<&'static str> {
-    let name = expect_str(node, problems)?;
+fn parse_fault_id(node: &Located<'_>, errors: &mut ErrorList) -> Option<&'static str> {
+    let name = expect_str(node, errors)?;
     let mut known: Vec<&'static str> = ACTIONS.iter().map(|action| action.fault.id()).collect();
     known.dedup();
     let found = known.iter().copied().find(|known| aliases::means_loosely(name, known));
     found.or_else(|| {
-        problems.report(
+        errors.report(
             node,
             unknown_name_message(t!("error-kind-action"), name, known.iter().copied().map(aliases::standard)),
         )

@@ -62,10 +62,7 @@ fn parse_range_leniently(text: &str) -> Option<(String, String)> {
 
 pub fn expect_probability(input: &Located<'_>, errors: &mut ErrorList) -> Option<u32> {
     match &input.json.value {
-        JsonValue::String(text) | JsonValue::Number(text) => match parse_probability(text) {
-            Ok(probability) => Some(probability),
-            Err(message) => errors.report(input, message),
-        },
+        JsonValue::String(text) | JsonValue::Number(text) => errors.capture(input, parse_probability(text)),
         _ => errors.report(input, t!("error-expected-probability-found", found = input.json.type_name())),
     }
 }

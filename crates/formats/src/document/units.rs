@@ -1,9 +1,9 @@
 //! Parses and formats durations, probabilities and clock drift rates: `"1.075s"`, `"0.1%"`, `"-300ppm"`. Nothing is
 //! rounded.
 
+use super::value_error::ValueError;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::sim::time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};
-use conclave_text::t;
 use serde::{Deserialize, Serialize};
 
 /// Largest first, for formatting. The parser also accepts `µs`.
@@ -15,9 +15,9 @@ const UNITS: &[(&str, Micros)] = &[("h", HOUR), ("min", MINUTE), ("s", SECOND), 
 pub struct DurationValue(pub Micros);
 
 impl TryFrom<Json> for DurationValue {
-    type Error = String;
+    type Error = ValueError;
 
-    fn try_from(json: Json) -> Result<DurationValue, String> {
+    fn try_from(json: Json) -> Result<DurationValue, ValueError> {
         json.as_duration().map(DurationValue)
     }
 }
@@ -30,12 +30,12 @@ impl From<DurationValue> for String {
 
 impl Json {
     /// # Errors
-    /// Returns a message for the user if the value isn't a duration with a unit.
-    pub fn as_duration(&self) -> Result<Micros, String> {
+    /// The value isn't a duration with a unit.
+    pub fn as_duration(&self) -> Result<Micros, ValueError> {
         match &self.value {
             Value::String(text) => parse_duration(text),
-            Value::Number(number) => Err(t!("error-duration-unit-choice", number)),
-            _ => Err(t!("error-expected-duration-found", found = self.type_name())),
+            Value::Number(number) => Err(ValueError::NumberAsDuration { number: number.clone() }),
+            _ => Err(ValueError::NotADuration { found: self.type_name() }),
         }
     }
 }
@@ -43,26 +43,26 @@ impl Json {
 /// Parses a duration such as `150ms` or `1.5s`.
 ///
 /// # Errors
-/// Returns a message for the user that says what was expected.
-pub fn parse_duration(text: &str) -> Result<Micros, String> {
+/// The text isn't a whole number of microseconds with a known unit, or the duration is too long.
+pub fn parse_duration(text: &str) -> Result<Micros, ValueError> {
     let text = text.trim();
     let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = (&text[..split], text[split..].trim());
     // Unicode has both a micro sign and a Greek mu.
     let unit = if matches!(unit, "µs" | "μs") { "us" } else { unit };
-    let suggest_or = |message: &str| match parse_duration_leniently(text) {
-        Some(duration) => t!("error-value-spelling", written = text, expected = duration_to_string(duration)),
-        None => message.into(),
+    let suggest_or = |error| match parse_duration_leniently(text) {
+        Some(duration) => ValueError::Misspelled { written: text.into(), expected: duration_to_string(duration) },
+        None => error,
     };
     let Some(&(_, scale)) = UNITS.iter().find(|&&(name, _)| name == unit) else {
         return Err(match unit {
-            "" => t!("error-duration-unit", number = if number.is_empty() { "150" } else { number }),
-            _ => suggest_or(t!("error-expected-duration")),
+            "" => ValueError::MissingUnit { number: if number.is_empty() { "150" } else { number }.into() },
+            _ => suggest_or(ValueError::InvalidDuration),
         });
     };
-    let duration = parse_scaled(number, scale).ok_or_else(|| suggest_or(t!("error-duration-precision")))?;
+    let duration = parse_scaled(number, scale).ok_or_else(|| suggest_or(ValueError::DurationTooPrecise))?;
     if duration > END_OF_TIME {
-        return Err(t!("error-duration-too-long", limit = duration_to_string(END_OF_TIME)));
+        return Err(ValueError::DurationTooLong);
     }
     Ok(duration)
 }
@@ -103,22 +103,22 @@ pub fn duration_to_string(duration: Micros) -> String {
 /// Parses a percentage into parts per million.
 ///
 /// # Errors
-/// Returns a message for the user that says what was expected.
-pub fn parse_probability(text: &str) -> Result<u32, String> {
+/// The text isn't a percentage from 0% to 100%.
+pub fn parse_probability(text: &str) -> Result<u32, ValueError> {
     let to_ppm = |number: &str, scale| {
         let ppm = u32::try_from(parse_scaled(number, scale)?).ok()?;
         (ppm <= 1_000_000).then_some(ppm)
     };
     let text = text.trim();
     if let Some(number) = text.strip_suffix('%') {
-        return to_ppm(number.trim(), 10_000).ok_or_else(|| t!("error-expected-probability").into());
+        return to_ppm(number.trim(), 10_000).ok_or(ValueError::InvalidProbability);
     }
     // For the suggestion, treat `0.05` as a fraction and `5` as a percentage.
     let suggestion = to_ppm(text, if text.starts_with("0.") { 1_000_000 } else { 10_000 });
-    Err(suggestion.map_or_else(
-        || t!("error-expected-probability").into(),
-        |ppm| t!("error-value-spelling", written = text, expected = probability_to_string(ppm)),
-    ))
+    Err(suggestion.map_or(ValueError::InvalidProbability, |ppm| ValueError::Misspelled {
+        written: text.into(),
+        expected: probability_to_string(ppm),
+    }))
 }
 
 /// Formats a probability as a percentage, such as `"0.1%"`.
@@ -127,7 +127,7 @@ pub fn probability_to_string(parts_per_million: u32) -> String {
 }
 
 /// Parses a clock drift rate such as `"+20%"` or `"-300ppm"` into parts per million.
-pub fn parse_drift_rate(text: &str) -> Result<i32, String> {
+pub fn parse_drift_rate(text: &str) -> Result<i32, ValueError> {
     let text = text.trim();
     let (is_negative, rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
@@ -137,7 +137,7 @@ pub fn parse_drift_rate(text: &str) -> Result<i32, String> {
     let ppm = percent.or_else(|| rest.strip_suffix("ppm").and_then(|number| parse_scaled(number.trim(), 1)));
     let ppm = ppm.and_then(|ppm| i32::try_from(ppm).ok());
     let signed = ppm.map(|ppm| if is_negative { -ppm } else { ppm });
-    signed.filter(|rate| (-900_000..=9_000_000).contains(rate)).ok_or_else(|| t!("error-expected-drift-rate").into())
+    signed.filter(|rate| (-900_000..=9_000_000).contains(rate)).ok_or(ValueError::InvalidDriftRate)
 }
 
 pub fn drift_rate_to_string(parts_per_million: i32) -> String {

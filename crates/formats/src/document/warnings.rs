@@ -24,7 +24,7 @@ pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), 
             if kind == DocumentKind::Experiment {
                 experiment_from_json(json)?;
             }
-            return Err(vec![DocumentError { line: 1, path: String::new(), message: kind.explanation().into() }]);
+            return Err(vec![DocumentError::at_line(1, kind.explanation())]);
         }
         let recording = scenario_from_json(json)?;
         let warnings = collect_warnings(&recording, json);
@@ -37,7 +37,7 @@ pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError
     let scenario = &recording.scenario;
     let settings_warning = |message: String| {
         let line = json.member("settings").map_or_else(|| line_at_path(json, "initial"), |settings| settings.line);
-        DocumentError { line, path: String::new(), message }
+        DocumentError::at_line(line, message)
     };
     let known = scenario.config_warning().map(|warning| Words::for_algorithm(scenario.algorithm.id()).warning(warning));
     let warning = known.or_else(|| {

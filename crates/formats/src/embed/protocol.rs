@@ -71,14 +71,35 @@ pub enum Command {
     SetTheme(&'static str),
 }
 
+/// A message from the host page isn't a valid command.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum CommandError {
+    #[error("{}", t!("embed-command-not-string"))]
+    NotAString,
+    #[error("{}", t!("embed-unknown-command", name))]
+    Unknown { name: String },
+    #[error("{}", t!("embed-seek-invalid"))]
+    InvalidSeek,
+    #[error("{}", t!("embed-load-missing"))]
+    MissingRun,
+    #[error("{}", t!("embed-load-invalid-link"))]
+    InvalidLink,
+    #[error("{}", t!("embed-load-invalid-document", limit = MAX_DOCUMENT_BYTES))]
+    InvalidDocument,
+    #[error("{}", t!("embed-speed-missing"))]
+    InvalidSpeed,
+    #[error("{}", t!("embed-theme-invalid"))]
+    InvalidTheme,
+}
+
 impl Command {
     /// Validates a message.
     ///
     /// # Errors
-    /// Returns a one-sentence explanation if the command is unknown or its arguments are invalid.
-    pub fn parse(message: &CommandMessage) -> Result<Command, String> {
+    /// The command is unknown or its arguments are invalid.
+    pub fn parse(message: &CommandMessage) -> Result<Command, CommandError> {
         let Some(FieldValue::Text(name)) = &message.command else {
-            return Err(t!("embed-command-not-string").into());
+            return Err(CommandError::NotAString);
         };
         fn as_str(value: &Option<FieldValue>) -> Option<&str> {
             match value {
@@ -99,7 +120,7 @@ impl Command {
                 match (integer(&message.ms, MAX_SAFE_INTEGER / 1_000.0), integer(&message.event, MAX_SAFE_INTEGER)) {
                     (Some(at), _) => Ok(Command::Seek(at * MILLISECOND)),
                     (None, Some(event)) => Ok(Command::SeekEvent(event)),
-                    _ => Err(t!("embed-seek-invalid").into()),
+                    _ => Err(CommandError::InvalidSeek),
                 }
             }
             "load" if matches!(message.document, Some(FieldValue::Text(_) | FieldValue::Number(_))) => {
@@ -107,27 +128,27 @@ impl Command {
                     Some(FieldValue::Text(text)) if text.len() <= MAX_DOCUMENT_BYTES => {
                         Ok(Command::LoadDocument(text.clone()))
                     }
-                    _ => Err(t!("embed-load-invalid-document", limit = MAX_DOCUMENT_BYTES)),
+                    _ => Err(CommandError::InvalidDocument),
                 }
             }
             "load" => match (as_str(&message.scenario), as_str(&message.link)) {
                 (Some(id), _) if is_slug(id) => Ok(Command::LoadScenario(id.to_owned())),
                 (None, Some(link)) => route_fragment(link)
                     .map(|fragment| Command::LoadLink(fragment.to_owned()))
-                    .ok_or_else(|| t!("embed-load-invalid-link").into()),
-                _ => Err(t!("embed-load-missing").into()),
+                    .ok_or(CommandError::InvalidLink),
+                _ => Err(CommandError::MissingRun),
             },
             "setSpeed" => match as_str(&message.speed).and_then(playback_parameters::parse_speed) {
                 Some(speed) => Ok(Command::SetSpeed(speed)),
-                None => Err(t!("embed-speed-missing").into()),
+                None => Err(CommandError::InvalidSpeed),
             },
             "setTheme" => match as_str(&message.theme)
                 .and_then(|name| ["auto", "light", "dark"].into_iter().find(|&known| known == name))
             {
                 Some(theme) => Ok(Command::SetTheme(theme)),
-                None => Err(t!("embed-theme-invalid").into()),
+                None => Err(CommandError::InvalidTheme),
             },
-            _ => Err(t!("embed-unknown-command", name = name.chars().take(24).collect::<String>())),
+            _ => Err(CommandError::Unknown { name: name.chars().take(24).collect() }),
         }
     }
 }
@@ -227,12 +248,12 @@ mod tests {
     use super::*;
 
     /// Parses a command from JSON, as the browser delivers it.
-    fn parse(name: &str, fields: &str) -> Result<Command, String> {
+    fn parse(name: &str, fields: &str) -> Result<Command, CommandError> {
         let name = serde_json::Value::from(name);
         Command::parse(&serde_json::from_str(&format!("{{ \"command\": {name}{fields} }}")).expect("JSON"))
     }
 
-    fn parse_with(name: &str, key: &str, value: &str) -> Result<Command, String> {
+    fn parse_with(name: &str, key: &str, value: &str) -> Result<Command, CommandError> {
         parse(name, &format!(", \"{key}\": {}", serde_json::Value::from(value)))
     }
 
@@ -264,7 +285,7 @@ mod tests {
             assert!(parse("seek", &format!(", \"ms\": {ms}")).is_err(), "{ms}");
         }
         for name in ["", "Play", "eval", "constructor", "__proto__", "load ", huge.as_str()] {
-            let error = parse(name, "").expect_err("command is rejected");
+            let error = parse(name, "").expect_err("command is rejected").to_string();
             assert!(error.len() < 60, "{error}");
         }
         for link in

@@ -44,17 +44,35 @@ fn is_binary(bytes: &[u8]) -> bool {
     bytes.iter().take(1_000).any(|&byte| byte < 9)
 }
 
+/// A file isn't text in a supported encoding.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", DocumentError::from(*self))]
+pub enum DecodeError {
+    Binary { format: &'static str },
+    NotUtf8 { line: u32 },
+    InvalidUtf16,
+}
+
+impl From<DecodeError> for DocumentError {
+    fn from(error: DecodeError) -> DocumentError {
+        match error {
+            DecodeError::Binary { format } => DocumentError::at_line(1, t!("files-not-a-scenario", format)),
+            DecodeError::NotUtf8 { line } => DocumentError::at_line(line, t!("files-not-utf8")),
+            DecodeError::InvalidUtf16 => DocumentError::at_line(1, t!("files-invalid-utf16")),
+        }
+    }
+}
+
 /// Decodes a file as UTF-8 or UTF-16, with or without a byte order mark.
 ///
 /// # Errors
 /// Fails if the file is binary or its encoding is invalid.
-pub fn decode_text(bytes: Vec<u8>) -> Result<String, DocumentError> {
-    let error_at = |line: u32, message: String| DocumentError { line, path: String::new(), message };
+pub fn decode_text(bytes: Vec<u8>) -> Result<String, DecodeError> {
     if let Some(description) = detect_binary_format(&bytes) {
-        return Err(error_at(1, t!("files-not-a-scenario", format = description)));
+        return Err(DecodeError::Binary { format: description });
     }
     let big_endian = match bytes.as_slice() {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(error_at(1, t!("files-not-utf8").into())),
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(DecodeError::NotUtf8 { line: 1 }),
         [0xff, 0xfe, ..] => Some(false),
         [0xfe, 0xff, ..] => Some(true),
         &[first, 0, second, 0, ..] if first > 0 && second > 0 => Some(false),
@@ -68,14 +86,14 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, DocumentError> {
             _ => 0xd800,
         });
         let text: Result<String, _> = char::decode_utf16(units).collect();
-        return text.map_err(|_| error_at(1, t!("files-invalid-utf16").into()));
+        return text.map_err(|_| DecodeError::InvalidUtf16);
     }
     if is_binary(&bytes) {
-        return Err(error_at(1, t!("files-not-a-scenario", format = t!("files-format-binary"))));
+        return Err(DecodeError::Binary { format: t!("files-format-binary") });
     }
     String::from_utf8(bytes).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        error_at(1 + valid.iter().filter(|&&byte| byte == b'\n').count() as u32, t!("files-not-utf8").into())
+        DecodeError::NotUtf8 { line: 1 + valid.iter().filter(|&&byte| byte == b'\n').count() as u32 }
     })
 }
 
@@ -176,7 +194,7 @@ mod tests {
         ] {
             assert_eq!(decode_text(bytes).expect("valid text").trim_start_matches('\u{feff}'), text);
         }
-        assert_eq!(decode_text(b"a: 1\nb: \xe9".to_vec()).expect_err("Latin-1").line, 2);
+        assert_eq!(decode_text(b"a: 1\nb: \xe9".to_vec()), Err(DecodeError::NotUtf8 { line: 2 }));
     }
 
     #[test]
@@ -187,7 +205,7 @@ mod tests {
             (b"MZ\x90\0\x03\0", t!("files-format-executable")),
             (b"\x05\x06\x07", t!("files-format-binary")),
         ] {
-            assert!(decode_text(bytes.to_vec()).expect_err(description).message.contains(description));
+            assert!(decode_text(bytes.to_vec()).expect_err(description).to_string().contains(description));
         }
         for (text, description) in [
             ("\n<!DOCTYPE html><p>", Some(t!("files-format-html"))),

@@ -72,31 +72,39 @@ pub fn quote_bare_words(text: &str) -> Option<String> {
     (text.len() <= MAX_REPAIRABLE_BYTES).then_some(out)
 }
 
-/// Fixes the cause of `error` if it is a `//` comment, a missing space after a colon or tab indentation.
-pub fn repair_yaml(text: &str, error: &SyntaxError) -> Option<String> {
-    let repair_line = |line: &str| {
-        let (indent, rest) = line.split_at(line.len() - line.trim_start().len());
-        if error.message == t!("error-yaml-comment") {
-            Some(line.replacen("//", "# ", 1))
-        } else if error.message == t!("error-yaml-colon-space") {
-            Some(format!("{indent}{}", rest.replacen(':', ": ", 1)))
-        } else {
-            None
-        }
-    };
-    if text.len() > MAX_REPAIRABLE_BYTES {
-        return None;
+/// A common YAML error that has an obvious fix.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum YamlTypo {
+    SlashComment,
+    NoSpaceAfterColon,
+    TabIndentation,
+}
+
+impl YamlTypo {
+    pub fn at_line(self, line: u32) -> SyntaxError {
+        let message = match self {
+            YamlTypo::SlashComment => t!("error-yaml-comment"),
+            YamlTypo::NoSpaceAfterColon => t!("error-yaml-colon-space"),
+            YamlTypo::TabIndentation => t!("error-yaml-tabs"),
+        };
+        SyntaxError { line, message: message.into(), typo: Some(self) }
     }
+}
+
+/// Fixes the cause of `error` if it is a `YamlTypo`.
+pub fn repair_yaml(text: &str, error: &SyntaxError) -> Option<String> {
+    let typo = error.typo.filter(|_| text.len() <= MAX_REPAIRABLE_BYTES)?;
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     // A file with one tab usually has many, so fix every line.
-    if error.message == t!("error-yaml-tabs") {
+    if typo == YamlTypo::TabIndentation {
         for line in &mut lines {
             let indent = line.len() - line.trim_start().len();
             *line = line[..indent].replace('\t', "  ") + &line[indent..];
         }
     } else {
+        let (from, to) = if typo == YamlTypo::SlashComment { ("//", "# ") } else { (":", ": ") };
         let line = lines.get_mut((error.line as usize).checked_sub(1)?)?;
-        *line = repair_line(line)?;
+        *line = line.replacen(from, to, 1);
     }
     Some(lines.join("\n") + "\n").filter(|repaired| repaired.trim_end() != text.trim_end())
 }

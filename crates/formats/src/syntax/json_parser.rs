@@ -4,13 +4,11 @@ use super::error_recovery;
 use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
-use jsonc_parser::ast::{ObjectPropName, Value as Ast};
+use jsonc_parser::ast::{self, ObjectPropName};
 use jsonc_parser::common::Ranged;
-use jsonc_parser::errors::{ParseError, ParseErrorKind as Kind};
+use jsonc_parser::errors::{ParseError, ParseErrorKind};
 use jsonc_parser::tokens::Token;
-use jsonc_parser::{
-    CollectOptions, ParseOptions, ParseStringErrorKind as InText, Scanner, ScannerOptions, parse_to_ast,
-};
+use jsonc_parser::{CollectOptions, ParseOptions, ParseStringErrorKind, Scanner, ScannerOptions, parse_to_ast};
 use std::collections::BTreeSet;
 
 const PARSE_OPTIONS: ParseOptions = ParseOptions {
@@ -65,20 +63,20 @@ impl TreeBuilder<'_> {
         self.line
     }
 
-    fn convert(&mut self, ast: &Ast<'_>, depth: usize) -> Result<Json, SyntaxError> {
-        let line = self.line_at(ast.start());
-        let value = match ast {
-            Ast::Array(_) | Ast::Object(_) if depth == MAX_DEPTH => {
+    fn convert(&mut self, node: &ast::Value<'_>, depth: usize) -> Result<Json, SyntaxError> {
+        let line = self.line_at(node.start());
+        let value = match node {
+            ast::Value::Array(_) | ast::Value::Object(_) if depth == MAX_DEPTH => {
                 return Err(SyntaxError::new(line, t!("error-nested-too-deep", limit = MAX_DEPTH)));
             }
-            Ast::NullKeyword(_) => Value::Null,
-            Ast::BooleanLit(flag) => Value::Bool(flag.value),
-            Ast::NumberLit(number) => Value::Number(number.value.into()),
-            Ast::StringLit(text) => Value::String(text.value.clone().into_owned()),
-            Ast::Array(list) => {
+            ast::Value::NullKeyword(_) => Value::Null,
+            ast::Value::BooleanLit(flag) => Value::Bool(flag.value),
+            ast::Value::NumberLit(number) => Value::Number(number.value.into()),
+            ast::Value::StringLit(text) => Value::String(text.value.clone().into_owned()),
+            ast::Value::Array(list) => {
                 Value::List(list.elements.iter().map(|item| self.convert(item, depth + 1)).collect::<Result<_, _>>()?)
             }
-            Ast::Object(object) => {
+            ast::Value::Object(object) => {
                 let mut names = BTreeSet::new();
                 let mut members = Vec::new();
                 for property in &object.properties {
@@ -110,25 +108,31 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
     }
     let (before, found) = (text[..at].trim_end(), describe_next_char(text[at..].trim_start()));
     let message = match error.kind() {
-        Kind::ExpectedComma => t!("error-missing-comma", found),
-        Kind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
-        Kind::UnexpectedTokenInObject => t!("error-expected-field-name", found),
-        Kind::MultipleRootJsonValues if found == "':'" => t!("error-missing-braces").into(),
-        Kind::MultipleRootJsonValues => t!("error-trailing-content").into(),
-        Kind::UnterminatedArray => t!("error-unclosed-bracket", bracket = '['),
-        Kind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
-        Kind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
-        Kind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
-        Kind::UnexpectedWord | Kind::UnexpectedToken if text[at..].starts_with(char::is_alphabetic) => {
+        ParseErrorKind::ExpectedComma => t!("error-missing-comma", found),
+        ParseErrorKind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
+        ParseErrorKind::UnexpectedTokenInObject => t!("error-expected-field-name", found),
+        ParseErrorKind::MultipleRootJsonValues if found == "':'" => t!("error-missing-braces").into(),
+        ParseErrorKind::MultipleRootJsonValues => t!("error-trailing-content").into(),
+        ParseErrorKind::UnterminatedArray => t!("error-unclosed-bracket", bracket = '['),
+        ParseErrorKind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
+        ParseErrorKind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
+        ParseErrorKind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
+        ParseErrorKind::UnexpectedWord | ParseErrorKind::UnexpectedToken
+            if text[at..].starts_with(char::is_alphabetic) =>
+        {
             t!("error-expected-quoted-value").into()
         }
-        Kind::UnexpectedCloseBrace | Kind::UnexpectedColon if !before.ends_with([',', ':', '[']) => {
+        ParseErrorKind::UnexpectedCloseBrace | ParseErrorKind::UnexpectedColon
+            if !before.ends_with([',', ':', '[']) =>
+        {
             t!("error-expected-list-separator", found)
         }
-        Kind::String(kind) => match kind {
-            InText::UnterminatedStringLiteral => t!("error-unterminated-string").into(),
-            InText::ExpectedFourHexDigits | InText::ExpectedTwoHexDigits => t!("error-short-unicode-escape").into(),
-            InText::InvalidUnicodeEscapeSequence(_) => t!("error-unpaired-surrogate").into(),
+        ParseErrorKind::String(kind) => match kind {
+            ParseStringErrorKind::UnterminatedStringLiteral => t!("error-unterminated-string").into(),
+            ParseStringErrorKind::ExpectedFourHexDigits | ParseStringErrorKind::ExpectedTwoHexDigits => {
+                t!("error-short-unicode-escape").into()
+            }
+            ParseStringErrorKind::InvalidUnicodeEscapeSequence(_) => t!("error-unpaired-surrogate").into(),
             _ => match text[at..].trim_start_matches('\\').chars().next() {
                 Some(c) if !c.is_control() => t!("error-invalid-escape", character = c),
                 _ => t!("error-incomplete-escape").into(),
@@ -139,21 +143,21 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
     };
     let may_be_yaml = matches!(
         error.kind(),
-        Kind::UnexpectedWord
-            | Kind::UnexpectedToken
-            | Kind::UnexpectedTokenInObject
-            | Kind::ExpectedComma
-            | Kind::ExpectedDigit
-            | Kind::ExpectedDigitFollowingNegativeSign
-            | Kind::ExpectedPlusMinusOrDigitInNumberLiteral
-            | Kind::BareDecimalPointNumbersNotAllowed
-            | Kind::HexadecimalNumbersNotAllowed
-            | Kind::UnaryPlusNumbersNotAllowed
-            | Kind::NonFiniteNumbersNotAllowed
+        ParseErrorKind::UnexpectedWord
+            | ParseErrorKind::UnexpectedToken
+            | ParseErrorKind::UnexpectedTokenInObject
+            | ParseErrorKind::ExpectedComma
+            | ParseErrorKind::ExpectedDigit
+            | ParseErrorKind::ExpectedDigitFollowingNegativeSign
+            | ParseErrorKind::ExpectedPlusMinusOrDigitInNumberLiteral
+            | ParseErrorKind::BareDecimalPointNumbersNotAllowed
+            | ParseErrorKind::HexadecimalNumbersNotAllowed
+            | ParseErrorKind::UnaryPlusNumbersNotAllowed
+            | ParseErrorKind::NonFiniteNumbersNotAllowed
     );
     let repaired = match error.kind() {
-        Kind::ExpectedComma => error_recovery::insert_comma(text, at),
-        Kind::ExpectedColonAfterObjectKey => error_recovery::insert_colon(text, at),
+        ParseErrorKind::ExpectedComma => error_recovery::insert_comma(text, at),
+        ParseErrorKind::ExpectedColonAfterObjectKey => error_recovery::insert_colon(text, at),
         _ => error_recovery::fix_stray_punctuation(text, at),
     };
     JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, repaired }

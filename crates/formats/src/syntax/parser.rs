@@ -1,11 +1,10 @@
 //! The `Json` tree, and the entry point that parses JSON or YAML into it. Every value has a line number for error
 //! messages.
 
-use super::error_recovery::{self, MAX_REPAIRS};
+use super::error_recovery::{self, MAX_REPAIRS, YamlTypo};
 use super::{json_parser, pasted_text, yaml_parser};
 use conclave_text::t;
 use std::borrow::Cow;
-use std::fmt;
 
 /// Limits nesting so that no input can overflow the stack.
 pub const MAX_DEPTH: usize = 64;
@@ -62,21 +61,18 @@ impl Json {
     }
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{message} (line {line})")]
 pub struct SyntaxError {
     pub line: u32,
     pub message: String,
+    /// The cause, if error recovery can repair it.
+    pub(super) typo: Option<YamlTypo>,
 }
 
 impl SyntaxError {
     pub(super) fn new(line: u32, message: impl Into<String>) -> SyntaxError {
-        SyntaxError { line, message: message.into() }
-    }
-}
-
-impl fmt::Display for SyntaxError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} (line {})", self.message, self.line)
+        SyntaxError { line, message: message.into(), typo: None }
     }
 }
 

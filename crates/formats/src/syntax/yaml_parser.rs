@@ -1,6 +1,6 @@
 //! Parses YAML 1.2 into a `Json` tree, with specific messages for common mistakes.
 
-use super::error_recovery::{self, MAX_REPAIRS, lacks_space_after_colon};
+use super::error_recovery::{self, MAX_REPAIRS, YamlTypo, lacks_space_after_colon};
 use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
 use super::yaml_scalar::resolve_scalar;
 use conclave_text::t;
@@ -130,7 +130,7 @@ impl<'a> TreeBuilder<'a> {
     fn parse_plain_scalar(&mut self, text: &str, line: u32) -> Value {
         let mut scalar = text;
         if let Some(comment) = if text.starts_with("//") { Some(0) } else { text.find(" //") } {
-            self.errors.push(SyntaxError::new(line, t!("error-yaml-comment")));
+            self.errors.push(YamlTypo::SlashComment.at_line(line));
             scalar = text[..comment].trim_end();
         }
         // This only happens in block style, because a comma ends a scalar inside brackets.
@@ -153,14 +153,14 @@ impl<'a> TreeBuilder<'a> {
             };
             let key_line = start_line(span);
             if name.starts_with("//") {
-                return Err(SyntaxError::new(key_line, t!("error-yaml-comment")));
+                return Err(YamlTypo::SlashComment.at_line(key_line));
             }
             let (event, span) = self.next_event()?;
             if let Event::Scalar(text, ScalarStyle::Plain, _, None) = &event {
                 if text.is_empty() && is_flow_style {
                     // YAML parses `{ at:1s }` as a key without a value.
                     if let Some((name, value)) = name.split_once(':').filter(|_| lacks_space_after_colon(&name)) {
-                        self.errors.push(SyntaxError::new(key_line, t!("error-yaml-colon-space")));
+                        self.errors.push(YamlTypo::NoSpaceAfterColon.at_line(key_line));
                         let json = Json { line: key_line, value: resolve_scalar(value) };
                         members.push(Member { name: name.into(), line: key_line, json });
                     } else {
@@ -169,7 +169,7 @@ impl<'a> TreeBuilder<'a> {
                     continue;
                 }
                 if start_line(span) > key_line && lacks_space_after_colon(text) {
-                    return Err(SyntaxError::new(start_line(span), t!("error-yaml-colon-space")));
+                    return Err(YamlTypo::NoSpaceAfterColon.at_line(start_line(span)));
                 }
             }
             let json = self.parse_value(event, span, depth + 1)?;
@@ -217,13 +217,13 @@ fn explain_error(text: &str, error: &ScanError) -> SyntaxError {
     let nearby_lines = text.lines().enumerate().skip(at.saturating_sub(2)).take(3);
     for (index, line) in nearby_lines {
         let indent = &line[..line.len() - line.trim_start().len()];
-        let cause = match line.trim_start() {
-            _ if indent.contains('\t') => t!("error-yaml-tabs"),
-            rest if rest.starts_with("//") => t!("error-yaml-comment"),
-            rest if index < at && lacks_space_after_colon(rest) => t!("error-yaml-colon-space"),
+        let typo = match line.trim_start() {
+            _ if indent.contains('\t') => YamlTypo::TabIndentation,
+            rest if rest.starts_with("//") => YamlTypo::SlashComment,
+            rest if index < at && lacks_space_after_colon(rest) => YamlTypo::NoSpaceAfterColon,
             _ => continue,
         };
-        return SyntaxError::new(index as u32 + 1, cause);
+        return typo.at_line(index as u32 + 1);
     }
     let message = match info {
         _ if info.contains("unknown anchor") => t!("error-yaml-unknown-anchor"),

@@ -86,7 +86,7 @@ impl Comparison {
         format!("compare/{}+{}/{}", left.id(), right.id(), self.schedule.unwrap_or(NO_FAULTS).id)
     }
 
-    pub(super) fn to_query(&self) -> String {
+    pub(super) fn to_query(self) -> String {
         let [left, right] = self.sides.map(|(_, is_fenced)| if is_fenced { "on" } else { "off" });
         let number =
             |key: &str, number: Option<u64>| number.map_or_else(String::new, |number| format!("&{key}={number}"));

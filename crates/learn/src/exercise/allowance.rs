@@ -6,7 +6,7 @@ use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_engine::sim::faults::slow_disk::DiskConfig;
 use conclave_engine::sim::faults::{Fault, LinkConfig, SettingScope};
-use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD as RULES;
+use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD;
 use conclave_formats::document::{aliases, setting_scopes};
 
 /// Permission to use an action or to change a setting.
@@ -45,7 +45,7 @@ pub fn allowance_name(action: &Fault, algorithm: Algorithm) -> String {
 
 pub fn setting_name(scope: SettingScope, key: u8, algorithm: Algorithm) -> String {
     if key == DISABLED_RULES_KEY {
-        return RULES.to_owned();
+        return DISABLED_RULES_FIELD.to_owned();
     }
     let scope_fields = setting_scopes(algorithm).into_iter().find(|(other, ..)| *other == scope);
     let field = |fields: &'static [Field]| fields.iter().find(|field| field.key == key);
@@ -56,7 +56,7 @@ pub fn setting_name(scope: SettingScope, key: u8, algorithm: Algorithm) -> Strin
 pub fn allowance_names(algorithm: Algorithm) -> Vec<String> {
     let mut names: Vec<String> = ACTIONS.iter().map(|action| action.fault.id().to_owned()).collect();
     names.dedup();
-    names.push(RULES.to_owned());
+    names.push(DISABLED_RULES_FIELD.to_owned());
     let settings = setting_scopes(algorithm);
     let settings =
         settings.iter().flat_map(|(_, prefix, fields)| fields.iter().map(move |f| format!("{prefix}{}", f.id)));

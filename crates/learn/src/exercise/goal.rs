@@ -4,7 +4,10 @@ use super::metric_check::MetricCheck;
 use conclave_engine::scenarios::condition::Condition;
 use conclave_engine::scenarios::target_names::normalize_name;
 use conclave_engine::sim::time::Micros;
-use conclave_formats::document::{condition_to_string, duration_to_string, parse_condition, parse_duration};
+use conclave_formats::document::scenario::script::ConditionError;
+use conclave_formats::document::{
+    ValueError, condition_to_string, duration_to_string, parse_condition, parse_duration,
+};
 use conclave_text::messages::exercise_goals;
 use conclave_text::t;
 use std::fmt;
@@ -53,16 +56,31 @@ const PHRASES: [&str; 6] = [
 
 const NUMBER_WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum GoalError {
+    #[error(transparent)]
+    Duration(#[from] ValueError),
+    #[error("{}", t!("grade-file-bad-comparison"))]
+    IncompleteComparison,
+    /// `quiet for` is a valid script condition, but not a goal.
+    #[error("{}", t!("grade-file-quiet-goal"))]
+    Quiet,
+    #[error("{}", t!("grade-file-mixed-operators"))]
+    MixedOperators,
+    #[error("{}", t!("grade-file-unknown-goal", error = .0, goals = PHRASES.join(", ")))]
+    Unknown(ConditionError),
+}
+
 impl Criterion {
     /// Parses criteria separated by `or`.
     ///
     /// # Errors
     /// A criterion is invalid. For an unknown one, the message lists the valid goals.
-    pub fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, String> {
+    pub fn parse_alternatives(text: &str) -> Result<Vec<Criterion>, GoalError> {
         split_on_word(text, "or").iter().map(|alternative| Criterion::parse(alternative)).collect()
     }
 
-    fn parse(text: &str) -> Result<Criterion, String> {
+    fn parse(text: &str) -> Result<Criterion, GoalError> {
         let name = normalize_name(text);
         let name = name.trim_end_matches('.');
         if let Some(criterion) = parse_phrase(name) {
@@ -81,9 +99,9 @@ impl Criterion {
             (name, Timing::Once(0))
         };
         match parse_condition(condition) {
-            Ok(Condition::Quiet(_)) => Err(t!("grade-file-quiet-goal").into()),
+            Ok(Condition::Quiet(_)) => Err(GoalError::Quiet),
             Ok(condition) => Ok(Criterion::Condition(condition, timing)),
-            Err(message) => Err(t!("grade-file-unknown-goal", error = message, goals = PHRASES.join(", "))),
+            Err(error) => Err(GoalError::Unknown(error)),
         }
     }
 }
@@ -122,7 +140,7 @@ fn parse_count(text: &str) -> Option<u64> {
 }
 
 /// Parses a duration whose unit may be spelled out, as in `5 seconds`.
-fn parse_spelled_duration(text: &str) -> Result<Micros, String> {
+fn parse_spelled_duration(text: &str) -> Result<Micros, ValueError> {
     let abbreviated =
         text.replace("milliseconds", "ms").replace("seconds", "s").replace("second", "s").replace("minutes", "min");
     parse_duration(&abbreviated)
@@ -137,10 +155,10 @@ impl Goal {
     ///
     /// # Errors
     /// A criterion is invalid, or the text mixes `and` with `or`.
-    pub fn parse(text: &str) -> Result<Vec<Vec<Criterion>>, String> {
+    pub fn parse(text: &str) -> Result<Vec<Vec<Criterion>>, GoalError> {
         let clauses = split_on_word(text, "and");
         if clauses.len() > 1 && clauses.iter().any(|clause| split_on_word(clause, "or").len() > 1) {
-            return Err(t!("grade-file-mixed-operators").into());
+            return Err(GoalError::MixedOperators);
         }
         clauses.iter().map(|clause| Criterion::parse_alternatives(clause)).collect()
     }
@@ -226,7 +244,7 @@ mod tests {
             "leaderless_us < 1s",
             "two leaders or lost write",
         ] {
-            let clauses = Goal::parse(text).unwrap_or_else(|message| panic!("{text}: {message}"));
+            let clauses = Goal::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
             assert_eq!(Goal(clauses).clause_texts().collect::<Vec<_>>(), [text]);
         }
         for (input, canonical) in [
@@ -242,7 +260,9 @@ mod tests {
 
     #[test]
     fn invalid_goals_are_rejected_with_suggestions() {
-        assert!(Goal::parse("three leaders").expect_err("an unknown condition").contains("failover under 5s"));
+        assert!(
+            Goal::parse("three leaders").expect_err("an unknown condition").to_string().contains("failover under 5s")
+        );
         assert!(Goal::parse("quiet for 1s").is_err() && Goal::parse("two leaders for long").is_err());
         assert!(Goal::parse("leader and followed or leaderless").is_err());
     }

@@ -6,12 +6,13 @@ use super::goal::{Criterion, Goal};
 use super::setup_diff::{SetupDiff, diff_setup};
 use conclave_engine::playback::bounded_seek::last_action_time;
 use conclave_engine::playback::recording::{Recording, UserAction};
-use conclave_engine::scenarios::scenario::Scenario;
+use conclave_engine::scenarios::scenario::{Scenario, ScenarioError};
 use conclave_engine::scenarios::script::Entry;
 use conclave_engine::sim::faults::Fault;
 use conclave_engine::sim::time::{HOUR, Micros, SECOND};
 use conclave_text::lookup::Words;
 use conclave_text::messages::exercise_page::{not_allowed, over_limit};
+use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 
 /// How long a run continues after its last action before it is graded.
@@ -46,6 +47,17 @@ pub struct Grade {
     pub failure: Option<String>,
 }
 
+/// Why a run doesn't achieve an exercise's goal.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum EvaluationError {
+    #[error("{}", describe_scenario_error(.0))]
+    InvalidScenario(ScenarioError),
+    #[error("{}", t!("grade-too-large"))]
+    RunTooLong,
+    #[error("{}", t!("grade-goal-not-met", goal = Criterion::describe_alternatives(.0)))]
+    UnmetClause(Vec<Criterion>),
+}
+
 impl Exercise {
     /// The base scenario with this seed and no user actions.
     pub fn baseline_run(&self, seed: u64) -> Recording {
@@ -54,8 +66,7 @@ impl Exercise {
 
     /// The run of the exercise's own solution, if it has one.
     pub fn solution_run(&self) -> Option<Recording> {
-        let interventions = self.solution.clone()?;
-        Some(Recording { scenario: self.base.clone(), actions: interventions })
+        Some(Recording { scenario: self.base.clone(), actions: self.solution.clone()? })
     }
 
     /// The simulated time at which a submission is graded.
@@ -72,15 +83,15 @@ impl Exercise {
     /// Simulates a submission and checks the goal.
     ///
     /// # Errors
-    /// Describes the first unmet clause, or why the run cannot be simulated.
-    pub fn evaluate(&self, submission: &Recording) -> Result<(), String> {
-        let mut evaluator = GoalEvaluator::new(&self.goal, submission.clone())
-            .map_err(|error| conclave_text::messages::validation_errors::describe_scenario_error(&error))?;
+    /// A clause is not met, or the run cannot be simulated.
+    pub fn evaluate(&self, submission: &Recording) -> Result<(), EvaluationError> {
+        let mut evaluator =
+            GoalEvaluator::new(&self.goal, submission.clone()).map_err(EvaluationError::InvalidScenario)?;
         if last_action_time(submission) > MAX_DURATION || !evaluator.play_to(self.end_time(submission)) {
-            return Err(t!("grade-too-large").into());
+            return Err(EvaluationError::RunTooLong);
         }
         match evaluator.states().iter().position(|&state| state < ClauseState::Holds) {
-            Some(unmet) => Err(t!("grade-goal-not-met", goal = Criterion::describe_alternatives(&self.goal.0[unmet]))),
+            Some(unmet) => Err(EvaluationError::UnmetClause(self.goal.0[unmet].clone())),
             None => Ok(()),
         }
     }
@@ -90,7 +101,7 @@ impl Exercise {
         let (faults, rejection) = self.check_rules(submission);
         let failure = rejection.or_else(|| match self.evaluate(submission) {
             Err(_) if faults == 0 && submission.actions.is_empty() => Some(t!("grade-unchanged").into()),
-            Err(reason) => Some(reason),
+            Err(error) => Some(error.to_string()),
             Ok(()) => self.check_trivial_seed(submission.scenario.seed),
         });
         Grade { faults, failure }
@@ -100,7 +111,7 @@ impl Exercise {
     pub fn check_rules(&self, submission: &Recording) -> (u32, Option<String>) {
         match diff_setup(&self.base, &submission.scenario) {
             Ok(diff) => (count_faults(submission, &diff), self.find_forbidden(submission, &diff)),
-            Err(reason) => (count_faults(submission, &SetupDiff::default()), Some(reason)),
+            Err(error) => (count_faults(submission, &SetupDiff::default()), Some(error.to_string())),
         }
     }
 

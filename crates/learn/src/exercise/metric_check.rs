@@ -1,12 +1,12 @@
 //! Goals that compare a field of the run's summary with a value: `lost_writes >= 1`, `leaderless_us < 5s`.
 
+use super::goal::GoalError;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_formats::document::{field_path, parse_duration};
 use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::syntax::json_compact::to_json_line;
 use conclave_formats::syntax::parser::{self, Value};
-use conclave_text::t;
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -27,13 +27,13 @@ impl MetricCheck {
     ///
     /// # Errors
     /// One side of the comparison is empty, or a duration is invalid.
-    pub fn parse(text: &str) -> Result<Option<MetricCheck>, String> {
+    pub fn parse(text: &str) -> Result<Option<MetricCheck>, GoalError> {
         let text = text.replace("==", "=").replace('≥', ">=").replace('≤', "<=");
         let split = OPERATORS.iter().find_map(|&operator| text.split_once(operator).map(|parts| (operator, parts)));
         let Some((operator, (path, expected))) = split else { return Ok(None) };
         let (path, expected) = (path.trim().replace([' ', '-'], "_").to_ascii_lowercase(), expected.trim().to_owned());
         if path.is_empty() || expected.is_empty() {
-            return Err(t!("grade-file-bad-comparison").into());
+            return Err(GoalError::IncompleteComparison);
         }
         if path.ends_with("_us") && expected.parse::<u64>().is_err() {
             parse_duration(&expected)?;

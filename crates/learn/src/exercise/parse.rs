@@ -35,34 +35,34 @@ pub fn parse_exercise(source: &str) -> Result<Exercise, Vec<DocumentError>> {
 /// # Errors
 /// See `parse_exercise`.
 pub fn exercise_from_json(json: &Json) -> Result<Exercise, Vec<DocumentError>> {
-    let mut problems = ErrorList::default();
-    match parse_root(&Located { json, path: String::new() }, &mut problems) {
-        Some(exercise) if problems.is_empty() => Ok(exercise),
-        _ => Err(problems.into_sorted()),
+    let mut errors = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut errors) {
+        Some(exercise) if errors.is_empty() => Ok(exercise),
+        _ => Err(errors.into_sorted()),
     }
 }
 
-fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Exercise> {
+fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Exercise> {
     if let Some(message) = DocumentKind::Exercise.mismatch_message(document.json) {
-        return problems.report(document, message);
+        return errors.report(document, message);
     }
-    let fields: ExerciseDocument = document.deserialize(problems)?;
+    let fields: ExerciseDocument = document.deserialize(errors)?;
     let hints =
-        document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, problems)).unwrap_or_default();
+        document.with_child("hints", &fields.hints).and_then(|node| parse_strings(&node, errors)).unwrap_or_default();
     let Some(base) = document.with_child("base", &fields.base) else {
-        return problems.report(&document.child_or_self("base"), t!("error-missing-base"));
+        return errors.report(&document.child_or_self("base"), t!("error-missing-base"));
     };
-    let Recording { scenario: base, actions: user_actions } = parse_run(&base, problems)?;
+    let Recording { scenario: base, actions: user_actions } = parse_run(&base, errors)?;
     let goal_node = document.with_child("goal", &fields.goal);
     let goal = match &goal_node {
-        Some(node) => parse_goal(node, problems),
-        None => problems.report(&document.child_or_self("goal"), t!("grade-file-missing-goal")),
+        Some(node) => parse_goal(node, errors),
+        None => errors.report(&document.child_or_self("goal"), t!("grade-file-missing-goal")),
     };
-    let allow = document.with_child("allow", &fields.allow).map(|node| parse_allow(&node, base.algorithm, problems));
+    let allow = document.with_child("allow", &fields.allow).map(|node| parse_allow(&node, base.algorithm, errors));
     // Without an explicit solution, the user actions in the base run are the solution.
     let solution = match document.with_child("solution", &fields.solution) {
         Some(node) => {
-            parse_solution(&node, ActionContext { algorithm: base.algorithm, topology: base.topology() }, problems)
+            parse_solution(&node, ActionContext { algorithm: base.algorithm, topology: base.topology() }, errors)
         }
         None => (!user_actions.is_empty()).then_some(user_actions),
     };
@@ -72,7 +72,7 @@ fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Exerci
             if let Criterion::Metric(metric) = criterion
                 && !metric.exists(simulation.as_ref(), base.algorithm)
             {
-                problems.report::<()>(node, t!("grade-file-unknown-field", field = metric.to_string()));
+                errors.report::<()>(node, t!("grade-file-unknown-field", field = metric.to_string()));
             }
         }
     }
@@ -94,46 +94,46 @@ fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Exerci
 }
 
 /// Accepts a string or a list of strings.
-fn parse_strings(node: &Located<'_>, problems: &mut ErrorList) -> Option<Vec<String>> {
+fn parse_strings(node: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<String>> {
     match &node.json.value {
         Value::String(text) => Some(vec![text.clone()]),
-        _ => expect_list(node, problems)?.iter().map(|node| expect_str(node, problems).map(str::to_owned)).collect(),
+        _ => expect_list(node, errors)?.iter().map(|node| expect_str(node, errors).map(str::to_owned)).collect(),
     }
 }
 
 /// Accepts an inline scenario or a link to a run.
-fn parse_run(node: &Located<'_>, problems: &mut ErrorList) -> Option<Recording> {
-    parse_embedded_run(node, t!("grade-two-runs"), problems)?.recordings.pop()
+fn parse_run(node: &Located<'_>, errors: &mut ErrorList) -> Option<Recording> {
+    parse_embedded_run(node, t!("grade-two-runs"), errors)?.recordings.pop()
 }
 
 /// Accepts a string, a list, or an object such as `{ "lost_writes": ">= 1" }`. All items must be met.
-fn parse_goal(node: &Located<'_>, problems: &mut ErrorList) -> Option<Goal> {
+fn parse_goal(node: &Located<'_>, errors: &mut ErrorList) -> Option<Goal> {
     let mut clauses = Vec::new();
-    let mut add = |node: &Located<'_>, text: &str, problems: &mut ErrorList| match Goal::parse(text) {
+    let mut add = |node: &Located<'_>, text: &str, errors: &mut ErrorList| match Goal::parse(text) {
         Ok(parsed) => clauses.extend(parsed),
-        Err(message) => drop(problems.report::<()>(node, message)),
+        Err(error) => drop(errors.report::<()>(node, error)),
     };
     match &node.json.value {
-        Value::String(text) => add(node, text, problems),
+        Value::String(text) => add(node, text, errors),
         Value::Map(members) => {
             for member in members {
                 let child = Located { json: &member.json, path: node.path_to(&member.name) };
-                add(&child, &criterion_text(&member.name, &member.json.value), problems);
+                add(&child, &criterion_text(&member.name, &member.json.value), errors);
             }
         }
         _ => {
-            for node in expect_list(node, problems)? {
+            for node in expect_list(node, errors)? {
                 match &node.json.value {
                     Value::Map(members) if members.len() == 1 => {
-                        add(&node, &criterion_text(&members[0].name, &members[0].json.value), problems);
+                        add(&node, &criterion_text(&members[0].name, &members[0].json.value), errors);
                     }
-                    _ => add(&node, expect_str(&node, problems)?, problems),
+                    _ => add(&node, expect_str(&node, errors)?, errors),
                 }
             }
         }
     }
-    if clauses.is_empty() && problems.is_empty() {
-        return problems.report(node, t!("error-empty"));
+    if clauses.is_empty() && errors.is_empty() {
+        return errors.report(node, t!("error-empty"));
     }
     Some(Goal(clauses))
 }
@@ -156,44 +156,44 @@ fn criterion_text(name: &str, value: &Value) -> String {
 }
 
 /// Accepts `crash`, `[crash, partition]`, or `{ "crash": 2 }` to limit the number of uses.
-fn parse_allow(node: &Located<'_>, algorithm: Algorithm, problems: &mut ErrorList) -> Vec<Allowance> {
+fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList) -> Vec<Allowance> {
     let mut allowances = Vec::new();
     let mut add =
-        |node: &Located<'_>, name: &str, max: Option<u32>, problems: &mut ErrorList| match resolve_allowance_name(
+        |node: &Located<'_>, name: &str, max: Option<u32>, errors: &mut ErrorList| match resolve_allowance_name(
             name, algorithm,
         ) {
             Some(name) => allowances.push(Allowance { name, max }),
             None => {
                 let known: Vec<String> =
                     allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
-                problems.report::<()>(
+                errors.report::<()>(
                     node,
                     unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str)),
                 );
             }
         };
     let nodes = match &node.json.value {
-        Value::List(_) => expect_list(node, problems).unwrap_or_default(),
+        Value::List(_) => expect_list(node, errors).unwrap_or_default(),
         _ => vec![node.clone()],
     };
     for node in &nodes {
         match &node.json.value {
             Value::Map(members) => {
-                aliases::report_conflicts(node, members, problems);
+                aliases::report_conflicts(node, members, errors);
                 for member in members {
                     let child = Located { json: &member.json, path: node.path_to(&member.name) };
                     let max = match &member.json.value {
                         Value::Bool(true) | Value::Null => None,
-                        _ => expect_integer(&child, 0, 10_000, problems).map(|max| max as u32),
+                        _ => expect_integer(&child, 0, 10_000, errors).map(|max| max as u32),
                     };
-                    add(&child, &member.name, max, problems);
+                    add(&child, &member.name, max, errors);
                 }
             }
             _ => {
                 for name in
-                    expect_str(node, problems).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty())
+                    expect_str(node, errors).unwrap_or_default().split(',').filter(|name| !name.trim().is_empty())
                 {
-                    add(node, name, None, problems);
+                    add(node, name, None, errors);
                 }
             }
         }
@@ -202,9 +202,9 @@ fn parse_allow(node: &Located<'_>, algorithm: Algorithm, problems: &mut ErrorLis
 }
 
 /// Accepts a list of actions in the `interventions` format, or a link to a run that contains them.
-fn parse_solution(node: &Located<'_>, cast: ActionContext, problems: &mut ErrorList) -> Option<Vec<UserAction>> {
+fn parse_solution(node: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<Vec<UserAction>> {
     match &node.json.value {
-        Value::String(_) => parse_run(node, problems).map(|run| run.actions),
-        _ => Some(parse_user_actions(node, cast, problems)),
+        Value::String(_) => parse_run(node, errors).map(|run| run.actions),
+        _ => Some(parse_user_actions(node, context, errors)),
     }
 }

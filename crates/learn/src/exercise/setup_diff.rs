@@ -6,7 +6,7 @@ use conclave_engine::scenarios::scenario::{InitialState, Scenario};
 use conclave_engine::scenarios::script::{Entry, Trigger};
 use conclave_engine::sim::config::settings::{Settings, Value};
 use conclave_engine::sim::faults::SettingScope;
-use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD as RULES;
+use conclave_formats::document::scenario::disabled_rules::DISABLED_RULES_FIELD;
 use conclave_formats::document::setting_scopes;
 use conclave_text::lookup::Words;
 use conclave_text::t;
@@ -20,27 +20,42 @@ pub struct SetupDiff {
     pub entries: Vec<Entry>,
 }
 
+/// A part of the base scenario that a submission changed but must not.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum SetupError {
+    #[error(
+        "{}",
+        t!("grade-different-algorithm", actual = algorithm_name(*actual), expected = algorithm_name(*expected))
+    )]
+    Algorithm { actual: Algorithm, expected: Algorithm },
+    #[error("{}", t!("grade-different-size", actual, expected))]
+    ClusterSize { actual: u8, expected: u8 },
+    #[error("{}", t!("grade-different-initial-state"))]
+    InitialState,
+    #[error("{}", t!("grade-different-script"))]
+    Script,
+}
+
+fn algorithm_name(algorithm: Algorithm) -> String {
+    Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id())
+}
+
 /// # Errors
 /// The scenarios differ in more than settings and added script entries.
-pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, String> {
+pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, SetupError> {
     if base.algorithm != submission.algorithm {
-        let name = |algorithm: Algorithm| Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
-        return Err(t!(
-            "grade-different-algorithm",
-            actual = name(submission.algorithm),
-            expected = name(base.algorithm)
-        ));
+        return Err(SetupError::Algorithm { actual: submission.algorithm, expected: base.algorithm });
     }
     if base.nodes != submission.nodes {
-        return Err(t!("grade-different-size", actual = submission.nodes, expected = base.nodes));
+        return Err(SetupError::ClusterSize { actual: submission.nodes, expected: base.nodes });
     }
     if sorted_by_process(&base.initial) != sorted_by_process(&submission.initial) || base.links != submission.links {
-        return Err(t!("grade-different-initial-state").into());
+        return Err(SetupError::InitialState);
     }
-    let entries = added_entries(&base.script, &submission.script).ok_or(t!("grade-different-script"))?;
+    let entries = added_entries(&base.script, &submission.script).ok_or(SetupError::Script)?;
     let mut settings = Vec::new();
     if base.disabled_rule_mask() != submission.disabled_rule_mask() {
-        settings.push(RULES.to_owned());
+        settings.push(DISABLED_RULES_FIELD.to_owned());
     }
     for (scope, _, fields) in setting_scopes(base.algorithm) {
         let changed = fields

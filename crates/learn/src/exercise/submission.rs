@@ -2,13 +2,25 @@
 
 use conclave_engine::playback::recording::Recording;
 use conclave_formats::link::link_payload;
-use conclave_formats::run_source::RunSource;
+use conclave_formats::run_source::{RunSource, RunSourceError};
 use conclave_formats::url::PageKind;
 use conclave_formats::url::parser::{Url, is_invisible};
 use conclave_text::t;
 
 /// Ways that a link can start, including percent-encoded forms.
 const URL_PREFIXES: [&str; 7] = ["http://", "https://", "#/", "#s=", "%23%2f", "%23/", "s=1."];
+
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum SubmissionError {
+    #[error("{}", t!("grade-no-answer"))]
+    Empty,
+    #[error("{}", t!("grade-not-a-link"))]
+    NotALink,
+    #[error("{}", first_sentence(&.0.messages()[0]))]
+    InvalidRun(RunSourceError),
+    #[error("{}", t!("grade-two-runs"))]
+    TwoRuns,
+}
 
 /// Whether the text appears to contain a link or a scenario, valid or not.
 pub fn looks_like_run(text: &str) -> bool {
@@ -26,7 +38,7 @@ fn is_bare_payload(text: &str) -> bool {
 
 /// # Errors
 /// The text does not contain exactly one valid run.
-pub fn parse_submission(text: &str) -> Result<Recording, String> {
+pub fn parse_submission(text: &str) -> Result<Recording, SubmissionError> {
     parse_first_candidate(text, parse_run)
 }
 
@@ -34,10 +46,10 @@ pub fn parse_submission(text: &str) -> Result<Recording, String> {
 ///
 /// # Errors
 /// No reading parses. Returns the first error.
-pub fn parse_first_candidate<T>(text: &str, parse: fn(&str) -> Result<T, String>) -> Result<T, String> {
+pub fn parse_first_candidate<T, E: From<SubmissionError>>(text: &str, parse: fn(&str) -> Result<T, E>) -> Result<T, E> {
     let text = text.trim_matches(|c: char| is_invisible(c));
     if text.is_empty() {
-        return Err(t!("grade-no-answer").into());
+        return Err(SubmissionError::Empty.into());
     }
     let mut first_error = None;
     for candidate in candidates(text) {
@@ -46,7 +58,7 @@ pub fn parse_first_candidate<T>(text: &str, parse: fn(&str) -> Result<T, String>
             Err(error) => drop(first_error.get_or_insert(error)),
         }
     }
-    Err(first_error.unwrap_or_else(|| t!("grade-not-a-link").into()))
+    Err(first_error.unwrap_or_else(|| SubmissionError::NotALink.into()))
 }
 
 /// Plausible readings of the text: the URL with whitespace removed, the URL up to its first delimiter, and the text
@@ -70,21 +82,17 @@ fn candidates(text: &str) -> Vec<String> {
 ///
 /// # Errors
 /// The text is such a URL.
-pub fn check_app_url(text: &str) -> Result<(), String> {
+pub fn check_app_url(text: &str) -> Result<(), SubmissionError> {
     let is_app_url = |url: &Url| link_payload(url).is_some() || PageKind::is_explicit(url);
-    if Url::looks_like_url(text) && !is_app_url(&Url::parse(text)) {
-        Err(t!("grade-not-a-link").into())
-    } else {
-        Ok(())
-    }
+    if Url::looks_like_url(text) && !is_app_url(&Url::parse(text)) { Err(SubmissionError::NotALink) } else { Ok(()) }
 }
 
-fn parse_run(text: &str) -> Result<Recording, String> {
+fn parse_run(text: &str) -> Result<Recording, SubmissionError> {
     check_app_url(text)?;
-    let mut source = RunSource::parse(text).map_err(|problems| first_sentence(&problems[0]))?;
+    let mut source = RunSource::parse(text).map_err(SubmissionError::InvalidRun)?;
     match source.recordings.len() {
         1 => Ok(source.recordings.remove(0)),
-        _ => Err(t!("grade-two-runs").into()),
+        _ => Err(SubmissionError::TwoRuns),
     }
 }
 

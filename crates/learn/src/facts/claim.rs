@@ -44,6 +44,14 @@ const OPERATORS: [(&str, Operator); 6] = [
     ("=", Operator::Equal),
 ];
 
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ClaimError {
+    #[error("claims must be an object, not {found} (line {line})")]
+    NotAnObject { found: &'static str, line: u32 },
+    #[error("\"{path}\" cannot be compared with {found} (line {line})")]
+    NotComparable { path: String, found: &'static str, line: u32 },
+}
+
 /// Deserializes a JSON object of claims, for use with `deserialize_with`.
 ///
 /// # Errors
@@ -57,19 +65,19 @@ impl Claim {
     ///
     /// # Errors
     /// The JSON is not an object, or a member is not a number, boolean or string.
-    pub fn parse_all(json: &Json) -> Result<Vec<Claim>, String> {
+    pub fn parse_all(json: &Json) -> Result<Vec<Claim>, ClaimError> {
         let Value::Map(members) = &json.value else {
-            return Err(format!("claims must be an object, not {} (line {})", json.type_name(), json.line));
+            return Err(ClaimError::NotAnObject { found: json.type_name(), line: json.line });
         };
         members.iter().map(|member| Claim::parse(&member.name, &member.json)).collect()
     }
 
-    fn parse(path: &str, json: &Json) -> Result<Claim, String> {
+    fn parse(path: &str, json: &Json) -> Result<Claim, ClaimError> {
         let (operator, expected) = match &json.value {
             Value::Number(number) => (Operator::Equal, Operand::Literal(number.clone())),
             Value::Bool(flag) => (Operator::Equal, Operand::Literal(if *flag { "yes" } else { "no" }.into())),
             Value::String(text) => parse_comparison(text),
-            _ => return Err(format!("\"{path}\" cannot be compared with {} (line {})", json.type_name(), json.line)),
+            _ => return Err(ClaimError::NotComparable { path: path.into(), found: json.type_name(), line: json.line }),
         };
         Ok(Claim { path: path.to_owned(), operator, expected })
     }

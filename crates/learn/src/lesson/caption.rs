@@ -4,6 +4,12 @@ use crate::facts::{Fact, lookup};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_text::lookup::{Words, fallback_name, fill_template};
 
+#[derive(Debug, thiserror::Error)]
+#[error("the run has no value for {{{key}}}")]
+pub struct MissingValueError {
+    key: String,
+}
+
 /// Fills in a caption's `{placeholders}`. Those that start with `was.` are looked up in `previous`.
 ///
 /// # Errors
@@ -13,7 +19,7 @@ pub fn render_caption(
     sim: &dyn Simulation,
     words: &Words,
     previous: &[(String, Fact)],
-) -> Result<String, String> {
+) -> Result<String, MissingValueError> {
     let missing = std::cell::RefCell::new(None::<String>);
     let out = fill_template(template, |key| {
         let fact = match key.strip_prefix("was.") {
@@ -26,7 +32,7 @@ pub fn render_caption(
         fact.map(|fact| format_fact(key, &fact, words))
     });
     match missing.into_inner() {
-        Some(key) => Err(format!("the run has no value for {{{key}}}")),
+        Some(key) => Err(MissingValueError { key }),
         None => Ok(out),
     }
 }

@@ -35,11 +35,15 @@ pub struct Thumbnail {
     pub cut_links: Vec<(u8, u8)>,
 }
 
-impl TryFrom<String> for Thumbnail {
-    type Error = &'static str;
+#[derive(Debug, thiserror::Error)]
+#[error("invalid picture description")]
+pub struct ThumbnailError;
 
-    fn try_from(text: String) -> Result<Thumbnail, &'static str> {
-        Thumbnail::parse(&text).ok_or("invalid picture description")
+impl TryFrom<String> for Thumbnail {
+    type Error = ThumbnailError;
+
+    fn try_from(text: String) -> Result<Thumbnail, ThumbnailError> {
+        Thumbnail::parse(&text).ok_or(ThumbnailError)
     }
 }
 

@@ -1,12 +1,12 @@
 //! Walkthroughs: recordings that pause at a series of steps, each with a caption and claims that must hold.
 
 use super::caption::{capture_previous, render_caption};
-use crate::content::ContentError;
 use crate::facts::claim::{Claim, claims};
 use crate::facts::resolve_name;
 use conclave_engine::playback::headless;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::playback::scheduler::Scheduler;
+use conclave_engine::scenarios::scenario::ScenarioError;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::history::DEFAULT_CAPACITY;
 use conclave_engine::sim::simulation::Simulation;
@@ -28,10 +28,23 @@ pub struct Walkthrough {
     pub steps: Vec<Step>,
 }
 
+/// An error in a walkthrough. Steps are numbered from 1.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum WalkthroughError {
+    #[error("{}", describe_scenario_error(.0))]
+    InvalidScenario(ScenarioError),
+    #[error("needs \"at\", \"after\", \"once\" or \"next\"")]
+    MissingTrigger,
+    #[error("step {step} is earlier than the previous step")]
+    OutOfOrder { step: usize },
+    #[error("the condition for step {step} is never met: {}", mismatches.join("; "))]
+    NeverMet { step: usize, mismatches: Vec<String> },
+}
+
 impl Walkthrough {
     /// # Errors
     /// See the free function `resolve_stops`.
-    pub fn resolve_stops(&self) -> Result<Vec<Stop>, ContentError> {
+    pub fn resolve_stops(&self) -> Result<Vec<Stop>, WalkthroughError> {
         resolve_stops(&self.recording, &self.steps)
     }
 }
@@ -84,15 +97,15 @@ struct WhenDocument {
 struct Claims(#[serde(deserialize_with = "claims")] Vec<Claim>);
 
 impl TryFrom<WhenDocument> for When {
-    type Error = &'static str;
+    type Error = WalkthroughError;
 
-    fn try_from(document: WhenDocument) -> Result<When, &'static str> {
+    fn try_from(document: WhenDocument) -> Result<When, WalkthroughError> {
         match document {
             WhenDocument { at: Some(DurationValue(at)), .. } => Ok(When::At(at)),
             WhenDocument { after: Some(DurationValue(after)), .. } => Ok(When::After(after)),
             WhenDocument { next: Some(Claims(next)), .. } => Ok(When::Next(next)),
             WhenDocument { once: Some(Claims(once)), .. } => Ok(When::Once(once)),
-            _ => Err("needs \"at\", \"after\", \"once\" or \"next\""),
+            _ => Err(WalkthroughError::MissingTrigger),
         }
     }
 }
@@ -116,9 +129,8 @@ pub struct Stop {
 ///
 /// # Errors
 /// The scenario is invalid, the steps are out of order, or a step's condition is never met.
-pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, ContentError> {
-    let mut sim =
-        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>, WalkthroughError> {
+    let mut sim = recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(WalkthroughError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     let words = Words::for_algorithm(recording.scenario.algorithm.id());
     let actions = &recording.actions;
@@ -127,7 +139,7 @@ pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>,
     for (index, step) in steps.iter().enumerate() {
         let now = sim.now();
         match &step.when {
-            When::At(at) if *at < now => return Err(format!("step {} is earlier than the previous step", index + 1)),
+            When::At(at) if *at < now => return Err(WalkthroughError::OutOfOrder { step: index + 1 }),
             When::At(at) => run_to(sim.as_mut(), &mut scheduler, recording, *at),
             When::After(delay) => run_to(sim.as_mut(), &mut scheduler, recording, now + delay),
             When::Once(claims) | When::Next(claims) => {
@@ -140,9 +152,8 @@ pub fn resolve_stops(recording: &Recording, steps: &[Step]) -> Result<Vec<Stop>,
                     });
                 }
                 if !is_met {
-                    let reports: Vec<String> =
-                        claims.iter().map(|claim| claim.describe_mismatch(sim.as_ref())).collect();
-                    return Err(format!("the condition for step {} is never met: {}", index + 1, reports.join("; ")));
+                    let mismatches = claims.iter().map(|claim| claim.describe_mismatch(sim.as_ref())).collect();
+                    return Err(WalkthroughError::NeverMet { step: index + 1, mismatches });
                 }
             }
         }
@@ -168,8 +179,8 @@ fn build_stop(
     let mut errors: Vec<String> = failing.map(|claim| format!("claimed {}", claim.describe_mismatch(sim))).collect();
     let mut fill = |template: &str| match render_caption(template, sim, words, previous) {
         Ok(text) => text,
-        Err(message) => {
-            errors.push(message);
+        Err(error) => {
+            errors.push(error.to_string());
             template.to_owned()
         }
     };

@@ -1,6 +1,6 @@
 //! An independent copy of a run that can simulate ahead without affecting the original.
 
-use super::{Choice, Moment, Question};
+use super::{Choice, Moment, PredictionError, Question};
 use conclave_engine::playback::headless;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::playback::scheduler::Scheduler;
@@ -10,7 +10,6 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::Micros;
 use conclave_text::event_text::describe_event;
 use conclave_text::lookup::Words;
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::why;
 
 /// Maximum length of the causal chain shown after an answer.
@@ -26,9 +25,9 @@ pub struct Fork {
 
 impl Fork {
     /// Replays the recording from the start up to `moment`.
-    pub fn at(recording: &Recording, moment: Moment) -> Result<Fork, String> {
+    pub fn at(recording: &Recording, moment: Moment) -> Result<Fork, PredictionError> {
         let mut sim =
-            recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+            recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(PredictionError::InvalidScenario)?;
         let mut scheduler = Scheduler::new(recording);
         if sim.event_count() < moment.events {
             let actions = &recording.actions;

@@ -1,6 +1,7 @@
 //! Multiple-choice questions that ask the learner to predict what a run does next. The correct answer is found by
 //! forking the run and simulating ahead.
 
+pub mod error;
 pub mod fork;
 pub mod node_choices;
 pub mod practice;
@@ -8,13 +9,13 @@ pub mod predictability;
 pub mod questions;
 pub mod read_question;
 
+pub use error::PredictionError;
 pub use predictability::depends_on_randomness;
 
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::time::{MINUTE, Micros};
 use conclave_text::rule_text::RuleText;
-use conclave_text::t;
 
 /// Default limit on how far ahead to simulate for an outcome.
 pub const HORIZON: Micros = 2 * MINUTE;
@@ -61,7 +62,7 @@ pub struct Question {
 ///
 /// # Errors
 /// The kind is unknown or does not apply at this moment.
-pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, String> {
+pub fn build_question(recording: &Recording, moment: Moment, kind: &str) -> Result<Question, PredictionError> {
     question_for(fork::Fork::at(recording, moment)?, kind)
 }
 
@@ -74,13 +75,13 @@ pub fn build_question_reseeded(
     moment: Moment,
     kind: &str,
     seed: u64,
-) -> Result<Question, String> {
+) -> Result<Question, PredictionError> {
     let mut fork = fork::Fork::at(recording, moment)?;
     fork.sim.reseed(seed);
     question_for(fork, kind)
 }
 
-fn question_for(fork: fork::Fork, kind: &str) -> Result<Question, String> {
+fn question_for(fork: fork::Fork, kind: &str) -> Result<Question, PredictionError> {
     let (kind, argument) = kind.split_once(' ').unwrap_or((kind, ""));
     let question = match kind {
         "winner" => questions::winner(fork),
@@ -92,10 +93,10 @@ fn question_for(fork: fork::Fork, kind: &str) -> Result<Question, String> {
         "leaders" => questions::leaders(fork, argument),
         "store" => questions::store(fork),
         "how_long" => questions::how_long(fork),
-        _ => Err(t!("predict-error-unknown-kind", kind)),
+        _ => Err(PredictionError::UnknownKind { kind: kind.into() }),
     }?;
     let is_valid = (2..=MAX_CHOICES).contains(&question.choices.len()) && question.correct < question.choices.len();
-    if is_valid { Ok(question) } else { Err(t!("predict-error-one-choice").into()) }
+    if is_valid { Ok(question) } else { Err(PredictionError::TooFewChoices) }
 }
 
 /// The question kinds that `build_question` accepts.

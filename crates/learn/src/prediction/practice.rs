@@ -71,6 +71,14 @@ pub struct PracticeQuestion {
     pub question: Question,
 }
 
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum PracticeError {
+    #[error("{}", t!("learn-no-matching-question"))]
+    NoMatchingSituation,
+    #[error("{}", t!("learn-no-question-generated"))]
+    NoQuestion,
+}
+
 /// Deterministically generates question number `n`. An empty `algorithm` or a `level` of 0 matches everything.
 ///
 /// # Errors
@@ -80,10 +88,10 @@ pub fn generate(
     algorithm: &str,
     level: u64,
     n: u64,
-) -> Result<PracticeQuestion, ContentError> {
+) -> Result<PracticeQuestion, PracticeError> {
     let matching: Vec<&Situation> = situations.iter().filter(|situation| situation.matches(algorithm, level)).collect();
     if matching.is_empty() {
-        return Err(t!("learn-no-matching-question").into());
+        return Err(PracticeError::NoMatchingSituation);
     }
     let mut rng = Pcg::new(n, 0x1ea2);
     for _ in 0..MAX_ATTEMPTS {
@@ -94,7 +102,7 @@ pub fn generate(
             return Ok(question);
         }
     }
-    Err(t!("learn-no-question-generated").into())
+    Err(PracticeError::NoQuestion)
 }
 
 /// Generates the question with this id again, in a run with a different seed.
@@ -117,7 +125,7 @@ pub fn generate_unseen(
     level: u64,
     n: u64,
     recent: &[String],
-) -> Result<PracticeQuestion, ContentError> {
+) -> Result<PracticeQuestion, PracticeError> {
     let first = generate(situations, algorithm, level, n)?;
     if !recent.contains(&first.id) {
         return Ok(first);

@@ -2,7 +2,7 @@
 
 use super::fork::Fork;
 use super::node_choices::{explain_loss, format_message, node_detail, pick_nodes};
-use super::{Choice, HORIZON, MAX_CHOICES, Question};
+use super::{Choice, HORIZON, MAX_CHOICES, PredictionError, Question};
 use crate::facts::{next_to_time_out, nodes_with_role};
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::cluster::term_and_role::Role;
@@ -18,7 +18,7 @@ use conclave_text::event_text::message_kind;
 use conclave_text::formatting::{format_duration, format_instant, format_nodes};
 use conclave_text::t;
 
-pub(super) type QuestionResult = Result<Question, String>;
+pub(super) type QuestionResult = Result<Question, PredictionError>;
 
 /// How long a simulated client waits for a response.
 pub(super) const CLIENT_TIMEOUT: Micros = 20 * SECOND;
@@ -94,7 +94,7 @@ pub fn winner(fork: Fork) -> QuestionResult {
 /// Asks which node starts an election first.
 pub fn first(fork: Fork) -> QuestionResult {
     if nodes_with_role(fork.sim.as_ref(), Role::Candidate).next().is_some() {
-        return Err(t!("predict-error-election-running").into());
+        return Err(PredictionError::ElectionRunning);
     }
     which_node(fork, "first", Role::Candidate, |fork| first_transition(fork, Role::Candidate))
 }
@@ -130,7 +130,7 @@ pub fn write(mut fork: Fork) -> QuestionResult {
         });
         write_id.is_some_and(|write_id| answered_ids.any(|id| id == write_id))
     });
-    let Some(write_id) = write_id else { return Err(t!("predict-error-no-write").into()) };
+    let Some(write_id) = write_id else { return Err(PredictionError::NoWrite) };
     let response = fork.sim.history().events().find_map(|event| match event.kind {
         EventKind::ClientResponse { id, response } if id == write_id => {
             Some((event.id, event.process, event.at, response))
@@ -171,11 +171,11 @@ pub fn write(mut fork: Fork) -> QuestionResult {
 /// Asks how many votes the current candidate gets.
 pub fn votes(mut fork: Fork) -> QuestionResult {
     let Some(candidate) = fork.sim.kernel().resolve(Target::Candidate) else {
-        return Err(t!("predict-error-no-candidate").into());
+        return Err(PredictionError::NoCandidate);
     };
     let inspection = fork.sim.inspect(candidate);
     let Some(tally) = inspection.quorum.filter(|tally| tally.binding) else {
-        return Err(t!("predict-error-no-votes").into());
+        return Err(PredictionError::NoVotes);
     };
     let (term, needed) = (inspection.role_state.term, usize::from(tally.needed));
     let count_votes =
@@ -223,7 +223,7 @@ pub fn next(mut fork: Fork) -> QuestionResult {
     flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
     flights.truncate(MAX_CHOICES);
     if flights.len() < 2 {
-        return Err(t!("predict-error-few-messages").into());
+        return Err(PredictionError::TooFewMessages);
     }
     let keys: Vec<(ProcessId, ProcessId, u32)> =
         flights.iter().map(|f| (f.message.from, f.message.to, f.message.nth)).collect();
@@ -237,7 +237,7 @@ pub fn next(mut fork: Fork) -> QuestionResult {
         })
     };
     fork.run_until(HORIZON, |sim| arrival(sim).is_some());
-    let Some((index, event)) = arrival(fork.sim.as_ref()) else { return Err(t!("predict-error-no-delivery").into()) };
+    let Some((index, event)) = arrival(fork.sim.as_ref()) else { return Err(PredictionError::NoDelivery) };
     let describe = |index: usize| {
         let message = flights[index].message;
         let name = message_kind(fork.sim.as_ref(), message.kind).map_or("", |kind| kind.id);
@@ -305,10 +305,10 @@ pub fn store(mut fork: Fork) -> QuestionResult {
     };
     let before = write_count(fork.sim.as_ref());
     if !fork.run_until(HORIZON, |sim| write_count(sim) > before) {
-        return Err(t!("predict-error-no-store-write").into());
+        return Err(PredictionError::NoStoreWrite);
     }
     let store = &fork.sim.kernel().store;
-    let Some(row) = store.ledger.back() else { return Err(t!("predict-error-store-empty").into()) };
+    let Some(row) = store.ledger.back() else { return Err(PredictionError::StoreEmpty) };
     let (correct, id) = match row.outcome {
         WriteOutcome::Accepted | WriteOutcome::Duplicate => (0, "accepted"),
         WriteOutcome::Rejected => (1, "refused"),
@@ -337,7 +337,7 @@ pub fn how_long(mut fork: Fork) -> QuestionResult {
     let before = fork.sim.kernel().metrics.tenures.len();
     fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
     let transition = first_transition(&fork, Role::Leader);
-    let Some((process, event, at)) = transition else { return Err(t!("predict-error-no-leader").into()) };
+    let Some((process, event, at)) = transition else { return Err(PredictionError::NoLeader) };
     let elapsed = at - from;
     let bucket = (0..BUCKET_BOUNDS.len() - 1)
         .find(|&bucket| elapsed < BUCKET_BOUNDS[bucket + 1])

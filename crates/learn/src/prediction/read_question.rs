@@ -3,7 +3,7 @@
 use super::fork::Fork;
 use super::node_choices::format_message;
 use super::questions::{CLIENT_TIMEOUT, QuestionResult, choice};
-use super::{Choice, MAX_CHOICES};
+use super::{Choice, MAX_CHOICES, PredictionError};
 use conclave_engine::sim::checks::client_history::{ClientHistory, RequestOutcome};
 use conclave_engine::sim::checks::linearizability::check_linearizability;
 use conclave_engine::sim::event::{EventId, EventKind};
@@ -31,7 +31,7 @@ pub fn read(mut fork: Fork) -> QuestionResult {
     });
     let clients = &fork.sim.kernel().clients;
     let Some((id, request)) = find_read(clients).and_then(|id| Some((id, *clients.request(id)?))) else {
-        return Err(t!("predict-error-no-read").into());
+        return Err(PredictionError::NoRead);
     };
     let returned = read_value(&request);
     let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref());

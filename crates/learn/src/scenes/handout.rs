@@ -2,14 +2,13 @@
 
 use super::Scene;
 use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::player::Player;
+use conclave_render::export::error::ReplayError;
 use conclave_render::export::snapshot::export_snapshot_without_headline;
+use conclave_render::export::span::replay_until;
 use conclave_render::export::stylesheet::Stylesheets;
 use conclave_render::export::svg_document::ExportContext;
 use conclave_render::theme::Theme;
 use conclave_text::headline::headline;
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct HandoutImage {
@@ -22,16 +21,13 @@ pub struct HandoutImage {
 impl Scene {
     /// # Errors
     /// The scenario is invalid, or the scene's moment is too far into the run to seek to.
-    pub fn render_handout(&self, sheets: Stylesheets<'_>, theme: Theme) -> Result<HandoutImage, String> {
+    pub fn render_handout(&self, sheets: Stylesheets<'_>, theme: Theme) -> Result<HandoutImage, ReplayError> {
         let recording = self.link.recordings().swap_remove(0);
-        let origin = ExportContext::new(&recording, "", sheets, theme);
-        let mut player = Player::new(recording).map_err(|error| describe_scenario_error(&error))?;
-        if !player.seek_bounded(SeekTarget::Moment(self.link.moment)) {
-            return Err(t!("url-seek-too-far").into());
-        }
-        let summary = headline(&origin.words, player.sim());
+        let context = ExportContext::new(&recording, "", sheets, theme);
+        let player = replay_until(&recording, SeekTarget::Moment(self.link.moment))?;
+        let summary = headline(&context.words, player.sim());
         Ok(HandoutImage {
-            picture: export_snapshot_without_headline(player.sim(), &origin),
+            picture: export_snapshot_without_headline(player.sim(), &context),
             alt_text: format!("{}. {}", summary.title, summary.details),
         })
     }

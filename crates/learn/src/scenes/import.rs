@@ -2,25 +2,46 @@
 
 use super::parse::parse_scenes;
 use super::{Scene, Scenes};
-use crate::exercise::submission::{check_app_url, parse_first_candidate};
+use crate::exercise::submission::{SubmissionError, check_app_url, parse_first_candidate};
 use crate::validate::{Document, validate};
 use conclave_formats::document::DocumentError;
-use conclave_formats::link::ShareLink;
-use conclave_formats::run_source::RunSource;
+use conclave_formats::document::error::first_message;
+use conclave_formats::link::{LinkError, ShareLink};
+use conclave_formats::run_source::{RunSource, RunSourceError};
 use conclave_formats::url::parser::Url;
 use conclave_formats::url::{AppRoute, LearnPage, Page};
+use conclave_render::export::error::ReplayError;
 use conclave_text::t;
+
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ImportError {
+    #[error(transparent)]
+    Submission(#[from] SubmissionError),
+    #[error("{}", first_message(.0))]
+    Document(Vec<DocumentError>),
+    /// The file is an exercise or an experiment.
+    #[error("{}", t!("scenes-wrong-type"))]
+    WrongKind,
+    #[error(transparent)]
+    Link(#[from] LinkError),
+    #[error("{}", .0.messages().join(" "))]
+    InvalidRun(#[from] RunSourceError),
+    #[error("{}", t!("scenes-two-runs"))]
+    TwoRuns,
+    #[error(transparent)]
+    Replay(#[from] ReplayError),
+}
 
 /// # Errors
 /// The text contains neither scenes nor a single valid run.
-pub fn import_scenes(text: &str) -> Result<Scenes, String> {
+pub fn import_scenes(text: &str) -> Result<Scenes, ImportError> {
     // A file may contain URLs, and so may a message. If parsing as a file fails, look for a URL below.
     let is_document = !Url::looks_like_url(text) && text.contains(':') && !text.trim_start().starts_with("http");
     let file_error = match is_document.then(|| validate(text)) {
         Some(Ok((Document::Scenes(scenes), _))) => return Ok(*scenes),
         Some(Ok((Document::Scenario(recording), _))) => return single_scene(&RunSource::from_recording(*recording)),
-        Some(Ok(_)) => return Err(t!("scenes-wrong-type").into()),
-        Some(Err(problems)) => Some(first_message(&problems)),
+        Some(Ok(_)) => return Err(ImportError::WrongKind),
+        Some(Err(errors)) => Some(ImportError::Document(errors)),
         None => None,
     };
     parse_first_candidate(text, from_url)
@@ -31,31 +52,27 @@ pub fn import_scenes(text: &str) -> Result<Scenes, String> {
 ///
 /// # Errors
 /// The payload is damaged or its content is invalid.
-pub fn parse_url_payload(payload: &str) -> Result<Scenes, String> {
-    let text = Scenes::decode_url_payload(payload).map_err(|error| error.to_string())?;
-    parse_scenes(&text).map_err(|problems| first_message(&problems))
+pub fn parse_url_payload(payload: &str) -> Result<Scenes, ImportError> {
+    let text = Scenes::decode_url_payload(payload)?;
+    parse_scenes(&text).map_err(ImportError::Document)
 }
 
-fn from_url(text: &str) -> Result<Scenes, String> {
+fn from_url(text: &str) -> Result<Scenes, ImportError> {
     check_app_url(text)?;
     if let Page::Learn { page: LearnPage::Scenes(Some(payload)) | LearnPage::Handout(Some(payload)), .. } =
         AppRoute::parse(text).page
     {
         return parse_url_payload(&payload);
     }
-    single_scene(&RunSource::parse(text).map_err(|problems| problems.join(" "))?)
+    single_scene(&RunSource::parse(text)?)
 }
 
-fn single_scene(source: &RunSource) -> Result<Scenes, String> {
-    let [recording] = source.recordings.as_slice() else { return Err(t!("scenes-two-runs").into()) };
+fn single_scene(source: &RunSource) -> Result<Scenes, ImportError> {
+    let [recording] = source.recordings.as_slice() else { return Err(ImportError::TwoRuns) };
     let link = match &source.link {
         Some(link) if source.view.start.is_none() => link.clone(),
         _ => ShareLink::from_player(&source.player_at(recording, None)?, None),
     };
     let caption = recording.scenario.title.clone();
     Ok(Scenes { title: String::new(), scenes: vec![Scene::new(link, caption)] })
-}
-
-fn first_message(problems: &[DocumentError]) -> String {
-    problems.first().map(ToString::to_string).unwrap_or_default()
 }

@@ -18,12 +18,18 @@ use serde::{Deserialize, Serialize};
 #[serde(try_from = "String")]
 pub struct BoundedText<const MAX_CHARS: usize>(String);
 
-impl<const MAX_CHARS: usize> TryFrom<String> for BoundedText<MAX_CHARS> {
-    type Error = String;
+#[derive(Debug, thiserror::Error)]
+#[error("{}", t!("scenes-file-text-too-long", limit))]
+pub struct TextTooLongError {
+    limit: usize,
+}
 
-    fn try_from(text: String) -> Result<Self, String> {
+impl<const MAX_CHARS: usize> TryFrom<String> for BoundedText<MAX_CHARS> {
+    type Error = TextTooLongError;
+
+    fn try_from(text: String) -> Result<Self, TextTooLongError> {
         if text.chars().count() > MAX_CHARS {
-            Err(t!("scenes-file-text-too-long", limit = MAX_CHARS))
+            Err(TextTooLongError { limit: MAX_CHARS })
         } else {
             Ok(BoundedText::new(&text))
         }
@@ -49,52 +55,50 @@ pub fn parse_scenes(source: &str) -> Result<Scenes, Vec<DocumentError>> {
 /// # Errors
 /// See `parse_scenes`.
 pub fn scenes_from_json(json: &Json) -> Result<Scenes, Vec<DocumentError>> {
-    let mut problems = ErrorList::default();
-    match parse_root(&Located { json, path: String::new() }, &mut problems) {
-        Some(scenes) if problems.is_empty() => Ok(scenes),
-        _ => Err(problems.into_sorted()),
+    let mut errors = ErrorList::default();
+    match parse_root(&Located { json, path: String::new() }, &mut errors) {
+        Some(scenes) if errors.is_empty() => Ok(scenes),
+        _ => Err(errors.into_sorted()),
     }
 }
 
-fn parse_root(document: &Located<'_>, problems: &mut ErrorList) -> Option<Scenes> {
+fn parse_root(document: &Located<'_>, errors: &mut ErrorList) -> Option<Scenes> {
     if let Some(node) = document.non_null_child("version")
-        && expect_integer(&node, 1, u64::MAX, problems)? > FORMAT_VERSION
+        && expect_integer(&node, 1, u64::MAX, errors)? > FORMAT_VERSION
     {
-        return problems.report(&node, t!("scenes-file-newer"));
+        return errors.report(&node, t!("scenes-file-newer"));
     }
-    let fields: ScenesDocument<Json> = document.deserialize(problems)?;
+    let fields: ScenesDocument<Json> = document.deserialize(errors)?;
     let Some(list) = document.with_child("scenes", &fields.scenes) else {
-        return problems.report(&document.child_or_self("scenes"), t!("scenes-file-missing-scenes"));
+        return errors.report(&document.child_or_self("scenes"), t!("scenes-file-missing-scenes"));
     };
-    let nodes = expect_list(&list, problems)?;
+    let nodes = expect_list(&list, errors)?;
     if nodes.len() > MAX_SCENES {
-        return problems.report(&list, t!("scenes-file-too-many", limit = MAX_SCENES));
+        return errors.report(&list, t!("scenes-file-too-many", limit = MAX_SCENES));
     }
     let title = fields.title.unwrap_or_default().0;
-    Some(Scenes { title, scenes: nodes.iter().filter_map(|node| parse_scene(node, problems)).collect() })
+    Some(Scenes { title, scenes: nodes.iter().filter_map(|node| parse_scene(node, errors)).collect() })
 }
 
 /// Accepts a scene object or a bare link.
-fn parse_scene(node: &Located<'_>, problems: &mut ErrorList) -> Option<Scene> {
+fn parse_scene(node: &Located<'_>, errors: &mut ErrorList) -> Option<Scene> {
     if matches!(node.json.value, Value::String(_)) {
-        return Some(Scene::new(parse_link(node, None, problems)?, String::new()));
+        return Some(Scene::new(parse_link(node, None, errors)?, String::new()));
     }
-    let fields: SceneDocument = node.deserialize(problems)?;
+    let fields: SceneDocument = node.deserialize(errors)?;
     let Some(run) = node.with_child("run", &fields.run) else {
-        return problems.report(&node.child_or_self("run"), t!("scenes-file-missing-run"));
+        return errors.report(&node.child_or_self("run"), t!("scenes-file-missing-run"));
     };
-    let link = parse_link(&run, fields.at.map(|DurationValue(at)| at), problems)?;
+    let link = parse_link(&run, fields.at.map(|DurationValue(at)| at), errors)?;
     Some(Scene { question: fields.question.0, is_interactive: fields.free, ..Scene::new(link, fields.caption.0) })
 }
 
 /// A link to the run paused at `at`. Without `at`, uses the link's own position or the default preview time.
-fn parse_link(node: &Located<'_>, at: Option<Micros>, problems: &mut ErrorList) -> Option<ShareLink> {
-    let source = parse_embedded_run(node, t!("scenes-two-runs"), problems)?;
+fn parse_link(node: &Located<'_>, at: Option<Micros>, errors: &mut ErrorList) -> Option<ShareLink> {
+    let source = parse_embedded_run(node, t!("scenes-two-runs"), errors)?;
     if let (Some(link), None, None) = (&source.link, at, source.view.start) {
         return Some(link.clone());
     }
-    match source.player_at(&source.recordings[0], at) {
-        Ok(player) => Some(ShareLink::from_player(&player, source.link.and_then(|link| link.selection))),
-        Err(reason) => problems.report(node, reason),
-    }
+    let player = errors.capture(node, source.player_at(&source.recordings[0], at))?;
+    Some(ShareLink::from_player(&player, source.link.and_then(|link| link.selection)))
 }

@@ -86,7 +86,7 @@ fn inapplicable_question_returns_a_one_line_error() {
     let recording = Recording::new(Scenario::new(Algorithm::by_id("raft").expect("raft")));
     let moment = Moment { at: 10 * MILLISECOND, events: 0 };
     for kind in ["votes", "next", "store", "write", "what is this"] {
-        let error = prediction::build_question(&recording, moment, kind).expect_err(kind);
+        let error = prediction::build_question(&recording, moment, kind).expect_err(kind).to_string();
         assert!(error.len() > 10 && !error.contains('\n'), "{error}");
     }
 }

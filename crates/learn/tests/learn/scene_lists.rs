@@ -145,7 +145,7 @@ fn import_accepts_scene_lists_links_and_scenarios() {
         assert_eq!(count(&text), Ok(scenes), "{text}");
     }
     for text in ["", "hello", "https://example.org/", "base: { algorithm: raft }\ngoal: two leaders", "{ scenes: 4 }"] {
-        let message = count(text).expect_err(text);
+        let message = count(text).expect_err(text).to_string();
         assert!(message.len() > 10 && !message.contains('\n'), "{text}: {message}");
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The animation consists of CSS keyframes. With reduced motion, or in print, the image shows the final frame.
 
+use super::error::ExportError;
 use super::image_size::ImageSize;
 use super::keyframes::{AnimationClock, AnimationWriter, Layer};
 use super::side_column::{render_legend, render_side_column};
@@ -45,16 +46,15 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
 ///
 /// # Errors
 /// Fails if `replay_span` fails or the span has too many messages.
-pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+pub fn export_animation(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let mut animation = Animation::default();
     let end = replay_span(recording, span, |sim| animation.capture(sim, context))?;
     if animation.flights.len() > MAX_MESSAGES {
-        return Err(t!(
-            "picture-range-too-long",
-            items = t!("picture-limit-messages"),
-            count = animation.flights.len(),
-            limit = MAX_MESSAGES
-        ));
+        return Err(ExportError::SpanTooLong {
+            items: t!("picture-limit-messages"),
+            count: animation.flights.len(),
+            limit: MAX_MESSAGES,
+        });
     }
     let clock = AnimationClock { from: span.from, to: span.to, play_ms: play_duration_ms(span), hold_ms: HOLD_MS };
     let (layout, image_size) = (export_layout(end.as_ref(), context), context.image_size);

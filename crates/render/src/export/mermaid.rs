@@ -1,5 +1,6 @@
 //! Exports a time span as a Mermaid sequence diagram, which GitHub and many wikis render.
 
+use super::error::ExportError;
 use super::sequence::{RowKind, SequenceDiagram};
 use super::span::TimeSpan;
 use super::svg_document::ExportContext;
@@ -14,7 +15,7 @@ use std::fmt::Write;
 ///
 /// # Errors
 /// Fails if `SequenceDiagram::from_recording` fails.
-pub fn export_mermaid(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+pub fn export_mermaid(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let diagram = SequenceDiagram::from_recording(recording, span, context)?;
     let title = format!("{}, {}", context.signature(), time_range(span.from, span.to));
     let names: Vec<String> = diagram.participants.iter().map(|process| participant(*process)).collect();

@@ -4,6 +4,7 @@
 //! The same recording produces the same bytes on every platform.
 
 pub mod animation;
+pub mod error;
 pub mod image_size;
 pub mod keyframes;
 pub mod mermaid;

@@ -1,5 +1,6 @@
 //! Builds a sequence diagram of the messages and notable events in a time span.
 
+use super::error::ExportError;
 use super::sequence_svg::{SequenceOptions, render_sequence};
 use super::span::{TimeSpan, replay_span};
 use super::svg_document::{ExportContext, render_document};
@@ -67,7 +68,7 @@ impl SequenceDiagram {
         recording: &Recording,
         span: TimeSpan,
         context: &ExportContext,
-    ) -> Result<SequenceDiagram, String> {
+    ) -> Result<SequenceDiagram, ExportError> {
         let end = replay_span(recording, span, |_| {})?;
         let mut diagram = SequenceDiagram::default();
         let mut in_flight = BTreeMap::new();
@@ -75,12 +76,11 @@ impl SequenceDiagram {
             diagram.add_event(event, end.as_ref(), context, &mut in_flight);
         }
         if diagram.rows.len() > MAX_ROWS {
-            return Err(t!(
-                "picture-range-too-long",
-                items = t!("picture-limit-rows"),
-                count = diagram.rows.len(),
-                limit = MAX_ROWS
-            ));
+            return Err(ExportError::SpanTooLong {
+                items: t!("picture-limit-rows"),
+                count: diagram.rows.len(),
+                limit: MAX_ROWS,
+            });
         }
         let summary = conclave_text::headline::headline(&context.words, end.as_ref());
         diagram.description =
@@ -216,7 +216,7 @@ fn arrow_label(
 ///
 /// # Errors
 /// Fails if `SequenceDiagram::from_recording` fails.
-pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     let diagram = SequenceDiagram::from_recording(recording, span, context)?;
     let names = diagram.participants.iter().map(|process| participant(*process)).collect();
     let (size, body) = render_sequence(

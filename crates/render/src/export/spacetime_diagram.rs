@@ -1,7 +1,8 @@
 //! Exports a time span as an SVG space-time diagram, with one lane per process and time from left to right.
 
+use super::error::ExportError;
 use super::snapshot::{HEADER_HEIGHT_PX, render_desktop_headline};
-use super::span::TimeSpan;
+use super::span::{TimeSpan, replay_until};
 use super::static_stage::STAGE_WIDTH_PX;
 use super::svg_document::{ExportContext, FOOTER_HEIGHT_PX, render_document};
 use crate::stage::geometry::fmt_num;
@@ -12,13 +13,10 @@ use crate::timeline::display_list::{Anchor, Color, DisplayList, Paint, Path, Sha
 use crate::timeline::draw::{TimelineScene, draw_timeline};
 use crate::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
 use conclave_engine::playback::bounded_seek::SeekTarget;
-use conclave_engine::playback::player::Player;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::END_OF_TIME;
 use conclave_text::headline::headline;
 use conclave_text::messages::captions::{alt_text, time_range};
-use conclave_text::messages::validation_errors::describe_scenario_error;
-use conclave_text::t;
 use std::fmt::Write;
 
 /// The base font size of an exported diagram.
@@ -32,14 +30,11 @@ const MARGIN_PX: f64 = 12.0;
 ///
 /// # Errors
 /// Fails if the span is empty, its end is too far away, or the scenario is invalid.
-pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, ExportError> {
     if span.from >= span.to {
-        return Err(t!("picture-range-empty").into());
+        return Err(ExportError::EmptySpan);
     }
-    let mut player = Player::new(recording.clone()).map_err(|error| describe_scenario_error(&error))?;
-    if !player.seek_bounded(SeekTarget::At(span.to)) {
-        return Err(t!("url-seek-too-far").into());
-    }
+    let player = replay_until(recording, SeekTarget::At(span.to))?;
     let sim = player.sim();
     register_client_lane(CLIENT_LANE);
     let mut lanes = lanes_for(sim);

@@ -1,12 +1,14 @@
 //! Selects and replays the time span that an export covers.
 
+use super::error::{ExportError, ReplayError};
+use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::playback::headless;
+use conclave_engine::playback::player::Player;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::playback::scheduler::Scheduler;
 use conclave_engine::sim::history::DEFAULT_CAPACITY;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
-use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 
 /// The most events in an exported span.
@@ -37,15 +39,24 @@ impl TimeSpan {
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
-pub fn default_time(recording: &Recording) -> Result<Micros, String> {
+pub fn default_time(recording: &Recording) -> Result<Micros, ReplayError> {
     let mut at = None;
-    let mut sim = recording.scenario.open().map_err(|error| describe_scenario_error(&error))?;
+    let mut sim = recording.scenario.open().map_err(ReplayError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     headless::run(sim.as_mut(), &mut scheduler, &recording.actions, LEADER_SEARCH_LIMIT, |sim| {
         at = sim.kernel().metrics.tenures.first().map(|tenure| tenure.from);
         at.is_none()
     });
     Ok(at.map_or(LEADER_SEARCH_LIMIT, |at| at + DELAY_AFTER_FIRST_LEADER))
+}
+
+/// Replays a run up to `position` the way the web app does, so that both show the same state.
+///
+/// # Errors
+/// Fails if the scenario is invalid or the position takes too long to reach.
+pub fn replay_until(recording: &Recording, position: SeekTarget) -> Result<Player, ReplayError> {
+    let mut player = Player::new(recording.clone()).map_err(ReplayError::InvalidScenario)?;
+    if player.seek_bounded(position) { Ok(player) } else { Err(ReplayError::TooFar) }
 }
 
 /// Replays `span` and returns the simulation at its end. Calls `observe` at the start, after every event and at the
@@ -57,12 +68,11 @@ pub fn replay_span(
     recording: &Recording,
     span: TimeSpan,
     mut observe: impl FnMut(&dyn Simulation),
-) -> Result<Box<dyn Simulation>, String> {
+) -> Result<Box<dyn Simulation>, ExportError> {
     if span.from >= span.to {
-        return Err(t!("picture-range-empty").into());
+        return Err(ExportError::EmptySpan);
     }
-    let mut sim =
-        recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(|error| describe_scenario_error(&error))?;
+    let mut sim = recording.scenario.open_with_history(DEFAULT_CAPACITY).map_err(ReplayError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     let actions = &recording.actions;
     headless::run_fast(sim.as_mut(), &mut scheduler, actions, span.from);
@@ -74,7 +84,7 @@ pub fn replay_span(
         count < MAX_EVENTS
     });
     if count >= MAX_EVENTS {
-        return Err(t!("picture-range-too-long", items = t!("picture-limit-events"), count, limit = MAX_EVENTS));
+        return Err(ExportError::SpanTooLong { items: t!("picture-limit-events"), count, limit: MAX_EVENTS });
     }
     observe(sim.as_ref());
     Ok(sim)

@@ -1,5 +1,6 @@
 //! Exports a time span as a plain text transcript.
 
+use super::error::ExportError;
 use super::span::{TimeSpan, replay_span};
 use super::svg_document::ExportContext;
 use conclave_engine::playback::recording::Recording;
@@ -13,7 +14,11 @@ use std::fmt::Write;
 ///
 /// # Errors
 /// Fails if `replay_span` fails.
-pub fn export_transcript(recording: &Recording, span: TimeSpan, context: &ExportContext) -> Result<String, String> {
+pub fn export_transcript(
+    recording: &Recording,
+    span: TimeSpan,
+    context: &ExportContext,
+) -> Result<String, ExportError> {
     let end = replay_span(recording, span, |_| {})?;
     let mut text = format!("{}, {}\n", context.signature(), time_range(span.from, span.to));
     if !context.link.is_empty() {

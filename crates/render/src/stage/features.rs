@@ -13,8 +13,6 @@ pub struct StageFeatures {
     pub cards: bool,
     /// Terms are numbered, and so have colors.
     pub terms: bool,
-    /// The nodes form their own quorum, without a coordination service.
-    pub quorum: bool,
     /// The cluster has non-voting members.
     pub learners: bool,
     /// Non-voting members are called observers, as in ZooKeeper.
@@ -31,7 +29,6 @@ impl Default for StageFeatures {
             votes: true,
             cards: false,
             terms: true,
-            quorum: true,
             learners: false,
             observers: false,
             non_members: false,
@@ -45,12 +42,10 @@ impl StageFeatures {
         let has = |purpose: Purpose| sim.message_kinds().iter().any(|kind| kind.has_purpose(purpose));
         let has_kind = |id: &str| sim.message_kinds().iter().any(|kind| kind.id == id);
         let kernel = sim.kernel();
-        let has_no_service = kernel.topology.servers == 0;
         StageFeatures {
             votes: has(Purpose::Vote),
             cards: has(Purpose::DurableVote) && !has(Purpose::Vote),
-            terms: kernel.has_fencing_tokens || !has_no_service,
-            quorum: kernel.has_fencing_tokens && has_no_service,
+            terms: kernel.has_fencing_tokens || kernel.topology.servers > 0,
             learners: !kernel.members.learners.is_empty(),
             observers: kernel.role_states.iter().any(|role_state| role_state.label_id == "observing"),
             non_members: kernel.members.all_nodes().len() < usize::from(kernel.topology.nodes),

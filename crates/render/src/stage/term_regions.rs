@@ -1,6 +1,6 @@
 //! Shades the region around each leader and its followers in the term color when there are several leaders.
 
-use super::geometry::{Point, clamp, fmt_num};
+use super::geometry::{Point, clamp, cross_product, fmt_num};
 use super::labels::term_class;
 use super::layout::{Layout, NodeSpot};
 use super::model::NodeModel;
@@ -53,11 +53,6 @@ pub fn render_term_regions(leader_terms: &[Term], terms: &[Option<Term>], layout
         }
     }
     svg
-}
-
-/// Positive if `c` is to the left of the line from `a` to `b`.
-fn cross_product(a: Point, b: Point, c: Point) -> f64 {
-    (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
 /// The vertices of the convex hull, in order (monotone chain algorithm).

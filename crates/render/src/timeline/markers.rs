@@ -98,7 +98,7 @@ pub(super) fn draw_markers(scene: &TimelineScene<'_>, list: &mut DisplayList) {
         if x - 0.3 * r >= free_from && x + 0.45 * r + width < next.min(layout.width) {
             let at = (x + 0.45 * r, 0.86 * r);
             let color = if is_alarm { Color::Alarm } else { Color::Primary };
-            labels.push(Text { text, at, anchor: Anchor::Start, size, bold: true, color: color });
+            labels.push(Text { text, at, anchor: Anchor::Start, size, bold: true, color });
             free_from = x + 0.45 * r + width + 0.4 * r;
         }
     }

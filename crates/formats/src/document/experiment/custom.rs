@@ -2,8 +2,8 @@
 
 use crate::document::aliases::{original_path, standard};
 use crate::document::{
-    BoundedInt, ExperimentDocument, Overrides, VariantDocument, duration_to_string, parse_duration, parse_probability,
-    written_value,
+    BoundedInt, ExperimentDocument, Overrides, ValueError, VariantDocument, duration_to_string, parse_duration,
+    parse_probability, setting_to_json,
 };
 use crate::syntax::json_compact::to_json_line;
 use crate::syntax::parser::{Json, Member};
@@ -38,6 +38,17 @@ pub struct CustomExperiment {
     pub to: String,
     pub steps: u64,
     pub metric: Metric,
+}
+
+/// A bound of the varied parameter is invalid.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum BoundError {
+    #[error("From: {0}")]
+    From(ValueError),
+    #[error("To: {0}")]
+    To(ValueError),
+    #[error("{}", t!("lab-error-not-integer", text))]
+    NotAnInteger { text: String },
 }
 
 impl Default for CustomExperiment {
@@ -171,8 +182,8 @@ impl CustomExperiment {
     /// Generates the experiment file as JSON.
     ///
     /// # Errors
-    /// Returns a message for the user if `from` or `to` is invalid.
-    pub fn to_document(&self) -> Result<String, String> {
+    /// `from` or `to` is invalid.
+    pub fn to_document(&self) -> Result<String, BoundError> {
         let needs_workload = matches!(
             self.metric,
             Metric::FirstWrite | Metric::AcceptedWrites | Metric::RejectedWrites | Metric::CorruptedWrites
@@ -243,22 +254,18 @@ impl CustomExperiment {
     }
 
     /// The `vary` section, and whether its values are numeric and can be plotted as a curve.
-    fn points(&self) -> Result<(Json, bool), String> {
+    fn points(&self) -> Result<(Json, bool), BoundError> {
         let Some(kind) = self.varied_kind() else { return Ok((Json::default(), false)) };
         let path = if self.vary == "fault" { "script[0].at" } else { &self.vary };
-        let values = self.values(kind)?.into_iter().map(|value| written_value(value, kind));
+        let values = self.values(kind)?.into_iter().map(|value| setting_to_json(value, kind));
         let vary = vec![Member::new(path, Json::list(values))];
         Ok((vary.into(), !matches!(kind, FieldKind::Bool | FieldKind::Choice(_))))
     }
 
-    fn values(&self, kind: FieldKind) -> Result<Vec<Value>, String> {
-        let durations = || {
-            Ok::<_, String>((
-                label_error("from", parse_duration(&self.from))?,
-                label_error("to", parse_duration(&self.to))?,
-            ))
-        };
-        let integer = |text: &str| text.trim().parse::<u64>().map_err(|_| t!("lab-error-not-integer", text));
+    fn values(&self, kind: FieldKind) -> Result<Vec<Value>, BoundError> {
+        let durations = || self.parse_bounds(parse_duration);
+        let integer =
+            |text: &str| text.trim().parse::<u64>().map_err(|_| BoundError::NotAnInteger { text: text.into() });
         Ok(match kind {
             FieldKind::Bool => vec![Value::Bool(false), Value::Bool(true)],
             FieldKind::Choice(choices) => (0..choices.len() as u8).map(Value::Choice).collect(),
@@ -277,14 +284,14 @@ impl CustomExperiment {
                     .collect()
             }
             FieldKind::Probability => {
-                let bounds = (
-                    label_error("from", parse_probability(&self.from))?,
-                    label_error("to", parse_probability(&self.to))?,
-                );
-                let bounds = (u64::from(bounds.0), u64::from(bounds.1));
+                let bounds = self.parse_bounds(|text| parse_probability(text).map(u64::from))?;
                 self.spaced_values(bounds, 100).map(|ppm| Value::Probability(ppm as u32)).collect()
             }
         })
+    }
+
+    fn parse_bounds(&self, parse: fn(&str) -> Result<u64, ValueError>) -> Result<(u64, u64), BoundError> {
+        Ok((parse(&self.from).map_err(BoundError::From)?, parse(&self.to).map_err(BoundError::To)?))
     }
 
     /// Up to `steps` evenly spaced values. Those between the bounds are rounded down to a multiple of `granularity`.
@@ -300,10 +307,6 @@ impl CustomExperiment {
         values.dedup();
         values.into_iter()
     }
-}
-
-fn label_error<T>(label: &str, result: Result<T, String>) -> Result<T, String> {
-    result.map_err(|message| format!("{}: {message}", sentence_case(label)))
 }
 
 fn parse_algorithm_preset(text: &str) -> Option<AlgorithmPreset> {

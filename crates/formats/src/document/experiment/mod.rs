@@ -12,6 +12,7 @@ use super::parse::parse_document_with;
 use super::scenario::{line_at_path, parse_recording};
 use super::schema::{ExperimentDocument, ScenarioDocument, VariantDocument};
 use super::setting_values::expect_duration;
+use super::value_error::ValueError;
 use super::{aliases, field_path};
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::lab::experiment::{
@@ -31,10 +32,10 @@ use serde::{Deserialize, Serialize};
 pub struct AxisValue(u64);
 
 impl TryFrom<Json> for AxisValue {
-    type Error = &'static str;
+    type Error = ValueError;
 
-    fn try_from(json: Json) -> Result<AxisValue, &'static str> {
-        axis_value(&json).map(AxisValue).ok_or(t!("error-expected-axis-value"))
+    fn try_from(json: Json) -> Result<AxisValue, ValueError> {
+        axis_value(&json).map(AxisValue).ok_or(ValueError::InvalidAxisValue)
     }
 }
 
@@ -44,12 +45,12 @@ impl TryFrom<Json> for AxisValue {
 pub struct Overrides(pub Vec<Member>);
 
 impl TryFrom<Json> for Overrides {
-    type Error = &'static str;
+    type Error = ValueError;
 
-    fn try_from(json: Json) -> Result<Overrides, &'static str> {
+    fn try_from(json: Json) -> Result<Overrides, ValueError> {
         match json.value {
             Value::Map(members) => Ok(Overrides(members)),
-            _ => Err(t!("error-expected-overrides")),
+            _ => Err(ValueError::InvalidOverrides),
         }
     }
 }
@@ -250,8 +251,8 @@ fn apply_overrides<'a>(
     for Member { name: path, json: value, .. } in overrides {
         let first = path.split(['.', '[']).next().unwrap_or("");
         let full = if PLAN_FIELDS.contains(&first) { path.clone() } else { format!("base.{path}") };
-        if let Err(message) = field_path::set(&mut patched, &full, value) {
-            return errors.report_at_line(value.line, path.clone(), message);
+        if let Err(error) = field_path::set(&mut patched, &full, value) {
+            return errors.report_at_line(value.line, path.clone(), error);
         }
     }
     Some(patched)

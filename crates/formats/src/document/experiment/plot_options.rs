@@ -3,6 +3,7 @@
 use crate::document::error::{ErrorList, Located};
 use crate::document::fields::unknown_name_message;
 use crate::document::units::{parse_duration, parse_probability};
+use crate::document::value_error::ValueError;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::lab::display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
 use conclave_engine::lab::formulas;
@@ -73,14 +74,25 @@ pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> Displa
     }
 }
 
+/// A reference curve is invalid.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+enum ReferenceError {
+    #[error("{}", t!("error-reference-missing"))]
+    NoData,
+    #[error("{}", unknown_name_message(t!("error-kind-formula"), .0, formula_ids()))]
+    UnknownFormula(String),
+    #[error("{}", t!("error-measurement-file-missing"))]
+    InvalidFileName,
+}
+
 #[derive(Deserialize)]
 #[serde(try_from = "ReferenceDocument")]
 struct ParsedReference(Reference);
 
 impl TryFrom<ReferenceDocument> for ParsedReference {
-    type Error = &'static str;
+    type Error = ReferenceError;
 
-    fn try_from(raw: ReferenceDocument) -> Result<ParsedReference, &'static str> {
+    fn try_from(raw: ReferenceDocument) -> Result<ParsedReference, ReferenceError> {
         let points = match raw {
             ReferenceDocument { points: Some(points), .. } => {
                 ReferencePoints::Inline(points.into_iter().map(|(Amount(x), Amount(y))| (x, y)).collect())
@@ -89,7 +101,7 @@ impl TryFrom<ReferenceDocument> for ParsedReference {
             ReferenceDocument { measured: Some(MeasuredDocument { file: FileName(file), run, column }), .. } => {
                 ReferencePoints::Measured { file, run, column }
             }
-            _ => return Err(t!("error-reference-missing")),
+            _ => return Err(ReferenceError::NoData),
         };
         Ok(ParsedReference(Reference { name: raw.name, source: raw.source, compared_to: raw.beside, points }))
     }
@@ -101,14 +113,14 @@ impl TryFrom<ReferenceDocument> for ParsedReference {
 struct Amount(u64);
 
 impl TryFrom<Json> for Amount {
-    type Error = String;
+    type Error = ValueError;
 
-    fn try_from(json: Json) -> Result<Amount, String> {
+    fn try_from(json: Json) -> Result<Amount, ValueError> {
         let Value::String(text) = &json.value else { return json.as_integer(0, u64::MAX).map(Amount) };
         match (parse_duration(text), parse_probability(text)) {
             (Ok(duration), _) => Ok(Amount(duration)),
             (_, Ok(probability)) => Ok(Amount(probability.into())),
-            (Err(message), _) => Err(message),
+            (Err(error), _) => Err(error),
         }
     }
 }
@@ -119,15 +131,15 @@ impl TryFrom<Json> for Amount {
 struct FormulaId(String);
 
 impl TryFrom<String> for FormulaId {
-    type Error = String;
+    type Error = ReferenceError;
 
-    fn try_from(id: String) -> Result<FormulaId, String> {
-        let known = formulas::MESSAGE_COUNTS.iter().map(|&(known, _)| known).chain(["split"]);
-        match known.clone().any(|known| known == id) {
-            true => Ok(FormulaId(id)),
-            false => Err(unknown_name_message(t!("error-kind-formula"), &id, known)),
-        }
+    fn try_from(id: String) -> Result<FormulaId, ReferenceError> {
+        if formula_ids().any(|known| known == id) { Ok(FormulaId(id)) } else { Err(ReferenceError::UnknownFormula(id)) }
     }
+}
+
+fn formula_ids<'a>() -> impl Iterator<Item = &'a str> + Clone {
+    formulas::MESSAGE_COUNTS.iter().map(|&(id, _)| id).chain(["split"])
 }
 
 #[derive(Deserialize)]
@@ -135,11 +147,11 @@ impl TryFrom<String> for FormulaId {
 struct FileName(String);
 
 impl TryFrom<String> for FileName {
-    type Error = &'static str;
+    type Error = ReferenceError;
 
-    fn try_from(file: String) -> Result<FileName, &'static str> {
+    fn try_from(file: String) -> Result<FileName, ReferenceError> {
         if file.is_empty() || file.contains(['/', '\\']) {
-            Err(t!("error-measurement-file-missing"))
+            Err(ReferenceError::InvalidFileName)
         } else {
             Ok(FileName(file))
         }

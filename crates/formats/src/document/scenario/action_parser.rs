@@ -291,10 +291,7 @@ fn parse_slot(slot: FieldRef<'_>, input: &Located<'_>, context: ActionContext, e
                 Value::Number(number) => number,
                 _ => expect_str(input, errors)?,
             };
-            match parse_drift_rate(written) {
-                Ok(ppm) => *rate = ppm,
-                Err(message) => errors.report(input, message)?,
-            }
+            *rate = errors.capture(input, parse_drift_rate(written))?;
         }
         FieldRef::Disk(disk) => *disk = disk_timing::parse_disk_timing(input, disk_timing::SLOW_DISK_FIELDS, errors)?,
         FieldRef::Text(word) => match ShortText::new(expect_str(input, errors)?) {

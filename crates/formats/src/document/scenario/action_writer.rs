@@ -8,7 +8,7 @@ use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::tune_action::setting_scopes;
 use crate::document::setting_values;
 use crate::document::units::{drift_rate_to_string, duration_to_string};
-use crate::syntax::parser::{Json, Member, Value as Written};
+use crate::syntax::parser::{Json, Member, Value as JsonValue};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Value};
 use conclave_engine::sim::faults::descriptions::{FieldLocation, FieldRef, find_template};
@@ -47,7 +47,7 @@ pub fn action_to_json(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {
 
 fn into_members(json: Json) -> Vec<Member> {
     match json.value {
-        Written::Map(members) => members,
+        JsonValue::Map(members) => members,
         _ => Vec::new(),
     }
 }

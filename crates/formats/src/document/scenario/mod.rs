@@ -140,10 +140,9 @@ pub fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option
         // A run ignores this field, but its errors are still reported.
         parse_fault_list(&allowed, errors);
     }
-    let interventions = document.with_child("interventions", &raw.interventions);
-    let interventions =
-        interventions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
-    Some(Recording { scenario, actions: interventions })
+    let actions = document.with_child("interventions", &raw.interventions);
+    let actions = actions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
+    Some(Recording { scenario, actions })
 }
 
 fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -> Option<Algorithm> {
@@ -266,8 +265,8 @@ fn parse_initial_state(input: &Located<'_>, context: ActionContext, scenario: &m
         let state = Located { json: &member.json, path: input.path_to(&member.name) };
         let process = match targets::parse_process_key(&member.name, context.topology) {
             Ok(process) => process,
-            Err(message) => {
-                errors.report_at_line::<()>(member.line, state.path, message);
+            Err(error) => {
+                errors.report_at_line::<()>(member.line, state.path, error);
                 continue;
             }
         };

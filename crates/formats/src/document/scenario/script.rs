@@ -6,6 +6,7 @@ use crate::document::error::{ErrorList, Located};
 use crate::document::fields::{closest_name, expect_integer, expect_list, expect_str, format_unknown_name};
 use crate::document::setting_values::{expect_duration, expect_range};
 use crate::document::units::{duration_to_string, parse_duration};
+use crate::document::value_error::ValueError;
 use crate::syntax::parser::Value;
 use conclave_engine::playback::recording::UserAction;
 use conclave_engine::scenarios::condition::{Condition, NAMED_CONDITIONS};
@@ -67,7 +68,8 @@ fn parse_trigger(input: &Located<'_>, errors: &mut ErrorList) -> Option<Trigger>
 }
 
 fn expect_condition(input: &Located<'_>, errors: &mut ErrorList) -> Option<Condition> {
-    parse_condition(expect_str(input, errors)?).map_or_else(|message| errors.report(input, message), Some)
+    let text = expect_str(input, errors)?;
+    errors.capture(input, parse_condition(text))
 }
 
 /// The standard names of the conditions that take no argument.
@@ -75,11 +77,23 @@ pub fn condition_names() -> impl Iterator<Item = &'static str> + Clone {
     NAMED_CONDITIONS.iter().map(|&(name, condition)| if condition == Condition::Violation { VIOLATION } else { name })
 }
 
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ConditionError {
+    #[error("{}", t!("error-at-work-syntax"))]
+    InvalidWriteCount,
+    #[error("{}", t!("error-quiet-duration-missing"))]
+    MissingDuration,
+    #[error("{}", t!("error-quiet-duration-invalid", reason = .0))]
+    InvalidDuration(ValueError),
+    #[error("{}", unknown_condition_message(.0))]
+    Unknown(String),
+}
+
 /// Parses the condition in a `when` trigger, such as `elected` or `quiet for 500ms`.
 ///
 /// # Errors
-/// Returns a message for the user that says what was expected.
-pub fn parse_condition(text: &str) -> Result<Condition, String> {
+/// The condition is unknown, or its argument is invalid.
+pub fn parse_condition(text: &str) -> Result<Condition, ConditionError> {
     let name = normalize_name(text);
     if name == VIOLATION {
         return Ok(Condition::Violation);
@@ -90,19 +104,19 @@ pub fn parse_condition(text: &str) -> Result<Condition, String> {
     if let Some(rest) = name.strip_prefix("at work") {
         let writes = rest.trim().strip_prefix("after").map(|rest| rest.trim().trim_end_matches("writes").trim());
         let writes = if rest.is_empty() { Some(0) } else { writes.and_then(|writes| writes.parse().ok()) };
-        return writes.map(Condition::Working).ok_or_else(|| t!("error-at-work-syntax").into());
+        return writes.map(Condition::Working).ok_or(ConditionError::InvalidWriteCount);
     }
     match name.strip_prefix("quiet").map(|rest| rest.trim_start().trim_start_matches("for").trim()) {
-        Some("") => Err(t!("error-quiet-duration-missing").into()),
-        Some(time) => parse_duration(time)
-            .map(Condition::Quiet)
-            .map_err(|message| t!("error-quiet-duration-invalid", reason = message)),
-        None => {
-            let known = condition_names().chain(["quiet for 500ms", "at work after 3 writes"]);
-            let suggestion = synonyms::suggest_condition(text).or_else(|| closest_name(text, known.clone()));
-            Err(format_unknown_name(t!("error-kind-trigger"), text, suggestion, known))
-        }
+        Some("") => Err(ConditionError::MissingDuration),
+        Some(time) => parse_duration(time).map(Condition::Quiet).map_err(ConditionError::InvalidDuration),
+        None => Err(ConditionError::Unknown(text.into())),
     }
+}
+
+fn unknown_condition_message(text: &str) -> String {
+    let known = condition_names().chain(["quiet for 500ms", "at work after 3 writes"]);
+    let suggestion = synonyms::suggest_condition(text).or_else(|| closest_name(text, known.clone()));
+    format_unknown_name(t!("error-kind-trigger"), text, suggestion, known)
 }
 
 /// Formats a condition in the syntax that `parse_condition` accepts.

@@ -2,13 +2,22 @@
 
 use crate::document::did_you_mean::synonyms::{names_multiple_targets, suggest_role};
 use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{closest_name, format_unknown_name as missing_name, strip_zero_fraction};
+use crate::document::fields::{closest_name, format_unknown_name, strip_zero_fraction};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::scenarios::target_names::{ROLES, parse_process, parse_target, process_key};
 use conclave_engine::sim::cluster::process_id::{ProcessId, Topology};
 use conclave_engine::sim::faults::Target;
 use conclave_text::messages::file_errors;
 use conclave_text::t;
+
+/// A name doesn't identify a process that can be used here.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ProcessError {
+    #[error("{}", t!("error-expected-node-number", name))]
+    InvalidName { name: String },
+    #[error("{}", t!("error-target-unavailable", target = file_errors::target_name(*process)))]
+    Unavailable { process: ProcessId },
+}
 
 /// Parses a process or a role.
 pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Target> {
@@ -20,7 +29,8 @@ pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut Error
             None => {
                 let known = ROLES.iter().map(|&(role, _)| role).chain(["store"]);
                 let suggestion = suggest_role(text).or_else(|| closest_name(text, known.clone()));
-                return errors.report(input, missing_name(t!("error-kind-node-or-role"), text, suggestion, known));
+                return errors
+                    .report(input, format_unknown_name(t!("error-kind-node-or-role"), text, suggestion, known));
             }
         },
         Value::List(_) => return errors.report(input, t!("error-single-target")),
@@ -28,7 +38,7 @@ pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut Error
     };
     match parsed {
         Some(Target::Process(process)) if !topology.contains(process) => {
-            errors.report(input, unavailable_message(process))
+            errors.report(input, ProcessError::Unavailable { process })
         }
         Some(target) => Some(target),
         None => errors.report(input, invalid_target_message(input)),
@@ -44,17 +54,13 @@ pub fn expect_process(input: &Located<'_>, topology: Topology, errors: &mut Erro
 }
 
 /// Parses a field name that identifies a node or server.
-pub fn parse_process_key(name: &str, topology: Topology) -> Result<ProcessId, String> {
-    let process = parse_process(name).ok_or_else(|| t!("error-expected-node-number", name))?;
+pub fn parse_process_key(name: &str, topology: Topology) -> Result<ProcessId, ProcessError> {
+    let process = parse_process(name).ok_or_else(|| ProcessError::InvalidName { name: name.into() })?;
     if topology.contains(process) && process != ProcessId::Store {
         Ok(process)
     } else {
-        Err(unavailable_message(process))
+        Err(ProcessError::Unavailable { process })
     }
-}
-
-fn unavailable_message(process: ProcessId) -> String {
-    t!("error-target-unavailable", target = file_errors::target_name(process))
 }
 
 fn node_target(number: &str) -> Option<Target> {

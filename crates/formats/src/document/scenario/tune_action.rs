@@ -8,9 +8,9 @@ use crate::document::did_you_mean::misplaced_names;
 use crate::document::error::{ErrorList, Located};
 use crate::document::fields::unknown_name_message;
 use crate::document::setting_values::{expect_setting_value, find_field};
-use crate::syntax::parser::Value;
+use crate::syntax::parser::Value as JsonValue;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Settings, Value as Setting};
+use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, Field, Settings, Value};
 use conclave_engine::sim::faults::random_pauses::PauseConfig;
 use conclave_engine::sim::faults::{Fault, SettingScope};
 use conclave_engine::sim::fencing::store::StoreConfig;
@@ -35,7 +35,7 @@ pub fn parse_tune(
     context: ActionContext,
     errors: &mut ErrorList,
 ) -> Option<Vec<Fault>> {
-    let Value::Map(members) = &argument.json.value else {
+    let JsonValue::Map(members) = &argument.json.value else {
         return errors.report(argument, t!("error-expected-settings"));
     };
     let target = match entry.child("of") {
@@ -52,7 +52,7 @@ pub fn parse_tune(
         if member.name == disabled_rules::DISABLED_RULES_FIELD {
             let scope = target.map_or(SettingScope::Protocol, SettingScope::Node);
             let bits = disabled_rules::parse_disabled_rules(&input, context.algorithm, errors);
-            faults.extend(bits.map(|bits| Fault::ChangeSetting(scope, DISABLED_RULES_KEY, Setting::Count(bits))));
+            faults.extend(bits.map(|bits| Fault::ChangeSetting(scope, DISABLED_RULES_KEY, Value::Count(bits))));
             continue;
         }
         let Some((scope, field)) = find_setting(&aliases::original_path(&member.name), context.algorithm) else {

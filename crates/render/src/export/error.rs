@@ -1,0 +1,26 @@
+//! The reasons why a run can't be replayed or exported.
+
+use conclave_engine::scenarios::scenario::ScenarioError;
+use conclave_text::messages::validation_errors::describe_scenario_error;
+use conclave_text::t;
+
+/// A run can't be replayed up to the requested position.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ReplayError {
+    #[error("{}", describe_scenario_error(.0))]
+    InvalidScenario(ScenarioError),
+    #[error("{}", t!("url-seek-too-far"))]
+    TooFar,
+}
+
+/// A time span can't be exported.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum ExportError {
+    #[error(transparent)]
+    Replay(#[from] ReplayError),
+    #[error("{}", t!("picture-range-empty"))]
+    EmptySpan,
+    /// `items` names what was counted, such as "messages".
+    #[error("{}", t!("picture-range-too-long", items, count, limit))]
+    SpanTooLong { items: &'static str, count: usize, limit: usize },
+}
