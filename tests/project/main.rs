@@ -8,6 +8,7 @@ mod doc_examples;
 mod no_hardcoded_text;
 mod protocol_docs;
 mod protocol_text;
+mod public_api;
 mod sentence_length;
 mod settings_docs;
 mod sources;
