@@ -1,6 +1,6 @@
 //! Bully under the same partition with and without a majority quorum, as in Elasticsearch before 7.0 (B-10).
 
-use super::helpers::{ms, partition};
+use super::builders::{ms, partition};
 use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

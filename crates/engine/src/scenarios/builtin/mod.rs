@@ -2,7 +2,7 @@
 
 pub mod bully;
 pub mod fencing;
-pub mod helpers;
+pub mod builders;
 pub mod list;
 pub mod raft;
 pub mod ring;

@@ -1,6 +1,6 @@
 //! Ring elections with a crashed neighbor, with IDs in descending order, and under a partition.
 
-use super::helpers::{ms, node, partition};
+use super::builders::{ms, node, partition};
 use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;

@@ -1,6 +1,6 @@
 //! The leader can receive but not send, so the other nodes replace it.
 
-use crate::scenarios::builtin::helpers::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
+use crate::scenarios::builtin::builders::{LAN_LATENCY, cut_one_way, ms, node, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -1,6 +1,6 @@
 //! The lease holder's clock runs slow, so it keeps using a lease that the other nodes consider expired.
 
-use crate::scenarios::builtin::helpers::{ms, partition_off, with_workload};
+use crate::scenarios::builtin::builders::{ms, partition_off, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

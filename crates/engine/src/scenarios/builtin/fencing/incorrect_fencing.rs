@@ -1,7 +1,7 @@
 //! Stores and tokens that implement fencing incorrectly (F-1).
 
 use super::paused_leader;
-use crate::scenarios::builtin::helpers::ms;
+use crate::scenarios::builtin::builders::ms;
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -1,6 +1,6 @@
 //! A leader that is partitioned from the majority can still reach the store and keeps writing to it.
 
-use crate::scenarios::builtin::helpers::{ms, partition, partition_off, with_workload};
+use crate::scenarios::builtin::builders::{ms, partition, partition_off, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

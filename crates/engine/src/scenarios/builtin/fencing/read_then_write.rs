@@ -2,7 +2,7 @@
 //! that has already read the data and writes based on that read. Registering the token before reading prevents this
 //! (F-4).
 
-use crate::scenarios::builtin::helpers::{ms, with_workload};
+use crate::scenarios::builtin::builders::{ms, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -1,6 +1,6 @@
 //! Bully under a partition: each side elects its highest ID, and both coordinators write.
 
-use crate::scenarios::builtin::helpers::{LAN_LATENCY, ms, partition, with_workload};
+use crate::scenarios::builtin::builders::{LAN_LATENCY, ms, partition, with_workload};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -2,7 +2,7 @@
 //! leader from its successor's election until it learns that its session expired. The web app and CLI report that
 //! duration.
 
-use crate::scenarios::builtin::helpers::{ms, partition_off, with_workload, write};
+use crate::scenarios::builtin::builders::{ms, partition_off, with_workload, write};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -1,6 +1,6 @@
 //! The leader crashes and another node takes over.
 
-use crate::scenarios::builtin::helpers::{ms, raft, write};
+use crate::scenarios::builtin::builders::{ms, raft, write};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

@@ -1,6 +1,6 @@
 //! An isolated node rejoins with a high term and deposes a healthy leader.
 
-use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::builtin::builders::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::{Fault, Target};

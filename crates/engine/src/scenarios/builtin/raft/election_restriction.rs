@@ -1,6 +1,6 @@
 //! Voters reject a candidate with an outdated log, however high its term.
 
-use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::builtin::builders::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 
 pub fn scenario() -> Scenario {

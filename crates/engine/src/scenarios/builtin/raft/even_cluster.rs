@@ -1,6 +1,6 @@
 //! Four nodes tolerate no more failures than three, and neither side of an even split can elect a leader.
 
-use crate::scenarios::builtin::helpers::{ms, node, partition, raft};
+use crate::scenarios::builtin::builders::{ms, node, partition, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::Fault;

@@ -1,6 +1,6 @@
 //! Leadership transfer succeeds even though PreVote and CheckQuorum make voters stick to the current leader.
 
-use crate::scenarios::builtin::helpers::{ms, node, raft};
+use crate::scenarios::builtin::builders::{ms, node, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::config::settings::Value;

@@ -1,7 +1,7 @@
 //! Raft membership changes and snapshots (docs/protocols/raft.md).
 
 use crate::protocols::raft::{MEMBERS, SNAPSHOT_EVERY, SNAPSHOT_TIME, Switch};
-use crate::scenarios::builtin::helpers::{ms, node, partition, raft, write};
+use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

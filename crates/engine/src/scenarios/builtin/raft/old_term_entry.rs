@@ -1,6 +1,6 @@
 //! An entry from an earlier term is not committed just because a majority stores it (Raft paper, Figure 8).
 
-use crate::scenarios::builtin::helpers::{ms, node, raft};
+use crate::scenarios::builtin::builders::{ms, node, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::Fault;

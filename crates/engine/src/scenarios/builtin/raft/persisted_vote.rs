@@ -1,6 +1,6 @@
 //! A vote must survive a crash, or two leaders could be elected in the same term.
 
-use crate::scenarios::builtin::helpers::{cut_one_way, ms, node, raft};
+use crate::scenarios::builtin::builders::{cut_one_way, ms, node, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::config::settings::Value;

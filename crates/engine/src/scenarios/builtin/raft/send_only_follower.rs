@@ -1,6 +1,6 @@
 //! A follower that can send but not receive repeatedly disrupts the cluster.
 
-use crate::scenarios::builtin::helpers::{cut_one_way, ms, raft};
+use crate::scenarios::builtin::builders::{cut_one_way, ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::Fault;

@@ -1,6 +1,6 @@
 //! A leader that can send but not receive suppresses elections with its heartbeats but cannot commit.
 
-use crate::scenarios::builtin::helpers::{cut_one_way, ms, node, raft, write};
+use crate::scenarios::builtin::builders::{cut_one_way, ms, node, raft, write};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::Fault;

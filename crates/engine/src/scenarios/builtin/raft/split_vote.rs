@@ -1,6 +1,6 @@
 //! Identical election timeouts cause repeated split votes until the timeouts are randomized.
 
-use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::builtin::builders::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::config::settings::Value;

@@ -1,6 +1,6 @@
 //! A leader in a minority partition accepts a write that it can never commit.
 
-use crate::scenarios::builtin::helpers::{ms, node, partition, raft, write};
+use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::faults::{Fault, Target};

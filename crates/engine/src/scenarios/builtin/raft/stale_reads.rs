@@ -1,7 +1,7 @@
 //! Stale reads from a leader that does not confirm its leadership before answering (docs/protocols/raft.md, R-16).
 
 use crate::protocols::raft::READS;
-use crate::scenarios::builtin::helpers::{ms, node, partition, raft, write};
+use crate::scenarios::builtin::builders::{ms, node, partition, raft, write};
 use crate::scenarios::condition::Condition;
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;

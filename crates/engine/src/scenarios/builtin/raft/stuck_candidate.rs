@@ -1,6 +1,6 @@
 //! With CheckQuorum, voters ignore a rejoining candidate. It stays stuck until the leader's heartbeat reaches it.
 
-use crate::scenarios::builtin::helpers::{ms, raft};
+use crate::scenarios::builtin::builders::{ms, raft};
 use crate::scenarios::scenario::Scenario;
 use crate::scenarios::script::Entry;
 use crate::sim::config::settings::Value;

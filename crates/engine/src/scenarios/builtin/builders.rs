@@ -1,4 +1,4 @@
-//! Helpers for writing built-in scenarios.
+//! Shorthand for building the built-in scenarios and their scripts.
 
 use crate::scenarios::algorithm_registry::{Algorithm, REGISTRY};
 use crate::scenarios::scenario::{InitialState, Scenario};
