@@ -1,8 +1,8 @@
 //! The built-in scenarios.
 
+pub mod builders;
 pub mod bully;
 pub mod fencing;
-pub mod builders;
 pub mod list;
 pub mod raft;
 pub mod ring;
