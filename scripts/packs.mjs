@@ -4,8 +4,8 @@
 /** What a request costs, in bytes of code before compression. */
 const REQUEST = 4_000;
 
-/** Parts that are no family of algorithms: a new one in `part!` (src/ui/part.rs) is named here too. */
-const PAGES = ["cards", "clients", "compare", "controls", "counted", "dialogs", "diagram", "embed", "address", "keeping", "lab", "learn", "logs", "panels", "parted", "rules", "scenes", "search", "service", "share", "store", "text"];
+/** The chunks that are not protocols. Add every new name that `chunk!` (src/ui/loading/chunk_macro.rs) is used with. */
+const PAGES = ["cards", "clients", "compare", "controls", "counted", "dialogs", "diagram", "embed", "address", "keeping", "lab", "learn", "logs", "panels", "parted", "scenes", "search", "service", "share", "store", "text"];
 
 /** What people come for, how often for each other, and the parts that it takes. */
 function visitsOf(parts) {
@@ -22,8 +22,7 @@ function visitsOf(parts) {
     [3, ["controls", "counted", "dialogs", "keeping", "panels"]],
     [1, ["controls", "counted", "keeping", "share"]],
     [1, ["controls", "counted", "keeping", "text"]],
-    [1, ["controls", "counted", "address", "keeping", "rules"]],
-    [1, ["controls", "counted", "dialogs", "keeping", "rules", "search"]],
+    [1, ["controls", "counted", "dialogs", "keeping", "search"]],
     [2, ["controls", "counted", "keeping", "store"]],
     [2, ["learn", "counted", ...families]],
     [1, ["learn", "counted", "scenes", ...families]],

@@ -1,6 +1,6 @@
 //! Reports panics to `assets/rescue.js`, which shows the crash screen without using WebAssembly.
 
-use crate::ui::piece::keep;
+use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -28,7 +28,7 @@ pub fn install_panic_hook() {
 
 /// Keeps the crash report's description of the run up to date.
 pub fn track_run(session: Session) {
-    keep(move || {
+    render_effect(move || {
         let time_ms = session.panel_tick.get() / 1_000;
         let text = session.setup.with(|setup| {
             let scenario = &setup.scenario;

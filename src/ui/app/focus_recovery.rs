@@ -1,7 +1,7 @@
 //! Moves keyboard focus to the nearest control when the focused element disappears.
 
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::piece::keep;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use conclave_engine::sim::faults::Target;
 use leptos::prelude::*;
@@ -15,7 +15,7 @@ const FOCUSABLE: &str = "button:not([tabindex='-1']),a[href],[tabindex='0']";
 /// The search for a nearby control stops at these ancestors and falls back to the stage.
 const SEARCH_BOUNDARY: &str = ":has(main),main,.embed,body";
 
-part! { keeping:
+chunk! { keeping:
     /// Starts tracking focus. `initial` is the element that has it now.
     pub fn install_focus_recovery(session: Session, initial: Element) -> () {
         // Record the focused element's ancestors now, because they can't be found after it is removed.
@@ -57,7 +57,7 @@ part! { keeping:
         on_blur_or_click.forget();
         on_keydown.forget();
         // Some elements disappear only after the run has changed.
-        keep(move || {
+        render_effect(move || {
             session.panel_tick.track();
             recover_next_frame();
         });

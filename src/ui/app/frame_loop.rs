@@ -1,8 +1,7 @@
 //! The frame loop. It runs only while the session is playing, the tab is visible and the run is on screen.
 
 use super::frame_clock::with_frame_time;
-use crate::ui::fact::Fact;
-use crate::ui::piece::keep;
+use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use conclave_engine::sim::time::Micros;
 use conclave_render::stage::geometry::clamp;
@@ -19,8 +18,8 @@ type FrameCallback = Closure<dyn FnMut(f64)>;
 
 /// Advances the session on each animation frame while it is playing and the element `element_id` is visible.
 pub fn start(session: Session, element_id: &'static str) {
-    let visible = Fact::new(!document().hidden());
-    let on_screen = Fact::new(true);
+    let visible = RwSignal::new(!document().hidden());
+    let on_screen = RwSignal::new(true);
     watch_visibility(visible);
     watch_intersection(session, element_id, on_screen);
     let running = Rc::new(Cell::new(false));
@@ -38,7 +37,7 @@ pub fn start(session: Session, element_id: &'static str) {
         }
         request_frame(&win, &next_frame);
     }));
-    keep(move || {
+    render_effect(move || {
         let should_run = session.playing.get() && visible.get() && on_screen.get();
         if should_run && !running.replace(true) {
             last.set(None);
@@ -55,16 +54,16 @@ fn request_frame(win: &Window, callback: &Rc<RefCell<Option<FrameCallback>>>) {
     }
 }
 
-fn watch_visibility(visible: Fact<bool>) {
+fn watch_visibility(visible: RwSignal<bool>) {
     let on_change = Closure::<dyn FnMut()>::new(move || visible.set(!document().hidden()));
     let _ = document().add_event_listener_with_callback("visibilitychange", on_change.as_ref().unchecked_ref());
     on_change.forget();
 }
 
 /// Tracks whether the element is on screen. Retries until the element exists, because its page may still be loading.
-fn watch_intersection(session: Session, element_id: &'static str, on_screen: Fact<bool>) {
+fn watch_intersection(session: Session, element_id: &'static str, on_screen: RwSignal<bool>) {
     let is_watched = StoredValue::new(false);
-    keep(move || {
+    render_effect(move || {
         session.panel_tick.track();
         if is_watched.get_value() {
             return;

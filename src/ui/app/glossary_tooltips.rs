@@ -1,8 +1,9 @@
 //! Glossary tooltips. Terms in elements marked `data-words` are underlined and show their definition when clicked.
 
-use crate::ui::piece::{Piece, html, keep};
+use crate::ui::reactive::render_effect;
 use conclave_render::stage::labels::escape_xml;
 use conclave_text::glossary::{Entry, Glossary};
+use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
@@ -12,45 +13,37 @@ use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 /// The most terms to underline in one element. More would make the text hard to read.
 const MAX_TERMS: usize = 2;
 
-/// Underlines terms now and whenever a signal that `changes` reads is updated. Returns the tooltip element.
-pub fn glossary_tooltips(changes: impl Fn() + 'static) -> Piece {
-    keep(move || {
-        changes();
+/// Underlines terms and shows their tooltip.
+///
+/// Underlining replaces an element's children, so a `data-words` element must set its text with `inner_html`.
+#[component]
+pub fn GlossaryTooltips(
+    /// Tracks the signals that the marked text depends on.
+    track_text: impl Fn() + 'static,
+) -> impl IntoView {
+    render_effect(move || {
+        track_text();
         // Wait until the new text has been rendered.
         request_animation_frame(underline_all);
     });
-    let popup = html("div", "word-note").with("role", "note").with("hidden", "");
-    let popup_element = popup.element().clone();
-    let hide = move || {
-        if popup_element.has_attribute("hidden") {
-            return false;
-        }
-        let _ = popup_element.set_attribute("hidden", "");
-        true
-    };
-    let (element, hide_first) = (popup.element().clone(), hide.clone());
+    let tooltip = NodeRef::<html::Div>::new();
+    let shown = RwSignal::new(None::<&'static Entry>);
+    let style = RwSignal::new(None::<String>);
     let on_click = Closure::<dyn FnMut(MouseEvent)>::new(move |event: MouseEvent| {
-        let _ = hide_first();
+        shown.set(None);
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         // Read the attribute, because `className` is not a string on SVG elements.
         let is_term = |target: &Element| target.get_attribute("class").as_deref() == Some("word");
         let Some(term) = target.filter(is_term) else { return };
         let form = term.text_content().unwrap_or_default();
         let Some(entry) = glossary().and_then(|glossary| glossary.find(&form)) else { return };
-        let bounds = term.get_bounding_client_rect();
-        let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(360.0);
-        let left = bounds.left().min(width - 320.0).max(8.0) as i32;
-        element.set_inner_html(&tooltip_html(entry));
-        let _ = element.remove_attribute("hidden");
-        // Open upward if the tooltip would run off the bottom of the window.
-        let window_height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(640.0);
-        let height = element.get_bounding_client_rect().height();
-        let below = bounds.bottom() + 6.0;
-        let top = if below + height > window_height { (bounds.top() - 6.0 - height).max(8.0) } else { below } as i32;
-        let _ = element.set_attribute("style", &format!("left:{left}px;top:{top}px"));
+        shown.set(Some(entry));
+        // Measure the tooltip after it has been rendered.
+        queue_microtask(move || style.set(tooltip.get_untracked().map(|tooltip| tooltip_position(&term, &tooltip))));
     });
     let on_keydown = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
-        if event.key() == "Escape" && hide() {
+        if event.key() == "Escape" && shown.get_untracked().is_some() {
+            shown.set(None);
             event.stop_propagation();
         }
     });
@@ -58,7 +51,36 @@ pub fn glossary_tooltips(changes: impl Fn() + 'static) -> Piece {
     let _ = window().add_event_listener_with_callback_and_bool("keydown", on_keydown.as_ref().unchecked_ref(), true);
     on_click.forget();
     on_keydown.forget();
-    popup
+    let content = |entry: &'static Entry| {
+        view! {
+            <strong>{entry.name}</strong>
+            {entry.definition}
+            {entry.equivalents.as_deref().map(|equivalents| view! { <small>{equivalents}</small> })}
+        }
+    };
+    view! {
+        <div
+            node_ref=tooltip
+            class="word-note"
+            role="note"
+            hidden=move || shown.get().is_none()
+            style=move || style.get()
+        >
+            {move || shown.get().map(content)}
+        </div>
+    }
+}
+
+/// The style that places the tooltip below `term`, or above it if it would run off the bottom of the window.
+fn tooltip_position(term: &Element, tooltip: &Element) -> String {
+    let bounds = term.get_bounding_client_rect();
+    let window_width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(360.0);
+    let window_height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(640.0);
+    let left = bounds.left().min(window_width - 320.0).max(8.0) as i32;
+    let height = tooltip.get_bounding_client_rect().height();
+    let below = bounds.bottom() + 6.0;
+    let top = if below + height > window_height { (bounds.top() - 6.0 - height).max(8.0) } else { below } as i32;
+    format!("left:{left}px;top:{top}px")
 }
 
 fn underline_all() {
@@ -95,13 +117,4 @@ fn glossary() -> Option<&'static Glossary> {
         let loaded = Glossary::load();
         (!loaded.entries.is_empty()).then(|| GLOSSARY.get_or_init(|| loaded))
     })
-}
-
-/// The contents of an entry's tooltip.
-fn tooltip_html(entry: &Entry) -> String {
-    let mut markup = format!("<strong>{}</strong>{}", escape_xml(entry.name), escape_xml(entry.definition));
-    if let Some(equivalents) = &entry.equivalents {
-        markup += &format!("<small>{}</small>", escape_xml(equivalents));
-    }
-    markup
 }

@@ -23,5 +23,5 @@ pub fn start() {
         return;
     }
     crash_screen::install_panic_hook();
-    mount_to_body(|| root::app().view());
+    mount_to_body(root::App);
 }

@@ -1,8 +1,8 @@
 //! Tracks which inspection panels are open, and remembers them between visits.
 
 use super::preferences::{read_setting, write_setting};
-use crate::ui::fact::Fact;
 use conclave_text::t;
+use leptos::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
@@ -58,13 +58,13 @@ impl Panel {
 
 /// The set of open panels.
 #[derive(Clone, Copy)]
-pub struct OpenPanels(Fact<Vec<Panel>>);
+pub struct OpenPanels(RwSignal<Vec<Panel>>);
 
 impl OpenPanels {
     /// Loads the panels that were open on the last visit.
     pub fn load() -> OpenPanels {
         let stored = read_setting(STORAGE_KEY).unwrap_or_default();
-        OpenPanels(Fact::new(
+        OpenPanels(RwSignal::new(
             Panel::ALL.into_iter().filter(|panel| stored.split(' ').any(|id| id == panel.id())).collect(),
         ))
     }

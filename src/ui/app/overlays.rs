@@ -1,7 +1,6 @@
 //! Tracks which dialogs, menus and other overlays are open.
 
 use super::open_panels::OpenPanels;
-use crate::ui::fact::Fact;
 use crate::ui::session::selection::Selection;
 use conclave_text::t;
 use conclave_text::why::Question;
@@ -56,39 +55,39 @@ impl Deref for Overlays {
 
 /// One signal per overlay. A `bool` signal is true while its overlay is open.
 pub struct OverlayState {
-    pub shortcuts: Fact<bool>,
-    pub event_log: Fact<bool>,
+    pub shortcuts: RwSignal<bool>,
+    pub event_log: RwSignal<bool>,
     /// The dialog that lists links and messages.
-    pub network: Fact<bool>,
-    pub partition: Fact<bool>,
+    pub network: RwSignal<bool>,
+    pub partition: RwSignal<bool>,
     /// Whether the user is drawing a partition across the stage.
-    pub drawing_partition: Fact<bool>,
-    pub rules: Fact<bool>,
-    pub share: Fact<bool>,
+    pub drawing_partition: RwSignal<bool>,
+    pub rules: RwSignal<bool>,
+    pub share: RwSignal<bool>,
     /// The setup dialog, used on narrow screens.
-    pub setup: Fact<bool>,
-    pub node_table: Fact<bool>,
+    pub setup: RwSignal<bool>,
+    pub node_table: RwSignal<bool>,
     /// The side-by-side view of all node logs.
-    pub node_logs: Fact<bool>,
+    pub node_logs: RwSignal<bool>,
     /// The menu of inspection panels.
-    pub inspect_menu: Fact<bool>,
-    pub main_menu: Fact<bool>,
+    pub inspect_menu: RwSignal<bool>,
+    pub main_menu: RwSignal<bool>,
     pub panels: OpenPanels,
     /// The import and export dialog.
-    pub files: Fact<bool>,
+    pub files: RwSignal<bool>,
     /// The scenario text editor.
-    pub editor: Fact<bool>,
+    pub editor: RwSignal<bool>,
     /// The context menu of a node or link.
-    pub context_menu: Fact<Option<ContextMenuState>>,
-    pub tab: Fact<MobileTab>,
+    pub context_menu: RwSignal<Option<ContextMenuState>>,
+    pub tab: RwSignal<MobileTab>,
     /// The question whose explanation is open.
-    pub question: Fact<Option<Question>>,
+    pub question: RwSignal<Option<Question>>,
 }
 
 impl Overlays {
     #[allow(clippy::new_without_default)]
     pub fn new() -> Overlays {
-        let closed = || Fact::new(false);
+        let closed = || RwSignal::new(false);
         Overlays(Box::leak(Box::new(OverlayState {
             shortcuts: closed(),
             event_log: closed(),
@@ -105,9 +104,9 @@ impl Overlays {
             panels: OpenPanels::load(),
             files: closed(),
             editor: closed(),
-            context_menu: Fact::new(None),
-            tab: Fact::new(MobileTab::Node),
-            question: Fact::new(None),
+            context_menu: RwSignal::new(None),
+            tab: RwSignal::new(MobileTab::Node),
+            question: RwSignal::new(None),
         })))
     }
 

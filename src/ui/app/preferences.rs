@@ -1,18 +1,17 @@
 //! User preferences, and media queries for system settings and screen size.
 
-use crate::ui::fact::Fact;
-use crate::ui::piece::keep;
+use crate::ui::reactive::render_effect;
 use conclave_render::theme::Theme;
 use leptos::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Preferences {
-    pub theme: Fact<Theme>,
-    pub single_key_shortcuts: Fact<bool>,
+    pub theme: RwSignal<Theme>,
+    pub single_key_shortcuts: RwSignal<bool>,
     /// Presentation mode, which shows only the stage, enlarged.
-    pub presentation: Fact<bool>,
+    pub presentation: RwSignal<bool>,
     /// The system color scheme, which can change during a visit.
-    system_is_dark: Fact<bool>,
+    system_is_dark: RwSignal<bool>,
 }
 
 const THEME_KEY: &str = "conclave.theme";
@@ -23,10 +22,10 @@ impl Preferences {
     pub fn load(theme: Option<Theme>, presentation: bool, single_key_shortcuts: bool) -> Preferences {
         let stored = read_setting(THEME_KEY).and_then(|name| Theme::from_name(&name));
         let preferences = Preferences {
-            theme: Fact::new(theme.or(stored).unwrap_or(Theme::Auto)),
-            single_key_shortcuts: Fact::new(false),
-            presentation: Fact::new(presentation),
-            system_is_dark: Fact::new(prefers_dark()),
+            theme: RwSignal::new(theme.or(stored).unwrap_or(Theme::Auto)),
+            single_key_shortcuts: RwSignal::new(false),
+            presentation: RwSignal::new(presentation),
+            system_is_dark: RwSignal::new(prefers_dark()),
         };
         if single_key_shortcuts {
             preferences.enable_shortcuts();
@@ -69,7 +68,7 @@ impl Preferences {
             let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
             on_change.forget();
         }
-        keep(move || {
+        render_effect(move || {
             let dark = match self.theme.get() {
                 Theme::Auto => system.get(),
                 theme => theme == Theme::Dark,

@@ -3,7 +3,7 @@
 
 use crate::ui::lab::worker::run_lab_job;
 use crate::ui::loading::catalogs;
-use crate::ui::loading::lazy_chunks::{load_all_protocols, rules};
+use crate::ui::loading::lazy_chunks::load_all_protocols;
 use crate::ui::logs::worker_task::run_log_task;
 use crate::ui::search::worker::run_search_round;
 use conclave_text::t;
@@ -20,8 +20,8 @@ pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
     let result = if Reflect::has(&task, &"logs".into())? {
         run_log_task(task, tell).await
     } else {
-        // Load every engine. Working out which ones the task needs would add code to the initial download.
-        match rules().await.and(load_all_protocols().await) {
+        // Load every protocol. Working out which ones the task needs would add code to the initial download.
+        match load_all_protocols().await {
             Ok(()) if Reflect::has(&task, &"search".into())? => run_search_round(task, tell).await,
             Ok(()) => run_lab_job(task).await,
             Err(error) => Err(error),

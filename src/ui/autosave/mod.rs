@@ -6,10 +6,10 @@
 pub mod early_actions;
 
 use super::app::preferences::prefers_reduced_motion;
-use super::piece::keep as keep_true;
 use super::routing::{browser_url, router};
 use super::session::selection::Selection;
 use super::session::{SavedRun, SavedSession, Session};
+use crate::ui::reactive::render_effect;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::sim::time::Micros;
 use conclave_formats::link::{LONG_LINK_CHARS, ShareLink};
@@ -82,7 +82,7 @@ pub fn set_appearance_query(query: String) {
 pub fn start_on_interaction(session: Session) {
     let owner = Owner::current().unwrap_or_default();
     let is_started = StoredValue::new(false);
-    keep_true(move || {
+    render_effect(move || {
         let is_changed = session.generation.get() > 0 || !session.playing.get();
         let has_interacted =
             is_changed || session.undoable_action.with(Option::is_some) || session.selected.with(Option::is_some);
@@ -104,7 +104,7 @@ pub fn start(session: Session) {
     if !browser_url::is_navigation_pending() {
         browser_url::claim_entry();
     }
-    keep_true(move || {
+    render_effect(move || {
         session.panel_tick.track();
         let is_paused = !session.playing.get();
         let key = SaveKey {
@@ -245,14 +245,6 @@ fn serialize(session: Session, fragment: &str) -> String {
 
 fn read_storage() -> Option<String> {
     window().session_storage().ok().flatten()?.get_item(STORAGE_KEY).ok().flatten()
-}
-
-/// Whether the state saved for this URL needs the full engine. For example, its redo stack may disable a rule.
-pub fn needs_full_engine() -> bool {
-    let link = |line: &str| line.split('\t').nth(1).is_some_and(|link| ShareLink::parse(link).is_err());
-    let hash = browser_url::hash();
-    let mut states = read_storage().into_iter().chain(browser_url::history_state());
-    states.any(|state| state.lines().next() == Some(&hash) && state.lines().skip(2).any(link))
 }
 
 /// Restores the saved session if the page was reloaded at the same URL. Returns whether it did.

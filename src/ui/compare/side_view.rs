@@ -4,11 +4,10 @@ use super::actions::SelectedMessageActions;
 use super::session_pair::SessionPair;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::pages::mount_stage::{StageMode, mount_stage};
-use crate::ui::panels::headline::headline_container;
-use crate::ui::piece::{Piece, html};
+use crate::ui::pages::session_stage::{SessionStage, StageMode};
+use crate::ui::panels::headline::HeadlineBox;
 use crate::ui::stage::StageSignals;
-use crate::ui::timeline::timeline;
+use crate::ui::timeline::Timeline;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::headline::Severity;
 use conclave_text::lookup::Words;
@@ -42,14 +41,12 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
         view! { <option value=algorithm.id()>{name}</option> }
     };
     let side_id = if side == 0 { "left" } else { "right" };
+    let stage_id = if side == 0 { "stage" } else { "stage-right" };
     let side_label = if side == 0 { t!("compare-left") } else { t!("compare-right") };
     let note = pair.notes[side];
     let panels = Overlays::from_context().panels;
     let timeline_label = if side == 0 { t!("compare-timeline-left") } else { t!("compare-timeline-right") };
     signals.headline_min_width.set(0.0);
-    let headline_element = headline_container(signals.layout)
-        .put(html("h2", "").says(move || headline.with(|headline| headline.title.clone())))
-        .put(html("p", "headline-why").says(move || headline.with(|headline| headline.details.clone())));
     view! {
         <section class="lane" class:alarmed=has_warning aria-label=t!("compare-side", side = side_label) data-side=side_id>
             <header class="lane-head">
@@ -77,12 +74,17 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                 </div>
             </header>
             <div class="lane-stage">
-                {headline_element.view()}
-                {mount_stage(session, signals, StageMode::ReadOnly, if side == 0 { "stage" } else { "stage-right" }).map(Piece::view)}
+                <HeadlineBox layout=signals.layout>
+                    <h2>{move || headline.with(|headline| headline.title.clone())}</h2>
+                    <p class="headline-why">{move || headline.with(|headline| headline.details.clone())}</p>
+                </HeadlineBox>
+                <SessionStage session signals mode=StageMode::ReadOnly id=stage_id/>
             </div>
             <p class="lane-note" role="status">{move || note.get()}</p>
             <SelectedMessageActions session/>
-            {move || panels.is_open(Panel::Messages).then(|| timeline(session, timeline_label, true).view())}
+            <Show when=move || panels.is_open(Panel::Messages)>
+                <Timeline session label=timeline_label side_by_side=true/>
+            </Show>
         </section>
     }
 }

@@ -2,7 +2,6 @@
 //! action, at most once per second.
 
 use super::session_pair::SessionPair;
-use crate::ui::fact::Fact;
 use crate::ui::routing::browser_url;
 use crate::ui::share::common::write_clipboard;
 use conclave_engine::sim::time::Micros;
@@ -18,7 +17,7 @@ use wasm_bindgen::prelude::*;
 const MIN_UPDATE_INTERVAL_MS: u32 = 1_000;
 
 /// Copies the URL whenever `overlay` is opened. This replaces the share dialog, which supports only a single run.
-pub fn copy_url_on_share(overlay: Fact<bool>, pair: SessionPair) {
+pub fn copy_url_on_share(overlay: RwSignal<bool>, pair: SessionPair) {
     Effect::new(move |_| {
         if !overlay.get() {
             return;

@@ -31,7 +31,6 @@ const SLIDER_STEPS: u32 = 200;
 #[component]
 pub fn AdvancedSettingsDialog(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    session.switch_to_full_engine();
     let scope = RwSignal::new(SettingScope::Protocol);
     let disable_rule_button = move |door: RulesDialogState| {
         let on_click = move |_| {

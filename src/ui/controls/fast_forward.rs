@@ -1,7 +1,7 @@
 //! Fast-forwards through idle time after a fault, until shortly before the next role change. Repeats until a new leader
 //! is elected.
 
-use crate::ui::piece::{Piece, html, keep};
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
 use conclave_engine::playback::fast_forward::{FastForward, NORMAL_SPEED_HOLD, to_sim_time};
 use conclave_engine::sim::time::Micros;
@@ -9,9 +9,10 @@ use conclave_formats::setup::SPEEDS;
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// Runs the fast-forward logic and returns its indicator. All sessions follow the first one's clock, and no role change
+/// Runs the fast-forward logic and shows its indicator. All sessions follow the first one's clock, and no role change
 /// in any of them is skipped.
-pub fn fast_forward(sessions: Vec<Session>) -> Piece {
+#[component]
+pub fn FastForwardIndicator(sessions: Vec<Session>) -> impl IntoView {
     let session = sessions[0];
     let seen_faults = StoredValue::new(0);
     // Sessions that have not elected a new leader since the last fault.
@@ -21,12 +22,12 @@ pub fn fast_forward(sessions: Vec<Session>) -> Piece {
     let idle_range = StoredValue::new(0..0);
     // Fast-forward only at the run's initial speed. A user who picks another wants to watch at that speed.
     let default_speed = StoredValue::new(0);
-    keep(move || {
+    render_effect(move || {
         session.generation.track();
         default_speed.set_value(session.speed.get_untracked());
         next_check.set_value(None);
     });
-    keep(move || {
+    render_effect(move || {
         session.panel_tick.track();
         let (now, speed) = (session.now.get_untracked(), session.speed.get_untracked());
         let count = sessions.iter().map(fault_count).sum();
@@ -47,12 +48,12 @@ pub fn fast_forward(sessions: Vec<Session>) -> Piece {
         let Some(change) = change else { return };
         if let Some(plan) = FastForward::plan(now, change, SPEEDS[speed]) {
             idle_range.set_value(now..plan.until);
-            session.fast_forward.renew(plan.factor);
+            session.fast_forward.set_if_changed(plan.factor);
         }
         // Look ahead again after this role change.
         next_check.set_value(Some(change + to_sim_time(NORMAL_SPEED_HOLD, SPEEDS[speed])));
     });
-    keep(move || {
+    render_effect(move || {
         // Return before reading `now`, so that this effect does not run on normal frames.
         if session.fast_forward.get() == 1 {
             return;
@@ -60,13 +61,15 @@ pub fn fast_forward(sessions: Vec<Session>) -> Piece {
         let now = session.now.get();
         let is_uninterrupted = session.playing.get() && session.speed.get() == default_speed.get_value();
         if !is_uninterrupted || !idle_range.with_value(|idle_range| idle_range.contains(&now)) {
-            session.fast_forward.renew(1);
+            session.fast_forward.set_if_changed(1);
         }
     });
-    on_cleanup(move || session.fast_forward.renew(1));
-    html("p", "haste")
-        .only_while("hidden", move || session.fast_forward.get() == 1)
-        .says(move || t!("playback-fast-forward", factor = session.fast_forward.get()))
+    on_cleanup(move || session.fast_forward.set_if_changed(1));
+    view! {
+        <p class="haste" hidden=move || session.fast_forward.get() == 1>
+            {move || t!("playback-fast-forward", factor = session.fast_forward.get())}
+        </p>
+    }
 }
 
 /// Number of scripted and user-injected faults so far, excluding client requests.

@@ -1,59 +1,93 @@
 //! The page header: logo, navigation and menu buttons.
 
-use super::nav::page_nav;
+use super::nav::PageNav;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, html};
-use crate::ui::widgets::button::{button, icon_button};
-use crate::ui::widgets::icon::{Glyph, icon, logo};
+use crate::ui::widgets::icon::{Glyph, Icon, Logo};
 use conclave_text::t;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
+use web_sys::MouseEvent;
 
-pub fn header() -> Piece {
+#[component]
+pub fn PageHeader() -> impl IntoView {
     let overlays = Overlays::from_context();
-    let menu_button = |action_id, name, overlay: Fact<bool>| {
-        button("btn quiet wide-only", action_id, move || overlay.update(|open| *open = !*open))
-            .with("aria-haspopup", "true")
-            .flag("aria-expanded", move || overlay.get())
-            .text(name)
-            .put(icon(Glyph::ChevronDown))
-    };
-    let share = button("btn quiet", "Share", move || overlays.share.set(true))
-        .with("aria-keyshortcuts", "S")
-        .with("title", t!("nav-share-tooltip"))
-        .text(t!("nav-share"));
-    let open_setup = move || overlays.setup.set(true);
     let panels = overlays.panels;
-    let panels_toggle = button("btn quiet narrow-only", "Panels", move || panels.toggle_all())
-        .flag("aria-expanded", move || panels.any_open())
-        .text(t!("menu-inspect"));
-    html("header", "top")
-        .put(html("a", "skip").with("href", "#stage").text(t!("nav-skip-to-stage")).on("click", focus_stage))
-        .put(brand().on("click", |event: web_sys::Event| event.prevent_default()))
-        .put(page_nav())
-        .put(html("span", "grow"))
-        .put(menu_button("LookCloser", t!("menu-inspect"), overlays.inspect_menu))
-        .put(panels_toggle)
-        .put(share)
-        .put(menu_button("Menu", t!("menu-title"), overlays.main_menu))
-        .put(icon_button(
-            "btn icon quiet narrow-only",
-            "Setup",
-            t!("nav-settings-and-more"),
-            Glyph::Settings,
-            open_setup,
-        ))
+    view! {
+        <header class="top">
+            <a class="skip" href="#stage" on:click=focus_stage>{t!("nav-skip-to-stage")}</a>
+            <Brand ignore_clicks=true/>
+            <PageNav/>
+            <span class="grow"></span>
+            <MenuButton action_id="LookCloser" label=t!("menu-inspect") open=overlays.inspect_menu/>
+            <button
+                class="btn quiet narrow-only"
+                data-act="Panels"
+                aria-expanded=move || panels.any_open().to_string()
+                on:click=move |_| panels.toggle_all()
+            >
+                {t!("menu-inspect")}
+            </button>
+            <button
+                class="btn quiet"
+                data-act="Share"
+                aria-keyshortcuts="S"
+                title=t!("nav-share-tooltip")
+                on:click=move |_| overlays.share.set(true)
+            >
+                {t!("nav-share")}
+            </button>
+            <MenuButton action_id="Menu" label=t!("menu-title") open=overlays.main_menu/>
+            <button
+                class="btn icon quiet narrow-only"
+                data-act="Setup"
+                aria-label=t!("nav-settings-and-more")
+                title=t!("nav-settings-and-more")
+                on:click=move |_| overlays.setup.set(true)
+            >
+                <Icon glyph=Glyph::Settings/>
+            </button>
+        </header>
+    }
+}
+
+#[component]
+fn MenuButton(action_id: &'static str, label: &'static str, open: RwSignal<bool>) -> impl IntoView {
+    view! {
+        <button
+            class="btn quiet wide-only"
+            data-act=action_id
+            aria-haspopup="true"
+            aria-expanded=move || open.get().to_string()
+            on:click=move |_| open.update(|open| *open = !*open)
+        >
+            {label}
+            <Icon glyph=Glyph::ChevronDown/>
+        </button>
+    }
 }
 
 /// The logo and name, linking to the Play page.
-pub fn brand() -> Piece {
-    let link = html("a", "brand").with("href", "#/play/raft").with("aria-label", "Conclave");
-    link.put(logo()).put(html("span", "brand-name").text("Conclave"))
+#[component]
+pub fn Brand(
+    /// Set on pages where following the link would discard the current run.
+    #[prop(optional)]
+    ignore_clicks: bool,
+) -> impl IntoView {
+    let on_click = move |event: MouseEvent| {
+        if ignore_clicks {
+            event.prevent_default();
+        }
+    };
+    view! {
+        <a class="brand" href="#/play/raft" aria-label="Conclave" on:click=on_click>
+            <Logo/>
+            <span class="brand-name">"Conclave"</span>
+        </a>
+    }
 }
 
 /// Handles the skip link by moving focus directly, because the URL fragment encodes the run.
-fn focus_stage(event: web_sys::Event) {
+fn focus_stage(event: MouseEvent) {
     event.prevent_default();
     let first = document().query_selector(".stage [data-slot][tabindex='0']").ok().flatten();
     if let Some(node) = first.and_then(|node| node.dyn_into::<web_sys::SvgElement>().ok()) {

@@ -3,24 +3,24 @@
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
-use crate::ui::fact::Fact;
 use crate::ui::learn::scenes::storage;
 use crate::ui::loading::languages;
-use crate::ui::piece::{Piece, html};
 use crate::ui::routing::router;
 use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
-use crate::ui::widgets::button::{button, key_cap};
-use crate::ui::widgets::icon::{Glyph, dynamic_icon, icon};
+use crate::ui::widgets::icon::{Glyph, Icon};
+use crate::ui::widgets::key_cap::KeyCap;
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use conclave_formats::url::PageKind;
 use conclave_text::t;
+use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent, PointerEvent};
+use web_sys::{HtmlElement, KeyboardEvent};
 
 /// A drop-down menu that closes on an outside click, Escape or Tab.
-fn dropdown(open: Fact<bool>, class: &str, name: &str, items: Vec<Piece>) -> Piece {
+#[component]
+fn Dropdown(open: RwSignal<bool>, class: &'static str, label: &'static str, children: Children) -> impl IntoView {
     let opener = document().active_element();
     let close = move || {
         open.set(false);
@@ -38,154 +38,159 @@ fn dropdown(open: Fact<bool>, class: &str, name: &str, items: Vec<Piece>) -> Pie
         "Tab" => close(),
         _ => move_roving_focus(&event, "button", false),
     };
-    let menu = html("nav", class).with("aria-label", name).put_all(items).on("keydown", on_key);
-    let first = menu.element().first_element_child();
-    queue_microtask(move || {
-        if let Some(first) = first {
+    let menu = NodeRef::<html::Nav>::new();
+    menu.on_load(|menu| {
+        if let Some(first) = menu.first_element_child() {
             let _ = first.unchecked_ref::<HtmlElement>().focus();
         }
     });
-    let backdrop = html("div", "menu-back").on("pointerdown", move |_: PointerEvent| open.set(false));
-    html("div", "held").put(backdrop).put(menu)
-}
-
-fn while_open(open: Fact<bool>, make: impl Fn() -> Piece + 'static) -> Piece {
-    html("div", "held").holds(move || if open.get() { vec![untrack(&make)] } else { Vec::new() })
+    view! {
+        <div class="menu-back" on:pointerdown=move |_| open.set(false)></div>
+        <nav node_ref=menu class=class aria-label=label on:keydown=on_key>{children()}</nav>
+    }
 }
 
 /// The Inspect menu, which toggles panels and detail views.
-pub fn inspect_menu() -> Piece {
-    while_open(Overlays::from_context().inspect_menu, || {
-        let overlays = Overlays::from_context();
-        let panels = overlays.panels;
-        let panel_toggle = |panel: Panel| {
-            let is_shown = move || panels.is_open(panel);
-            button("btn", "Look", move || panels.toggle(panel))
-                .with("data-panel", panel.id())
-                .flag("aria-pressed", is_shown)
-                .put(dynamic_icon(move || if is_shown() { Glyph::Check } else { Glyph::None }))
-                .text(panel.label())
-        };
-        let table = button("btn", "Table", move || {
-            overlays.inspect_menu.set(false);
-            overlays.node_table.update(|shown| *shown = !*shown);
-        });
-        let logs = button("btn", "LogTable", move || {
-            overlays.inspect_menu.set(false);
-            overlays.node_logs.update(|shown| *shown = !*shown);
-        });
-        let toggle_all =
-            button("btn", "All", move || panels.toggle_all()).put(icon(Glyph::None)).text(t!("menu-toggle-panels"));
-        let mut items: Vec<Piece> = Panel::ALL.map(panel_toggle).into();
-        items.push(table.put(icon(Glyph::None)).text(t!("menu-node-table")).put(key_cap("V")));
-        items.push(logs.put(icon(Glyph::None)).text(t!("menu-compare-logs")).put(key_cap("G")));
-        items.push(dialog_item_with_shortcut(
-            "Wires",
-            Glyph::None,
-            t!("menu-links-and-messages"),
-            "L",
-            overlays.inspect_menu,
-            overlays.network,
-        ));
-        items.push(toggle_all.put(key_cap("A")));
-        dropdown(overlays.inspect_menu, "drop closer", t!("menu-inspect"), items)
-    })
+#[component]
+pub fn InspectMenu() -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let (menu, panels) = (overlays.inspect_menu, overlays.panels);
+    let panel_toggle = move |panel: Panel| {
+        let glyph = Signal::derive(move || if panels.is_open(panel) { Glyph::Check } else { Glyph::None });
+        view! {
+            <button
+                class="btn"
+                data-act="Look"
+                data-panel=panel.id()
+                aria-pressed=move || panels.is_open(panel).to_string()
+                on:click=move |_| panels.toggle(panel)
+            >
+                <Icon glyph/>
+                {panel.label()}
+            </button>
+        }
+    };
+    let toggle = move |overlay: RwSignal<bool>| {
+        move |_| {
+            menu.set(false);
+            overlay.update(|shown| *shown = !*shown);
+        }
+    };
+    view! {
+        <Show when=move || menu.get()>
+            <Dropdown open=menu class="drop closer" label=t!("menu-inspect")>
+                {Panel::ALL.map(panel_toggle).collect_view()}
+                <button class="btn" data-act="Table" on:click=toggle(overlays.node_table)>
+                    <Icon glyph=Glyph::None/>{t!("menu-node-table")}<KeyCap key="V"/>
+                </button>
+                <button class="btn" data-act="LogTable" on:click=toggle(overlays.node_logs)>
+                    <Icon glyph=Glyph::None/>{t!("menu-compare-logs")}<KeyCap key="G"/>
+                </button>
+                <DialogItem menu dialog=overlays.network action_id="Wires" glyph=Glyph::None shortcut="L">
+                    {t!("menu-links-and-messages")}
+                </DialogItem>
+                <button class="btn" data-act="All" on:click=move |_| panels.toggle_all()>
+                    <Icon glyph=Glyph::None/>{t!("menu-toggle-panels")}<KeyCap key="A"/>
+                </button>
+            </Dropdown>
+        </Show>
+    }
 }
 
 /// The main menu: import and export, tools, display options and languages.
-pub fn main_menu(session: Session) -> Piece {
-    while_open(Overlays::from_context().main_menu, move || {
-        let overlays = Overlays::from_context();
-        let preferences = Preferences::from_context();
-        let theme = button("btn", "Theme", move || preferences.cycle_theme())
-            .put(icon(Glyph::Theme))
-            .put(html("span", "").says(move || t!("menu-theme", name = preferences.theme.get().name())))
-            .put(key_cap("D"));
-        let presentation = button("btn", "Projector", move || {
-            overlays.main_menu.set(false);
-            preferences.presentation.update(|on| *on = !*on);
-        });
-        let logs = button("btn", "Logs", || {
-            let _ = window().location().set_hash("/logs");
-        });
-        let add_scene = button("btn", "AddScene", move || {
-            overlays.main_menu.set(false);
-            storage::add_current_moment(session);
-        });
-        let mut items = vec![
-            dialog_item_with_shortcut(
-                "Files",
-                Glyph::Open,
-                t!("menu-import-export"),
-                "O",
-                overlays.main_menu,
-                overlays.files,
-            ),
-            dialog_item_with_shortcut(
-                "Text",
-                Glyph::Write,
-                t!("menu-edit-as-text"),
-                "Y",
-                overlays.main_menu,
-                overlays.editor,
-            ),
-        ];
-        let make_item =
-            |action_id, glyph, name, dialog| dialog_item(action_id, glyph, name, overlays.main_menu, dialog);
-        items.extend(
-            RulesDialogState::from_context()
-                .map(|door| make_item("TakeOut", Glyph::Settings, t!("search-disable-rule"), door.0)),
-        );
-        items.extend(
-            SearchDialogState::from_context()
-                .map(|door| make_item("Find", Glyph::Search, t!("search-title"), door.open)),
-        );
-        items.extend([
-            logs.put(icon(Glyph::Read)).text(t!("menu-analyze-logs")),
-            presentation
-                .flag("aria-pressed", move || preferences.presentation.get())
-                .put(icon(Glyph::Presentation))
-                .text(t!("menu-presentation-mode"))
-                .put(key_cap("J")),
-            theme,
-            dialog_item_with_shortcut(
-                "Keys",
-                Glyph::Menu,
-                t!("menu-keyboard-shortcuts"),
-                "?",
-                overlays.main_menu,
-                overlays.shortcuts,
-            ),
-        ]);
-        for language in languages::alternatives() {
-            let name = html("span", "").with("lang", &language.code).text(&language.name);
-            let item = button("btn", "Language", move || languages::switch_to(&language, session));
-            items.push(item.put(icon(Glyph::None)).put(name));
+#[component]
+pub fn MainMenu(session: Session) -> impl IntoView {
+    let overlays = Overlays::from_context();
+    let preferences = Preferences::from_context();
+    let menu = overlays.main_menu;
+    let add_scene = move |_| {
+        menu.set(false);
+        storage::add_current_moment(session);
+    };
+    let open_logs = |_| {
+        let _ = window().location().set_hash("/logs");
+    };
+    let toggle_presentation = move |_| {
+        menu.set(false);
+        preferences.presentation.update(|on| *on = !*on);
+    };
+    let language_item = move |language: languages::Language| {
+        let (code, name) = (language.code.clone(), language.name.clone());
+        view! {
+            <button class="btn" data-act="Language" on:click=move |_| languages::switch_to(&language, session)>
+                <Icon glyph=Glyph::None/>
+                <span lang=code>{name}</span>
+            </button>
         }
-        if router::current_page() == PageKind::Play {
-            items.insert(2, add_scene.put(icon(Glyph::Copy)).text(t!("scenes-add-moment")));
-        }
-        dropdown(overlays.main_menu, "drop", t!("menu-title"), items)
-    })
-}
-
-/// A `dialog_item` that also shows its keyboard shortcut.
-fn dialog_item_with_shortcut(
-    action_id: &str,
-    glyph: Glyph,
-    name: &str,
-    key: &str,
-    menu: Fact<bool>,
-    dialog: Fact<bool>,
-) -> Piece {
-    dialog_item(action_id, glyph, name, menu, dialog).with("aria-keyshortcuts", key).put(key_cap(key))
+    };
+    view! {
+        <Show when=move || menu.get()>
+            <Dropdown open=menu class="drop" label=t!("menu-title")>
+                <DialogItem menu dialog=overlays.files action_id="Files" glyph=Glyph::Open shortcut="O">
+                    {t!("menu-import-export")}
+                </DialogItem>
+                <DialogItem menu dialog=overlays.editor action_id="Text" glyph=Glyph::Write shortcut="Y">
+                    {t!("menu-edit-as-text")}
+                </DialogItem>
+                {(router::current_page() == PageKind::Play).then(|| view! {
+                    <button class="btn" data-act="AddScene" on:click=add_scene>
+                        <Icon glyph=Glyph::Copy/>{t!("scenes-add-moment")}
+                    </button>
+                })}
+                {RulesDialogState::from_context().map(|rules| view! {
+                    <DialogItem menu dialog=rules.0 action_id="TakeOut" glyph=Glyph::Settings>
+                        {t!("search-disable-rule")}
+                    </DialogItem>
+                })}
+                {SearchDialogState::from_context().map(|search| view! {
+                    <DialogItem menu dialog=search.open action_id="Find" glyph=Glyph::Search>
+                        {t!("search-title")}
+                    </DialogItem>
+                })}
+                <button class="btn" data-act="Logs" on:click=open_logs>
+                    <Icon glyph=Glyph::Read/>{t!("menu-analyze-logs")}
+                </button>
+                <button
+                    class="btn"
+                    data-act="Projector"
+                    aria-pressed=move || preferences.presentation.get().to_string()
+                    on:click=toggle_presentation
+                >
+                    <Icon glyph=Glyph::Presentation/>{t!("menu-presentation-mode")}<KeyCap key="J"/>
+                </button>
+                <button class="btn" data-act="Theme" on:click=move |_| preferences.cycle_theme()>
+                    <Icon glyph=Glyph::Theme/>
+                    <span>{move || t!("menu-theme", name = preferences.theme.get().name())}</span>
+                    <KeyCap key="D"/>
+                </button>
+                <DialogItem menu dialog=overlays.shortcuts action_id="Keys" glyph=Glyph::Menu shortcut="?">
+                    {t!("menu-keyboard-shortcuts")}
+                </DialogItem>
+                {languages::alternatives().into_iter().map(language_item).collect_view()}
+            </Dropdown>
+        </Show>
+    }
 }
 
 /// A menu item that closes `menu` and opens `dialog`.
-fn dialog_item(action_id: &str, glyph: Glyph, name: &str, menu: Fact<bool>, dialog: Fact<bool>) -> Piece {
-    let open = move || {
+#[component]
+fn DialogItem(
+    menu: RwSignal<bool>,
+    dialog: RwSignal<bool>,
+    action_id: &'static str,
+    glyph: Glyph,
+    #[prop(optional)] shortcut: Option<&'static str>,
+    children: Children,
+) -> impl IntoView {
+    let open = move |_| {
         menu.set(false);
         dialog.set(true);
     };
-    button("btn", action_id, open).put(icon(glyph)).text(name)
+    view! {
+        <button class="btn" data-act=action_id aria-keyshortcuts=shortcut on:click=open>
+            <Icon glyph/>
+            {children()}
+            {shortcut.map(|key| view! { <KeyCap key/> })}
+        </button>
+    }
 }

@@ -1,10 +1,9 @@
 //! A drop-down list that limits the previous and next milestone buttons to one kind of event.
 
-use crate::ui::piece::Piece;
 use crate::ui::session::Session;
-use crate::ui::widgets::select::{select_box, select_option};
 use conclave_engine::playback::milestone_navigation::MilestoneFilter;
 use conclave_text::t;
+use leptos::prelude::*;
 
 fn filter_label(filter: MilestoneFilter) -> &'static str {
     match filter {
@@ -18,16 +17,26 @@ fn filter_label(filter: MilestoneFilter) -> &'static str {
     }
 }
 
-pub fn milestone_filter_select(session: Session) -> Piece {
-    let on_change = move |value: String| {
-        let index = value.parse::<usize>().unwrap_or(0);
+#[component]
+pub fn MilestoneFilterSelect(session: Session) -> impl IntoView {
+    let on_change = move |event| {
+        let index = event_target_value(&event).parse::<usize>().unwrap_or(0);
         session.milestone_filter.set(index.checked_sub(1).and_then(|index| MilestoneFilter::ALL.get(index)).copied());
     };
-    let stop = |(index, &stop): (usize, &MilestoneFilter)| select_option(&(index + 1).to_string(), filter_label(stop));
-    select_box("pick walk", "WalkBy", on_change)
-        .class_while("chosen", move || session.milestone_filter.get().is_some())
-        .with("aria-label", t!("playback-filter"))
-        .with("title", t!("playback-filter-tooltip"))
-        .put(select_option("0", t!("playback-filter-all")))
-        .put_all(MilestoneFilter::ALL.iter().enumerate().map(stop))
+    let option = |(index, &filter): (usize, &MilestoneFilter)| {
+        view! { <option value=(index + 1).to_string()>{filter_label(filter)}</option> }
+    };
+    view! {
+        <select
+            class="pick walk"
+            class:chosen=move || session.milestone_filter.get().is_some()
+            data-act="WalkBy"
+            aria-label=t!("playback-filter")
+            title=t!("playback-filter-tooltip")
+            on:change=on_change
+        >
+            <option value="0">{t!("playback-filter-all")}</option>
+            {MilestoneFilter::ALL.iter().enumerate().map(option).collect_view()}
+        </select>
+    }
 }

@@ -1,9 +1,9 @@
 //! The navigation links in every page's header.
 
-use crate::ui::piece::{Piece, html};
 use crate::ui::routing::router;
 use conclave_formats::url::PageKind;
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// The ID, label and URL of each top-level page.
 fn links() -> [(PageKind, &'static str, &'static str); 4] {
@@ -15,11 +15,11 @@ fn links() -> [(PageKind, &'static str, &'static str); 4] {
     ]
 }
 
-pub fn page_nav() -> Piece {
+#[component]
+pub fn PageNav() -> impl IntoView {
     let current = router::current_page();
-    let nav_link = |(id, label, url): (PageKind, &'static str, &'static str)| {
-        let link = html("a", "").with("href", url).text(label);
-        if current == id { link.with("aria-current", "page") } else { link }
+    let link = |(page, label, url): (PageKind, &'static str, &'static str)| {
+        view! { <a href=url aria-current=(page == current).then_some("page")>{label}</a> }
     };
-    html("nav", "pages").with("aria-label", t!("nav-pages")).put_all(links().into_iter().map(nav_link))
+    view! { <nav class="pages" aria-label=t!("nav-pages")>{links().map(link).collect_view()}</nav> }
 }

@@ -1,106 +1,163 @@
 //! Playback controls: play and pause, stepping, milestone navigation and speed.
 
-use super::clock::clock;
-use super::milestone_filter::milestone_filter_select;
+use super::clock::Clock;
+use super::milestone_filter::MilestoneFilterSelect;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::widgets::button::{button, icon_button};
-use crate::ui::widgets::icon::{Glyph, dynamic_icon, icon};
-use crate::ui::widgets::select::{control, select_box, select_option};
+use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::setup::SPEEDS;
 use conclave_text::t;
+use leptos::prelude::*;
 
-pub fn play_button(session: Session) -> Piece {
+#[component]
+pub fn PlayButton(session: Session) -> impl IntoView {
     let is_playing = move || session.playing.get();
     let name = move || if is_playing() { t!("playback-pause") } else { t!("playback-play") };
     let title = move || if is_playing() { t!("playback-pause-tooltip") } else { t!("playback-play-tooltip") };
-    button("btn play-button", "Play", move || session.toggle_playback())
-        .keep("aria-label", move || name().into())
-        .keep("title", move || title().into())
-        .with("aria-keyshortcuts", "Space")
-        .put(dynamic_icon(move || if is_playing() { Glyph::PauseBars } else { Glyph::Play }))
-        .put(html("span", "play-text").says(move || name().into()))
+    let glyph = Signal::derive(move || if is_playing() { Glyph::PauseBars } else { Glyph::Play });
+    view! {
+        <button
+            class="btn play-button"
+            data-act="Play"
+            aria-label=name
+            title=title
+            aria-keyshortcuts="Space"
+            on:click=move |_| session.toggle_playback()
+        >
+            <Icon glyph/>
+            <span class="play-text">{name}</span>
+        </button>
+    }
 }
 
-pub fn speed_select(session: Session) -> Piece {
+#[component]
+pub fn SpeedSelect(session: Session) -> impl IntoView {
     let option = |(index, (numerator, denominator)): (usize, (u32, u32))| {
         let text = match (numerator, denominator) {
             (1, 1) => "1".into(),
             (numerator, 1) => format!("{numerator}\u{d7}"),
             (_, denominator) => format!("1/{denominator}"),
         };
-        select_option(&index.to_string(), &text)
+        view! { <option value=index.to_string()>{text}</option> }
     };
-    let on_change = move |value: String| {
-        if let Ok(index) = value.parse() {
+    let on_change = move |event| {
+        if let Ok(index) = event_target_value(&event).parse() {
             session.set_speed(index);
         }
     };
-    let speeds = select_box("pick", "Speed", on_change)
-        .put_all(SPEEDS.into_iter().enumerate().map(option))
-        .keep_value(move || session.speed.get().to_string());
-    control("field speed", t!("playback-speed"), speeds).with("title", t!("playback-speed-tooltip"))
+    view! {
+        <label class="field speed" title=t!("playback-speed-tooltip")>
+            <span class="field-name">{t!("playback-speed")}</span>
+            <select class="pick" data-act="Speed" prop:value=move || session.speed.get().to_string() on:change=on_change>
+                {SPEEDS.into_iter().enumerate().map(option).collect_view()}
+            </select>
+        </label>
+    }
 }
 
-pub fn playback_controls(session: Session) -> Piece {
+#[component]
+pub fn PlaybackControls(session: Session) -> impl IntoView {
     let panels = Overlays::from_context().panels;
-    let jump_button = |name, glyph, key, action_id, on_click: fn(&Session)| {
-        icon_button("btn icon quiet", action_id, name, glyph, move || on_click(&session)).with("aria-keyshortcuts", key)
-    };
-    let step_button = |action_id, key, name: &'static str, on_click: fn(&Session)| {
-        button("btn", action_id, move || on_click(&session)).with("title", name).with("aria-keyshortcuts", key)
-    };
-    let is_behind_live = move || session.coarse_now.get() < session.latest_time.get();
-    let live = button("btn live", "Live", move || session.seek_to_latest())
-        .with("title", t!("playback-go-live-tooltip"))
-        .with("aria-label", t!("playback-go-live"))
-        .flag("aria-hidden", move || !is_behind_live())
-        .tab_stop(is_behind_live)
-        .class_while("away", move || !is_behind_live())
-        .text(t!("playback-live"));
+    let is_live = move || session.coarse_now.get() >= session.latest_time.get();
     let shows_timeline = move || panels.is_open(Panel::Messages);
-    let timeline_toggle = button("btn quiet", "Messages", move || panels.toggle(Panel::Messages))
-        .flag("aria-expanded", shows_timeline)
-        .text(t!("menu-messages"))
-        .put(dynamic_icon(move || if shows_timeline() { Glyph::ChevronDown } else { Glyph::ChevronUp }));
-    let main = html("div", "time-main")
-        .put(
-            step_button("StepBack", "ArrowLeft", t!("playback-step-back"), Session::step_back)
-                .put(icon(Glyph::StepBack))
-                .text(t!("playback-back")),
-        )
-        .put(play_button(session))
-        .put(
-            step_button("Step", "ArrowRight", t!("playback-step-forward"), Session::step)
-                .text(t!("playback-next"))
-                .put(icon(Glyph::StepForward)),
-        );
-    let milestone_group = html("div", "time-walk")
-        .class_while("closed", move || !shows_timeline())
-        .put(jump_button(t!("playback-to-start"), Glyph::ToStart, "Home", "Start", |session| session.seek(0)))
-        .put(jump_button(
-            t!("playback-previous-milestone"),
-            Glyph::PreviousMilestone,
-            "Shift+ArrowLeft",
-            "PreviousMilestone",
-            Session::previous_milestone,
-        ))
-        .put(milestone_filter_select(session))
-        .put(jump_button(
-            t!("playback-next-milestone"),
-            Glyph::NextMilestone,
-            "Shift+ArrowRight",
-            "Milestone",
-            Session::next_milestone,
-        ));
-    let secondary_group =
-        html("div", "time-more").put(speed_select(session)).put(clock(session)).put(live).put(timeline_toggle);
-    html("div", "transport")
-        .with("role", "group")
-        .with("aria-label", t!("playback-controls"))
-        .put(main)
-        .put(secondary_group)
-        .put(milestone_group)
+    let chevron = Signal::derive(move || if shows_timeline() { Glyph::ChevronDown } else { Glyph::ChevronUp });
+    view! {
+        <div class="transport" role="group" aria-label=t!("playback-controls")>
+            <div class="time-main">
+                <button
+                    class="btn"
+                    data-act="StepBack"
+                    title=t!("playback-step-back")
+                    aria-keyshortcuts="ArrowLeft"
+                    on:click=move |_| session.step_back()
+                >
+                    <Icon glyph=Glyph::StepBack/>
+                    {t!("playback-back")}
+                </button>
+                <PlayButton session/>
+                <button
+                    class="btn"
+                    data-act="Step"
+                    title=t!("playback-step-forward")
+                    aria-keyshortcuts="ArrowRight"
+                    on:click=move |_| session.step()
+                >
+                    {t!("playback-next")}
+                    <Icon glyph=Glyph::StepForward/>
+                </button>
+            </div>
+            <div class="time-more">
+                <SpeedSelect session/>
+                <Clock session/>
+                <button
+                    class="btn live"
+                    class:away=is_live
+                    data-act="Live"
+                    title=t!("playback-go-live-tooltip")
+                    aria-label=t!("playback-go-live")
+                    aria-hidden=move || is_live().to_string()
+                    tabindex=move || if is_live() { "-1" } else { "0" }
+                    on:click=move |_| session.seek_to_latest()
+                >
+                    {t!("playback-live")}
+                </button>
+                <button
+                    class="btn quiet"
+                    data-act="Messages"
+                    aria-expanded=move || shows_timeline().to_string()
+                    on:click=move |_| panels.toggle(Panel::Messages)
+                >
+                    {t!("menu-messages")}
+                    <Icon glyph=chevron/>
+                </button>
+            </div>
+            <div class="time-walk" class:closed=move || !shows_timeline()>
+                <JumpButton
+                    action_id="Start"
+                    label=t!("playback-to-start")
+                    glyph=Glyph::ToStart
+                    shortcut="Home"
+                    jump=Callback::new(move |()| session.seek(0))
+                />
+                <JumpButton
+                    action_id="PreviousMilestone"
+                    label=t!("playback-previous-milestone")
+                    glyph=Glyph::PreviousMilestone
+                    shortcut="Shift+ArrowLeft"
+                    jump=Callback::new(move |()| session.previous_milestone())
+                />
+                <MilestoneFilterSelect session/>
+                <JumpButton
+                    action_id="Milestone"
+                    label=t!("playback-next-milestone")
+                    glyph=Glyph::NextMilestone
+                    shortcut="Shift+ArrowRight"
+                    jump=Callback::new(move |()| session.next_milestone())
+                />
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn JumpButton(
+    action_id: &'static str,
+    label: &'static str,
+    glyph: Glyph,
+    shortcut: &'static str,
+    jump: Callback<()>,
+) -> impl IntoView {
+    view! {
+        <button
+            class="btn icon quiet"
+            data-act=action_id
+            aria-label=label
+            title=label
+            aria-keyshortcuts=shortcut
+            on:click=move |_| jump.run(())
+        >
+            <Icon glyph/>
+        </button>
+    }
 }

@@ -1,10 +1,9 @@
 //! The setup dialog for narrow screens. It also holds the menu items that do not fit in the header.
 
-use super::nav::page_nav;
-use super::playback::speed_select;
-use super::setup_panel::{algorithm_picker, node_count_select, scenario_select, seed_controls, timing_select};
+use super::nav::PageNav;
+use super::playback::SpeedSelect;
+use super::setup_panel::{AlgorithmPicker, NodeCountSelect, ScenarioSelect, SeedControls, TimingSelect};
 use crate::ui::app::overlays::Overlays;
-use crate::ui::fact::Fact;
 use crate::ui::learn::scenes::storage;
 use crate::ui::loading::languages;
 use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
@@ -18,7 +17,7 @@ use leptos::prelude::*;
 #[component]
 pub fn SetupDialog(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    let switch_to = move |overlay: Fact<bool>| {
+    let switch_to = move |overlay: RwSignal<bool>| {
         move |_| {
             overlays.setup.set(false);
             overlay.set(true);
@@ -31,18 +30,18 @@ pub fn SetupDialog(session: Session) -> impl IntoView {
     view! {
         <Dialog open=overlays.setup title=t!("menu-settings") class="narrow">
             <div class="setup-stack">
-                {page_nav().view()}
-                {algorithm_picker(session).view()}
-                {node_count_select(session).view()}
+                <PageNav/>
+                <AlgorithmPicker session/>
+                <NodeCountSelect session/>
                 <p class="hint">{move || session.setup.with(Setup::fault_tolerance_note)}</p>
-                {timing_select(session).view()}
+                <TimingSelect session/>
                 <WorkloadSelect session/>
-                {scenario_select(session).view()}
-                {seed_controls(session).view()}
-                {speed_select(session).view()}
+                <ScenarioSelect session/>
+                <SeedControls session/>
+                <SpeedSelect session/>
                 <button class="btn" on:click=switch_to(overlays.rules)>{t!("settings-advanced")}</button>
-                {RulesDialogState::from_context().map(|door| view! { <button class="btn" data-act="TakeOutNarrow" on:click=switch_to(door.0)>{t!("search-disable-rule")}</button> })}
-                {SearchDialogState::from_context().map(|door| view! { <button class="btn" data-act="FindNarrow" on:click=switch_to(door.open)>{t!("search-title")}</button> })}
+                {RulesDialogState::from_context().map(|state| view! { <button class="btn" data-act="TakeOutNarrow" on:click=switch_to(state.0)>{t!("search-disable-rule")}</button> })}
+                {SearchDialogState::from_context().map(|state| view! { <button class="btn" data-act="FindNarrow" on:click=switch_to(state.open)>{t!("search-title")}</button> })}
                 <button class="btn" on:click=switch_to(overlays.partition)>{t!("faults-partition")}</button>
                 <button class="btn" on:click=switch_to(overlays.network)>{t!("menu-links-and-messages")}</button>
                 <button class="btn" on:click=switch_to(overlays.event_log)>{t!("menu-event-log")}</button>

@@ -1,7 +1,7 @@
 //! Controls and input handling that only embeds use.
 
 use crate::ui::app::preferences::Preferences;
-use crate::ui::fact::Fact;
+use crate::ui::reactive::SetIfChanged;
 use crate::ui::session::Session;
 use crate::ui::widgets::full_screen;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -14,13 +14,13 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
 /// A signal with the iframe's width and height.
-pub fn frame_size() -> Fact<(f64, f64)> {
+pub fn frame_size() -> RwSignal<(f64, f64)> {
     let measure = || {
         let dimension = |value: Result<JsValue, JsValue>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
         (dimension(window().inner_width()), dimension(window().inner_height()))
     };
-    let size = Fact::new(measure());
-    let on_resize = Closure::<dyn FnMut()>::new(move || size.renew(measure()));
+    let size = RwSignal::new(measure());
+    let on_resize = Closure::<dyn FnMut()>::new(move || size.set_if_changed(measure()));
     let _ = window().add_event_listener_with_callback("resize", on_resize.as_ref().unchecked_ref());
     on_resize.forget();
     size

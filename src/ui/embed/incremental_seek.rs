@@ -9,6 +9,7 @@ use conclave_engine::sim::time::{Micros, SECOND};
 use conclave_formats::embed::protocol::{Event, MAX_SEEK_TIME};
 use conclave_text::t;
 use gloo_timers::callback::Timeout;
+use leptos::prelude::*;
 use std::cell::Cell;
 
 /// How far one batch of a seek by time advances.

@@ -4,7 +4,7 @@
 use super::incremental_seek::{SeekGoal, advance_pending_seek, cancel_seek, seek};
 use crate::ui::app::frame_clock::wall_clock_ms;
 use crate::ui::app::preferences::Preferences;
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks;
 use crate::ui::routing::browser_url::{self, MissingEngine};
 use crate::ui::routing::navigation;
@@ -189,11 +189,7 @@ fn load_document(text: String, session: Session) {
         // Load every protocol that the text mentions.
         let mut outcome = Ok(Ok(()));
         for protocol in Algorithm::all().filter(|protocol| text.contains(protocol.id())) {
-            outcome = outcome.and(lazy_chunks::family(protocol).await.map(Ok));
-        }
-        // The scenario may disable rules or change membership, which needs the default protocol's full engine.
-        if text.contains(Algorithm::first().id()) {
-            outcome = outcome.and(lazy_chunks::rules().await.map(Ok));
+            outcome = outcome.and(lazy_chunks::load_protocol(protocol).await.map(Ok));
         }
         if outcome.is_ok() {
             outcome = open_document(session, text).await;
@@ -204,7 +200,7 @@ fn load_document(text: String, session: Session) {
     });
 }
 
-part! { text:
+chunk! { text:
     /// Opens a scenario file at the time given in the iframe's URL, or else at a representative moment.
     fn open_document(session: Session, text: String) -> Result<(), String> {
         let first_error = |errors: Vec<document::DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();

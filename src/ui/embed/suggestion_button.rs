@@ -3,15 +3,14 @@
 use crate::ui::faults::network_toolbar::force_split_vote;
 use crate::ui::faults::node_actions::ButtonAction;
 use crate::ui::faults::suggestion::next_suggestion;
-use crate::ui::piece::Piece;
 use crate::ui::session::Session;
-use crate::ui::widgets::button::button;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::faults::{Fault, Target};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// The action that a suggestion performs, and its target.
 fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(ButtonAction, Option<ProcessId>)> {
@@ -46,7 +45,8 @@ fn suggested(session: Session) -> Option<Suggestion> {
 }
 
 /// A button that applies the suggested fault and resumes playback to show its effect.
-pub fn suggestion_button(session: Session) -> Piece {
+#[component]
+pub fn SuggestionButton(session: Session) -> impl IntoView {
     let label = move || {
         let Some(suggestion) = suggested(session) else { return String::new() };
         let words = session.words();
@@ -54,7 +54,7 @@ pub fn suggestion_button(session: Session) -> Piece {
             .with_sim(|sim| action_for(suggestion, sim).map(|(action, target)| action.label(&words, sim, target).full));
         action_label.unwrap_or_else(|| t!("faults-split-vote").into())
     };
-    let on_click = move || {
+    let on_click = move |_| {
         let Some(suggestion) = suggested(session) else { return };
         match session.with_sim(|sim| action_for(suggestion, sim)) {
             Some((action, target)) => action.perform(session, target),
@@ -62,7 +62,6 @@ pub fn suggestion_button(session: Session) -> Piece {
         }
         session.playing.set(true);
     };
-    button("btn primary embed-try", "Try", on_click)
-        .says(label)
-        .only_while("hidden", move || suggested(session).is_none())
+    let is_hidden = move || suggested(session).is_none();
+    view! { <button class="btn primary embed-try" data-act="Try" hidden=is_hidden on:click=on_click>{label}</button> }
 }

@@ -2,15 +2,15 @@
 
 use super::node_actions::{ButtonAction, ButtonLabel};
 use crate::ui::app::overlays::Overlays;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::piece::{Piece, html};
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::button::{button, icon_button, key_cap};
-use crate::ui::widgets::icon::{Glyph, dynamic_icon, icon};
+use crate::ui::widgets::icon::{Glyph, Icon};
+use crate::ui::widgets::key_cap::KeyCap;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_text::action_text::describe_fault;
 use conclave_text::t;
+use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 /// The process that an action button applies to.
@@ -45,7 +45,21 @@ pub enum LabelStyle {
 }
 
 /// A button that performs `action`. Its label follows the target's state.
-pub fn action_button(session: Session, action: ButtonAction, target: ButtonTarget, style: LabelStyle) -> Piece {
+#[component]
+pub fn ActionButton(
+    session: Session,
+    action: ButtonAction,
+    #[prop(default = ButtonTarget::SelectedOrLeader)] target: ButtonTarget,
+    #[prop(default = LabelStyle::Full)] label_style: LabelStyle,
+    #[prop(optional)] shortcut: Option<&'static str>,
+    /// Replaces the action's name in `data-act`.
+    #[prop(optional)]
+    action_id: Option<&'static str>,
+    /// Highlights the button as the suggested next step.
+    #[prop(optional)]
+    suggested: Signal<bool>,
+    #[prop(optional)] hidden: Signal<bool>,
+) -> impl IntoView {
     let label = move || {
         session.selected.track();
         let words = session.words();
@@ -57,7 +71,7 @@ pub fn action_button(session: Session, action: ButtonAction, target: ButtonTarge
         // With several leaders, "leader" is ambiguous, so the label names the node.
         let has_single_leader = || !session.with_sim_tracked(|sim| sim.kernel().metrics.has_multiple_leaders());
         no_node_selected
-            && style != LabelStyle::Verb
+            && label_style != LabelStyle::Verb
             && matches!(action, ButtonAction::CrashOrRestart | ButtonAction::PauseOrResume)
             && has_single_leader()
     };
@@ -67,7 +81,7 @@ pub fn action_button(session: Session, action: ButtonAction, target: ButtonTarge
             _ if names_leader() => t!("faults-on-leader", verb),
             ButtonAction::Write | ButtonAction::Heal => verb,
             // Name the target if it differs from the node that the button is next to.
-            _ if style == LabelStyle::Verb && target.is_implied(session, action) => verb,
+            _ if label_style == LabelStyle::Verb && target.is_implied(session, action) => verb,
             _ => full,
         }
     };
@@ -77,41 +91,62 @@ pub fn action_button(session: Session, action: ButtonAction, target: ButtonTarge
         Some(process) => format!("{} {process}", text()),
         None => text(),
     };
-    let class = if style == LabelStyle::Icon { "btn icon" } else { "btn" };
-    let element = button(class, action.0, move || action.perform(session, target.resolve(session, action)))
-        .keep_named(accessible_name)
-        .flag("aria-disabled", move || !label().enabled)
-        .put(dynamic_icon(move || label().icon));
-    if style == LabelStyle::Icon { element } else { element.put(html("span", "act-text").says(text)) }
+    let has_text = label_style != LabelStyle::Icon;
+    view! {
+        <button
+            class=if has_text { "btn" } else { "btn icon" }
+            class:primary=move || suggested.get()
+            data-act=action_id.unwrap_or(action.0)
+            hidden=move || hidden.get()
+            aria-label=accessible_name
+            title=accessible_name
+            aria-disabled=move || (!label().enabled).to_string()
+            aria-keyshortcuts=shortcut
+            on:click=move |_| action.perform(session, target.resolve(session, action))
+        >
+            <Icon glyph=Signal::derive(move || label().icon)/>
+            {has_text.then(|| view! { <span class="act-text">{text}</span> })}
+            {shortcut.map(|key| view! { <KeyCap key/> })}
+        </button>
+    }
 }
 
-pub fn action_bar(session: Session) -> Piece {
+#[component]
+pub fn ActionBar(session: Session, children: Children) -> impl IntoView {
     let overlays = Overlays::from_context();
-    let make_button = |make_button, style| action_button(session, make_button, ButtonTarget::SelectedOrLeader, style);
-    let with_shortcut = |element: Piece, key| element.with("aria-keyshortcuts", key).put(key_cap(key));
-    let partition = button("btn", "Partition", move || overlays.partition.set(true))
-        .named(t!("faults-partition-title"))
-        .put(icon(Glyph::Partition))
-        .put(html("span", "act-text").text(t!("faults-partition")));
-    html("div", "act-bar")
-        .with("role", "group")
-        .with("aria-label", t!("faults-toolbar"))
-        .put(with_shortcut(make_button(ButtonAction::CrashOrRestart, LabelStyle::Full), "K"))
-        .put(with_shortcut(make_button(ButtonAction::PauseOrResume, LabelStyle::Full), "P"))
-        .put(make_button(ButtonAction::IsolateOrRejoin, LabelStyle::Icon))
-        .put(make_button(ButtonAction::TimeOutNow, LabelStyle::Icon))
-        .put(with_shortcut(partition, "X"))
-        .put(with_shortcut(make_button(ButtonAction::Heal, LabelStyle::Full), "H"))
-        .put(with_shortcut(make_button(ButtonAction::Write, LabelStyle::Full), "W"))
-        .put_all(undo_redo_buttons(session))
+    view! {
+        <div class="act-bar" role="group" aria-label=t!("faults-toolbar")>
+            <ActionButton session action=ButtonAction::CrashOrRestart shortcut="K"/>
+            <ActionButton session action=ButtonAction::PauseOrResume shortcut="P"/>
+            <ActionButton session action=ButtonAction::IsolateOrRejoin label_style=LabelStyle::Icon/>
+            <ActionButton session action=ButtonAction::TimeOutNow label_style=LabelStyle::Icon/>
+            <button
+                class="btn"
+                data-act="Partition"
+                aria-label=t!("faults-partition-title")
+                title=t!("faults-partition-title")
+                aria-keyshortcuts="X"
+                on:click=move |_| overlays.partition.set(true)
+            >
+                <Icon glyph=Glyph::Partition/>
+                <span class="act-text">{t!("faults-partition")}</span>
+                <KeyCap key="X"/>
+            </button>
+            <ActionButton session action=ButtonAction::Heal shortcut="H"/>
+            <ActionButton session action=ButtonAction::Write shortcut="W"/>
+            <UndoRedoButtons session/>
+            {children()}
+        </div>
+    }
 }
 
-part! { controls:
+chunk! { controls:
     /// Undoes or redoes the last action. Loaded lazily, because a new run has nothing to undo.
     fn undo_or_redo(session: Session, redo: bool) -> () { if redo { session.redo() } else { session.undo() } }
 }
 
-pub fn undo_redo_buttons(session: Session) -> [Piece; 2] {
+#[component]
+pub fn UndoRedoButtons(session: Session) -> impl IntoView {
     let undo_label = move || match session.undoable_action.get() {
         _ if session.undo_hooks.get()[0].is_some() => t!("faults-undo-text-edit").into(),
         Some(fault) => {
@@ -119,16 +154,31 @@ pub fn undo_redo_buttons(session: Session) -> [Piece; 2] {
         }
         None => t!("faults-nothing-to-undo").into(),
     };
-    let handler = |redo| move || spawn_local(async move { drop(undo_or_redo(session, redo).await) });
-    let undo = button("btn icon quiet", "Undo", handler(false))
-        .keep_named(undo_label)
-        .with("aria-keyshortcuts", "Control+Z")
-        .flag("aria-disabled", move || {
-            session.undoable_action.with(Option::is_none) && session.undo_hooks.get()[0].is_none()
-        })
-        .put(icon(Glyph::Undo));
-    let redo = icon_button("btn icon quiet", "Redo", t!("controls-redo"), Glyph::Redo, handler(true))
-        .with("aria-keyshortcuts", "Control+Shift+Z")
-        .flag("aria-disabled", move || !session.can_redo.get() && session.undo_hooks.get()[1].is_none());
-    [undo, redo]
+    let cannot_undo = move || session.undoable_action.with(Option::is_none) && session.undo_hooks.get()[0].is_none();
+    let cannot_redo = move || !session.can_redo.get() && session.undo_hooks.get()[1].is_none();
+    let handler = |redo| move |_| spawn_local(async move { drop(undo_or_redo(session, redo).await) });
+    view! {
+        <button
+            class="btn icon quiet"
+            data-act="Undo"
+            aria-label=undo_label
+            title=undo_label
+            aria-keyshortcuts="Control+Z"
+            aria-disabled=move || cannot_undo().to_string()
+            on:click=handler(false)
+        >
+            <Icon glyph=Glyph::Undo/>
+        </button>
+        <button
+            class="btn icon quiet"
+            data-act="Redo"
+            aria-label=t!("controls-redo")
+            title=t!("controls-redo")
+            aria-keyshortcuts="Control+Shift+Z"
+            aria-disabled=move || cannot_redo().to_string()
+            on:click=handler(true)
+        >
+            <Icon glyph=Glyph::Redo/>
+        </button>
+    }
 }

@@ -1,8 +1,8 @@
 //! The context menu of a node or link.
 
-use super::action_bar::{ButtonTarget, LabelStyle, action_button};
+use super::action_bar::{ActionButton, ButtonTarget, LabelStyle};
 use super::link_actions::LinkAction;
-use super::membership::{apply_membership_change, enable_read_results, membership_changes};
+use super::membership::membership_changes;
 use super::node_actions::ButtonAction;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::session::Session;
@@ -113,14 +113,11 @@ fn node_items(
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
     let item = move |action: ButtonAction| {
-        let button = action_button(session, action, ButtonTarget::Process(process), LabelStyle::Verb).view();
-        let on_click = move |_| {
-            close();
-            if action == ButtonAction::Read {
-                enable_read_results(session);
-            }
-        };
-        view! { <div class="menu-item" on:click=on_click>{button}</div> }
+        view! {
+            <div class="menu-item" on:click=move |_| close()>
+                <ActionButton session action target=ButtonTarget::Process(process) label_style=LabelStyle::Verb/>
+            </div>
+        }
     };
     let open_network_dialog = move |_| {
         overlays.context_menu.set(None);
@@ -175,7 +172,7 @@ fn membership_item(session: Session, name: String, fault: Fault, close: impl Fn(
     let (Fault::ChangeMember(step, ..) | Fault::SetVoters(step, ..)) = fault else { return ().into_any() };
     let on_click = move |_| {
         close();
-        apply_membership_change(session, fault.clone());
+        session.apply_action(fault.clone());
     };
     view! {
         <div class="menu-item">

@@ -1,7 +1,5 @@
 //! Membership changes offered in a node's context menu.
 
-use crate::ui::loading::chunk_macro::ChunkLoadError;
-use crate::ui::loading::lazy_chunks::rules;
 use crate::ui::search::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
 use conclave_engine::sim::checks::leadership_metrics::Status;
@@ -12,16 +10,13 @@ use conclave_engine::sim::faults::{Fault, Target};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_text::messages::fault_controls;
 use conclave_text::t;
-use leptos::task::spawn_local;
+use leptos::prelude::*;
 
 /// The membership changes available for a node, with their labels. Empty if the protocol has static membership.
 pub fn membership_changes(session: Session, process: ProcessId) -> Vec<(String, Fault)> {
     let protocol = session.setup.with_untracked(|setup| setup.algorithm());
-    // The minimal engine has no disableable rules and no membership changes, so offer them and load the full engine on
-    // use.
-    let may_change = protocol.supports_membership_changes() || protocol.switches().is_empty();
     match process {
-        ProcessId::Node(_) if RulesDialogState::from_context().is_some() && may_change => {
+        ProcessId::Node(_) if RulesDialogState::from_context().is_some() && protocol.supports_membership_changes() => {
             session.with_sim(|sim| available_changes(sim, process, protocol.supports_removal()))
         }
         _ => Vec::new(),
@@ -70,28 +65,4 @@ fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) 
         ));
     }
     changes
-}
-
-/// Switches to the full engine, because the minimal one does not record the results of reads.
-pub fn enable_read_results(session: Session) {
-    if session.with_sim(|sim| sim.switches().is_empty()) {
-        spawn_local(async move {
-            if rules().await.is_ok() {
-                session.switch_to_full_engine();
-            }
-        });
-    }
-}
-
-/// Loads the full engine if necessary, then applies the membership change.
-pub fn apply_membership_change(session: Session, fault: Fault) {
-    spawn_local(async move {
-        match rules().await {
-            Ok(()) => {
-                session.switch_to_full_engine();
-                session.apply_action(fault);
-            }
-            Err(ChunkLoadError) => session.show_notice(t!("notice-load-failed").into()),
-        }
-    });
 }

@@ -1,6 +1,5 @@
 //! Faults that apply to one in-flight message.
 
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use conclave_engine::sim::faults::{Fault, MessageId, MessageSelector};
 use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
@@ -8,6 +7,7 @@ use conclave_engine::sim::network::in_flight::{Flight, FlightState};
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::MILLISECOND;
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// Latency that the Delay action adds, in microseconds.
 const DELAY_US: u64 = 100 * MILLISECOND;
@@ -67,10 +67,11 @@ pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
 }
 
 /// One button for each `MessageAction`.
-pub fn message_buttons(session: Session, id: MessageId) -> Piece {
+#[component]
+pub fn MessageButtons(session: Session, id: MessageId, #[prop(optional)] hidden: Signal<bool>) -> impl IntoView {
     let button = |action: MessageAction| {
-        let on_click = move || session.apply_action(action.fault(id));
-        html("button", "btn").with("data-message-act", &format!("{action:?}")).text(action.label()).on_click(on_click)
+        let on_click = move |_| session.apply_action(action.fault(id));
+        view! { <button class="btn" data-message-act=format!("{action:?}") on:click=on_click>{action.label()}</button> }
     };
-    html("div", "acts").put_all(MessageAction::ALL.map(button))
+    view! { <div class="acts" hidden=move || hidden.get()>{MessageAction::ALL.map(button).collect_view()}</div> }
 }

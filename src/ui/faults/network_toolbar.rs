@@ -1,55 +1,62 @@
 //! The toolbar below the stage: partition, heal, split vote, undo and redo.
 
-use super::action_bar::{ButtonTarget, LabelStyle, action_button, undo_redo_buttons};
+use super::action_bar::{ActionButton, UndoRedoButtons};
 use super::node_actions::ButtonAction;
-use super::node_toolbar::node_toolbar;
-use super::recovery_buttons::recovery_buttons;
+use super::node_toolbar::NodeToolbar;
 use super::suggestion::next_suggestion;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::store::workload_picker::lazy_workload_prompt;
-use crate::ui::widgets::button::{button, key_cap};
-use crate::ui::widgets::icon::{Glyph, icon};
+use crate::ui::store::workload_picker::LazyWorkloadPrompt;
+use crate::ui::widgets::icon::{Glyph, Icon};
+use crate::ui::widgets::key_cap::KeyCap;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::faults::{Fault, Target};
 use conclave_learn::suggestion::Suggestion;
 use conclave_text::t;
-use leptos::prelude::document;
+use leptos::prelude::*;
 
-pub fn network_toolbar(session: Session, signals: StageSignals) -> Piece {
+#[component]
+pub fn NetworkToolbar(session: Session, signals: StageSignals) -> impl IntoView {
     let overlays = Overlays::from_context();
     let is_suggested = move |suggestion| move || next_suggestion(session) == suggestion;
-    let partition = button("btn", "Partition", move || overlays.partition.set(true))
-        .named(t!("faults-partition-title"))
-        .with("aria-keyshortcuts", "X")
-        .class_while("primary", is_suggested(Suggestion::Partition))
-        .put(icon(Glyph::Partition))
-        .text(t!("faults-partition"))
-        .put(key_cap("X"));
-    let heal = action_button(session, ButtonAction::Heal, ButtonTarget::SelectedOrLeader, LabelStyle::Full)
-        .with("aria-keyshortcuts", "H")
-        .class_while("primary", is_suggested(Suggestion::Heal))
-        .put(key_cap("H"));
-    let split = button("btn", "SplitVote", move || force_split_vote(session))
-        .with("aria-keyshortcuts", "B")
-        .class_while("primary", is_suggested(Suggestion::SplitVote))
-        .only_while("hidden", move || {
-            session.generation.track();
-            !session.words().requires_majority()
-        })
-        .put(icon(Glyph::Clock))
-        .text(t!("faults-split-vote"))
-        .put(key_cap("B"));
-    let row = html("div", "network-row").with("role", "group").with("aria-label", t!("controls-network"));
-    let row = row.put(partition).put(heal).put(split).put_all(undo_redo_buttons(session));
-    // The recovery buttons belong inside the stage, which is elsewhere in the DOM.
-    if let Ok(Some(stage)) = document().query_selector("#stage .stage") {
-        let _ = stage.append_child(recovery_buttons(session, signals).element());
+    let suggests_heal = Signal::derive(is_suggested(Suggestion::Heal));
+    let has_no_votes = move || {
+        session.generation.track();
+        !session.words().requires_majority()
+    };
+    view! {
+        <div class="network">
+            <LazyWorkloadPrompt session signals/>
+            <NodeToolbar session signals/>
+            <div class="network-row" role="group" aria-label=t!("controls-network")>
+                <button
+                    class="btn"
+                    class:primary=is_suggested(Suggestion::Partition)
+                    data-act="Partition"
+                    aria-label=t!("faults-partition-title")
+                    title=t!("faults-partition-title")
+                    aria-keyshortcuts="X"
+                    on:click=move |_| overlays.partition.set(true)
+                >
+                    <Icon glyph=Glyph::Partition/>{t!("faults-partition")}<KeyCap key="X"/>
+                </button>
+                <ActionButton session action=ButtonAction::Heal shortcut="H" suggested=suggests_heal/>
+                <button
+                    class="btn"
+                    class:primary=is_suggested(Suggestion::SplitVote)
+                    data-act="SplitVote"
+                    aria-keyshortcuts="B"
+                    hidden=has_no_votes
+                    on:click=move |_| force_split_vote(session)
+                >
+                    <Icon glyph=Glyph::Clock/>{t!("faults-split-vote")}<KeyCap key="B"/>
+                </button>
+                <UndoRedoButtons session/>
+            </div>
+        </div>
     }
-    html("div", "network").put(lazy_workload_prompt(session, signals)).put(node_toolbar(session, signals)).put(row)
 }
 
 /// Expires the election timeout of every running non-leader voter at once, so that each votes for itself.

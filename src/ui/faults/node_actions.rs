@@ -14,6 +14,7 @@ use conclave_engine::sim::simulation::Simulation;
 use conclave_learn::suggestion::adapt_for_store;
 use conclave_text::lookup::{Words, fill_template};
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// An action button, identified by its name in `ACTIONS`. Its effect depends on the node's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,23 +1,22 @@
 //! A floating toolbar beside the selected node, or else the leader. If there is no space, it docks in the network
 //! toolbar.
 
-use super::action_bar::{ButtonTarget, LabelStyle, action_button};
+use super::action_bar::{ActionButton, LabelStyle};
 use super::node_actions::ButtonAction;
 use super::suggestion::next_suggestion;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::stage::{StageSignals, position_style};
-use crate::ui::widgets::button::{button, key_cap};
-use crate::ui::widgets::icon::{Glyph, icon};
+use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_learn::suggestion::Suggestion;
 use conclave_render::stage::geometry::Rect;
 use conclave_render::stage::layout::{Layout, Side};
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// Toolbar sizes for one row and for two rows of buttons, large enough for any label.
 const SIZES: [(f64, f64); 2] = [(400.0, 44.0), (292.0, 96.0)];
@@ -68,7 +67,8 @@ fn find_toolbar_rect(layout: &Layout, slot: usize, overlays: Overlays, extra_wid
     SIZES.map(rect_for_size).into_iter().find(is_free)
 }
 
-pub fn node_toolbar(session: Session, signals: StageSignals) -> Piece {
+#[component]
+pub fn NodeToolbar(session: Session, signals: StageSignals) -> impl IntoView {
     let overlays = Overlays::from_context();
     let toolbar_rect = move || {
         let node = toolbar_node(session)?;
@@ -79,14 +79,9 @@ pub fn node_toolbar(session: Session, signals: StageSignals) -> Piece {
     };
     let is_left =
         move || signals.layout.with(|layout| toolbar_rect().is_some_and(|rect| rect.right() < layout.center.x));
-    let make_button = |make_button, shortcut| {
-        action_button(session, make_button, ButtonTarget::SelectedOrLeader, LabelStyle::Verb)
-            .with("aria-keyshortcuts", shortcut)
-            .put(key_cap(shortcut))
-    };
     let name =
         move || toolbar_node(session).map_or_else(|| t!("faults-no-leader").into(), |process| process.to_string());
-    let open_menu = move || {
+    let open_menu = move |_| {
         if let Some(process) = toolbar_node(session) {
             overlays.open_context_menu(Selection::Process(process));
         }
@@ -107,21 +102,41 @@ pub fn node_toolbar(session: Session, signals: StageSignals) -> Piece {
         _ => false,
     };
     let suggests_pause = move || next_suggestion(session) == Suggestion::Pause && is_leader();
-    html("div", "hand")
-        .class_while("beside", move || toolbar_rect().is_some())
-        .class_while("left", is_left)
-        .class_while("waits", is_waiting)
-        .keep("style", move || toolbar_rect().map_or_else(String::new, position_style))
-        .with("role", "group")
-        .keep("aria-label", name)
-        .put(html("b", "hand-of").says(name))
-        .put(make_button(ButtonAction::CrashOrRestart, "K").class_while("primary", suggests_crash_or_restart))
-        .put(make_button(ButtonAction::PauseOrResume, "P").class_while("primary", suggests_pause))
-        .put(
-            button("btn", "More", open_menu)
-                .with("aria-haspopup", "true")
-                .flag("aria-disabled", move || toolbar_node(session).is_none())
-                .text(t!("controls-more"))
-                .put(icon(Glyph::ChevronDown)),
-        )
+    view! {
+        <div
+            class="hand"
+            class:beside=move || toolbar_rect().is_some()
+            class:left=is_left
+            class:waits=is_waiting
+            style=move || position_style(toolbar_rect())
+            role="group"
+            aria-label=name
+        >
+            <b class="hand-of">{name}</b>
+            <ActionButton
+                session
+                action=ButtonAction::CrashOrRestart
+                label_style=LabelStyle::Verb
+                shortcut="K"
+                suggested=Signal::derive(suggests_crash_or_restart)
+            />
+            <ActionButton
+                session
+                action=ButtonAction::PauseOrResume
+                label_style=LabelStyle::Verb
+                shortcut="P"
+                suggested=Signal::derive(suggests_pause)
+            />
+            <button
+                class="btn"
+                data-act="More"
+                aria-haspopup="true"
+                aria-disabled=move || toolbar_node(session).is_none().to_string()
+                on:click=open_menu
+            >
+                {t!("controls-more")}
+                <Icon glyph=Glyph::ChevronDown/>
+            </button>
+        </div>
+    }
 }

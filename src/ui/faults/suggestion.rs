@@ -3,6 +3,7 @@
 use crate::ui::session::Session;
 use conclave_learn::suggestion::{self, StoreSuggester, Suggestion};
 use conclave_text::lookup::Words;
+use leptos::prelude::*;
 use std::cell::Cell;
 
 /// Functions that suggest a step involving the store and supply its hint. Registered when the store chunk loads.

@@ -3,7 +3,6 @@
 use super::import::{ImportSource, import};
 use super::log_detection;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::piece::{Piece, html};
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use conclave_text::t;
@@ -13,12 +12,18 @@ use wasm_bindgen::convert::FromWasmAbi;
 use wasm_bindgen::prelude::*;
 use web_sys::{DataTransfer, DragEvent, Element, Event};
 
-/// Installs the drop and paste handlers, and returns the overlay shown while a file is dragged over the page.
-pub fn drop_overlay(session: Session) -> Piece {
+/// Installs the drop and paste handlers, and shows an overlay while a file is dragged over the page.
+#[component]
+pub fn DropOverlay(session: Session) -> impl IntoView {
     let is_dragging = RwSignal::new(false);
     listen(session, Overlays::from_context(), Alerts::from_context(), is_dragging);
-    let overlay = html("div", "drop-veil").with("aria-hidden", "true").put(html("p", "").text(t!("files-drop")));
-    html("div", "held").holds(move || if is_dragging.get() { vec![overlay.clone()] } else { Vec::new() })
+    view! {
+        <div class="held">
+            <Show when=move || is_dragging.get()>
+                <div class="drop-veil" aria-hidden="true"><p>{t!("files-drop")}</p></div>
+            </Show>
+        </div>
+    }
 }
 
 /// Installs the drop and paste handlers for the lifetime of the page.

@@ -108,7 +108,7 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
 
     let revalidate = move || {
         spawn_local(async move {
-            let loaded = lazy_chunks::load_all_engines().await;
+            let loaded = lazy_chunks::load_all_protocols().await;
             let Some(text) = text.try_get_untracked() else { return };
             if loaded.is_err() {
                 return status.set(t!("notice-load-failed").into());
@@ -137,7 +137,7 @@ fn Editor(session: Session, state: StoredValue<EditorState, LocalStorage>) -> im
     let apply = move || {
         debounce.set_value(None);
         spawn_local(async move {
-            if lazy_chunks::load_all_engines().await.is_err() {
+            if lazy_chunks::load_all_protocols().await.is_err() {
                 return status.set(t!("notice-load-failed").into());
             }
             let typed = text.get_untracked();

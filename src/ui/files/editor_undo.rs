@@ -1,11 +1,12 @@
 //! Undo and redo for changes applied in the text editor, interleaved with the undo history of user actions.
 
 use crate::ui::autosave;
-use crate::ui::piece::keep as keep_true;
+use crate::ui::reactive::render_effect;
 use crate::ui::session::{SavedSession, Session};
 use conclave_engine::playback::recording::Recording;
 use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
+use leptos::prelude::*;
 use std::cell::RefCell;
 
 const MAX_UNDO_DEPTH: usize = 50;
@@ -42,7 +43,7 @@ impl EditHistory {
 
 /// Keeps the session's undo hooks up to date, so that undo and redo also cover text edits.
 pub fn install(session: Session) {
-    keep_true(move || {
+    render_effect(move || {
         session.panel_tick.track();
         session.generation.track();
         update_hooks(session);

@@ -4,7 +4,7 @@ use super::{editor, log_detection};
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::prefers_reduced_motion;
 use crate::ui::autosave;
-use crate::ui::loading::chunk_macro::{self, part};
+use crate::ui::loading::chunk_macro::{self, chunk};
 use crate::ui::loading::lazy_chunks;
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
@@ -29,7 +29,7 @@ pub enum ImportSource {
     Pasted(String),
 }
 
-part! { text:
+chunk! { text:
     fn start_import(session: Session, overlays: Overlays, alerts: Alerts, source: ImportSource) -> () {
         match source {
             ImportSource::File(file) => read_file(session, overlays, alerts, &file),
@@ -75,7 +75,7 @@ fn import_bytes(session: Session, overlays: Overlays, alerts: Alerts, name: Stri
     }
     spawn_local(async move {
         let text = encoding_and_file_type::decode_text(bytes);
-        let loaded = lazy_chunks::load_all_engines().await;
+        let loaded = lazy_chunks::load_all_protocols().await;
         let errors = match (&text, loaded) {
             (Ok(text), Ok(())) => {
                 autosave::with_history_entry(session, || import_text(session, text)).err().unwrap_or_default()

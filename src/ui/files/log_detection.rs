@@ -6,6 +6,7 @@ use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use conclave_text::t;
 use js_sys::{Array, Uint8Array};
+use leptos::prelude::*;
 use leptos::task::spawn_local;
 use web_sys::{DataTransfer, DragEvent, File};
 

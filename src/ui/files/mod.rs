@@ -11,7 +11,7 @@ pub mod import;
 pub mod log_detection;
 pub mod run_list;
 
-pub use alert_bar::alert_bar;
+pub use alert_bar::AlertBar;
 pub use dialog::FilesDialog;
-pub use drag_and_drop::drop_overlay;
+pub use drag_and_drop::DropOverlay;
 pub use editor::EditorDialog;

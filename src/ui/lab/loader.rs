@@ -3,7 +3,7 @@
 use super::fetch::fetch_text;
 use super::measurements::fetch_measurements;
 use crate::ui::loading::chunk_macro::ChunkLoadError;
-use crate::ui::loading::lazy_chunks::load_engines_for;
+use crate::ui::loading::lazy_chunks::load_all_protocols;
 use conclave_engine::lab::experiment::Experiment;
 use conclave_formats::document::{DocumentError, experiment_from_json, field_path};
 use conclave_formats::syntax::json_pretty;
@@ -35,7 +35,7 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, Vec<S
         field_path::set(&mut json, &format!("base.{path}"), &value).map_err(to_errors)?;
     }
     let document = json_pretty::format_document(&json);
-    load_engines_for(&document).await.map_err(|ChunkLoadError| to_errors(t!("notice-load-failed").into()))?;
+    load_all_protocols().await.map_err(|ChunkLoadError| to_errors(t!("notice-load-failed").into()))?;
     let experiment = experiment_from_json(&json).map_err(|errors| format_errors(&errors))?;
     let measured = fetch_measurements(&experiment.display).await.map_err(to_errors)?;
     Ok(LoadedExperiment { document, json, experiment, measured })

@@ -1,6 +1,6 @@
 //! The worker side of the lab. It caches the parsed experiment and its trial runners between jobs.
 
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use conclave_engine::lab::batch::run_seeds;
 use conclave_engine::lab::experiment::Experiment;
 use conclave_engine::lab::metric::{CENSORED, NOT_STARTED};
@@ -32,7 +32,7 @@ pub fn is_main_thread() -> bool {
     js_sys::global().dyn_into::<web_sys::Window>().is_ok()
 }
 
-part! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
+chunk! { lab: pub fn run_lab_job(task: JsValue) -> Result<JsValue, JsValue> { run_task(&task) } }
 
 /// Runs the task's `count` seeds of one `case`, starting at `first`. Returns a flat array with one row of metrics per
 /// seed.

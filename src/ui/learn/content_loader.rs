@@ -1,6 +1,5 @@
 //! Fetches Learn content on demand from the app's own origin, and renders its loading and error states.
 
-use crate::ui::loading::lazy_chunks;
 use conclave_text::t;
 use js_sys::Promise;
 use leptos::prelude::*;
@@ -36,26 +35,10 @@ pub fn fetch<T: Clone + Send + Sync + 'static>(
     url: String,
     parse: fn(&str) -> Result<T, String>,
 ) -> RwSignal<LoadState<T>> {
-    spawn_fetch(url, parse, false)
-}
-
-/// Fetches and parses `url`, always loading the full engine first because only that one can be reseeded mid-run.
-pub fn fetch_with_full_engine<T: Clone + Send + Sync + 'static>(
-    url: String,
-    parse: fn(&str) -> Result<T, String>,
-) -> RwSignal<LoadState<T>> {
-    spawn_fetch(url, parse, true)
-}
-
-fn spawn_fetch<T: Clone + Send + Sync + 'static>(
-    url: String,
-    parse: fn(&str) -> Result<T, String>,
-    needs_full_engine: bool,
-) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
         loop {
-            let (outcome, should_retry) = match fetch_and_parse(&url, parse, needs_full_engine).await {
+            let (outcome, should_retry) = match fetch_text(&url).await.and_then(|text| Ok(parse(&text)?)) {
                 Ok(content) => (LoadState::Ready(content), false),
                 Err(FetchError::Permanent(message)) => (LoadState::Failed(message), false),
                 Err(FetchError::Transient(message)) => (LoadState::Retrying(message), true),
@@ -87,36 +70,16 @@ fn retry() {
     }
 }
 
-/// Runs `parse` on content that needs no download, after loading the full engine in case it disables rules.
+/// Parses content that needs no download. Like `fetch`, it finishes only after the page has reset the previous run.
 pub fn load_local<T: Clone + Send + Sync + 'static>(
     parse: impl FnOnce() -> Result<T, String> + 'static,
 ) -> RwSignal<LoadState<T>> {
     let state = RwSignal::new(LoadState::Loading);
     leptos::task::spawn_local(async move {
-        let outcome = load_full_engine().await.and_then(|()| parse()).map_or_else(LoadState::Failed, LoadState::Ready);
+        let outcome = parse().map_or_else(LoadState::Failed, LoadState::Ready);
         let _ = state.try_set(outcome);
     });
     state
-}
-
-/// JSON keys that the startup engine doesn't support. The quotes and colon keep captions from matching.
-const FULL_ENGINE_KEYS: [&str; 4] = ["\"without\":", "\"read\":", "\"reads\":", "\"voters\":"];
-
-async fn fetch_and_parse<T>(
-    url: &str,
-    parse: fn(&str) -> Result<T, String>,
-    needs_full_engine: bool,
-) -> Result<T, FetchError> {
-    let text = fetch_text(url).await?;
-    if needs_full_engine || FULL_ENGINE_KEYS.iter().any(|key| text.contains(key)) {
-        lazy_chunks::rules().await.map_err(|_| FetchError::Transient(t!("notice-load-failed")))?;
-    }
-    Ok(parse(&text)?)
-}
-
-/// Loads the full engine. Unlike the startup engine, it can disable rules.
-pub async fn load_full_engine() -> Result<(), String> {
-    lazy_chunks::rules().await.map_err(|_| t!("notice-load-failed").to_owned())
 }
 
 async fn fetch_text(url: &str) -> Result<String, FetchError> {

@@ -1,8 +1,8 @@
 //! The header of every Learn page: logo, navigation, and the theme and presentation mode buttons.
 
 use crate::ui::app::preferences::Preferences;
-use crate::ui::controls::header::brand;
-use crate::ui::controls::nav::page_nav;
+use crate::ui::controls::header::Brand;
+use crate::ui::controls::nav::PageNav;
 use crate::ui::session::Session;
 use crate::ui::widgets::full_screen;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -15,8 +15,8 @@ pub fn LearnHeader() -> impl IntoView {
     let theme_label = move || t!("learn-theme", name = preferences.theme.get().name());
     view! {
         <header class="top">
-            {brand().view()}
-            {page_nav().view()}
+            <Brand/>
+            <PageNav/>
             <span class="grow"></span>
             <button class="btn icon quiet" data-act="Theme" aria-label=theme_label title=theme_label aria-keyshortcuts="D" on:click=move |_| preferences.cycle_theme()>
                 <Icon glyph=Glyph::Theme/>

@@ -1,7 +1,7 @@
 //! The practice page: generated prediction questions, filtered by algorithm and difficulty. The score is stored
 //! locally.
 
-use super::content_loader::{fetch_with_full_engine, render_loaded};
+use super::content_loader::{fetch, render_loaded};
 use super::guide::Guide;
 use super::prediction::Prediction;
 use super::trainer::storage;
@@ -21,7 +21,7 @@ const RECENT_LIMIT: usize = 10;
 
 #[component]
 pub fn PracticePage(guide: Guide) -> impl IntoView {
-    let situations = fetch_with_full_engine("lessons/practice.json".into(), parse_situations);
+    let situations = fetch("lessons/practice.json".into(), parse_situations);
     render_loaded(situations, move |situations| view! { <PracticeView situations guide/> }.into_any())
 }
 

@@ -1,7 +1,7 @@
 //! A multiple-choice question about what happens next. After the user chooses, the run plays on to reveal the answer.
 
 use super::guide::Guide;
-use crate::ui::widgets::rule_link::rule_link;
+use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::sim::event::EventId;
 use conclave_learn::prediction::{Choice, Question};
 use conclave_text::t;
@@ -85,7 +85,7 @@ pub fn Prediction(
                     <p><b>{title}</b>" "{feedback_for(question.correct)}</p>
                     {own_feedback.map(|own_feedback| view! { <p>{own_feedback}</p> })}
                     {event_text.map(|event_text| view! { <p class="feedback-line">{t!("learn-deciding-event")}{event_text}</p> })}
-                    {rule.map(|rule| view! { <p class="feedback-rule">{rule.text}{rule_link(move || Some(rule)).view()}</p> })}
+                    {rule.map(|rule| view! { <p class="feedback-rule">{rule.text}<RuleLink rule=Some(rule)/></p> })}
                     {(!causes.is_empty()).then(|| view! {
                         <details class="chain"><summary>{t!("learn-why")}</summary><ol class="bullets">{causes.into_iter().map(render_cause).collect_view()}</ol></details>
                     })}

@@ -1,19 +1,20 @@
 //! The simulation pane that all Learn pages share: headline, stage, timeline and playback controls.
 
 use super::guide::{Guide, GuideMode};
-use super::step_caption::step_caption;
-use crate::ui::app::glossary_tooltips::glossary_tooltips;
-use crate::ui::controls::fast_forward::fast_forward;
-use crate::ui::controls::playback::playback_controls;
-use crate::ui::controls::setup_panel::advanced_settings_button;
-use crate::ui::faults::action_bar::action_bar;
-use crate::ui::pages::lazy_dialogs::{lazy_dialogs, lazy_node_views};
-use crate::ui::pages::mount_stage::{StageMode, mount_stage};
-use crate::ui::panels::toast::toast;
-use crate::ui::piece::Piece;
+use super::step_caption::StepCaption;
+use crate::ui::app::glossary_tooltips::GlossaryTooltips;
+use crate::ui::controls::fast_forward::FastForwardIndicator;
+use crate::ui::controls::playback::PlaybackControls;
+use crate::ui::controls::setup_panel::AdvancedSettingsButton;
+use crate::ui::faults::action_bar::ActionBar;
+use crate::ui::pages::lazy_dialogs::{LazyDialogs, LazyNodeViews};
+use crate::ui::pages::session_stage::{SessionStage, StageMode};
+use crate::ui::panels::toast::Toast;
+use crate::ui::search::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::timeline::{lane_count, scrubber, timeline};
+use crate::ui::timeline::{Scrubber, Timeline, lane_count};
+use crate::ui::widgets::key_cap::KeyCap;
 use conclave_render::stage::layout::MARGINS_BREAKPOINT_PX;
 use conclave_text::headline::Severity;
 use conclave_text::t;
@@ -21,6 +22,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<bool>) -> impl IntoView {
+    RulesDialogState::provide();
     let signals = StageSignals::new();
     // Only lessons put their text in the stage's left margin. Other pages have a text column next to the stage.
     Effect::new(move |_| {
@@ -60,7 +62,7 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
             data-look=highlights
             aria-label=t!("learn-simulation")
         >
-            {move || is_lesson.get().then(|| step_caption(guide, signals).view())}
+            <Show when=move || is_lesson.get()><StepCaption guide signals/></Show>
             <header class="learn-line" hidden=move || is_lesson.get()>
                 <p>
                     <b>{move || session.headline.with(|headline| format!("{}. ", headline.title))}</b>
@@ -68,15 +70,17 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
                 </p>
                 <FreePlayButton guide locked/>
             </header>
-            {mount_stage(session, signals, StageMode::from_locked(locked), "stage").map(Piece::view)}
-            {lazy_node_views(session).view()}
-            {toast(session).view()}
+            <SessionStage session signals mode=StageMode::from_locked(locked)/>
+            <LazyNodeViews session/>
+            <Toast session/>
         </section>
         <section class="learn-time" aria-label=t!("learn-timeline") style=move || format!("--lanes:{}", session.setup.with(lane_count))>
-            {move || if show_lanes.get() { timeline(session, t!("timeline-title"), false) } else { scrubber(session) }.view()}
-            {move || show_fast_forward.get().then(|| fast_forward(vec![session]).view())}
+            <Show when=move || show_lanes.get() fallback=move || view! { <Scrubber session/> }>
+                <Timeline session/>
+            </Show>
+            <Show when=move || show_fast_forward.get()><FastForwardIndicator sessions=vec![session]/></Show>
             <div class="trans">
-                {playback_controls(session).view()}
+                <PlaybackControls session/>
                 <button
                     class="btn quiet learn-lanes"
                     data-act="Lanes"
@@ -86,11 +90,13 @@ pub fn StagePane(session: Session, guide: Guide, locked: bool, is_lesson: Memo<b
                 >
                     {t!("learn-diagram")}
                 </button>
-                <div class="learn-acts" class:away=move || !is_free_play()>{(!locked).then(|| action_bar(session).put(advanced_settings_button(session)).view())}</div>
+                <div class="learn-acts" class:away=move || !is_free_play()>
+                    {(!locked).then(|| view! { <ActionBar session><AdvancedSettingsButton session/></ActionBar> })}
+                </div>
             </div>
         </section>
-        {lazy_dialogs(session).view()}
-        {glossary_tooltips(track_text).view()}
+        <LazyDialogs session/>
+        <GlossaryTooltips track_text/>
     }
 }
 
@@ -108,7 +114,7 @@ pub fn FreePlayButton(guide: Guide, locked: bool) -> impl IntoView {
     };
     view! {
         <button class="btn" data-act="Take" class:away=move || !is_guided() || locked aria-keyshortcuts="Escape" on:click=move |_| guide.toggle_free_play()>
-            {label} <kbd aria-hidden="true" data-key="Esc"></kbd>
+            {label} <KeyCap key="Esc"/>
         </button>
     }
 }

@@ -3,13 +3,14 @@
 //! It is hidden from screen readers, which get the same text from the text column.
 
 use super::guide::{Guide, GuideMode};
-use crate::ui::panels::headline::headline_container;
-use crate::ui::piece::{Piece, html};
+use crate::ui::panels::headline::HeadlineBox;
 use crate::ui::stage::StageSignals;
+use conclave_render::stage::labels::escape_xml;
 use conclave_text::t;
 use leptos::prelude::*;
 
-pub fn step_caption(guide: Guide, signals: StageSignals) -> Piece {
+#[component]
+pub fn StepCaption(guide: Guide, signals: StageSignals) -> impl IntoView {
     let headline = guide.session.headline;
     let show_headline = move || guide.mode.get() == GuideMode::Free && !guide.is_caption_current();
     let stop_text = move |field: fn(&conclave_learn::lesson::walkthrough::Stop) -> &String| {
@@ -32,9 +33,11 @@ pub fn step_caption(guide: Guide, signals: StageSignals) -> Piece {
             total = guide.last_step() + 1
         ) + &guide.session.disabled_rules_suffix()
     };
-    headline_container(signals.layout)
-        .with("aria-hidden", "true")
-        .put(html("p", "step-of").says(position))
-        .put(html("p", "step-title").says(title))
-        .put(html("p", "headline-why").with("data-words", "").says(caption))
+    view! {
+        <HeadlineBox layout=signals.layout aria_hidden=true>
+            <p class="step-of">{position}</p>
+            <p class="step-title">{title}</p>
+            <p class="headline-why" data-words="" inner_html=move || escape_xml(&caption())></p>
+        </HeadlineBox>
+    }
 }

@@ -1,4 +1,4 @@
-//! `part!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call fetches the
+//! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call fetches the
 //! chunk's code and catalogs. Without the `split` feature all code is in one module, and only the catalogs are fetched.
 
 /// A code chunk or one of its catalogs failed to load.
@@ -12,32 +12,32 @@ impl From<wasm_split_helpers::SplitLoaderError> for ChunkLoadError {
     }
 }
 
-macro_rules! part {
-    ($part:ident: $(#[$doc:meta])* $visible:vis fn $name:ident($($argument:ident: $kind:ty),*) -> $result:ty $body:block) => {
+macro_rules! chunk {
+    ($chunk:ident: $(#[$doc:meta])* $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty $body:block) => {
         $(#[$doc])*
-        $visible async fn $name($($argument: $kind),*) -> Result<$result, $crate::ui::loading::chunk_macro::ChunkLoadError> {
-            $crate::ui::loading::catalogs::request(stringify!($part));
+        $visibility async fn $name($($argument: $type),*) -> Result<$result, $crate::ui::loading::chunk_macro::ChunkLoadError> {
+            $crate::ui::loading::catalogs::request(stringify!($chunk));
 
             #[cfg(feature = "split")]
             {
-                #[wasm_split_helpers::wasm_split($part, fallible, preload(load_code))]
-                fn $name($($argument: $kind),*) -> Result<$result, $crate::ui::loading::chunk_macro::ChunkLoadError> {
+                #[wasm_split_helpers::wasm_split($chunk, fallible, preload(load_code))]
+                fn $name($($argument: $type),*) -> Result<$result, $crate::ui::loading::chunk_macro::ChunkLoadError> {
                     let value = $body;
                     Ok(value)
                 }
                 let code = load_code().await;
-                $crate::ui::loading::catalogs::load(stringify!($part)).await?;
+                $crate::ui::loading::catalogs::load(stringify!($chunk)).await?;
                 code?;
                 $name($($argument),*).await
             }
 
             #[cfg(not(feature = "split"))]
             {
-                $crate::ui::loading::catalogs::load(stringify!($part)).await?;
+                $crate::ui::loading::catalogs::load(stringify!($chunk)).await?;
                 let value = $body;
                 Ok(value)
             }
         }
     };
 }
-pub(crate) use part;
+pub(crate) use chunk;

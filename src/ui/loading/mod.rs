@@ -4,3 +4,4 @@ pub mod catalogs;
 pub mod chunk_macro;
 pub mod languages;
 pub mod lazy_chunks;
+pub mod lazy_view;

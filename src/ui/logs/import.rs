@@ -3,7 +3,7 @@
 use super::state::LogViewer;
 use crate::ui::files::drag_and_drop::{add_document_listener, has_files};
 use crate::ui::files::log_detection::{is_log_file_name, looks_like_log};
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
 use conclave_text::messages::log_page;
 use conclave_text::t;
@@ -91,7 +91,7 @@ pub fn listen_for_drop_and_paste(viewer: LogViewer, is_dragging: RwSignal<bool>)
 /// Receives the error message if the logs can't be analyzed.
 pub type ErrorCallback = Box<dyn FnOnce(String)>;
 
-part! { logs:
+chunk! { logs:
     /// Parses logs that were imported on another page, then navigates to the Logs page.
     pub fn open_logs_page(session: Session, files: Vec<File>, on_error: ErrorCallback) -> () {
         session.show_notice(t!("logs-reading", input = log_page::file_size(files.len(), files.iter().map(|file| file.size()).sum::<f64>() as u64)));
@@ -104,7 +104,7 @@ part! { logs:
     }
 }
 
-part! { logs:
+chunk! { logs:
     /// Opens the Logs page if any of the files is a log. Errors appear there, for callers that can't show them.
     pub fn open_logs_page_if_logs(files: Vec<File>) -> () {
         spawn_local(async move {

@@ -6,7 +6,7 @@ use super::what_if::WhatIfPanel;
 use crate::ui::files::export::download;
 use crate::ui::loading::lazy_chunks;
 use crate::ui::panels::event_log::EventLog;
-use crate::ui::panels::safety_properties::{PropertyRow, safety_panel};
+use crate::ui::panels::safety_properties::{PropertyRow, SafetyProperties};
 use crate::ui::panels::why_panel::ExplanationPanel;
 use crate::ui::share::common::write_clipboard;
 use crate::ui::widgets::icon::Glyph;
@@ -78,14 +78,19 @@ fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
     let invariants: Vec<PropertyRow> =
         run.check_invariants().into_iter().enumerate().map(|invariant| invariant_row(run, invariant)).collect();
     let invariants = (!invariants.is_empty()).then(|| {
-        safety_panel(viewer, Memo::new(move |_| invariants.clone()), || t!("logs-safety-scope").into()).view()
+        let rows = Memo::new(move |_| invariants.clone());
+        view! {
+            <section class="panel promises" data-panel="promises" aria-labelledby="promises-title">
+                <SafetyProperties run=viewer rows assumptions=t!("logs-safety-scope")/>
+            </section>
+        }
     });
     let simulation = run.algorithm().map(|algorithm| {
         let shared = Arc::clone(&incident);
         let simulate = move |_| {
             let incident = Arc::clone(&shared);
             spawn_local(async move {
-                if lazy_chunks::family(algorithm).await.is_ok()
+                if lazy_chunks::load_protocol(algorithm).await.is_ok()
                     && let Some((recording, at)) = incident.run.to_recording()
                 {
                     let _ = window()

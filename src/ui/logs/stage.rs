@@ -2,10 +2,8 @@
 
 use super::state::{Incident, LogViewer};
 use crate::ui::app::font_size::root_font_size;
-use crate::ui::fact::Fact;
-use crate::ui::panels::headline::headline_view;
-use crate::ui::piece::keep;
-use crate::ui::widgets::button::button;
+use crate::ui::panels::headline::HeadlineView;
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use conclave_render::export::static_stage::render_static_stage;
 use conclave_render::stage::layout::{Layout, StageConfig};
 use conclave_render::stage::svg_defs::SVG_DEFS;
@@ -53,8 +51,8 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
         let (width, height) = size.get();
         Layout::without_side_column(StageConfig { width, height, nodes, headline: true, ..StageConfig::default() })
     };
-    let layout = Fact::new(untrack(compute_layout));
-    keep(move || layout.renew(compute_layout()));
+    let layout = RwSignal::new(untrack(compute_layout));
+    render_effect(move || layout.set_if_changed(compute_layout()));
     let states = Memo::new(move |_| viewer.member_states());
     let shared = Arc::clone(&incident);
     let markup = move || {
@@ -66,10 +64,11 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
         format!("0 0 {} {}", width as u32, height as u32)
     };
     let shared = Arc::clone(&incident);
-    let headline = Fact::new(Headline::default());
-    keep(move || headline.renew(states.with(|states| shared.run.headline(states, viewer.now.get()))));
-    let explain_button =
-        button("linkish why-ask", "Why", move || viewer.question.set(Some(Question::Headline))).text(t!("logs-why"));
+    let headline = RwSignal::new(Headline::default());
+    render_effect(move || headline.set_if_changed(states.with(|states| shared.run.headline(states, viewer.now.get()))));
+    let explain = move |_| viewer.question.set(Some(Question::Headline));
+    let why_button =
+        view! { <button class="linkish why-ask" data-act="Why" on:click=explain>{t!("logs-why")}</button> }.into_any();
     // On a page that scrolls, keep the stage in view while the user steps through an explanation.
     Effect::new(move |_| {
         if let Some(main) = document().get_element_by_id("logs-main").filter(|_| viewer.question.with(Option::is_some))
@@ -81,7 +80,7 @@ pub fn IncidentStage(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoVie
     let aria_label = move || headline.with(|headline| headline.title.clone());
     view! {
         <section class="stage-area logs-sight" aria-label=t!("logs-stage") class:roomy=has_margins class:alarmed=move || headline.with(|headline| headline.severity > Severity::Normal)>
-            {headline_view(headline, layout, explain_button).view()}
+            <HeadlineView headline layout why_button/>
             <section class="stage" node_ref=element>
                 <svg class="scene" role="img" aria-label=aria_label viewBox=view_box inner_html=markup></svg>
             </section>

@@ -26,7 +26,7 @@ pub fn WhatIfPanel(incident: Arc<Incident>, algorithm: Algorithm) -> impl IntoVi
     let is_done = RwSignal::new(false);
     let shared = Arc::clone(&incident);
     spawn_local(async move {
-        if lazy_chunks::family(algorithm).await.is_ok() {
+        if lazy_chunks::load_protocol(algorithm).await.is_ok() {
             let _ = variants.try_set(shared.run.what_if_options());
             let _ = leaderless.try_set(shared.run.observed_leaderless());
         }

@@ -1,6 +1,6 @@
 //! The log parsing task that runs in a web worker.
 
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use conclave_logs::pipeline::{LogError, LogFile, parse_logs_with_progress};
 use conclave_logs::replay::ObservedRun;
 use conclave_logs::replay::observed_run::render_trace;
@@ -9,7 +9,7 @@ use conclave_text::t;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 
-part! { logs: pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { handle_task(&task, &on_progress) } }
+chunk! { logs: pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { handle_task(&task, &on_progress) } }
 
 /// Parses `task.logs`, which alternates file names and byte arrays. Returns a trace with its summary, or an empty
 /// string if there are no files.

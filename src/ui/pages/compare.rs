@@ -1,6 +1,6 @@
 //! The Compare page: two clusters that share a clock and the same faults, with metrics for each.
 
-use super::lazy_dialogs::lazy_menu_and_shortcuts;
+use super::lazy_dialogs::LazyMenuAndShortcuts;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::compare::actions::CompareActionBar;
@@ -8,33 +8,31 @@ use crate::ui::compare::results_table::ResultsTable;
 use crate::ui::compare::session_pair::{CompareRequest, SessionPair};
 use crate::ui::compare::side_view::SideView;
 use crate::ui::compare::url_sync;
-use crate::ui::controls::fast_forward::fast_forward;
-use crate::ui::controls::header::header;
-use crate::ui::controls::playback::playback_controls;
-use crate::ui::files::{alert_bar, drop_overlay};
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{lazy, with_style};
-use crate::ui::panels::toast::toast;
-use crate::ui::piece::{Piece, held};
+use crate::ui::controls::fast_forward::FastForwardIndicator;
+use crate::ui::controls::header::PageHeader;
+use crate::ui::controls::playback::PlaybackControls;
+use crate::ui::files::{AlertBar, DropOverlay};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::panels::toast::Toast;
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
-use crate::ui::timeline::scrubber;
+use crate::ui::timeline::Scrubber;
 use conclave_engine::scenarios::comparison::{FAULT_SCHEDULES, FaultSchedule};
 use conclave_formats::url::Comparison;
 use conclave_text::messages::compare_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
-part! { compare: fn load_page(session: Session, request: CompareRequest) -> Piece { held(view! { <ComparePage session request/> }.into_any()) } }
+chunk! { compare:
+    fn load_page(session: Session, request: CompareRequest) -> ViewFn {
+        ViewFn::from(move || view! { <ComparePage session request=request.clone()/> })
+    }
+}
 
-/// The Compare page, loaded on demand.
-pub fn lazy_compare_page(session: Session, request: CompareRequest) -> Piece {
-    lazy(
-        session,
-        Box::new(|| true),
-        Box::new(|| ()),
-        Box::new(move |session| with_style("compare", Box::pin(load_page(session, request.clone())))),
-    )
+#[component]
+pub fn LazyComparePage(session: Session, request: CompareRequest) -> impl IntoView {
+    view! { <Lazy session sheet=Some("compare") load=move || load_page(session, request.clone())/> }
 }
 
 #[component]
@@ -58,21 +56,20 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         |plan: &FaultSchedule| view! { <option value=plan.id>{compare_page::scenario_label(plan.id)}</option> };
     let panels = Overlays::from_context().panels;
     let scrubber_row = move |side: usize| {
-        let name = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
-        let bar = scrubber(pair.sides[side]).with("aria-label", name);
-        view! { <div class="band"><b>{move || pair.side_name(side)}</b>{bar.view()}</div> }
+        let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
+        view! { <div class="band"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides[side] label/></div> }
     };
     view! {
-        {alert_bar().view()}
-        {drop_overlay(session).view()}
+        <AlertBar/>
+        <DropOverlay session/>
         <div class="compare">
             <div class="compare-run" class:with-lanes=move || panels.is_open(Panel::Messages)>
-                {header().view()}
+                <PageHeader/>
                 <main class="lanes-room">
                     <h1 class="sr">{t!("compare-title")}</h1>
                     <SideView pair side=0/>
                     <SideView pair side=1/>
-                    {toast(session).view()}
+                    <Toast session/>
                 </main>
                 <section class="compare-acts" aria-label=t!("compare-faults")>
                     <label class="field">
@@ -90,14 +87,14 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                     <CompareActionBar pair/>
                 </section>
                 <section class="compare-time" aria-label=t!("compare-playback")>
-                    <div class="trans">{playback_controls(session).view()}</div>
+                    <div class="trans"><PlaybackControls session/></div>
                     <div class="bands">{scrubber_row(0)}{scrubber_row(1)}</div>
-                    {fast_forward(pair.sides.to_vec()).view()}
+                    <FastForwardIndicator sessions=pair.sides.to_vec()/>
                 </section>
             </div>
             <ResultsTable pair/>
         </div>
-        {lazy_menu_and_shortcuts(session).view()}
+        <div class="held"><LazyMenuAndShortcuts session/></div>
     }
     .into_any()
 }

@@ -1,24 +1,24 @@
 //! The Embed page: the stage in an iframe on another site. It never takes focus and never scrolls.
 
-use super::lazy_dialogs::lazy_context_menu;
-use super::mount_stage::{StageMode, mount_stage};
+use super::lazy_dialogs::LazyContextMenu;
+use super::session_stage::{SessionStage, StageMode};
 use crate::ui::app::preferences::Preferences;
 use crate::ui::autosave;
-use crate::ui::controls::clock::clock;
-use crate::ui::controls::fast_forward::fast_forward;
-use crate::ui::controls::playback::play_button;
+use crate::ui::controls::clock::Clock;
+use crate::ui::controls::fast_forward::FastForwardIndicator;
+use crate::ui::controls::playback::PlayButton;
 use crate::ui::embed::controls::{self, FullScreenButton, RecentEvents};
 use crate::ui::embed::post_message;
-use crate::ui::embed::suggestion_button::suggestion_button;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{lazy, with_style};
-use crate::ui::panels::headline::headline_container;
-use crate::ui::panels::toast::toast;
-use crate::ui::piece::{Piece, held, html, keep};
+use crate::ui::embed::suggestion_button::SuggestionButton;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::panels::headline::HeadlineBox;
+use crate::ui::panels::toast::Toast;
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::timeline::{lane_count, scrubber, timeline};
+use crate::ui::timeline::{Scrubber, Timeline, lane_count};
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_formats::url::{Controls, ViewOptions, short_url};
 use conclave_text::headline::Severity;
@@ -30,29 +30,27 @@ use web_sys::MouseEvent;
 /// Above this width and height, the timeline and legend are shown by default.
 const LARGE_SIZE_PX: (f64, f64) = (900.0, 640.0);
 
-part! { embed: fn load_page(session: Session, view: ViewOptions) -> Piece { held(view! { <EmbedPage session view/> }.into_any()) } }
+chunk! { embed:
+    fn load_page(session: Session, view: ViewOptions) -> ViewFn {
+        ViewFn::from(move || view! { <EmbedPage session view=view.clone()/> })
+    }
+}
 
-part! { keeping:
+chunk! { keeping:
     /// The URL fragment that opens the run in the full app at its current position.
     fn current_fragment(session: Session) -> String { autosave::url_fragment(session) }
 }
 
-part! { diagram:
+chunk! { diagram:
     /// The timeline, for embeds that have room for it.
-    fn load_timeline(session: Session, is_shown: Memo<bool>) -> Piece {
-        let lanes = html("div", "embed-lanes").put(timeline(session, t!("timeline-title"), false));
-        lanes.only_while("hidden", move || !is_shown.get())
+    fn load_timeline(session: Session, is_shown: Memo<bool>) -> ViewFn {
+        ViewFn::from(move || view! { <div class="embed-lanes" hidden=move || !is_shown.get()><Timeline session/></div> })
     }
 }
 
-/// The Embed page, loaded on demand.
-pub fn lazy_embed_page(session: Session, view: ViewOptions) -> Piece {
-    lazy(
-        session,
-        Box::new(|| true),
-        Box::new(|| ()),
-        Box::new(move |session| with_style("embed", Box::pin(load_page(session, view.clone())))),
-    )
+#[component]
+pub fn LazyEmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
+    view! { <Lazy session sheet=Some("embed") load=move || load_page(session, view.clone())/> }
 }
 
 #[component]
@@ -103,9 +101,11 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
     let (controls, shows) = (view.controls, move |panel: &str, default: bool| view.shows(panel, default));
     let (show_store, show_log, show_headline) = (shows("store", true), shows("log", false), shows("say", true));
     signals.headline_min_width.set(if show_headline { 0.0 } else { f64::MAX });
-    keep(move || {
+    render_effect(move || {
         let (width, height) = size.get();
-        signals.force_legend.renew(show_legend[usize::from(width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)]);
+        signals
+            .force_legend
+            .set_if_changed(show_legend[usize::from(width > LARGE_SIZE_PX.0 && height > LARGE_SIZE_PX.1)]);
     });
     let show_timeline = Memo::new(move |_| {
         let (width, height) = size.get();
@@ -121,10 +121,6 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
         if show_store { "" } else { "no-store" },
     );
     let lane_style = move || format!("--lanes:{}", session.setup.with(lane_count));
-    let headline_text = headline_container(signals.layout)
-        .with("class", "headline embed-words")
-        .put(html("p", "embed-line").says(move || session.headline.with(|headline| headline.title.clone())))
-        .put(html("p", "headline-why").says(move || session.headline.with(|headline| headline.details.clone())));
     view! {
         <div class=class style=lane_style>
             <header class="embed-top">
@@ -135,29 +131,29 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
                 </a>
             </header>
             <main class="stage-area" class:alarmed=has_warning>
-                {show_headline.then(|| headline_text.view())}
-                {mount_stage(session, signals, StageMode::from_locked(locked), "stage").map(Piece::view)}
-                {toast(session).view()}
+                {show_headline.then(|| view! {
+                    <HeadlineBox layout=signals.layout class="headline embed-words">
+                        <p class="embed-line">{move || session.headline.with(|headline| headline.title.clone())}</p>
+                        <p class="headline-why">{move || session.headline.with(|headline| headline.details.clone())}</p>
+                    </HeadlineBox>
+                })}
+                <SessionStage session signals mode=StageMode::from_locked(locked)/>
+                <Toast session/>
             </main>
             {show_log.then(|| view! { <RecentEvents session/> })}
             {(controls != Controls::None).then(|| view! {
                 <section class="embed-time" aria-label=t!("playback-controls")>
-                    {(controls == Controls::Full && !locked).then(|| suggestion_button(session).view())}
+                    {(controls == Controls::Full && !locked).then(|| view! { <SuggestionButton session/> })}
                     <button class="btn icon quiet embed-step embed-back" data-act="StepBack" aria-label=t!("playback-step-back") on:click=move |_| session.step_back()><Icon glyph=Glyph::StepBack/></button>
-                    {play_button(session).view()}
+                    <PlayButton session/>
                     <button class="btn embed-step" data-act="Step" title=t!("playback-step-forward") on:click=move |_| session.step()>{t!("playback-next")}<Icon glyph=Glyph::StepForward/></button>
-                    {scrubber(session).put(fast_forward(vec![session])).view()}
-                    {clock(session).view()}
+                    <Scrubber session><FastForwardIndicator sessions=vec![session]/></Scrubber>
+                    <Clock session/>
                     <FullScreenButton session/>
                 </section>
             })}
-            {lazy(
-                session,
-                Box::new(move || show_timeline.get()),
-                Box::new(|| ()),
-                Box::new(move |session| Box::pin(load_timeline(session, show_timeline))),
-            ).view()}
+            <div class="held"><Lazy session when=show_timeline load=move || load_timeline(session, show_timeline)/></div>
         </div>
-        {lazy_context_menu(session).view()}
+        <div class="held"><LazyContextMenu session/></div>
     }
 }

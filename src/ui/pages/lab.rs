@@ -1,15 +1,14 @@
 //! The Lab page, which runs experiments with thousands of trials. This is the entry point to `ui::lab`.
 
 use crate::ui::app::preferences::Preferences;
-use crate::ui::controls::header::brand;
-use crate::ui::controls::nav::page_nav;
+use crate::ui::controls::header::Brand;
+use crate::ui::controls::nav::PageNav;
 use crate::ui::lab::controls::LabControls;
 use crate::ui::lab::open_trial;
 use crate::ui::lab::results::ResultsPane;
 use crate::ui::lab::state::LabState;
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::loading::lazy_chunks::load_all_protocols;
-use crate::ui::piece::{Piece, held};
 use crate::ui::routing::browser_url;
 use crate::ui::routing::reload::reload_if_online;
 use crate::ui::session::Session;
@@ -20,8 +19,8 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::prelude::*;
 
-part! { lab: pub fn load_page() -> Piece { held(view! { <LabPage/> }.into_any()) } }
-part! { lab:
+chunk! { lab: pub fn load_page() -> ViewFn { ViewFn::from(LabPage) } }
+chunk! { lab:
     fn load_trial(session: Session, lab: LabRoute, trial: TrialId) -> () { open_trial::open_trial(session, lab, trial); }
 }
 
@@ -70,8 +69,8 @@ fn LabHeader() -> impl IntoView {
     view! {
         <header class="top">
             <a class="skip" href="#lab-main" on:click=skip_to_results>{t!("lab-skip-to-results")}</a>
-            {brand().view()}
-            {page_nav().view()}
+            <Brand/>
+            <PageNav/>
             <span class="grow"></span>
             <button class="btn icon quiet" data-act="Theme" aria-label=theme_label title=theme_label on:click=move |_| preferences.cycle_theme()>
                 <Icon glyph=Glyph::Theme/>

@@ -3,21 +3,20 @@
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::controls::advanced_settings::AdvancedSettingsDialog;
-use crate::ui::controls::header_menus::{inspect_menu, main_menu};
+use crate::ui::controls::header_menus::{InspectMenu, MainMenu};
 use crate::ui::controls::setup_dialog::SetupDialog;
 use crate::ui::controls::shortcuts_dialog::ShortcutsDialog;
 use crate::ui::faults::context_menu::ContextMenu;
 use crate::ui::faults::network_dialog::NetworkDialog;
 use crate::ui::faults::partition_dialog::PartitionDialog;
 use crate::ui::files::{EditorDialog, FilesDialog};
-use crate::ui::loading::chunk_macro::{ChunkLoadError, part};
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy, lazy_overlay, rules as switches, with_style};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::{Lazy, ViewLoader};
 use crate::ui::panels::event_log::EventLogDialog;
 use crate::ui::panels::node_table::NodeTableView;
 use crate::ui::panels::presentation_mode::{PointerRing, Subtitle};
 use crate::ui::panels::replicated_logs::ReplicatedLogsView;
 use crate::ui::panels::why_panel::WhyPanel;
-use crate::ui::piece::{Piece, held, html};
 use crate::ui::search::counterexample_panel::CounterexamplePanel;
 use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::search::rules_dialog::RulesDialog;
@@ -28,140 +27,161 @@ use crate::ui::share::dialog::ShareDialog;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-part! { dialogs: fn load_shortcuts(_session: Session) -> Piece { held(view! { <ShortcutsDialog/> }.into_any()) } }
-part! { dialogs: fn load_inspect_menu(_session: Session) -> Piece { inspect_menu() } }
-part! { dialogs: fn load_main_menu(session: Session) -> Piece { main_menu(session) } }
-part! { dialogs: fn load_rules(session: Session) -> Piece { held(view! { <AdvancedSettingsDialog session/> }.into_any()) } }
-part! { dialogs: fn load_setup(session: Session) -> Piece { held(view! { <SetupDialog session/> }.into_any()) } }
-part! { dialogs: fn load_partition(session: Session) -> Piece { held(view! { <PartitionDialog session/> }.into_any()) } }
-part! { dialogs: fn load_network(session: Session) -> Piece { held(view! { <NetworkDialog session/> }.into_any()) } }
-part! { dialogs: fn load_event_log(session: Session) -> Piece { held(view! { <EventLogDialog session/> }.into_any()) } }
-part! { dialogs: fn load_files(session: Session) -> Piece { held(view! { <FilesDialog session/> }.into_any()) } }
-part! { search:
-    fn load_disable_rules(session: Session, state: RulesDialogState) -> Piece { held(view! { <RulesDialog session dialog=state/> }.into_any()) }
+chunk! { dialogs: fn load_shortcuts() -> ViewFn { ViewFn::from(ShortcutsDialog) } }
+chunk! { dialogs: fn load_inspect_menu() -> ViewFn { ViewFn::from(InspectMenu) } }
+chunk! { dialogs: fn load_pointer_ring() -> ViewFn { ViewFn::from(PointerRing) } }
+chunk! { dialogs:
+    fn load_main_menu(session: Session) -> ViewFn { ViewFn::from(move || view! { <MainMenu session/> }) }
 }
-part! { search:
-    fn load_search(session: Session, state: SearchDialogState) -> Piece { held(view! { <SearchDialog session dialog=state/> }.into_any()) }
+chunk! { dialogs:
+    fn load_advanced_settings(session: Session) -> ViewFn {
+        ViewFn::from(move || view! { <AdvancedSettingsDialog session/> })
+    }
 }
-part! { search:
-    fn load_counterexample(session: Session, state: SearchDialogState) -> Piece { held(view! { <CounterexamplePanel session dialog=state/> }.into_any()) }
+chunk! { dialogs:
+    fn load_setup(session: Session) -> ViewFn { ViewFn::from(move || view! { <SetupDialog session/> }) }
 }
-part! { share: fn load_share(session: Session) -> Piece { held(view! { <ShareDialog session/> }.into_any()) } }
-part! { text: fn load_editor(session: Session) -> Piece { held(view! { <EditorDialog session/> }.into_any()) } }
-part! { dialogs: fn load_context_menu(session: Session) -> Piece { held(view! { <ContextMenu session/> }.into_any()) } }
-part! { dialogs: fn load_node_table(session: Session) -> Piece { held(view! { <NodeTableView session/> }.into_any()) } }
-part! { dialogs: fn load_node_logs(session: Session) -> Piece { held(view! { <ReplicatedLogsView session/> }.into_any()) } }
-part! { dialogs: fn load_subtitle(session: Session) -> Piece { held(view! { <Subtitle session/> }.into_any()) } }
-part! { dialogs: fn load_pointer_ring(_session: Session) -> Piece { held(view! { <PointerRing/> }.into_any()) } }
-part! { dialogs: fn load_explanation(session: Session) -> Piece { held(view! { <WhyPanel session/> }.into_any()) } }
+chunk! { dialogs:
+    fn load_partition(session: Session) -> ViewFn { ViewFn::from(move || view! { <PartitionDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_network(session: Session) -> ViewFn { ViewFn::from(move || view! { <NetworkDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_event_log(session: Session) -> ViewFn { ViewFn::from(move || view! { <EventLogDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_files(session: Session) -> ViewFn { ViewFn::from(move || view! { <FilesDialog session/> }) }
+}
+chunk! { dialogs:
+    fn load_context_menu(session: Session) -> ViewFn { ViewFn::from(move || view! { <ContextMenu session/> }) }
+}
+chunk! { dialogs:
+    fn load_node_table(session: Session) -> ViewFn { ViewFn::from(move || view! { <NodeTableView session/> }) }
+}
+chunk! { dialogs:
+    fn load_node_logs(session: Session) -> ViewFn { ViewFn::from(move || view! { <ReplicatedLogsView session/> }) }
+}
+chunk! { dialogs:
+    fn load_subtitle(session: Session) -> ViewFn { ViewFn::from(move || view! { <Subtitle session/> }) }
+}
+chunk! { dialogs:
+    fn load_explanation(session: Session) -> ViewFn { ViewFn::from(move || view! { <WhyPanel session/> }) }
+}
+chunk! { share:
+    fn load_share(session: Session) -> ViewFn { ViewFn::from(move || view! { <ShareDialog session/> }) }
+}
+chunk! { text:
+    fn load_editor(session: Session) -> ViewFn { ViewFn::from(move || view! { <EditorDialog session/> }) }
+}
+chunk! { search:
+    fn load_rules(session: Session, dialog: RulesDialogState) -> ViewFn {
+        ViewFn::from(move || view! { <RulesDialog session dialog/> })
+    }
+}
+chunk! { search:
+    fn load_search(session: Session, dialog: SearchDialogState) -> ViewFn {
+        ViewFn::from(move || view! { <SearchDialog session dialog/> })
+    }
+}
+chunk! { search:
+    fn load_counterexample(session: Session, dialog: SearchDialogState) -> ViewFn {
+        ViewFn::from(move || view! { <CounterexamplePanel session dialog/> })
+    }
+}
 
-/// Loads the full engine before the rules dialog, because the initial engine lacks some settings.
-async fn load_rules_with_engine(session: Session) -> Result<Piece, ChunkLoadError> {
-    switches().await?;
-    load_rules(session).await
+/// Loads an overlay when it first opens, and closes it again if loading fails.
+#[component]
+fn LazyOverlay(
+    session: Session,
+    open: RwSignal<bool>,
+    #[prop(into)] load: ViewLoader,
+    #[prop(optional)] sheet: Option<&'static str>,
+) -> impl IntoView {
+    view! { <Lazy session when=open load sheet on_error=Callback::new(move |()| open.set(false))/> }
 }
 
-/// All dialogs and menus of the Play page, each loaded when it first opens.
-pub fn lazy_dialogs(session: Session) -> Piece {
+/// All dialogs and menus of the Play and Learn pages, each loaded when it first opens.
+#[component]
+pub fn LazyDialogs(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    html("div", "held").put_all([
-        lazy_context_menu(session),
-        lazy_overlay(session, overlays.inspect_menu, |session| Box::pin(load_inspect_menu(session))),
-        lazy_overlay(session, overlays.main_menu, |session| Box::pin(load_main_menu(session))),
-        lazy_overlay(session, overlays.shortcuts, |session| Box::pin(load_shortcuts(session))),
-        lazy_overlay(session, overlays.rules, |session| Box::pin(load_rules_with_engine(session))),
-        lazy_overlay(session, overlays.setup, |session| Box::pin(load_setup(session))),
-        lazy_overlay(session, overlays.partition, |session| Box::pin(load_partition(session))),
-        lazy_overlay(session, overlays.network, |session| Box::pin(load_network(session))),
-        lazy_overlay(session, overlays.files, |session| Box::pin(load_files(session))),
-        lazy_overlay(session, overlays.editor, |session| with_style("text", Box::pin(load_editor(session)))),
-        lazy_overlay(session, overlays.share, |session| with_style("share", Box::pin(load_share(session)))),
-        lazy_overlay(session, overlays.event_log, |session| Box::pin(load_event_log(session))),
-        lazy_when_presenting(session, |session| Box::pin(load_pointer_ring(session))),
-        lazy_rules_and_search(session),
-    ])
+    view! {
+        <div class="held">
+            <LazyContextMenu session/>
+            <LazyOverlay session open=overlays.inspect_menu load=load_inspect_menu/>
+            <LazyMenuAndShortcuts session/>
+            <LazyOverlay session open=overlays.rules load=move || load_advanced_settings(session)/>
+            <LazyOverlay session open=overlays.setup load=move || load_setup(session)/>
+            <LazyOverlay session open=overlays.partition load=move || load_partition(session)/>
+            <LazyOverlay session open=overlays.network load=move || load_network(session)/>
+            <LazyOverlay session open=overlays.files load=move || load_files(session)/>
+            <LazyOverlay session open=overlays.editor sheet="text" load=move || load_editor(session)/>
+            <LazyOverlay session open=overlays.share sheet="share" load=move || load_share(session)/>
+            <LazyOverlay session open=overlays.event_log load=move || load_event_log(session)/>
+            <Lazy session when=Preferences::from_context().presentation load=load_pointer_ring/>
+            {RulesDialogState::from_context().map(|dialog| view! {
+                <LazyOverlay session open=dialog.0 load=move || load_rules(session, dialog)/>
+            })}
+            {SearchDialogState::from_context().map(|dialog| view! {
+                <LazyOverlay session open=dialog.open load=move || load_search(session, dialog)/>
+            })}
+        </div>
+    }
 }
 
-/// The dialog for disabling rules, and the search dialog on pages that offer it. Both need the full engine.
-fn lazy_rules_and_search(session: Session) -> Piece {
-    let state = RulesDialogState::provide();
-    let load = move |session| -> ElementFuture {
-        Box::pin(async move {
-            switches().await?;
-            load_disable_rules(session, state).await
-        })
-    };
-    let rules = lazy(session, Box::new(move || state.0.get()), Box::new(move || state.0.set(false)), Box::new(load));
-    let search = SearchDialogState::from_context().map(|state| {
-        let load = move |session| -> ElementFuture {
-            Box::pin(async move {
-                switches().await?;
-                load_search(session, state).await
-            })
-        };
-        lazy(session, Box::new(move || state.open.get()), Box::new(move || state.open.set(false)), Box::new(load))
-    });
-    html("div", "held").put(rules).put_all(search)
-}
-
-/// The main menu and the keyboard shortcuts dialog, for pages that have no other dialogs.
-pub fn lazy_menu_and_shortcuts(session: Session) -> Piece {
+/// The main menu and the keyboard shortcuts dialog.
+#[component]
+pub fn LazyMenuAndShortcuts(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    html("div", "held")
-        .put(lazy_overlay(session, overlays.main_menu, |session| Box::pin(load_main_menu(session))))
-        .put(lazy_overlay(session, overlays.shortcuts, |session| Box::pin(load_shortcuts(session))))
+    view! {
+        <LazyOverlay session open=overlays.main_menu load=move || load_main_menu(session)/>
+        <LazyOverlay session open=overlays.shortcuts load=load_shortcuts/>
+    }
 }
 
 /// The context menu of a node or link.
-pub fn lazy_context_menu(session: Session) -> Piece {
-    let overlay = Overlays::from_context().context_menu;
-    let is_open = move || overlay.with(Option::is_some);
-    lazy(
-        session,
-        Box::new(is_open),
-        Box::new(move || overlay.set(None)),
-        Box::new(|session| Box::pin(load_context_menu(session))),
-    )
+#[component]
+pub fn LazyContextMenu(session: Session) -> impl IntoView {
+    let menu = Overlays::from_context().context_menu;
+    let when = Signal::derive(move || menu.with(Option::is_some));
+    let on_error = Callback::new(move |()| menu.set(None));
+    view! { <Lazy session when on_error load=move || load_context_menu(session)/> }
 }
 
 /// The node table and the side-by-side node logs, which cover the stage.
-pub fn lazy_node_views(session: Session) -> Piece {
+#[component]
+pub fn LazyNodeViews(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    html("div", "held")
-        .put(lazy_overlay(session, overlays.node_table, |session| Box::pin(load_node_table(session))))
-        .put(lazy_overlay(session, overlays.node_logs, |session| Box::pin(load_node_logs(session))))
+    view! {
+        <div class="held">
+            <LazyOverlay session open=overlays.node_table load=move || load_node_table(session)/>
+            <LazyOverlay session open=overlays.node_logs load=move || load_node_logs(session)/>
+        </div>
+    }
 }
 
 /// The latest event in large type, for presentation mode.
-pub fn lazy_subtitle(session: Session) -> Piece {
-    lazy_when_presenting(session, |session| Box::pin(load_subtitle(session)))
-}
-
-/// Loads an element when presentation mode is first turned on.
-fn lazy_when_presenting(session: Session, load: fn(Session) -> ElementFuture) -> Piece {
-    let presentation = Preferences::from_context().presentation;
-    lazy(session, Box::new(move || presentation.get()), Box::new(|| ()), Box::new(load))
+#[component]
+pub fn LazySubtitle(session: Session) -> impl IntoView {
+    view! { <Lazy session when=Preferences::from_context().presentation load=move || load_subtitle(session)/> }
 }
 
 /// The side panel that walks through a counterexample found by a search.
-pub fn lazy_counterexample(session: Session) -> Piece {
-    let state = SearchDialogState::provide();
+#[component]
+pub fn LazyCounterexample(session: Session, search: SearchDialogState) -> impl IntoView {
     if has_saved_result() {
-        spawn_local(async move { drop(restore_result(session, state).await) });
+        spawn_local(async move { drop(restore_result(session, search).await) });
     }
-    let load = move |session| -> ElementFuture { Box::pin(load_counterexample(session, state)) };
-    let is_open = move || state.counterexample.with(Option::is_some);
-    lazy(session, Box::new(is_open), Box::new(move || state.counterexample.set(None)), Box::new(load))
+    let when = Signal::derive(move || search.counterexample.with(Option::is_some));
+    let on_error = Callback::new(move |()| search.counterexample.set(None));
+    view! { <Lazy session when on_error load=move || load_counterexample(session, search)/> }
 }
 
 /// The panel that explains why something happened. It covers the sidebar.
-pub fn lazy_explanation(session: Session) -> Piece {
-    let overlay = Overlays::from_context().question;
-    let is_open = move || overlay.with(Option::is_some);
-    lazy(
-        session,
-        Box::new(is_open),
-        Box::new(move || overlay.set(None)),
-        Box::new(|session| Box::pin(load_explanation(session))),
-    )
+#[component]
+pub fn LazyExplanation(session: Session) -> impl IntoView {
+    let question = Overlays::from_context().question;
+    let when = Signal::derive(move || question.with(Option::is_some));
+    let on_error = Callback::new(move |()| question.set(None));
+    view! { <Lazy session when on_error load=move || load_explanation(session)/> }
 }

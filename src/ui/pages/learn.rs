@@ -17,7 +17,7 @@ use crate::ui::learn::mock_interview::MockInterviewPage;
 use crate::ui::learn::practice::PracticePage;
 use crate::ui::learn::real_systems::{SystemListPage, SystemPage};
 use crate::ui::learn::route::{self, LearnRoute};
-use crate::ui::learn::scenes::page::lazy_scenes_page;
+use crate::ui::learn::scenes::page::LazyScenesPage;
 use crate::ui::learn::shortcuts;
 use crate::ui::learn::stage_pane::StagePane;
 use crate::ui::learn::tab_title::update_tab_title;
@@ -25,9 +25,8 @@ use crate::ui::learn::teacher_notes::TeacherNotesPage;
 use crate::ui::learn::trainer::page::TrainerPage;
 use crate::ui::learn::trainer::storage;
 use crate::ui::learn::worksheet::WorksheetPage;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::panels::announcer::live_regions;
-use crate::ui::piece::{Piece, held};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::panels::announcer::LiveRegions;
 use crate::ui::routing::navigation::Alerts;
 use crate::ui::session::Session;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -36,7 +35,7 @@ use conclave_formats::url::LearnPage;
 use conclave_text::t;
 use leptos::prelude::*;
 
-part! { learn: pub fn load_page() -> Piece { held(view! { <LearnApp/> }.into_any()) } }
+chunk! { learn: pub fn load_page() -> ViewFn { ViewFn::from(LearnApp) } }
 
 #[component]
 fn LearnApp() -> impl IntoView {
@@ -99,7 +98,7 @@ fn LearnApp() -> impl IntoView {
         LearnPage::Incident(id) => view! { <IncidentPage id guide/> }.into_any(),
         LearnPage::Worksheet(id) => view! { <WorksheetPage id/> }.into_any(),
         location @ (LearnPage::SceneEditor | LearnPage::Scenes(_) | LearnPage::Handout(_)) => {
-            lazy_scenes_page(guide, route, location)
+            view! { <LazyScenesPage guide route page=location/> }.into_any()
         }
     };
     let is_lesson =
@@ -115,7 +114,7 @@ fn LearnApp() -> impl IntoView {
             <main class="learn-text" id="learn-text" tabindex="-1">{page}</main>
             <StagePane session guide locked=options.2 is_lesson/>
         </div>
-        {live_regions(session.announcer).map(Piece::view)}
+        <LiveRegions announcer=session.announcer/>
     }
     .into_any()
 }

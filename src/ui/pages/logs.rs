@@ -1,9 +1,10 @@
 //! The Logs page, which reconstructs an incident from a real cluster's logs.
 
 use crate::ui::app::preferences::Preferences;
-use crate::ui::controls::header::brand;
-use crate::ui::controls::nav::page_nav;
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::controls::header::Brand;
+use crate::ui::controls::nav::PageNav;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::{Loaded, load_error_page};
 use crate::ui::logs::embed;
 use crate::ui::logs::import::listen_for_drop_and_paste;
 use crate::ui::logs::playback::PlaybackControls;
@@ -12,25 +13,20 @@ use crate::ui::logs::stage::IncidentStage;
 use crate::ui::logs::start_screen::{ParseProgress, StartScreen};
 use crate::ui::logs::state::{LoadState, LogViewer};
 use crate::ui::logs::timeline::LeadershipTimeline;
-use crate::ui::piece::{Piece, held, html};
 use crate::ui::routing::browser_url;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local_scoped;
+use leptos::task::spawn_local;
 use std::sync::Arc;
 
-part! { logs: fn load_page() -> Piece { held(view! { <LogsPage/> }.into_any()) } }
+chunk! { logs: fn load_page() -> ViewFn { ViewFn::from(LogsPage) } }
 
-/// The Logs page, loaded on demand.
-pub fn lazy_logs_page() -> Piece {
-    let root = html("div", "held");
-    let container = root.clone();
-    spawn_local_scoped(async move {
-        let page = load_page().await.unwrap_or_else(|_| html("p", "empty").text(t!("notice-load-failed")));
-        let _ = container.put(page);
-    });
-    root
+#[component]
+pub fn LazyLogsPage() -> impl IntoView {
+    let page = RwSignal::new(None);
+    spawn_local(async move { page.set(Some(load_page().await.unwrap_or_else(load_error_page))) });
+    view! { <Loaded view=page/> }
 }
 
 #[component]
@@ -83,8 +79,8 @@ fn LogsPage() -> impl IntoView {
     view! {
         <div class="logs" class:framed=is_embedded>
             <header class="top">
-                {brand().view()}
-                {page_nav().view()}
+                <Brand/>
+                <PageNav/>
                 <span class="grow"></span>
                 <p class="logs-what">{input_summary}</p>
                 <button class="btn" data-act="OtherLogs" hidden=move || !has_run() on:click=move |_| viewer.clear()>{t!("logs-open-other")}</button>

@@ -6,5 +6,5 @@ pub mod lab;
 pub mod lazy_dialogs;
 pub mod learn;
 pub mod logs;
-pub mod mount_stage;
 pub mod play;
+pub mod session_stage;

@@ -2,161 +2,221 @@
 //!
 //! The stage renders first. The surrounding controls load in the background and replace their placeholders.
 
-use super::lazy_dialogs::{lazy_counterexample, lazy_dialogs, lazy_explanation, lazy_node_views, lazy_subtitle};
-use super::mount_stage::{StageMode, mount_stage};
-use crate::ui::app::glossary_tooltips::glossary_tooltips;
+use super::lazy_dialogs::{LazyCounterexample, LazyDialogs, LazyExplanation, LazyNodeViews, LazySubtitle};
+use super::session_stage::{SessionStage, StageMode};
+use crate::ui::app::glossary_tooltips::GlossaryTooltips;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
 use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
 use crate::ui::autosave::{self, early_actions};
-use crate::ui::controls::fast_forward::fast_forward;
-use crate::ui::controls::header::header;
-use crate::ui::controls::playback::playback_controls;
-use crate::ui::controls::setup_panel::setup_summary;
-use crate::ui::fact::Fact;
-use crate::ui::faults::network_toolbar::network_toolbar;
-use crate::ui::files::{alert_bar, drop_overlay};
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy, load_style};
-use crate::ui::panels::announcer::live_regions;
-use crate::ui::panels::headline::session_headline;
-use crate::ui::panels::sidebar::lazy_sidebar;
-use crate::ui::panels::toast::toast;
-use crate::ui::piece::{Piece, html};
+use crate::ui::controls::fast_forward::FastForwardIndicator;
+use crate::ui::controls::header::PageHeader;
+use crate::ui::controls::playback::PlaybackControls;
+use crate::ui::controls::setup_panel::SetupSummary;
+use crate::ui::faults::network_toolbar::NetworkToolbar;
+use crate::ui::faults::recovery_buttons::RecoveryButtons;
+use crate::ui::files::{AlertBar, DropOverlay};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_chunks::load_style;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::panels::announcer::LiveRegions;
+use crate::ui::panels::headline::SessionHeadline;
+use crate::ui::panels::sidebar::LazySidebar;
+use crate::ui::panels::toast::Toast;
+use crate::ui::reactive::SetIfChanged;
 use crate::ui::routing::browser_url;
 use crate::ui::routing::navigation::{self, Alerts};
+use crate::ui::search::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
-use crate::ui::timeline::{lane_count, scrubber, timeline};
+use crate::ui::timeline::{Scrubber, Timeline, lane_count};
 use conclave_text::headline::Severity;
 use conclave_text::t;
+use leptos::either::Either;
 use leptos::prelude::*;
 use leptos::task::spawn_local_scoped;
 use wasm_bindgen::prelude::*;
 
-/// Everything that the Play page needs besides its session.
-pub struct PlayOptions {
-    pub preferences: Preferences,
-    pub alerts: Alerts,
+#[component]
+pub fn PlayPage(
+    session: Session,
+    preferences: Preferences,
+    alerts: Alerts,
     /// URL parameters for autosave to preserve, such as `&theme=dark`.
-    pub appearance_query: String,
+    #[prop(optional)]
+    appearance_query: String,
     /// Disables the shortcuts that change the run.
-    pub locked: bool,
-    pub is_default_route: bool,
-}
-
-pub fn play_page(session: Session, options: PlayOptions) -> Vec<Piece> {
+    #[prop(optional)]
+    locked: bool,
+    #[prop(optional)] is_default_route: bool,
+) -> impl IntoView {
     let overlays = Overlays::new();
-    let preferences = options.preferences;
     provide_context(overlays);
     provide_context(preferences);
-    provide_context(options.alerts);
+    provide_context(alerts);
     let signals = StageSignals::new();
     signals.headline_min_width.set(0.0);
     let has_warning = move || session.headline.with(|headline| headline.severity > Severity::Normal);
-    // Placeholders for the elements that `load_controls` returns.
-    let placeholder = |tag, class| html(tag, class).with("data-coming", "");
-    let placeholders = [
-        placeholder("div", "complaints"),
-        placeholder("div", "setup"),
-        placeholder("div", "held"),
-        placeholder("div", "network"),
-        placeholder("aside", "rail"),
-        placeholder("div", "held"),
-        placeholder("section", "trans"),
-        placeholder("section", "scrub"),
-        placeholder("section", "time"),
-        placeholder("div", "held"),
-    ];
-    let [alert_slot, setup, stage_overlays, network, sidebar, side_panels, playback, seek_bar, lanes, dialogs] =
-        placeholders.clone();
-    let [cluster, store] = mount_stage(session, signals, StageMode::Draggable, "stage");
-    let stage = html("main", "stage-area")
-        .class_while("alarmed", has_warning)
-        .class_while("roomy", move || signals.layout.with(|layout| layout.config.has_margins()))
-        .put(setup)
-        .put(session_headline(session, signals))
-        .put(cluster.put(toast(session)))
-        .put(store)
-        .put(network)
-        .put(stage_overlays);
-    let page = html("div", "play")
-        .keep("style", move || format!("--lanes:{}", session.setup.with(lane_count)))
-        .class_while("projecting", move || preferences.presentation.get())
-        .class_while("with-lanes", move || overlays.panels.is_open(Panel::Messages))
-        .class_while("with-store", move || signals.layout.with(|layout| layout.store.is_some()))
-        .class_while("with-panels", move || overlays.panels.any_open())
-        .keep("data-tab", move || overlays.tab.get().id().into())
-        .put(header())
-        .put(stage)
-        .put(sidebar)
-        .put(side_panels)
-        .put(playback)
-        .put(seek_bar)
-        .put(lanes);
+    let controls = RwSignal::new(None::<Callback<Region, AnyView>>);
+    let region = move |region: Region| {
+        move || match controls.get() {
+            Some(controls) => Either::Left(untrack(|| controls.run(region))),
+            None => Either::Right(region.placeholder()),
+        }
+    };
     spawn_local_scoped(async move {
-        let elements = load_controls(session, signals, options).await;
+        let loaded = load_controls(session, signals, appearance_query, locked, is_default_route).await;
         load_style("controls").await;
-        match elements {
-            Ok(elements) => {
-                placeholders.iter().zip(&elements).for_each(|(placeholder, element)| placeholder.make_way_for(element))
-            }
+        match loaded {
+            Ok(loaded) => controls.set(Some(loaded)),
             Err(_) => session.show_notice(t!("notice-load-failed").into()),
         }
     });
     frame_loop::start(session, "stage");
-    [alert_slot, page, dialogs].into_iter().chain(live_regions(session.announcer)).collect()
-}
-
-part! { keeping:
-    /// Starts autosave. The returned element is empty.
-    fn start_autosave(session: Session, is_default_route: bool) -> Piece {
-        if is_default_route {
-            early_actions::restore(session);
-            autosave::start_on_interaction(session);
-        } else {
-            autosave::start(session);
-        }
-        html("div", "held")
+    view! {
+        {region(Region::Alerts)}
+        <div
+            class="play"
+            class:projecting=move || preferences.presentation.get()
+            class:with-lanes=move || overlays.panels.is_open(Panel::Messages)
+            class:with-store=move || signals.layout.with(|layout| layout.store.is_some())
+            class:with-panels=move || overlays.panels.any_open()
+            style=move || format!("--lanes:{}", session.setup.with(lane_count))
+            data-tab=move || overlays.tab.get().id()
+        >
+            <PageHeader/>
+            <main
+                class="stage-area"
+                class:alarmed=has_warning
+                class:roomy=move || signals.layout.with(|layout| layout.config.has_margins())
+            >
+                {region(Region::Setup)}
+                <SessionHeadline session signals/>
+                <SessionStage session signals mode=StageMode::Draggable overlay=region(Region::Recovery).into_any()>
+                    <Toast session/>
+                </SessionStage>
+                {region(Region::Network)}
+                {region(Region::StageOverlays)}
+            </main>
+            {region(Region::Sidebar)}
+            {region(Region::SidePanels)}
+            {region(Region::Playback)}
+            {region(Region::Scrubber)}
+            {region(Region::Timeline)}
+        </div>
+        {region(Region::Dialogs)}
+        <LiveRegions announcer=session.announcer/>
     }
 }
 
-part! { controls:
-    /// Builds the controls around the stage, in the order of their placeholders.
-    fn load_controls(session: Session, signals: StageSignals, options: PlayOptions) -> [Piece; 10] {
-        let overlays = Overlays::from_context();
-        keyboard_shortcuts::listen(session, overlays, options.preferences, options.locked);
+/// An area of the page whose contents are in the `controls` chunk.
+#[derive(Clone, Copy)]
+enum Region {
+    Alerts,
+    Setup,
+    Recovery,
+    Network,
+    StageOverlays,
+    Sidebar,
+    SidePanels,
+    Playback,
+    Scrubber,
+    Timeline,
+    Dialogs,
+}
+
+impl Region {
+    /// An empty element that reserves the region's space, so that the layout doesn't shift when the chunk arrives.
+    fn placeholder(self) -> AnyView {
+        let div = |class: &'static str| view! { <div class=class data-coming=""></div> }.into_any();
+        let section = |class: &'static str| view! { <section class=class data-coming=""></section> }.into_any();
+        match self {
+            Region::Alerts => div("complaints"),
+            Region::Setup => div("setup"),
+            Region::Network => div("network"),
+            Region::Sidebar => view! { <aside class="rail" data-coming=""></aside> }.into_any(),
+            Region::Playback => section("trans"),
+            Region::Scrubber => section("scrub"),
+            Region::Timeline => section("time"),
+            Region::Recovery | Region::StageOverlays | Region::SidePanels | Region::Dialogs => div("held"),
+        }
+    }
+}
+
+chunk! { keeping:
+    /// An empty view that starts autosave.
+    fn load_autosave(session: Session, is_default_route: bool) -> ViewFn {
+        ViewFn::from(move || {
+            if is_default_route {
+                early_actions::restore(session);
+                autosave::start_on_interaction(session);
+            } else {
+                autosave::start(session);
+            }
+        })
+    }
+}
+
+chunk! { controls:
+    /// Installs the page's event listeners, and returns the function that renders each region.
+    fn load_controls(
+        session: Session,
+        signals: StageSignals,
+        appearance_query: String,
+        locked: bool,
+        is_default_route: bool
+    ) -> Callback<Region, AnyView> {
+        keyboard_shortcuts::listen(session, Overlays::from_context(), Preferences::from_context(), locked);
         crash_screen::track_run(session);
-        navigation::listen(session, options.alerts, true);
-        if options.is_default_route && !browser_url::is_default_route() {
+        navigation::listen(session, Alerts::from_context(), true);
+        if is_default_route && !browser_url::is_default_route() {
             // The URL changed while this chunk was loading.
             let _ = window().location().reload();
         }
-        autosave::set_appearance_query(options.appearance_query);
+        autosave::set_appearance_query(appearance_query);
         // The untouched default run needs no autosave, so load it at the first sign of interaction.
-        let is_default_route = options.is_default_route;
-        let needs_autosave = Fact::new(!is_default_route || early_actions::save_on_unload(session));
-        let on_interaction = Closure::<dyn FnMut()>::new(move || needs_autosave.renew(true));
+        let needs_autosave = RwSignal::new(!is_default_route || early_actions::save_on_unload(session));
+        let on_interaction = Closure::<dyn FnMut()>::new(move || needs_autosave.set_if_changed(true));
         for event in ["pointerover", "keydown", "click"] {
             let _ = window().add_event_listener_with_callback(event, on_interaction.as_ref().unchecked_ref());
         }
         on_interaction.forget();
-        let should_load = move || needs_autosave.get();
-        let load_autosave = move |session| -> ElementFuture { Box::pin(start_autosave(session, is_default_route)) };
-        let autosave = lazy(session, Box::new(should_load), Box::new(|| ()), Box::new(load_autosave));
-        let group = |elements: Vec<Piece>| html("div", "held").put_all(elements);
-        [
-            alert_bar(),
-            setup_summary(session),
-            group(vec![lazy_subtitle(session), lazy_node_views(session)]),
-            network_toolbar(session, signals),
-            lazy_sidebar(session),
-            group(vec![lazy_explanation(session), lazy_counterexample(session), fast_forward(vec![session])]),
-            html("section", "trans").with("aria-label", t!("stage-controls-label")).put(playback_controls(session)),
-            scrubber(session),
-            timeline(session, t!("timeline-title"), false),
-            group(vec![lazy_dialogs(session), drop_overlay(session), autosave, glossary_tooltips(move || session.headline.track())]),
-        ]
+        RulesDialogState::provide();
+        let search = SearchDialogState::provide();
+        Callback::new(move |region| match region {
+            Region::Alerts => view! { <AlertBar/> }.into_any(),
+            Region::Setup => view! { <SetupSummary session/> }.into_any(),
+            Region::Recovery => view! { <RecoveryButtons session signals/> }.into_any(),
+            Region::Network => view! { <NetworkToolbar session signals/> }.into_any(),
+            Region::StageOverlays => view! {
+                <div class="held"><LazySubtitle session/><LazyNodeViews session/></div>
+            }
+            .into_any(),
+            Region::Sidebar => view! { <LazySidebar session/> }.into_any(),
+            Region::SidePanels => view! {
+                <div class="held">
+                    <LazyExplanation session/>
+                    <LazyCounterexample session search/>
+                    <FastForwardIndicator sessions=vec![session]/>
+                </div>
+            }
+            .into_any(),
+            Region::Playback => view! {
+                <section class="trans" aria-label=t!("stage-controls-label")><PlaybackControls session/></section>
+            }
+            .into_any(),
+            Region::Scrubber => view! { <Scrubber session/> }.into_any(),
+            Region::Timeline => view! { <Timeline session/> }.into_any(),
+            Region::Dialogs => view! {
+                <div class="held">
+                    <LazyDialogs session/>
+                    <DropOverlay session/>
+                    <Lazy session when=needs_autosave load=move || load_autosave(session, is_default_route)/>
+                    <GlossaryTooltips track_text=move || session.headline.track()/>
+                </div>
+            }
+            .into_any(),
+        })
     }
 }

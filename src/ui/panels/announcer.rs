@@ -1,7 +1,5 @@
 //! Screen reader announcements through ARIA live regions. Updates are queued, and alerts interrupt.
 
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, html, keep};
 use conclave_engine::playback::milestones::{Milestone, MilestoneKind};
 use conclave_text::lookup::Words;
 use conclave_text::screen_reader::{merge_announcements, to_speech};
@@ -13,12 +11,12 @@ use leptos::prelude::*;
 const MIN_ANNOUNCEMENT_MS: u32 = 1_500;
 const MS_PER_CHAR: u32 = 60;
 /// Number of announcements kept in the DOM, because a screen reader may lag behind.
-const MAX_RETAINED: u32 = 4;
+const MAX_RETAINED: usize = 4;
 
 #[derive(Clone, Copy)]
 pub struct Announcer {
-    polite: Fact<String>,
-    assertive: Fact<String>,
+    polite: RwSignal<String>,
+    assertive: RwSignal<String>,
     queue: StoredValue<Vec<String>, LocalStorage>,
     /// Pending while the previous announcement is being read.
     timer: StoredValue<Option<Timeout>, LocalStorage>,
@@ -28,8 +26,8 @@ impl Announcer {
     #[allow(clippy::new_without_default)]
     pub fn new() -> Announcer {
         Announcer {
-            polite: Fact::new(String::new()),
-            assertive: Fact::new(String::new()),
+            polite: RwSignal::new(String::new()),
+            assertive: RwSignal::new(String::new()),
             queue: StoredValue::new_local(Vec::new()),
             timer: StoredValue::new_local(None),
         }
@@ -75,24 +73,27 @@ impl Announcer {
 }
 
 /// The polite and assertive live regions. They stay mounted even when empty.
-pub fn live_regions(announcer: Announcer) -> [Piece; 2] {
-    let region = |id, role, text: Fact<String>| {
-        let region = html("div", "sr").with("role", role).with("aria-atomic", "false").with("id", id);
-        let container = region.clone();
-        keep(move || {
-            let text = text.get();
-            if text.is_empty() {
-                return;
-            }
-            let lines = container.element();
-            if lines.child_element_count() == MAX_RETAINED
-                && let Some(first) = lines.first_element_child()
-            {
-                first.remove();
-            }
-            container.clone().put(html("p", "").text(&text));
-        });
-        region
+#[component]
+pub fn LiveRegions(announcer: Announcer) -> impl IntoView {
+    view! {
+        <LiveRegion id="spoken" role="status" latest=announcer.polite/>
+        <LiveRegion id="alarms" role="alert" latest=announcer.assertive/>
+    }
+}
+
+/// Appends a paragraph each time `latest` is set. Screen readers announce only the new paragraph.
+#[component]
+fn LiveRegion(id: &'static str, role: &'static str, latest: RwSignal<String>) -> impl IntoView {
+    let count = StoredValue::new(0_usize);
+    let retained = move || {
+        let total = count.get_value() + usize::from(!latest.with(String::is_empty));
+        count.set_value(total);
+        total.saturating_sub(MAX_RETAINED)..total
     };
-    [region("spoken", "status", announcer.polite), region("alarms", "alert", announcer.assertive)]
+    let paragraph = move |_| view! { <p>{latest.get_untracked()}</p> }.into_any();
+    view! {
+        <div class="sr" role=role aria-atomic="false" id=id>
+            <For each=retained key=|number| *number children=paragraph/>
+        </div>
+    }
 }

@@ -1,56 +1,81 @@
 //! The headline: a run's state in one sentence, with a one-line explanation. Used for simulations and for imported
 //! logs.
 
-use super::hint::lazy_hint;
-use super::why_buttons::why_headline_button;
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, html};
+use super::hint::LazyHint;
+use super::why_buttons::WhyHeadlineButton;
 use crate::ui::session::Session;
 use crate::ui::stage::{StageSignals, position_style};
-use crate::ui::widgets::icon::{Glyph, icon};
+use crate::ui::widgets::icon::{Glyph, Icon};
+use conclave_render::stage::labels::escape_xml;
 use conclave_render::stage::layout::Layout;
 use conclave_text::headline::{Headline, Severity};
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// The headline's container, placed on the stage if it fits and above the stage otherwise.
-pub fn headline_container(layout: Fact<Layout>) -> Piece {
+#[component]
+pub fn HeadlineBox(
+    layout: RwSignal<Layout>,
+    #[prop(default = "headline")] class: &'static str,
+    /// The headline whose severity goes in `data-gravity`.
+    #[prop(optional)]
+    headline: Option<RwSignal<Headline>>,
+    #[prop(optional)] aria_hidden: bool,
+    children: Children,
+) -> impl IntoView {
     let rect = move || layout.with(|layout| layout.headline);
-    html("div", "headline")
-        .class_while("above", move || rect().is_none())
-        .keep("style", move || rect().map_or_else(String::new, |rect| position_style(rect) + ";max-width:none"))
+    let style = move || position_style(rect()) + if rect().is_some() { ";max-width:none" } else { "" };
+    let severity = move || Some(headline?.with(|headline| format!("{:?}", headline.severity)));
+    view! {
+        <div
+            class=class
+            class:above=move || rect().is_none()
+            style=style
+            data-gravity=severity
+            aria-hidden=aria_hidden.then_some("true")
+        >
+            {children()}
+        </div>
+    }
 }
 
-pub fn session_headline(session: Session, signals: StageSignals) -> Piece {
-    headline_view(session.headline, signals.layout, why_headline_button()).put(lazy_hint(session, signals))
+#[component]
+pub fn SessionHeadline(session: Session, signals: StageSignals) -> impl IntoView {
+    view! {
+        <HeadlineView headline=session.headline layout=signals.layout why_button=WhyHeadlineButton().into_any()>
+            <LazyHint session signals/>
+        </HeadlineView>
+    }
 }
 
 /// Renders `headline`, with `why_button` after the explanation.
-pub fn headline_view(headline: Fact<Headline>, layout: Fact<Layout>, why_button: Piece) -> Piece {
+#[component]
+pub fn HeadlineView(
+    headline: RwSignal<Headline>,
+    layout: RwSignal<Layout>,
+    why_button: AnyView,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
     let severity = move || headline.with(|headline| headline.severity);
-    let badge = move || {
-        let text = match severity() {
-            Severity::Normal => "",
-            Severity::SplitBrain => t!("panel-badge-split-brain"),
-            Severity::Corruption => t!("panel-badge-corruption"),
-            Severity::Violation => t!("panel-badge-violation"),
-        };
-        text.into()
+    let badge = move || match severity() {
+        Severity::Normal => "",
+        Severity::SplitBrain => t!("panel-badge-split-brain"),
+        Severity::Corruption => t!("panel-badge-corruption"),
+        Severity::Violation => t!("panel-badge-violation"),
     };
-    let title = move || headline.with(|headline| headline.title.clone());
-    let explanation = move || headline.with(|headline| headline.details.clone());
-    headline_container(layout)
-        .keep("data-gravity", move || format!("{:?}", severity()))
-        .put(
-            html("p", "bang")
-                .only_while("hidden", move || severity() == Severity::Normal)
-                .put(icon(Glyph::Alarm))
-                .put(html("span", "").says(badge)),
-        )
-        .put(html("h1", "").says(title))
-        .put(
-            html("p", "headline-why")
-                .put(html("span", "").with("data-words", "").says(explanation))
-                .text(" ")
-                .put(why_button),
-        )
+    view! {
+        <HeadlineBox layout headline>
+            <p class="bang" hidden=move || severity() == Severity::Normal>
+                <Icon glyph=Glyph::Alarm/>
+                <span>{badge}</span>
+            </p>
+            <h1>{move || headline.with(|headline| headline.title.clone())}</h1>
+            <p class="headline-why">
+                <span data-words="" inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
+                " "
+                {why_button}
+            </p>
+            {children.map(|children| children())}
+        </HeadlineBox>
+    }
 }

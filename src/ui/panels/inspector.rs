@@ -1,18 +1,16 @@
 //! The inspector: the state of the selected node, link or message, and the actions available for it.
 
-use super::why_buttons::{why_event_button, why_leader_button};
+use super::why_buttons::{WhyEventButton, WhyLeaderButton};
 use crate::ui::app::overlays::Overlays;
-use crate::ui::faults::action_bar::{ButtonTarget, LabelStyle, action_button, undo_redo_buttons};
+use crate::ui::faults::action_bar::{ActionButton, ButtonTarget, LabelStyle, UndoRedoButtons};
 use crate::ui::faults::link_actions::{LinkAction, describe_link};
-use crate::ui::faults::message_actions::{find_message, message_buttons};
+use crate::ui::faults::message_actions::{MessageButtons, find_message};
 use crate::ui::faults::node_actions::ButtonAction;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
-use crate::ui::piece::{Piece, html};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::button::icon_button;
-use crate::ui::widgets::icon::Glyph;
+use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::roving_focus::move_roving_focus;
 use crate::ui::widgets::term_color::term_class;
 use conclave_engine::sim::checks::leadership_metrics::Status;
@@ -30,129 +28,156 @@ use conclave_text::lookup::{Words, sentence_case};
 use conclave_text::messages::panels;
 use conclave_text::t;
 use leptos::prelude::*;
-use web_sys::KeyboardEvent;
 
 /// One row of details: its name, its value, and whether it survives a crash.
 type DetailRow = (String, String, bool);
 
-pub fn inspector(session: Session) -> Piece {
-    let content = move || match session.selected.get() {
-        None => empty_state(session),
+#[component]
+pub fn Inspector(session: Session) -> impl IntoView {
+    move || match session.selected.get() {
+        None => view! { <EmptyState session/> }.into_any(),
         Some(selection) => {
-            let make_card = move |session| -> ElementFuture { Box::pin(selection_card(session, selection)) };
-            vec![lazy(session, Box::new(|| true), Box::new(|| ()), Box::new(make_card))]
+            view! { <div class="held"><Lazy session load=move || load_card(session, selection)/></div> }.into_any()
         }
-    };
-    html("section", "panel selected")
-        .with("data-panel", "node")
-        .with("aria-label", t!("panel-selection"))
-        .holds(content)
+    }
 }
 
-part! { cards:
-    fn selection_card(session: Session, selection: Selection) -> Piece {
-        html("div", "held").put_all(match selection {
-            Selection::Process(process) => node_card(session, process),
-            Selection::Link(a, b) => link_card(session, a, b),
-            Selection::Message(name) => message_card(session, name),
+chunk! { cards:
+    fn load_card(session: Session, selection: Selection) -> ViewFn {
+        ViewFn::from(move || match selection {
+            Selection::Process(process) => view! { <NodeCard session process/> }.into_any(),
+            Selection::Link(a, b) => view! { <LinkCard session a b/> }.into_any(),
+            Selection::Message(id) => view! { <MessageCard session id/> }.into_any(),
         })
     }
 }
 
-fn card_header(title: &str) -> Piece {
-    html("header", "").put(html("h2", "").text(title))
-}
-
-fn deselect_button(session: Session) -> Piece {
-    html("button", "linkish push").text(t!("panel-deselect")).on_click(move || session.select(None))
+#[component]
+fn DeselectButton(session: Session) -> impl IntoView {
+    view! { <button class="linkish push" on:click=move |_| session.select(None)>{t!("panel-deselect")}</button> }
 }
 
 /// Shown when nothing is selected: the scenario's description, if any, and a node picker.
-fn empty_state(session: Session) -> Vec<Piece> {
-    let (title, description) =
-        session.setup.with(|setup| (setup.scenario.title.clone(), setup.scenario.description.clone()));
-    let intro = match title.is_empty() {
-        true => [card_header(t!("panel-nothing-selected")), html("p", "hint").text(t!("panel-select-hint"))],
-        false => [card_header(&title), html("p", "about").text(&description)],
+#[component]
+fn EmptyState(session: Session) -> impl IntoView {
+    let intro = move || {
+        let (title, class, text) = session.setup.with(|setup| match setup.scenario.title.is_empty() {
+            true => (t!("panel-nothing-selected").to_owned(), "hint", t!("panel-select-hint").to_owned()),
+            false => (setup.scenario.title.clone(), "about", setup.scenario.description.clone()),
+        });
+        view! {
+            <header><h2>{title}</h2></header>
+            <p class=class>{text}</p>
+        }
     };
-    intro.into_iter().chain([node_picker(session), leader_actions(session)]).collect()
+    view! {
+        {intro}
+        <NodePicker session/>
+        <LeaderActions session/>
+    }
 }
 
 /// Action buttons for narrow screens, which have no space for the toolbar.
-fn leader_actions(session: Session) -> Piece {
+#[component]
+fn LeaderActions(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    let make_button =
-        |make_button| action_button(session, make_button, ButtonTarget::SelectedOrLeader, LabelStyle::Full);
-    html("div", "acts narrow-acts")
-        .with("role", "group")
-        .with("aria-label", t!("panel-leader-actions"))
-        .put_all(
-            [ButtonAction::CrashOrRestart, ButtonAction::PauseOrResume, ButtonAction::Heal, ButtonAction::Write]
-                .map(make_button),
-        )
-        .put(html("button", "btn").text(t!("faults-partition")).on_click(move || overlays.partition.set(true)))
-        .put_all(undo_redo_buttons(session))
+    view! {
+        <div class="acts narrow-acts" role="group" aria-label=t!("panel-leader-actions")>
+            <ActionButton session action=ButtonAction::CrashOrRestart/>
+            <ActionButton session action=ButtonAction::PauseOrResume/>
+            <ActionButton session action=ButtonAction::Heal/>
+            <ActionButton session action=ButtonAction::Write/>
+            <button class="btn" on:click=move |_| overlays.partition.set(true)>{t!("faults-partition")}</button>
+            <UndoRedoButtons session/>
+        </div>
+    }
 }
 
 /// A row of buttons that each select a node.
-fn node_picker(session: Session) -> Piece {
-    let nodes = move || {
-        session.generation.track();
-        session.with_sim(|sim| sim.kernel().topology.nodes().collect::<Vec<ProcessId>>())
-    };
+#[component]
+fn NodePicker(session: Session) -> impl IntoView {
     let button = move |(index, process): (usize, ProcessId)| {
-        html("button", "btn")
-            .with("data-pick", &process.to_string())
-            .with("tabindex", if index == 0 { "0" } else { "-1" })
-            .text(&process.to_string())
-            .on_click(move || session.select(Some(Selection::Process(process))))
+        view! {
+            <button
+                class="btn"
+                data-pick=process.to_string()
+                tabindex=if index == 0 { "0" } else { "-1" }
+                on:click=move |_| session.select(Some(Selection::Process(process)))
+            >
+                {process.to_string()}
+            </button>
+        }
     };
-    html("div", "acts picker")
-        .with("role", "group")
-        .with("aria-label", t!("panel-select-node"))
-        .on("keydown", |event: KeyboardEvent| move_roving_focus(&event, "button", false))
-        .holds(move || nodes().into_iter().enumerate().map(button).collect())
+    let buttons = move || {
+        session.generation.track();
+        session.with_sim(|sim| sim.kernel().topology).nodes().enumerate().map(button).collect_view()
+    };
+    view! {
+        <div
+            class="acts picker"
+            role="group"
+            aria-label=t!("panel-select-node")
+            on:keydown=|event| move_roving_focus(&event, "button", false)
+        >
+            {buttons}
+        </div>
+    }
 }
 
-fn detail_list(details: impl Fn() -> Vec<DetailRow> + Send + Sync + 'static) -> Piece {
-    let details = Memo::new(move |_| details());
+#[component]
+fn DetailList(details: Memo<Vec<DetailRow>>) -> impl IntoView {
     let row = move |index: usize| {
         let text_of = move |get: fn(&DetailRow) -> &String| {
             move || details.with(|details| details.get(index).map(get).cloned().unwrap_or_default())
         };
         let is_durable = move || details.with(|details| details.get(index).is_some_and(|(.., durable)| *durable));
-        let disk = html("span", "disk").text(t!("panel-on-disk")).only_while("hidden", move || !is_durable());
-        html("div", "kv-row")
-            .put(html("dt", "").says(text_of(|(name, ..)| name)))
-            .put(html("dd", "").put(html("span", "").says(text_of(|(_, value, _)| value))).put(disk))
+        view! {
+            <div class="kv-row">
+                <dt>{text_of(|(name, ..)| name)}</dt>
+                <dd>
+                    <span>{text_of(|(_, value, _)| value)}</span>
+                    <span class="disk" hidden=move || !is_durable()>{t!("panel-on-disk")}</span>
+                </dd>
+            </div>
+        }
+        .into_any()
     };
-    html("dl", "kv")
-        .with("tabindex", "0")
-        .with("aria-label", t!("panel-details"))
-        .rows(move || details.with(Vec::len), row)
+    view! {
+        <dl class="kv" tabindex="0" aria-label=t!("panel-details")>
+            <For each=move || 0..details.with(Vec::len) key=|index| *index children=row/>
+        </dl>
+    }
 }
 
-fn node_card(session: Session, process: ProcessId) -> Vec<Piece> {
+#[component]
+fn NodeCard(session: Session, process: ProcessId) -> impl IntoView {
     let overlays = Overlays::from_context();
     let badge = move || session.with_sim_tracked(|sim| status_badge(&session.words(), sim, process));
-    let chip = html("span", "chip").keep("class", move || format!("chip {}", badge().0)).says(move || badge().1);
-    let open_menu = move || overlays.open_context_menu(Selection::Process(process));
-    let make_button =
-        |make_button| action_button(session, make_button, ButtonTarget::Process(process), LabelStyle::Verb);
-    let actions = html("div", "acts")
-        .put_all(
-            [ButtonAction::CrashOrRestart, ButtonAction::PauseOrResume, ButtonAction::IsolateOrRejoin].map(make_button),
-        )
-        .put(
-            icon_button("btn icon", "More", &t!("panel-more-actions", node = process), Glyph::More, open_menu)
-                .with("title", t!("controls-more")),
-        );
-    let details = move || session.with_sim_tracked(|sim| node_details(&session.words(), sim, process));
-    let header = card_header(&process.to_string())
-        .put(chip)
-        .put_all(why_leader_button(session, process))
-        .put(deselect_button(session));
-    vec![header, actions, detail_list(details)]
+    let details = Memo::new(move |_| session.with_sim_tracked(|sim| node_details(&session.words(), sim, process)));
+    let target = ButtonTarget::Process(process);
+    view! {
+        <header>
+            <h2>{process.to_string()}</h2>
+            <span class=move || format!("chip {}", badge().0)>{move || badge().1}</span>
+            {process.is_node().then(|| view! { <WhyLeaderButton session process/> })}
+            <DeselectButton session/>
+        </header>
+        <div class="acts">
+            <ActionButton session action=ButtonAction::CrashOrRestart target label_style=LabelStyle::Verb/>
+            <ActionButton session action=ButtonAction::PauseOrResume target label_style=LabelStyle::Verb/>
+            <ActionButton session action=ButtonAction::IsolateOrRejoin target label_style=LabelStyle::Verb/>
+            <button
+                class="btn icon"
+                data-act="More"
+                aria-label=t!("panel-more-actions", node = process)
+                title=t!("controls-more")
+                on:click=move |_| overlays.open_context_menu(Selection::Process(process))
+            >
+                <Icon glyph=Glyph::More/>
+            </button>
+        </div>
+        <DetailList details/>
+    }
 }
 
 fn status_badge(words: &Words, sim: &dyn Simulation, process: ProcessId) -> (&'static str, String) {
@@ -201,25 +226,31 @@ fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<
     details
 }
 
-fn link_card(session: Session, a: ProcessId, b: ProcessId) -> Vec<Piece> {
+#[component]
+fn LinkCard(session: Session, a: ProcessId, b: ProcessId) -> impl IntoView {
     let state = move || session.with_sim_tracked(|sim| describe_link(sim, a, b));
     let button = |action: LinkAction| {
-        let on_click = move || action.faults(a, b).into_iter().for_each(|fault| session.apply_action(fault));
+        let on_click = move |_| action.faults(a, b).into_iter().for_each(|fault| session.apply_action(fault));
         let label = action.label(a, b);
-        html("button", "btn").with("data-link-act", &format!("{action:?}")).text(&label).on_click(on_click)
+        view! { <button class="btn" data-link-act=format!("{action:?}") on:click=on_click>{label}</button> }
     };
-    let header = card_header(&format!("{a} \u{2013} {b}"))
-        .put(html("span", "chip rn").says(state))
-        .put(deselect_button(session));
-    vec![header, html("div", "acts").put_all(LinkAction::ALL.map(button))]
+    view! {
+        <header>
+            <h2>{format!("{a} \u{2013} {b}")}</h2>
+            <span class="chip rn">{state}</span>
+            <DeselectButton session/>
+        </header>
+        <div class="acts">{LinkAction::ALL.map(button).collect_view()}</div>
+    }
 }
 
-fn message_card(session: Session, name: MessageId) -> Vec<Piece> {
-    let flight = move || session.with_sim_tracked(|sim| find_message(sim, name));
-    let details = move || {
+#[component]
+fn MessageCard(session: Session, id: MessageId) -> impl IntoView {
+    let flight = move || session.with_sim_tracked(|sim| find_message(sim, id));
+    let details = Memo::new(move |_| {
         let flight = flight();
         session.with_sim(|sim| flight.map_or_else(Vec::new, |flight| message_details(&session.words(), sim, &flight)))
-    };
+    });
     let kind = move || {
         let kind = flight().and_then(|flight| session.with_sim(|sim| message_kind(sim, flight.message.kind)));
         kind.map_or_else(
@@ -229,12 +260,16 @@ fn message_card(session: Session, name: MessageId) -> Vec<Piece> {
     };
     let is_over = move || flight().is_none_or(|flight| matches!(flight.state, FlightState::Lost(_)));
     let sent_event = move || flight().map(|flight| flight.sent_event);
-    let header = html("header", "")
-        .put(html("h2", "").says(kind))
-        .put(html("span", "chip rn").text(&t!("panel-message-route", from = name.from, to = name.to)))
-        .put(why_event_button(sent_event).with("aria-label", t!("panel-why-sent")))
-        .put(deselect_button(session));
-    vec![header, message_buttons(session, name).only_while("hidden", is_over), detail_list(details)]
+    view! {
+        <header>
+            <h2>{kind}</h2>
+            <span class="chip rn">{t!("panel-message-route", from = id.from, to = id.to)}</span>
+            <WhyEventButton event=Signal::derive(sent_event) label=t!("panel-why-sent")/>
+            <DeselectButton session/>
+        </header>
+        <MessageButtons session id hidden=Signal::derive(is_over)/>
+        <DetailList details/>
+    }
 }
 
 fn message_details(words: &Words, sim: &dyn Simulation, flight: &Flight) -> Vec<DetailRow> {

@@ -77,7 +77,7 @@ fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
         let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
             t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
         });
-        let joint_tally = notes::installed().and_then(|extras| (extras.joint_tally)(&inspection));
+        let joint_tally = notes::joint_tally(&inspection);
         let tally_text = joint_tally
             .unwrap_or_else(|| inspection.quorum.map_or_else(String::new, |tally| format_tally(words, &tally)));
         let disk = inspection.rows.iter().filter(|row| row.durable);

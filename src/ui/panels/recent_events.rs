@@ -1,11 +1,9 @@
 //! The recent events panel: the last few non-routine events and the rule behind the newest one.
 
-use super::why_buttons::why_event_button;
+use super::why_buttons::WhyEventButton;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::widgets::button::link_button;
-use crate::ui::widgets::rule_link::rule_link;
+use crate::ui::widgets::rule_link::RuleLink;
 use conclave_text::event_text::{EventLine, describe_event};
 use conclave_text::formatting::format_instant;
 use conclave_text::messages::panels;
@@ -17,7 +15,8 @@ const MAX_LINES: usize = 4;
 /// Number of events to scan for non-routine ones.
 const MAX_SCANNED_EVENTS: usize = 400;
 
-pub fn recent_events_panel(session: Session) -> Piece {
+#[component]
+pub fn RecentEventsPanel(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
     let lines = Memo::new(move |_| recent_event_lines(session, MAX_LINES));
     let newest = move || lines.with(|lines| lines.last().map(|line| line.event));
@@ -41,43 +40,43 @@ pub fn recent_events_panel(session: Session) -> Piece {
         let text_of = move |get: fn(&EventLine) -> String| {
             move || lines.with(|lines| lines.get(index).map(get).unwrap_or_default())
         };
-        let on_click = move || {
+        let on_click = move |_| {
             if let Some(event) = lines.with_untracked(|lines| Some(lines.get(index)?.event)) {
                 session.go_to_event(event);
             }
         };
-        let button = html("button", "ev")
-            .class_while("now", move || lines.with(|lines| lines.len() == index + 1))
-            .keep("title", text_of(|line| line.text.clone()))
-            .put(html("span", "ev-at").says(text_of(|line| format_instant(line.at))))
-            .put(html("span", "ev-text").says(text_of(|line| line.text.clone())))
-            .on_click(on_click);
-        html("li", "").put(button)
+        let text = text_of(|line| line.text.clone());
+        let is_newest = move || lines.with(Vec::len) == index + 1;
+        view! {
+            <li>
+                <button class="ev" class:now=is_newest title=text on:click=on_click>
+                    <span class="ev-at">{text_of(|line| format_instant(line.at))}</span>
+                    <span class="ev-text">{text}</span>
+                </button>
+            </li>
+        }
+        .into_any()
     };
-    let header = html("header", "")
-        .put(html("h2", "").with("id", "events-title").text(t!("menu-events")))
-        .put(
-            html("span", "aside").says(move || panels::event_number(session.with_sim_tracked(|sim| sim.event_count()))),
-        )
-        .put(why_event_button(newest).keep("aria-label", why_label))
-        .put(
-            link_button("Log", t!("panel-event-log"), move || overlays.event_log.set(true))
-                .with("aria-keyshortcuts", "E"),
-        );
-    let rule_view = html("div", "why")
-        .only_while("hidden", move || rule().is_none())
-        .put(html("p", "").says(move || rule().map_or("", |rule| rule.text).into()))
-        .put(rule_link(rule));
-    html("section", "panel events")
-        .with("data-panel", "events")
-        .with("aria-labelledby", "events-title")
-        .put(header)
-        .put(
-            html("ol", "ev-list")
-                .put(html("li", "hint").only_while("hidden", move || hint().is_empty()).says(hint))
-                .rows(move || lines.with(Vec::len), row),
-        )
-        .put(html("div", "why-room").put(rule_view))
+    view! {
+        <header>
+            <h2 id="events-title">{t!("menu-events")}</h2>
+            <span class="aside">{move || panels::event_number(session.with_sim_tracked(|sim| sim.event_count()))}</span>
+            <WhyEventButton event=Signal::derive(newest) label=Signal::derive(why_label)/>
+            <button class="linkish" data-act="Log" aria-keyshortcuts="E" on:click=move |_| overlays.event_log.set(true)>
+                {t!("panel-event-log")}
+            </button>
+        </header>
+        <ol class="ev-list">
+            <li class="hint" hidden=move || hint().is_empty()>{hint}</li>
+            <For each=move || 0..lines.with(Vec::len) key=|index| *index children=row/>
+        </ol>
+        <div class="why-room">
+            <div class="why" hidden=move || rule().is_none()>
+                <p>{move || rule().map_or("", |rule| rule.text)}</p>
+                <RuleLink rule=Signal::derive(rule)/>
+            </div>
+        </div>
+    }
 }
 
 /// The last `count` non-routine events, oldest first.

@@ -3,10 +3,8 @@
 
 use super::event_source::EventSource;
 use super::simulated_run::SimulatedRun;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::widgets::button::button;
-use crate::ui::widgets::icon::{Glyph, dynamic_icon};
+use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::checks::invariants::{InvariantStatus, Verdict, Violation};
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::insertion_sort::insertion_sort_by_key;
@@ -32,7 +30,8 @@ pub struct PropertyRow {
     pub index: usize,
 }
 
-pub fn session_safety_panel(session: Session) -> Piece {
+#[component]
+pub fn SessionSafetyProperties(session: Session) -> impl IntoView {
     let rows = Memo::new(move |_| {
         let words = session.words();
         let mut rows: Vec<PropertyRow> = session.with_sim_tracked(|sim| {
@@ -45,16 +44,18 @@ pub fn session_safety_panel(session: Session) -> Piece {
         insertion_sort_by_key(&mut rows, |row| row.sort_key);
         rows
     });
-    let assumptions = move || session.words().find("algorithm.assumes").unwrap_or_default().into();
-    safety_panel(SimulatedRun::new(session), rows, assumptions)
+    let assumptions = session.words().find("algorithm.assumes").unwrap_or_default();
+    view! { <SafetyProperties run=SimulatedRun::new(session) rows assumptions/> }
 }
 
-/// Renders the panel for any event source. `assumptions` describes the fault model that the guarantees depend on.
-pub fn safety_panel<A: EventSource>(
+/// The panel's contents, for any event source.
+#[component]
+pub fn SafetyProperties<A: EventSource>(
     run: A,
     rows: Memo<Vec<PropertyRow>>,
-    assumptions: impl Fn() -> String + 'static,
-) -> Piece {
+    /// The fault model that the guarantees depend on.
+    assumptions: &'static str,
+) -> impl IntoView {
     let summary = move || {
         rows.with(|rows| {
             let count = |class: &str| rows.iter().filter(|row| row.class == class).count();
@@ -64,54 +65,57 @@ pub fn safety_panel<A: EventSource>(
             }
         })
     };
-    let header = html("header", "")
-        .put(html("h2", "").with("id", "promises-title").text(t!("menu-safety-properties")))
-        .put(html("span", "aside").says(summary));
-    html("section", "panel promises")
-        .with("data-panel", "promises")
-        .with("aria-labelledby", "promises-title")
-        .put(header)
-        .put(html("p", "assumes").says(assumptions))
-        .put(property_list(run, rows))
+    let item = move |index| view! { <PropertyItem run rows index/> };
+    view! {
+        <header>
+            <h2 id="promises-title">{t!("menu-safety-properties")}</h2>
+            <span class="aside">{summary}</span>
+        </header>
+        <p class="assumes">{assumptions}</p>
+        <ul class="prom" tabindex="0" aria-labelledby="promises-title">
+            <For each=move || 0..rows.with(Vec::len) key=|index| *index children=item/>
+        </ul>
+    }
 }
 
-/// The list of properties. Each name opens an explanation, and each violation links to its event.
-fn property_list<A: EventSource>(run: A, rows: Memo<Vec<PropertyRow>>) -> Piece {
-    let item = move |index: usize| {
-        let text_of = move |get: fn(&PropertyRow) -> String| {
-            move || rows.with(|rows| rows.get(index).map(get).unwrap_or_default())
-        };
-        let event = move || rows.with(|rows| rows.get(index)?.event.clone());
-        let on_click = move || {
-            if let Some((event, _)) = event() {
-                run.go_to_event(event);
-            }
-        };
-        let detail = text_of(|row| row.detail.clone().unwrap_or_default());
-        let (name_text, invariant_index) =
-            (text_of(|row| row.name.clone()), move || rows.with(|rows| rows[index].index));
-        let why_button =
-            button("prom-why", "WhyPromise", move || run.set_question(Some(Question::Invariant(invariant_index()))))
-                .keep("aria-label", move || t!("panel-why-label", subject = name_text()))
-                .with("title", t!("panel-why"))
-                .says(name_text);
-        let name = html("span", "prom-name")
-            .put(why_button)
-            .put(html("span", "prom-more").only_while("hidden", move || detail().is_empty()).says(detail));
-        let time_link = html("button", "linkish")
-            .only_while("hidden", move || event().is_none())
-            .says(move || event().map_or_else(String::new, |(_, at)| at))
-            .on_click(on_click);
-        html("li", "")
-            .keep("class", text_of(|row| row.class.into()))
-            .put(dynamic_icon(move || rows.with(|rows| rows.get(index).map_or(Glyph::Check, |row| row.icon))))
-            .put(name)
-            .put(html("span", "n").put(html("span", "").says(text_of(|row| row.status.clone()))).put(time_link))
+/// The property in row `index`. Its name opens an explanation, and a violation links to its event.
+#[component]
+fn PropertyItem<A: EventSource>(run: A, rows: Memo<Vec<PropertyRow>>, index: usize) -> impl IntoView {
+    let text_of =
+        move |get: fn(&PropertyRow) -> String| move || rows.with(|rows| rows.get(index).map(get).unwrap_or_default());
+    let name = text_of(|row| row.name.clone());
+    let detail = text_of(|row| row.detail.clone().unwrap_or_default());
+    let glyph = Signal::derive(move || rows.with(|rows| rows.get(index).map_or(Glyph::Check, |row| row.icon)));
+    let event = move || rows.with(|rows| rows.get(index)?.event.clone());
+    let explain = move |_| run.set_question(Some(Question::Invariant(rows.with(|rows| rows[index].index))));
+    let go_to_event = move |_| {
+        if let Some((event, _)) = event() {
+            run.go_to_event(event);
+        }
     };
-    html("ul", "prom")
-        .with("tabindex", "0")
-        .with("aria-labelledby", "promises-title")
-        .rows(move || rows.with(Vec::len), item)
+    view! {
+        <li class=text_of(|row| row.class.into())>
+            <Icon glyph/>
+            <span class="prom-name">
+                <button
+                    class="prom-why"
+                    data-act="WhyPromise"
+                    aria-label=move || t!("panel-why-label", subject = name())
+                    title=t!("panel-why")
+                    on:click=explain
+                >
+                    {name}
+                </button>
+                <span class="prom-more" hidden=move || detail().is_empty()>{detail}</span>
+            </span>
+            <span class="n">
+                <span>{text_of(|row| row.status.clone())}</span>
+                <button class="linkish" hidden=move || event().is_none() on:click=go_to_event>
+                    {move || event().map(|(_, time)| time)}
+                </button>
+            </span>
+        </li>
+    }
 }
 
 fn property_row(words: &Words, invariant: &InvariantStatus) -> PropertyRow {

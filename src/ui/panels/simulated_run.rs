@@ -2,6 +2,7 @@
 
 use super::event_source::{EventFilter, EventPage, EventSource};
 use crate::ui::app::overlays::Overlays;
+use crate::ui::reactive::SetIfChanged;
 use crate::ui::session::Session;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::time::Micros;
@@ -81,7 +82,7 @@ impl EventSource for SimulatedRun {
     }
 
     fn set_question(self, question: Option<Question>) {
-        self.overlays.event_log.renew(false);
+        self.overlays.event_log.set_if_changed(false);
         self.overlays.question.set(question);
     }
 

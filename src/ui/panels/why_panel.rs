@@ -8,7 +8,7 @@ use crate::ui::search::dialog_state::SearchDialogState;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::icon::{Glyph, Icon};
-use crate::ui::widgets::rule_link::rule_link;
+use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_text::rule_text::RuleText;
 use conclave_text::t;
@@ -126,7 +126,7 @@ fn follow_ups(session: Session, question: &str) -> impl IntoView {
 }
 
 fn rule_citation(rule: RuleText) -> impl IntoView {
-    view! { <p class="why-rule">{rule.text}{rule_link(move || Some(rule)).view()}</p> }
+    view! { <p class="why-rule">{rule.text}<RuleLink rule=Some(rule)/></p> }
 }
 
 /// Other questions about the selected node, or about the run if no node is selected.

@@ -1,10 +1,9 @@
 //! Reads and writes the browser's URL and history entries. The app keeps its whole route in the URL fragment.
 
-use crate::ui::autosave;
-use crate::ui::loading::chunk_macro::{ChunkLoadError, part};
+use crate::ui::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::loading::lazy_chunks;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec};
+use conclave_formats::url::{AppRoute, Page, RouteError};
 use leptos::prelude::*;
 use std::cell::RefCell;
 use web_sys::Storage;
@@ -28,8 +27,6 @@ pub fn is_default_route() -> bool {
 /// An engine chunk that must be loaded before a route can be fully parsed.
 pub enum MissingEngine {
     Protocol(Algorithm),
-    /// The default protocol's full engine, which can disable rules and change membership.
-    Full,
     /// The link can't be decoded yet, and the rest of the URL doesn't name its protocol.
     AllProtocols,
 }
@@ -44,33 +41,19 @@ impl MissingEngine {
         if !algorithm.is_loaded() {
             return Some(MissingEngine::Protocol(algorithm));
         }
-        let has_full_engine = !algorithm.switches().is_empty();
-        if let Page::Play(RunSpec::New(setup)) | Page::Embed(RunSpec::New(setup)) = &route.page
-            && !has_full_engine
-            && !lazy_chunks::can_play(&setup.scenario)
-        {
-            return Some(MissingEngine::Full);
-        }
-        if matches!(route.page, Page::Play(_)) && !has_full_engine && autosave::needs_full_engine() {
-            return Some(MissingEngine::Full);
-        }
         let has_unparsed_link = route.errors.iter().any(|error| matches!(error, RouteError::Link(_)));
-        if has_unparsed_link && !has_full_engine {
-            return Some(MissingEngine::Full);
-        }
         (has_unparsed_link && !Algorithm::all().all(Algorithm::is_loaded)).then_some(MissingEngine::AllProtocols)
     }
 
     pub async fn load(self) -> Result<(), ChunkLoadError> {
         match self {
-            MissingEngine::Protocol(algorithm) => lazy_chunks::family(algorithm).await,
-            MissingEngine::Full => lazy_chunks::rules().await,
+            MissingEngine::Protocol(algorithm) => lazy_chunks::load_protocol(algorithm).await,
             MissingEngine::AllProtocols => lazy_chunks::load_all_protocols().await,
         }
     }
 }
 
-part! { address:
+chunk! { address:
     fn next_missing_engine() -> Option<MissingEngine> {
         apply_deferred_state();
         MissingEngine::for_route(&current_route())

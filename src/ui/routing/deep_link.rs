@@ -7,28 +7,27 @@ use crate::ui::app::preferences::{Preferences, prefers_reduced_motion};
 use crate::ui::app::{crash_screen, frame_loop, keyboard_shortcuts};
 use crate::ui::autosave;
 use crate::ui::compare::session_pair::CompareRequest;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::pages::compare::lazy_compare_page;
-use crate::ui::pages::embed::lazy_embed_page;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::pages::compare::LazyComparePage;
+use crate::ui::pages::embed::LazyEmbedPage;
 use crate::ui::pages::lab::open_trial;
-use crate::ui::pages::logs::lazy_logs_page;
-use crate::ui::pages::play::{PlayOptions, play_page};
-use crate::ui::panels::announcer::live_regions;
-use crate::ui::piece::Piece;
+use crate::ui::pages::logs::LazyLogsPage;
+use crate::ui::pages::play::PlayPage;
+use crate::ui::panels::announcer::LiveRegions;
 use crate::ui::session::Session;
 use conclave_formats::url::{AppRoute, Page, RunSpec};
 use conclave_render::theme::Theme;
 use leptos::prelude::*;
 
-part! { address:
+chunk! { address:
     /// Builds the page for the current URL and opens its run. The engines that it needs must be loaded.
-    pub fn open_page() -> Vec<Piece> {
+    pub fn open_page() -> ViewFn {
         browser_url::apply_deferred_state();
-        build_page(browser_url::current_route())
+        ViewFn::from(|| build_page(browser_url::current_route()))
     }
 }
 
-fn build_page(route: AppRoute) -> Vec<Piece> {
+fn build_page(route: AppRoute) -> AnyView {
     // A lab trial loads asynchronously, and its URL must not be overwritten until then.
     if !matches!(route.page, Page::Play(RunSpec::Trial(..))) {
         browser_url::mark_active();
@@ -38,8 +37,8 @@ fn build_page(route: AppRoute) -> Vec<Piece> {
         Page::Play(run) | Page::Embed(run) => (run.setup(), matches!(run, RunSpec::Shared(_))),
         Page::Compare(comparison, link) => (comparison.setup(0), link.is_some()),
         // The root component mounts these pages directly.
-        Page::Learn { .. } | Page::Lab(_) => return Vec::new(),
-        Page::Logs => return vec![lazy_logs_page()],
+        Page::Learn { .. } | Page::Lab(_) => return ().into_any(),
+        Page::Logs => return view! { <LazyLogsPage/> }.into_any(),
     };
     let view = route.view.clone();
     let autoplay = !prefers_reduced_motion() && (!is_embed || view.autoplay);
@@ -63,10 +62,7 @@ fn build_page(route: AppRoute) -> Vec<Piece> {
             _ => browser_url::mark_active(),
         }
         let (appearance_query, locked) = (navigation::appearance_query(&view), view.locked);
-        return play_page(
-            session,
-            PlayOptions { preferences, alerts, appearance_query, locked, is_default_route: false },
-        );
+        return view! { <PlayPage session preferences alerts appearance_query locked/> }.into_any();
     }
     let overlays = Overlays::new();
     provide_context(overlays);
@@ -77,9 +73,16 @@ fn build_page(route: AppRoute) -> Vec<Piece> {
     keyboard_shortcuts::listen(session, overlays, preferences, view.locked || !is_embed);
     crash_screen::track_run(session);
     let page = match route.page {
-        Page::Compare(comparison, link) => lazy_compare_page(session, CompareRequest { comparison, link, view }),
-        _ => lazy_embed_page(session, view),
+        Page::Compare(comparison, link) => {
+            let request = CompareRequest { comparison, link, view };
+            view! { <LazyComparePage session request/> }.into_any()
+        }
+        _ => view! { <LazyEmbedPage session view/> }.into_any(),
     };
     frame_loop::start(session, "stage");
-    std::iter::once(page).chain(live_regions(session.announcer)).collect()
+    view! {
+        <div class="held">{page}</div>
+        <LiveRegions announcer=session.announcer/>
+    }
+    .into_any()
 }

@@ -3,9 +3,8 @@
 use super::browser_url;
 use super::reload::reload_if_online;
 use crate::ui::autosave;
-use crate::ui::fact::Fact;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::piece::keep;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::reactive::render_effect;
 use crate::ui::session::Session;
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::sim::time::Micros;
@@ -20,15 +19,15 @@ use wasm_bindgen::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Alerts {
     /// Errors in the URL, a link or a dropped file. They stay in the alert bar until dismissed.
-    pub page: Fact<Vec<String>>,
+    pub page: RwSignal<Vec<String>>,
     /// Errors in a file chosen in the import dialog, which shows them.
-    pub file_dialog: Fact<Vec<String>>,
+    pub file_dialog: RwSignal<Vec<String>>,
 }
 
 impl Alerts {
     #[allow(clippy::new_without_default)]
     pub fn new() -> Alerts {
-        Alerts { page: Fact::new(Vec::new()), file_dialog: Fact::new(Vec::new()) }
+        Alerts { page: RwSignal::new(Vec::new()), file_dialog: RwSignal::new(Vec::new()) }
     }
 
     pub fn from_context() -> Alerts {
@@ -77,7 +76,7 @@ pub fn appearance_query(view: &ViewOptions) -> String {
 pub fn pause_at(session: Session, stop: Micros) {
     let generation = session.generation.get_untracked();
     let is_done = StoredValue::new(session.now.get_untracked() >= stop);
-    keep(move || {
+    render_effect(move || {
         let now = session.now.get();
         let is_playing_same_run = session.playing.get_untracked() && session.generation.get_untracked() == generation;
         if is_playing_same_run && now >= stop && !is_done.get_value() {
@@ -102,7 +101,7 @@ pub fn listen(session: Session, alerts: Alerts, is_play: bool) {
     on_hashchange.forget();
 }
 
-part! { address:
+chunk! { address:
     fn navigate(session: Session, alerts: Alerts, is_play: bool) -> () {
         open_current_url(session, alerts, is_play);
     }

@@ -1,7 +1,6 @@
 //! Reloads the web app for a new URL. If the server is unreachable, keeps the current page and shows a notice.
 
 use super::browser_url;
-use crate::ui::piece::html;
 use conclave_text::t;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Date, Promise};
@@ -54,10 +53,9 @@ async fn is_server_reachable() -> bool {
 }
 
 fn show_offline_notice() {
-    let notice =
-        html("p", "notice").with("role", "alert").with("style", "position:fixed").text(t!("notice-server-unreachable"));
-    if let Some(body) = document().body() {
-        let _ = body.append_child(notice.element());
-    }
-    Timeout::new(NOTICE_DURATION_MS, move || notice.element().remove()).forget();
+    let Some(body) = document().body() else { return };
+    let notice = mount_to(body, || {
+        view! { <p class="notice" role="alert" style="position:fixed">{t!("notice-server-unreachable")}</p> }
+    });
+    Timeout::new(NOTICE_DURATION_MS, move || drop(notice)).forget();
 }

@@ -3,7 +3,7 @@
 use super::browser_url;
 use super::reload::reload_if_online;
 use crate::ui::files::log_detection;
-use crate::ui::loading::chunk_macro::{ChunkLoadError, part};
+use crate::ui::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::loading::languages;
 use conclave_formats::url::PageKind;
 use conclave_formats::url::parser::Url;
@@ -25,7 +25,7 @@ pub fn requested_page() -> PageKind {
     PageKind::from_url(&Url::parse(&browser_url::hash()))
 }
 
-part! { address:
+chunk! { address:
     /// Returns the page that the URL names, and reloads if that differs from `current`.
     fn resolve_page(current: Option<PageKind>) -> PageKind {
         // After a reload, deferred history state may point to a different page than the URL does.

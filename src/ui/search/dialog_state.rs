@@ -1,18 +1,17 @@
 //! Open/closed state of the search and rules dialogs, shared through context.
 
-use crate::ui::fact::Fact;
 use conclave_engine::search::turning_point::Likelihood;
 use conclave_engine::sim::time::Micros;
 use leptos::prelude::*;
 
 /// Whether the dialog for disabling rules is open.
 #[derive(Clone, Copy)]
-pub struct RulesDialogState(pub Fact<bool>);
+pub struct RulesDialogState(pub RwSignal<bool>);
 
 impl RulesDialogState {
     /// Creates the state and provides it as context.
     pub fn provide() -> RulesDialogState {
-        let state = RulesDialogState(Fact::new(false));
+        let state = RulesDialogState(RwSignal::new(false));
         provide_context(state);
         state
     }
@@ -26,17 +25,20 @@ impl RulesDialogState {
 /// State of the search dialog and its result. Provided only on pages whose run can be replaced.
 #[derive(Clone, Copy)]
 pub struct SearchDialogState {
-    pub open: Fact<bool>,
+    pub open: RwSignal<bool>,
     /// Starts the search as soon as the dialog opens.
-    pub auto_start: Fact<bool>,
-    pub counterexample: Fact<Option<Counterexample>>,
+    pub auto_start: RwSignal<bool>,
+    pub counterexample: RwSignal<Option<Counterexample>>,
 }
 
 impl SearchDialogState {
     /// Creates the state and provides it as context.
     pub fn provide() -> SearchDialogState {
-        let state =
-            SearchDialogState { open: Fact::new(false), auto_start: Fact::new(false), counterexample: Fact::new(None) };
+        let state = SearchDialogState {
+            open: RwSignal::new(false),
+            auto_start: RwSignal::new(false),
+            counterexample: RwSignal::new(None),
+        };
         provide_context(state);
         state
     }

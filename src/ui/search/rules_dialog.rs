@@ -4,7 +4,7 @@
 use super::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::rule_link::rule_link;
+use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_engine::sim::config::settings::{DISABLED_RULES_KEY, DisableableRule, Value};
 use conclave_engine::sim::faults::{Fault, SettingScope};
@@ -27,7 +27,6 @@ fn disabled_mask(sim: &dyn Simulation) -> u64 {
 
 #[component]
 fn RuleList(session: Session, dialog: RulesDialogState) -> impl IntoView {
-    session.switch_to_full_engine();
     let disabled = Memo::new(move |_| session.with_sim_tracked(disabled_mask));
     let algorithm = session.words().algorithm_name(session.setup.with_untracked(|setup| setup.algorithm().id()));
     let rules = session.with_sim(|sim| sim.switches());
@@ -67,7 +66,7 @@ fn RuleRow(session: Session, disabled: Memo<u64>, index: usize, rule: &'static D
                 <input type="checkbox" role="switch" data-rule=rule.id prop:checked=move || !is_disabled() on:change=on_toggle/>
                 {words.name("for", rule.id)}
             </label>
-            {rule_link(move || rule_text).view()}
+            <RuleLink rule=rule_text/>
             <p hidden=move || !is_disabled()>{t!("search-rule-disabled", effect = words.name("without", rule.id))}</p>
         </li>
     }

@@ -1,7 +1,7 @@
 //! Parses a worker's search result and keeps it in session storage, so that it survives a reload.
 
 use super::dialog_state::{Counterexample, CounterexampleStep, SearchDialogState};
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::search::turning_point::Likelihood;
@@ -65,7 +65,7 @@ pub fn has_saved_result() -> bool {
     load_result().is_some()
 }
 
-part! { search:
+chunk! { search:
     /// Reopens the saved counterexample if it matches the current run.
     pub fn restore_result(session: Session, dialog: SearchDialogState) -> () {
         let saved = load_result().unwrap_or_default();

@@ -9,8 +9,8 @@ pub mod selection;
 pub use runs::{RunSummary, SavedRun, SavedSession};
 
 use super::app::frame_clock::{FrameThrottle, Refresh};
-use super::fact::Fact;
 use super::panels::announcer::Announcer;
+use crate::ui::reactive::SetIfChanged;
 use conclave_engine::playback::milestone_navigation::MilestoneFilter;
 use conclave_engine::playback::milestones::Milestone;
 use conclave_engine::playback::player::Player;
@@ -61,33 +61,33 @@ pub struct SessionState {
     announced_until: StoredValue<EventId>,
     throttle: StoredValue<FrameThrottle, LocalStorage>,
     pub announcer: Announcer,
-    pub setup: Fact<Setup>,
-    pub playing: Fact<bool>,
+    pub setup: RwSignal<Setup>,
+    pub playing: RwSignal<bool>,
     /// The simulated time, updated on every frame during playback.
-    pub now: Fact<Micros>,
+    pub now: RwSignal<Micros>,
     /// The simulated time, updated ten times a second for the timeline and the clock.
-    pub coarse_now: Fact<Micros>,
+    pub coarse_now: RwSignal<Micros>,
     /// The simulated time, updated for panels twice a second and after important changes.
-    pub panel_tick: Fact<Micros>,
+    pub panel_tick: RwSignal<Micros>,
     /// Incremented whenever the run is replaced.
-    pub generation: Fact<u32>,
+    pub generation: RwSignal<u32>,
     /// The furthest simulated time that playback has reached.
-    pub latest_time: Fact<Micros>,
+    pub latest_time: RwSignal<Micros>,
     /// Index into `SPEEDS`.
-    pub speed: Fact<usize>,
+    pub speed: RwSignal<usize>,
     /// An extra speed multiplier that skips the quiet time after an action.
-    pub fast_forward: Fact<u32>,
-    pub selected: Fact<Option<Selection>>,
+    pub fast_forward: RwSignal<u32>,
+    pub selected: RwSignal<Option<Selection>>,
     /// Where the milestone buttons stop. `None` means at any milestone.
-    pub milestone_filter: Fact<Option<MilestoneFilter>>,
-    pub headline: Fact<Headline>,
+    pub milestone_filter: RwSignal<Option<MilestoneFilter>>,
+    pub headline: RwSignal<Headline>,
     /// The action that undo would remove.
-    pub undoable_action: Fact<Option<Fault>>,
-    pub can_redo: Fact<bool>,
+    pub undoable_action: RwSignal<Option<Fault>>,
+    pub can_redo: RwSignal<bool>,
     /// Overrides for undo and redo, set when the latest change was a text edit rather than an action.
-    pub undo_hooks: Fact<[Option<UndoHook>; 2]>,
+    pub undo_hooks: RwSignal<[Option<UndoHook>; 2]>,
     /// A message that disappears automatically.
-    pub notice: Fact<Option<String>>,
+    pub notice: RwSignal<Option<String>>,
 }
 
 impl Session {
@@ -101,22 +101,22 @@ impl Session {
             announced_until: StoredValue::new(0),
             throttle: StoredValue::new_local(FrameThrottle::default()),
             announcer: Announcer::new(),
-            speed: Fact::new(setup.default_speed()),
-            setup: Fact::new(setup),
-            playing: Fact::new(playing),
-            now: Fact::new(0),
-            coarse_now: Fact::new(0),
-            panel_tick: Fact::new(0),
-            generation: Fact::new(0),
-            latest_time: Fact::new(0),
-            fast_forward: Fact::new(1),
-            selected: Fact::new(None),
-            milestone_filter: Fact::new(None),
-            headline: Fact::new(Headline::default()),
-            undoable_action: Fact::new(None),
-            can_redo: Fact::new(false),
-            undo_hooks: Fact::new([None; 2]),
-            notice: Fact::new(None),
+            speed: RwSignal::new(setup.default_speed()),
+            setup: RwSignal::new(setup),
+            playing: RwSignal::new(playing),
+            now: RwSignal::new(0),
+            coarse_now: RwSignal::new(0),
+            panel_tick: RwSignal::new(0),
+            generation: RwSignal::new(0),
+            latest_time: RwSignal::new(0),
+            fast_forward: RwSignal::new(1),
+            selected: RwSignal::new(None),
+            milestone_filter: RwSignal::new(None),
+            headline: RwSignal::new(Headline::default()),
+            undoable_action: RwSignal::new(None),
+            can_redo: RwSignal::new(false),
+            undo_hooks: RwSignal::new([None; 2]),
+            notice: RwSignal::new(None),
         })));
         if playing {
             session.publish(Changes::all());
@@ -258,7 +258,7 @@ impl Session {
     }
 
     pub fn select(&self, selection: Option<Selection>) {
-        self.selected.renew(selection);
+        self.selected.set_if_changed(selection);
     }
 
     pub fn start_run(&self, setup: Setup) {
@@ -310,7 +310,7 @@ impl Session {
     fn publish(&self, changes: Changes) {
         self.player.with_value(|player| {
             let sim = player.sim();
-            self.now.renew(sim.now());
+            self.now.set_if_changed(sim.now());
             self.subscribers
                 .with_value(|subscribers| subscribers.iter().for_each(|subscriber| subscriber(sim, changes)));
             if changes.steps > 0 || changes.role_states {
@@ -323,7 +323,7 @@ impl Session {
                 self.update_panels(player);
             }
             if refresh >= Refresh::Readouts {
-                self.coarse_now.renew(sim.now());
+                self.coarse_now.set_if_changed(sim.now());
             }
         });
     }
@@ -338,10 +338,10 @@ impl Session {
                 self.playing.set(false);
             }
         }
-        self.headline.renew(next);
-        self.latest_time.renew(player.furthest_time().max(sim.now()));
-        self.undoable_action.renew(player.last_action().cloned());
-        self.can_redo.renew(player.can_redo());
+        self.headline.set_if_changed(next);
+        self.latest_time.set_if_changed(player.furthest_time().max(sim.now()));
+        self.undoable_action.set_if_changed(player.last_action().cloned());
+        self.can_redo.set_if_changed(player.can_redo());
         self.panel_tick.set(sim.now());
     }
 

@@ -1,7 +1,7 @@
 //! Playback: playing, pausing, stepping and seeking.
 
 use super::Session;
-use crate::ui::loading::chunk_macro::part;
+use crate::ui::loading::chunk_macro::chunk;
 use conclave_engine::sim::changes::Changes;
 use conclave_engine::sim::event::EventId;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
@@ -122,7 +122,7 @@ impl Session {
     }
 }
 
-part! { controls:
+chunk! { controls:
     /// Seeks to the next or previous milestone.
     fn seek_milestone(session: Session, forward: bool) -> () {
         let stop = session.milestone_filter.get_untracked();
@@ -143,7 +143,7 @@ part! { controls:
     }
 }
 
-part! { controls:
+chunk! { controls:
     /// Announces the latest event to screen readers.
     fn announce_last_event(session: Session) -> () {
         session.with_sim(|sim| {

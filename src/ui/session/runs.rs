@@ -75,13 +75,6 @@ impl Session {
         disabled_rules_note(&self.words(), &self.player.with_value(|player| player.recording().disabled_rules()))
     }
 
-    /// Moves the run to the engine that can disable rules, which must already be loaded.
-    pub fn switch_to_full_engine(&self) {
-        if self.with_sim(|sim| sim.switches().is_empty()) {
-            self.update_player(Player::reload_protocol);
-        }
-    }
-
     /// Opens a recording, paused at `at`. Returns whether it got there, because seeking gives up on very long or busy
     /// runs.
     ///

@@ -4,7 +4,6 @@ use super::base_url::BaseUrl;
 use super::common::{CopyField, app_base_url, default_embed};
 use super::embed_size::{EmbedSize, SizeFields};
 use super::start_position::{EventField, StartMode, StartPosition};
-use crate::ui::piece::html;
 use crate::ui::session::Session;
 use conclave_formats::embed_snippets::{EmbedConfig, SnippetFormat};
 use conclave_formats::url::playback_parameters;
@@ -81,17 +80,20 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let local_url = move |frame: &EmbedConfig| EmbedConfig { base_url: app_base_url(), ..frame.clone() }.embed_url();
     let preview_url = Memo::new(move |_| frame.with(local_url).replacen('#', "?preview#", 1));
     // Create a new iframe for each URL. Changing `src` during a load can leave it blank.
-    let iframe_view = move || {
-        let iframe = html("iframe", "").with("title", t!("share-preview")).with("src", &preview_url.get());
-        let width = move || frame.with(|frame| frame.width.to_string());
-        vec![iframe.keep("width", width).keep("height", move || frame.with(|frame| frame.height.to_string()))]
+    let preview = move || {
+        view! {
+            <For each=move || [preview_url.get()] key=String::clone let:url>
+                <iframe
+                    title=t!("share-preview")
+                    src=url
+                    width=move || frame.with(|frame| frame.width.to_string())
+                    height=move || frame.with(|frame| frame.height.to_string())
+                ></iframe>
+            </For>
+        }
     };
     // Pages opened from `file:` URLs may not be allowed to load iframes.
     let is_file = app_base_url().starts_with("file:");
-    let preview_content =
-        move || if is_file { vec![html("p", "hint").text(t!("share-no-preview"))] } else { iframe_view() };
-    let preview = html("div", "share-preview").with("role", "group").with("aria-label", t!("share-preview"));
-    let preview = preview.with("tabindex", "0").holds(preview_content);
     view! {
         <div class="share-options">
             <label class="field">{t!("share-start-at")}
@@ -128,6 +130,8 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         <CopyField text=snippet label=share_dialog::tabs()[1] rows=5/>
         <p class="hint">{move || if format.get() == SnippetFormat::Markdown { t!("share-markdown-hint") } else { "" }}</p>
         <h3>{t!("share-preview")}</h3>
-        {preview.view()}
+        <div class="share-preview" role="group" aria-label=t!("share-preview") tabindex="0">
+            <Show when=move || is_file fallback=preview><p class="hint">{t!("share-no-preview")}</p></Show>
+        </div>
     }
 }

@@ -1,19 +1,26 @@
 //! The legend that explains the stage's shapes and symbols.
 
-use crate::ui::fact::Fact;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::piece::{Piece, html, svg};
+use crate::ui::loading::chunk_macro::chunk;
 use conclave_render::stage::features::StageFeatures;
 use conclave_render::stage::legend::legend_entries;
 use conclave_text::t;
+use leptos::prelude::*;
 
-part! { panels:
-    pub(super) fn legend_panel(features: Fact<StageFeatures>) -> Piece {
-        let item = |(markup, label): (String, &str)| {
-            let symbol = svg("svg", "").with("viewBox", "1 3 32 24").with("aria-hidden", "true").markup(&markup);
-            html("li", "").put(symbol).put(html("span", "").text(label))
-        };
-        let list = html("ul", "").holds(move || legend_entries(features.get()).into_iter().map(item).collect());
-        html("section", "key").with("aria-label", t!("legend-title")).put(html("h2", "").text(t!("legend-title"))).put(list)
+chunk! { panels:
+    pub(super) fn load_legend(features: RwSignal<StageFeatures>) -> ViewFn {
+        ViewFn::from(move || view! { <Legend features/> })
+    }
+}
+
+#[component]
+fn Legend(features: RwSignal<StageFeatures>) -> impl IntoView {
+    let item = |(markup, label): (String, &'static str)| {
+        view! { <li><svg viewBox="1 3 32 24" aria-hidden="true" inner_html=markup></svg><span>{label}</span></li> }
+    };
+    view! {
+        <section class="key" aria-label=t!("legend-title")>
+            <h2>{t!("legend-title")}</h2>
+            <ul>{move || legend_entries(features.get()).into_iter().map(item).collect_view()}</ul>
+        </section>
     }
 }

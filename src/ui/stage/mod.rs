@@ -1,6 +1,6 @@
 //! The stage: an interactive SVG view of the cluster. The render crate supplies the layout and markup.
 //!
-//! Create `StageSignals`, pass them to `stage` in a `StageContext`, and call `StageSignals::draw` once per frame. The
+//! Create `StageSignals`, pass them to `Stage` in a `StageContext`, and call `StageSignals::draw` once per frame. The
 //! parent element must give `.stage` a width and a height. One layout unit is 1/16 rem. Styles are in
 //! `style/stage.css`.
 
@@ -18,6 +18,6 @@ pub mod tally_layers;
 pub mod view;
 
 pub use pointer_input::StageContext;
-pub use positioning::{position_at, position_style};
+pub use positioning::position_style;
 pub use signals::StageSignals;
-pub use view::stage;
+pub use view::Stage;

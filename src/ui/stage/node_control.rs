@@ -2,8 +2,7 @@
 
 use super::pointer_input::{StageContext, pointer_position};
 use crate::ui::app::font_size::root_font_size;
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, keep, svg};
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -14,23 +13,27 @@ use conclave_render::stage::model::NodeModel;
 use conclave_render::stage::node_body::render_node_body;
 use conclave_render::stage::node_details::render_details;
 use leptos::prelude::*;
+use leptos::svg;
 use leptos::wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 /// Distance that Alt plus an arrow key moves a node, in layout units.
 const NUDGE_DISTANCE: f64 = 16.0;
 
-/// Renders `process`, which occupies `slot` in the topology.
-pub fn node_control(slot: usize, process: ProcessId, model: Fact<NodeModel>, ctx: StageContext) -> Piece {
+/// Renders `process`, which has position `index` in the topology.
+#[component]
+pub fn NodeControl(ctx: StageContext, index: usize, process: ProcessId, model: RwSignal<NodeModel>) -> impl IntoView {
+    // `slot` is reserved as an attribute name in `view!`.
+    let slot = index;
     let signals = ctx.signals;
     let spot = move || signals.layout.with(|layout| layout.spots.get(slot).copied());
     let layer = move |render: fn(&NodeModel, &NodeSpot) -> String| {
         move || spot().map(|spot| model.with(|model| render(model, &spot))).unwrap_or_default()
     };
-    let label = Fact::new(String::new());
-    keep(move || label.renew(model.with(|model| describe_node(model, None))));
+    let label = RwSignal::new(String::new());
+    render_effect(move || label.set_if_changed(model.with(|model| describe_node(model, None))));
     // On focus, the accessible label also gives the time left on the node's timer.
-    let on_focus = move |_: Event| {
+    let on_focus = move |_| {
         ctx.tab_stop_slot.set(slot);
         label.set(model.with_untracked(|model| describe_node(model, signals.time_left(slot))));
     };
@@ -38,12 +41,15 @@ pub fn node_control(slot: usize, process: ProcessId, model: Fact<NodeModel>, ctx
     let selection = Selection::Process(process);
     let is_selected = move || ctx.session.selected.get() == Some(selection);
     let radius = move || spot().map_or(40.0, |spot| spot.radius);
-    let circle = |class: &str, padding: f64| svg("circle", class).keep("r", move || fmt_num(radius() + padding));
+    let padded_radius = move |padding: f64| move || fmt_num(radius() + padding);
     let has_no_ring = move || model.with(|model| model.timer.is_none() || model.status == Status::Down);
-    let ring = circle("ring", 8.0).with("pathLength", "100").with("transform", "rotate(-90)");
-    signals.frame.update_value(|frame| {
-        frame.painter.set_ring_element(slot, ring.element().clone());
-        frame.painter.paint(frame.painter.now);
+    let ring = NodeRef::<svg::Circle>::new();
+    render_effect(move || {
+        let Some(ring) = ring.get() else { return };
+        signals.frame.update_value(|frame| {
+            frame.painter.set_ring_element(slot, ring.into());
+            frame.painter.paint(frame.painter.now);
+        });
     });
 
     // The pointer position and the node's offset at the time of the press.
@@ -71,7 +77,7 @@ pub fn node_control(slot: usize, process: ProcessId, model: Fact<NodeModel>, ctx
         let scale = 16.0 / root_font_size();
         signals.move_node(slot, start_offset.offset((position.x - start.x) * scale, (position.y - start.y) * scale));
     };
-    let on_release = move |_: Event| drag_start.set_value(None);
+    let on_release = move |_| drag_start.set_value(None);
 
     let activate = move |event: &Event| {
         ctx.tab_stop_slot.set(slot);
@@ -113,36 +119,45 @@ pub fn node_control(slot: usize, process: ProcessId, model: Fact<NodeModel>, ctx
             format!("translate({} {})", fmt_num(spot.center.x), fmt_num(spot.center.y))
         })
     };
-    // The button is a separate shape, so that the text drawn in the node does not count as its label.
-    let hit_target = svg("circle", "hit")
-        .keep("r", move || fmt_num((radius() + 12.0).max(22.0)))
-        .with("role", "button")
-        .with("data-slot", &slot.to_string())
-        .keep("aria-label", move || label.get())
-        .flag("aria-pressed", is_selected)
-        .with("aria-haspopup", if ctx.locked { "false" } else { "true" })
-        .tab_stop(move || ctx.tab_stop_slot.get() == slot)
-        // Browsers make any SVG element with a focus listener focusable, so the listener cannot go on the group.
-        .on("focusin", on_focus);
-    svg("g", "node")
-        .class_while("chosen", is_selected)
-        .class_while("server", move || !process.is_node())
-        .class_while("pip", move || spot().is_some_and(|spot| spot.radius <= MINI_SERVER_RADIUS_PX))
-        .class_while("loose", move || {
-            model.with(|model| matches!(model.role_state.label_id, "disconnected" | "without_session"))
-        })
-        .keep("transform", transform)
-        .put(circle("halo", 17.0))
-        .put(circle("focus-ring", 14.0))
-        .put(svg("g", "").class_while("no-ring", has_no_ring).put(circle("ring-t", 8.0)).put(ring))
-        .put(svg("g", "").with("aria-hidden", "true").draws(layer(render_details)))
-        .put(svg("g", "").with("aria-hidden", "true").draws(layer(render_node_body)))
-        .put(hit_target)
-        .on("pointerdown", on_press)
-        .on("pointermove", on_drag)
-        .on("pointerup", on_release)
-        .on("pointercancel", on_release)
-        .on("click", on_click)
-        .on("contextmenu", on_context_menu)
-        .on("keydown", on_key)
+    let is_mini = move || spot().is_some_and(|spot| spot.radius <= MINI_SERVER_RADIUS_PX);
+    let is_disconnected =
+        move || model.with(|model| matches!(model.role_state.label_id, "disconnected" | "without_session"));
+    view! {
+        <g
+            class=if process.is_node() { "node" } else { "node server" }
+            class:chosen=is_selected
+            class:pip=is_mini
+            class:loose=is_disconnected
+            transform=transform
+            on:pointerdown=on_press
+            on:pointermove=on_drag
+            on:pointerup=on_release
+            on:pointercancel=on_release
+            on:click=on_click
+            on:contextmenu=on_context_menu
+            on:keydown=on_key
+        >
+            <circle class="halo" r=padded_radius(17.0)/>
+            <circle class="focus-ring" r=padded_radius(14.0)/>
+            <g class:no-ring=has_no_ring>
+                <circle class="ring-t" r=padded_radius(8.0)/>
+                <circle node_ref=ring class="ring" r=padded_radius(8.0) pathLength="100" transform="rotate(-90)"/>
+            </g>
+            <g aria-hidden="true" inner_html=layer(render_details)/>
+            <g aria-hidden="true" inner_html=layer(render_node_body)/>
+            // The button is a separate shape, so that the text drawn in the node does not count as its label. Browsers
+            // make any SVG element with a focus listener focusable, so that listener cannot go on the group.
+            <circle
+                class="hit"
+                r=move || fmt_num((radius() + 12.0).max(22.0))
+                role="button"
+                data-slot=slot.to_string()
+                aria-label=move || label.get()
+                aria-pressed=move || is_selected().to_string()
+                aria-haspopup=if ctx.locked { "false" } else { "true" }
+                tabindex=move || if ctx.tab_stop_slot.get() == slot { "0" } else { "-1" }
+                on:focusin=on_focus
+            />
+        </g>
+    }
 }

@@ -2,48 +2,50 @@
 
 use super::pointer_input::{StageContext, pointer_position};
 use super::signals::StageSignals;
-use crate::ui::fact::Fact;
 use crate::ui::faults::partition_dialog::apply_partition;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
-use crate::ui::piece::{Piece, html, svg};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_render::stage::geometry::{Point, clamp, classify_sides, fmt_num, to_rem};
 use conclave_render::stage::partition_line::format_groups;
 use conclave_text::t;
+use leptos::html;
 use leptos::prelude::*;
 use web_sys::PointerEvent;
 
 /// The overlay that captures the drag. Its code loads when the user first starts drawing.
-pub(super) fn partition_drag(ctx: StageContext) -> Piece {
+#[component]
+pub(super) fn LazyPartitionDrag(ctx: StageContext) -> impl IntoView {
     let drawing = ctx.overlays.drawing_partition;
-    let make = move |_| -> ElementFuture { Box::pin(surface_while_drawing(ctx)) };
-    lazy(ctx.session, Box::new(move || drawing.get()), Box::new(move || drawing.set(false)), Box::new(make))
+    let on_error = Callback::new(move |()| drawing.set(false));
+    view! { <div class="held"><Lazy session=ctx.session when=drawing on_error load=move || load_surface(ctx)/></div> }
 }
 
-part! { dialogs:
-    fn surface_while_drawing(ctx: StageContext) -> Piece {
-        html("div", "held").holds(move || if ctx.overlays.drawing_partition.get() { vec![drag_surface(ctx)] } else { Vec::new() })
+chunk! { dialogs:
+    fn load_surface(ctx: StageContext) -> ViewFn {
+        ViewFn::from(move || view! { <Show when=move || ctx.overlays.drawing_partition.get()><DragSurface ctx/></Show> })
     }
 }
 
-fn drag_surface(ctx: StageContext) -> Piece {
+#[component]
+fn DragSurface(ctx: StageContext) -> impl IntoView {
     let signals = ctx.signals;
-    let line = Fact::new(Vec::<Point>::new());
+    let line = RwSignal::new(Vec::<Point>::new());
     let groups = move || line.with(|line| partition_groups(signals, line));
-    let surface = html("div", "divide");
-    let element = surface.clone();
+    let surface = NodeRef::<html::Div>::new();
     let to_stage_point = move |event: &PointerEvent| -> Point {
-        let rect = element.element().get_bounding_client_rect();
+        let Some(surface) = surface.get_untracked() else { return Point::default() };
+        let rect = surface.get_bounding_client_rect();
         let scale = signals.layout.with_untracked(|layout| layout.config.width) / rect.width().max(1.0);
         let position = pointer_position(event);
         Point::new((position.x - rect.left()) * scale, (position.y - rect.top()) * scale)
     };
-    let (element, start_point) = (surface.clone(), to_stage_point.clone());
     let on_pointer_down = move |event: PointerEvent| {
         event.prevent_default();
-        let _ = element.element().set_pointer_capture(event.pointer_id());
-        line.set(vec![start_point(&event)]);
+        if let Some(surface) = surface.get_untracked() {
+            let _ = surface.set_pointer_capture(event.pointer_id());
+        }
+        line.set(vec![to_stage_point(&event)]);
     };
     let on_pointer_move = move |event: PointerEvent| {
         let point = to_stage_point(&event);
@@ -77,14 +79,19 @@ fn drag_surface(ctx: StageContext) -> Piece {
         let x = clamp(anchor.x, 130.0, (width - 130.0).max(130.0));
         format!("left:{};top:{}", to_rem(x), to_rem((anchor.y - 40.0).max(8.0)))
     };
-    let preview = svg("svg", "").keep("viewBox", move || signals.view_box()).with("aria-hidden", "true");
-    surface
-        .put(preview.put(svg("path", "part").keep("d", path)))
-        .put(html("span", "divide-sides").with("aria-live", "polite").keep("style", label_style).says(label))
-        .on("pointerdown", on_pointer_down)
-        .on("pointermove", on_pointer_move)
-        .on("pointerup", on_pointer_up)
-        .on("pointercancel", move |_: PointerEvent| line.set(Vec::new()))
+    view! {
+        <div
+            node_ref=surface
+            class="divide"
+            on:pointerdown=on_pointer_down
+            on:pointermove=on_pointer_move
+            on:pointerup=on_pointer_up
+            on:pointercancel=move |_| line.set(Vec::new())
+        >
+            <svg viewBox=move || signals.view_box() aria-hidden="true"><path class="part" d=path/></svg>
+            <span class="divide-sides" aria-live="polite" style=label_style>{label}</span>
+        </div>
+    }
 }
 
 /// Groups the processes by side of `line`. Returns one group if the line separates nothing.

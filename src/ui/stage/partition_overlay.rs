@@ -1,46 +1,63 @@
 //! Shows an active partition: the line between its sides and a label that heals it. Loaded on the first partition.
 
 use super::pointer_input::StageContext;
-use super::positioning::position_at;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy_in};
-use crate::ui::piece::{Piece, html, keep, svg};
+use super::positioning::position_style;
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use conclave_render::stage::partition_line::{PartitionLine, layout_partition};
 use leptos::prelude::*;
 
-/// Returns the SVG layer with the line and the HTML layer with its label.
-pub(super) fn partition_overlay(ctx: StageContext) -> [Piece; 2] {
-    let partition = ctx.signals.partition;
-    let lazy_layer = |container: Piece, make: fn(StageContext) -> ElementFuture| {
-        let is_needed = move || partition.with(|model| !model.groups.is_empty());
-        lazy_in(container, ctx.session, Box::new(is_needed), Box::new(|| ()), Box::new(move |_| make(ctx)))
-    };
-    [
-        lazy_layer(svg("g", "partition").with("aria-hidden", "true"), |ctx| Box::pin(line_layer(ctx))),
-        lazy_layer(html("div", "held"), |ctx| Box::pin(heal_label(ctx))),
-    ]
-}
-
-part! { parted:
-    fn line_layer(ctx: StageContext) -> Piece {
-        let signals = ctx.signals;
-        svg("g", "").draws(move || {
-            let line = signals.layout.with(|layout| signals.partition.with(|model| layout_partition(model, layout)));
-            let to_markup = |d: &String| format!("<path class=\"part-clear\" d=\"{d}\"/><path class=\"part\" d=\"{d}\"/>");
-            line.paths.iter().map(to_markup).collect()
-        })
+/// The SVG layer with the line.
+#[component]
+pub(super) fn LazyPartitionLine(ctx: StageContext) -> impl IntoView {
+    view! {
+        <g class="partition" aria-hidden="true">
+            <Lazy session=ctx.session when=is_partitioned(ctx) load=move || load_line(ctx)/>
+        </g>
     }
 }
 
-part! { parted:
-    fn heal_label(ctx: StageContext) -> Piece {
-        let signals = ctx.signals;
-        let line = Memo::new(move |_| {
-            signals.layout.with(|layout| signals.partition.with(|model| layout_partition(model, layout)))
-        });
-        keep(move || signals.partition_obstacles.renew(line.with(PartitionLine::obstacles)));
-        let heal = move || ctx.heal();
-        let text = move || line.with(|line| line.label.as_ref().map(|(_, text)| text.clone()).unwrap_or_default());
-        position_at(html("button", "part-tag").says(text).on_click(heal), move || line.with(|drawn| drawn.obstacles().0))
+/// The HTML layer with the line's label.
+#[component]
+pub(super) fn LazyHealButton(ctx: StageContext) -> impl IntoView {
+    view! {
+        <div class="held"><Lazy session=ctx.session when=is_partitioned(ctx) load=move || load_heal_button(ctx)/></div>
+    }
+}
+
+fn is_partitioned(ctx: StageContext) -> Signal<bool> {
+    Signal::derive(move || ctx.signals.partition.with(|model| !model.groups.is_empty()))
+}
+
+chunk! { parted: fn load_line(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <Line ctx/> }) } }
+chunk! { parted: fn load_heal_button(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <HealButton ctx/> }) } }
+
+fn partition_line(ctx: StageContext) -> PartitionLine {
+    ctx.signals.layout.with(|layout| ctx.signals.partition.with(|model| layout_partition(model, layout)))
+}
+
+#[component]
+fn Line(ctx: StageContext) -> impl IntoView {
+    let to_markup = |d: &String| format!("<path class=\"part-clear\" d=\"{d}\"/><path class=\"part\" d=\"{d}\"/>");
+    let markup = move || partition_line(ctx).paths.iter().map(to_markup).collect::<String>();
+    view! { <g inner_html=markup/> }
+}
+
+#[component]
+fn HealButton(ctx: StageContext) -> impl IntoView {
+    let line = Memo::new(move |_| partition_line(ctx));
+    render_effect(move || ctx.signals.partition_obstacles.set_if_changed(line.with(PartitionLine::obstacles)));
+    let text = move || line.with(|line| line.label.as_ref().map(|(_, text)| text.clone()).unwrap_or_default());
+    let rect = move || line.with(|line| line.obstacles().0);
+    view! {
+        <button
+            class="part-tag"
+            hidden=move || rect().is_none()
+            style=move || position_style(rect())
+            on:click=move |_| ctx.heal()
+        >
+            {text}
+        </button>
     }
 }

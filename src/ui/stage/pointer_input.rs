@@ -2,7 +2,6 @@
 
 use super::signals::StageSignals;
 use crate::ui::app::overlays::Overlays;
-use crate::ui::fact::Fact;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use conclave_engine::sim::cluster::process_id::ProcessId;
@@ -19,7 +18,7 @@ pub struct StageContext {
     pub signals: StageSignals,
     pub overlays: Overlays,
     /// Slot of the node that the Tab key focuses (roving tabindex).
-    pub tab_stop_slot: Fact<usize>,
+    pub tab_stop_slot: RwSignal<usize>,
     /// Whether the run is read-only, so that faults cannot be injected.
     pub locked: bool,
     /// Whether the user can reposition nodes. This affects only the drawing, never the run.

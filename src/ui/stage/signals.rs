@@ -1,7 +1,7 @@
 //! Bridges the simulation and the stage: copies simulation state into signals, notifying only on change.
 
 use super::frame_painter::FramePainter;
-use crate::ui::fact::Fact;
+use crate::ui::reactive::SetIfChanged;
 use conclave_engine::sim::changes::Changes;
 use conclave_engine::sim::checks::leadership_metrics::Status;
 use conclave_engine::sim::inspection::{Inspection, TimerProgress};
@@ -32,24 +32,25 @@ impl Deref for StageSignals {
 
 pub struct SignalsInner {
     /// Number of nodes and number of servers.
-    pub(super) topology: Fact<(u8, u8)>,
-    pub(super) nodes: Fact<Vec<Fact<NodeModel>>>,
-    pub(super) links: Fact<Vec<LinkModel>>,
-    pub(super) partition: Fact<PartitionModel>,
+    pub(super) topology: RwSignal<(u8, u8)>,
+    /// Reference-counted, because `draw` creates them under whichever owner happens to be current.
+    pub(super) nodes: RwSignal<Vec<ArcRwSignal<NodeModel>>>,
+    pub(super) links: RwSignal<Vec<LinkModel>>,
+    pub(super) partition: RwSignal<PartitionModel>,
     /// Areas covered by a partition's label and line.
-    pub(super) partition_obstacles: Fact<(Option<Rect>, Vec<Rect>)>,
-    pub(super) ensemble_expanded: Fact<bool>,
+    pub(super) partition_obstacles: RwSignal<(Option<Rect>, Vec<Rect>)>,
+    pub(super) ensemble_expanded: RwSignal<bool>,
     /// The stage features that the protocol uses.
-    pub(super) features: Fact<StageFeatures>,
+    pub(super) features: RwSignal<StageFeatures>,
     /// Minimum stage width at which the headline is placed on the stage, beside the ring.
-    pub headline_min_width: Fact<f64>,
+    pub headline_min_width: RwSignal<f64>,
     /// Always show the legend, for views that have no way to toggle it.
-    pub force_legend: Fact<bool>,
+    pub force_legend: RwSignal<bool>,
     /// Positions of all elements, in units of 1/16 rem. `headline` and `store` are `None` when they do not fit, and
     /// then go above and below the stage.
-    pub layout: Fact<Layout>,
+    pub layout: RwSignal<Layout>,
     /// Each node's drag offset, by slot. Empty until the user moves a node.
-    pub(super) node_offsets: Fact<Vec<Point>>,
+    pub(super) node_offsets: RwSignal<Vec<Point>>,
     pub(super) frame: StoredValue<FrameState, LocalStorage>,
 }
 
@@ -83,17 +84,17 @@ impl StageSignals {
             ..StageConfig::default()
         };
         StageSignals(Box::leak(Box::new(SignalsInner {
-            topology: Fact::new((5, 0)),
-            nodes: Fact::new(Vec::new()),
-            links: Fact::new(Vec::new()),
-            partition: Fact::new(PartitionModel::default()),
-            partition_obstacles: Fact::new((None, Vec::new())),
-            ensemble_expanded: Fact::new(false),
-            features: Fact::new(StageFeatures::default()),
-            headline_min_width: Fact::new(f64::MAX),
-            force_legend: Fact::new(false),
-            layout: Fact::new(Layout::new(config)),
-            node_offsets: Fact::new(Vec::new()),
+            topology: RwSignal::new((5, 0)),
+            nodes: RwSignal::new(Vec::new()),
+            links: RwSignal::new(Vec::new()),
+            partition: RwSignal::new(PartitionModel::default()),
+            partition_obstacles: RwSignal::new((None, Vec::new())),
+            ensemble_expanded: RwSignal::new(false),
+            features: RwSignal::new(StageFeatures::default()),
+            headline_min_width: RwSignal::new(f64::MAX),
+            force_legend: RwSignal::new(false),
+            layout: RwSignal::new(Layout::new(config)),
+            node_offsets: RwSignal::new(Vec::new()),
             frame: StoredValue::new_local(FrameState {
                 painter: FramePainter::default(),
                 tally_updater: None,
@@ -104,7 +105,7 @@ impl StageSignals {
         })))
     }
 
-    /// Updates the stage to time `now`, given the `changes` since the last call. Pass `Changes::everything()` after a
+    /// Updates the stage to time `now`, given the `changes` since the last call. Pass `Changes::all()` after a
     /// seek, an undo or a new run. With no changes, only rings and messages move.
     pub fn draw(&self, sim: &dyn Simulation, now: Micros, changes: Changes) {
         let topology = sim.kernel().topology;
@@ -116,14 +117,14 @@ impl StageSignals {
             if changes == Changes::default() {
                 return frame.painter.paint(now);
             }
-            self.features.renew(StageFeatures::from_sim(sim));
+            self.features.set_if_changed(StageFeatures::from_sim(sim));
             let action_count = sim.history().actions.len();
             let has_new_actions = action_count != frame.action_count || changes.slots == u64::MAX;
             frame.action_count = action_count;
             let inspected = self.refresh_nodes(frame, sim, &changes, is_new_topology, has_new_actions);
             if has_new_actions {
-                self.links.renew(link_models(sim));
-                self.partition.renew(partition_model(sim));
+                self.links.set_if_changed(link_models(sim));
+                self.partition.set_if_changed(partition_model(sim));
                 frame.painter.is_partitioned = !sim.kernel().network.groups.is_empty();
             }
             // Tallies show both received and in-flight grants.
@@ -163,7 +164,7 @@ impl StageSignals {
             frame.painter.rings = vec![None::<TimerProgress>; topology.process_count()];
         }
         let mut inspected = false;
-        let mut new_nodes: Vec<Fact<NodeModel>> = Vec::new();
+        let mut new_nodes: Vec<ArcRwSignal<NodeModel>> = Vec::new();
         for (slot, process) in all_processes(sim).enumerate() {
             // A node's appearance also depends on other nodes' roles and links (its followers, whether it is isolated).
             let is_changed = changes.contains_slot(slot);
@@ -178,15 +179,15 @@ impl StageSignals {
             }
             let model = node_model(sim, process, &frame.inspections[slot]);
             if is_new_topology {
-                new_nodes.push(Fact::new(model));
+                new_nodes.push(ArcRwSignal::new(model));
                 continue;
             }
-            self.nodes.with_untracked(|nodes| nodes[slot].renew(model));
+            self.nodes.with_untracked(|nodes| nodes[slot].set_if_changed(model));
         }
         if is_new_topology {
             self.topology.set((topology.nodes, topology.servers));
             self.nodes.set(new_nodes);
-            self.node_offsets.renew(Vec::new());
+            self.node_offsets.set_if_changed(Vec::new());
         }
         inspected
     }

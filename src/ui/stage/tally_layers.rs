@@ -2,65 +2,73 @@
 //! a run starts, so they load after the first paint.
 
 use super::pointer_input::StageContext;
-use crate::ui::fact::Fact;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy_in};
-use crate::ui::piece::{Piece, keep, svg};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
 use conclave_render::stage::tally::{Tallies, select_tallies};
 use conclave_render::stage::tally_view::{render_tallies, tally_rects};
 use conclave_render::stage::term_regions::{active_terms, render_term_regions};
 use conclave_render::stage::vote_table::render_vote_table;
-use leptos::prelude::UpdateValue;
+use leptos::prelude::*;
 
-/// Returns the term region layer (drawn below the links) and the tally layer (drawn above the messages).
-pub(super) fn tally_layers(ctx: StageContext) -> [Piece; 2] {
-    let lazy_layer = |class, make: fn(StageContext) -> ElementFuture| {
-        let container = svg("g", class);
-        lazy_in(container, ctx.session, Box::new(|| true), Box::new(|| ()), Box::new(move |_| make(ctx)))
+#[component]
+pub(super) fn LazyTermRegions(ctx: StageContext) -> impl IntoView {
+    view! { <g class="countries"><Lazy session=ctx.session load=move || load_term_regions(ctx)/></g> }
+}
+
+#[component]
+pub(super) fn LazyTallies(ctx: StageContext) -> impl IntoView {
+    view! { <g class="tallies"><Lazy session=ctx.session load=move || load_tallies(ctx)/></g> }
+}
+
+chunk! { counted:
+    fn load_term_regions(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <TermRegions ctx/> }) }
+}
+chunk! { counted: fn load_tallies(ctx: StageContext) -> ViewFn { ViewFn::from(move || view! { <TallyLayer ctx/> }) } }
+
+#[component]
+fn TermRegions(ctx: StageContext) -> impl IntoView {
+    let signals = ctx.signals;
+    let markup = move || {
+        let (terms, led_terms): (Vec<_>, Vec<_>) =
+            signals.nodes.get().iter().map(|node| node.with(active_terms)).unzip();
+        let led_terms: Vec<_> = led_terms.into_iter().flatten().collect();
+        signals.layout.with(|layout| render_term_regions(&led_terms, &terms, layout))
     };
-    [
-        lazy_layer("countries", |ctx| Box::pin(term_region_layer(ctx))),
-        lazy_layer("tallies", |ctx| Box::pin(tally_layer(ctx))),
-    ]
+    view! { <g inner_html=markup/> }
 }
 
-part! { counted:
-    fn term_region_layer(ctx: StageContext) -> Piece {
-        let signals = ctx.signals;
-        svg("g", "").draws(move || {
-            let (terms, led_terms): (Vec<_>, Vec<_>) = signals.nodes.get().iter().map(|node| node.with(active_terms)).unzip();
-            let led_terms: Vec<_> = led_terms.into_iter().flatten().collect();
-            signals.layout.with(|layout| render_term_regions(&led_terms, &terms, layout))
-        })
-    }
-}
-
-part! { counted:
-    fn tally_layer(ctx: StageContext) -> Piece {
-        let signals = ctx.signals;
-        let tally_model = Fact::new(None::<Tallies>);
-        ctx.session.with_sim(|sim| {
-            signals.set_tally_updater(sim, Box::new(move |sim, inspections| tally_model.renew(select_tallies(sim, inspections))));
+#[component]
+fn TallyLayer(ctx: StageContext) -> impl IntoView {
+    let signals = ctx.signals;
+    let tally_model = RwSignal::new(None::<Tallies>);
+    ctx.session.with_sim(|sim| {
+        signals.set_tally_updater(
+            sim,
+            Box::new(move |sim, inspections| tally_model.set_if_changed(select_tallies(sim, inspections))),
+        );
+    });
+    render_effect(move || {
+        let rects = signals.layout.with(|layout| {
+            let to_rects =
+                |model: &Tallies| signals.partition_obstacles.with(|obstacles| tally_rects(model, layout, obstacles));
+            tally_model.with(|model| model.as_ref().map_or(Vec::new(), to_rects))
         });
-        keep(move || {
-            let rects = signals.layout.with(|layout| {
-                let to_rects = |model: &Tallies| signals.partition_obstacles.with(|obstacles| tally_rects(model, layout, obstacles));
-                tally_model.with(|model| model.as_ref().map_or(Vec::new(), to_rects))
-            });
-            signals.frame.update_value(|frame| frame.painter.set_tally_rects(rects));
-        });
-        let render = move || {
-            let selected = match ctx.session.selected.get() {
-                Some(Selection::Process(process)) => Some(process),
-                _ => None,
-            };
-            let obstacles = signals.partition_obstacles.get();
-            let to_markup = |model: &Tallies| {
-                signals.layout.with(|layout| render_tallies(model, layout, &obstacles) + &render_vote_table(model, layout, selected))
-            };
-            tally_model.with(|model| model.as_ref().map_or_else(String::new, to_markup))
+        signals.frame.update_value(|frame| frame.painter.set_tally_rects(rects));
+    });
+    let markup = move || {
+        let selected = match ctx.session.selected.get() {
+            Some(Selection::Process(process)) => Some(process),
+            _ => None,
         };
-        svg("g", "").draws(render)
-    }
+        let obstacles = signals.partition_obstacles.get();
+        let to_markup = |model: &Tallies| {
+            signals
+                .layout
+                .with(|layout| render_tallies(model, layout, &obstacles) + &render_vote_table(model, layout, selected))
+        };
+        tally_model.with(|model| model.as_ref().map_or_else(String::new, to_markup))
+    };
+    view! { <g inner_html=markup/> }
 }

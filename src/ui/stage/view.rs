@@ -1,48 +1,48 @@
 //! Assembles the stage's layers from back to front and keeps its layout up to date.
 
-use super::legend_panel::legend_panel;
-use super::node_control::node_control;
-use super::partition_drag::partition_drag;
-use super::partition_overlay::partition_overlay;
+use super::legend_panel::load_legend;
+use super::node_control::NodeControl;
+use super::partition_drag::LazyPartitionDrag;
+use super::partition_overlay::{LazyHealButton, LazyPartitionLine};
 use super::pointer_input::StageContext;
-use super::positioning::position_at;
-use super::service_layer::service_layers;
+use super::positioning::position_style;
+use super::service_layer::{LazyEnsembleCaption, LazyServiceQueue};
 use super::signals::StageSignals;
-use super::tally_layers::tally_layers;
+use super::tally_layers::{LazyTallies, LazyTermRegions};
 use crate::ui::app::font_size::root_font_size;
 use crate::ui::app::open_panels::Panel;
 use crate::ui::app::preferences::{is_landscape_phone, prefers_reduced_motion};
-use crate::ui::fact::Fact;
-use crate::ui::loading::lazy_chunks::lazy_in;
-use crate::ui::piece::{Piece, html, keep, svg};
+use crate::ui::loading::lazy_view::Lazy;
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::selection::Selection;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_render::stage::geometry::{Point, Rect};
 use conclave_render::stage::layout::{Layout, MARGINS_BREAKPOINT_PX, StageConfig};
 use conclave_render::stage::links::{render_links, render_wait_arrows};
+use conclave_render::stage::model::NodeModel;
 use conclave_render::stage::placement::place_label;
 use conclave_render::stage::svg_defs::SVG_DEFS;
 use conclave_text::t;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
-use web_sys::{Element, Event, MouseEvent, PointerEvent};
+use leptos::{html, svg};
 
-/// Renders a stage that fills its container. `presentation` enlarges the drawing, and `with_store` reserves space for
-/// the store's ledger.
-pub fn stage(ctx: StageContext, presentation: Fact<bool>, with_store: impl Fn() -> bool + Copy + 'static) -> Piece {
+/// A stage that fills its container.
+#[component]
+pub fn Stage(
+    ctx: StageContext,
+    /// Enlarges the drawing.
+    presentation: RwSignal<bool>,
+    /// Reserves space for the store's ledger.
+    with_store: Signal<bool>,
+    children: Children,
+) -> impl IntoView {
     let signals = ctx.signals;
     let layout = signals.layout;
     let selected = ctx.session.selected;
-    let section = html("section", "stage")
-        .with("role", "group")
-        .keep("aria-label", move || t!("stage-label", count = signals.topology.get().0))
-        .class_while("projected", move || presentation.get())
-        .class_while("movable", move || ctx.movable)
-        .class_while("roomy", move || layout.with(|layout| layout.config.has_margins()))
-        .class_while("drawing", move || ctx.overlays.drawing_partition.get())
-        .class_while("many", move || signals.topology.get().0 > 7);
-    track_layout(ctx, section.element(), presentation, with_store);
+    let section = NodeRef::new();
+    track_layout(ctx, observe_size(section), presentation, with_store);
 
     let links = move || {
         layout.with(|layout| {
@@ -52,7 +52,7 @@ pub fn stage(ctx: StageContext, presentation: Fact<bool>, with_store: impl Fn() 
     };
     let waits = move || {
         let nodes = signals.nodes.get();
-        let edges_from = |node: &Fact<conclave_render::stage::model::NodeModel>| {
+        let edges_from = |node: &ArcRwSignal<NodeModel>| {
             node.with(|model| model.waits_for.iter().filter_map(|&to| Some((model.process?, to))).collect::<Vec<_>>())
         };
         let edges: Vec<(ProcessId, ProcessId)> = nodes.iter().flat_map(edges_from).collect();
@@ -60,45 +60,29 @@ pub fn stage(ctx: StageContext, presentation: Fact<bool>, with_store: impl Fn() 
         layout
             .with(|layout| if layout.queue_area.is_some() { String::new() } else { render_wait_arrows(&edges, layout) })
     };
-    let messages = svg("g", "messages").with("aria-hidden", "true");
-    signals.frame.update_value(|frame| {
-        frame.painter.reduced_motion = prefers_reduced_motion();
-        frame.painter.set_layer(messages.element().clone());
+    let message_layer = NodeRef::<svg::G>::new();
+    render_effect(move || {
+        let Some(layer) = message_layer.get() else { return };
+        signals.frame.update_value(|frame| {
+            frame.painter.reduced_motion = prefers_reduced_motion();
+            frame.painter.set_layer(layer.into());
+            frame.painter.paint(frame.painter.now);
+        });
     });
-    keep(move || {
+    render_effect(move || {
         let selected = selected.get();
         signals.frame.update_value(|frame| {
             frame.painter.selected = selected;
             frame.painter.paint(frame.painter.now);
         });
     });
-    let nodes = move || {
-        let nodes = signals.nodes.get().into_iter().enumerate();
-        let with_process =
-            nodes.filter_map(|(slot, model)| Some((slot, model.with_untracked(|model| model.process)?, model)));
-        with_process.map(|(slot, process, model)| node_control(slot, process, model, ctx)).collect()
+    let node = move |(index, model): (usize, ArcRwSignal<NodeModel>)| {
+        let process = model.with_untracked(|model| model.process)?;
+        Some(view! { <NodeControl ctx index process model=model.into()/> }.into_any())
     };
-    let links = svg("g", "links").draws(links).on("click", move |event: MouseEvent| ctx.on_link_click(&event));
-    highlight_selected_link(ctx, links.element().clone());
-    let [term_region_layer, tally_layer] = tally_layers(ctx);
-    let [partition_layer, partition_label] = partition_overlay(ctx);
-    let [queue_layer, ensemble_caption] = service_layers(ctx);
-    let scene = svg("svg", "scene")
-        .keep("viewBox", move || signals.view_box())
-        .on("click", move |_: Event| ctx.select(None))
-        .put(svg("defs", "").markup(SVG_DEFS))
-        .put(term_region_layer)
-        .put(links)
-        .put(svg("g", "").with("aria-hidden", "true").draws(waits))
-        .put(queue_layer)
-        .put(partition_layer)
-        .put(
-            messages
-                .on("pointerdown", move |event: PointerEvent| ctx.on_message_press(&event))
-                .on("click", |event: Event| event.stop_propagation()),
-        )
-        .put(tally_layer)
-        .put(svg("g", "").holds(nodes));
+    let nodes = move || signals.nodes.get().into_iter().enumerate().filter_map(node).collect_view();
+    let link_layer = NodeRef::new();
+    highlight_selected_link(ctx, link_layer);
 
     let panels = ctx.overlays.panels;
     let legend_rect = move || {
@@ -108,23 +92,53 @@ pub fn stage(ctx: StageContext, presentation: Fact<bool>, with_store: impl Fn() 
             layout.legend.filter(|_| signals.force_legend.get() || panels.is_open(Panel::Legend) && has_space)
         })
     };
-    let legend = lazy_in(
-        html("div", "stage-key"),
-        ctx.session,
-        Box::new(move || legend_rect().is_some()),
-        Box::new(|| ()),
-        Box::new(move |_| Box::pin(legend_panel(signals.features))),
-    );
-    let reset_button = html("button", "part-tag put-back").text(t!("stage-reset-layout"));
-    section
-        .put(scene)
-        .put(partition_label)
-        .put(position_at(reset_button.on_click(move || signals.node_offsets.set(Vec::new())), move || {
-            reset_button_rect(signals)
-        }))
-        .put(ensemble_caption)
-        .put(partition_drag(ctx))
-        .put(position_at(legend, legend_rect))
+    let shows_legend = Signal::derive(move || legend_rect().is_some());
+    let node_count = move || signals.topology.get().0;
+    view! {
+        <section
+            node_ref=section
+            class=if ctx.movable { "stage movable" } else { "stage" }
+            class:projected=move || presentation.get()
+            class:roomy=move || layout.with(|layout| layout.config.has_margins())
+            class:drawing=move || ctx.overlays.drawing_partition.get()
+            class:many=move || { node_count() > 7 }
+            role="group"
+            aria-label=move || t!("stage-label", count = node_count())
+        >
+            <svg class="scene" viewBox=move || signals.view_box() on:click=move |_| ctx.select(None)>
+                <defs inner_html=SVG_DEFS/>
+                <LazyTermRegions ctx/>
+                <g node_ref=link_layer class="links" inner_html=links on:click=move |event| ctx.on_link_click(&event)/>
+                <g aria-hidden="true" inner_html=waits/>
+                <LazyServiceQueue ctx/>
+                <LazyPartitionLine ctx/>
+                <g
+                    node_ref=message_layer
+                    class="messages"
+                    aria-hidden="true"
+                    on:pointerdown=move |event| ctx.on_message_press(&event)
+                    on:click=|event| event.stop_propagation()
+                />
+                <LazyTallies ctx/>
+                <g>{nodes}</g>
+            </svg>
+            <LazyHealButton ctx/>
+            <button
+                class="part-tag put-back"
+                hidden=move || reset_button_rect(signals).is_none()
+                style=move || position_style(reset_button_rect(signals))
+                on:click=move |_| signals.node_offsets.set(Vec::new())
+            >
+                {t!("stage-reset-layout")}
+            </button>
+            <LazyEnsembleCaption ctx/>
+            <LazyPartitionDrag ctx/>
+            <div class="stage-key" hidden=move || !shows_legend.get() style=move || position_style(legend_rect())>
+                <Lazy session=ctx.session when=shows_legend load=move || load_legend(signals.features)/>
+            </div>
+            {children()}
+        </section>
+    }
 }
 
 /// Position of the button that resets dragged nodes, or `None` if no node was moved.
@@ -142,8 +156,9 @@ fn reset_button_rect(signals: StageSignals) -> Option<Rect> {
 }
 
 /// Highlights the selected link in the DOM, because all links are rendered as one markup string.
-fn highlight_selected_link(ctx: StageContext, links: Element) {
-    keep(move || {
+fn highlight_selected_link(ctx: StageContext, links: NodeRef<svg::G>) {
+    render_effect(move || {
+        let Some(links) = links.get() else { return };
         // Track every signal that re-renders the links.
         ctx.signals.layout.track();
         ctx.signals.links.track();
@@ -159,30 +174,39 @@ fn highlight_selected_link(ctx: StageContext, links: Element) {
     });
 }
 
-/// Recomputes the layout when the stage is resized or its configuration changes.
-fn track_layout(ctx: StageContext, stage: &Element, presentation: Fact<bool>, with_store: impl Fn() -> bool + 'static) {
-    let (signals, panels) = (ctx.signals, ctx.overlays.panels);
-    let size = Fact::new((936.0, 488.0));
-    let element = stage.clone();
-    let on_resize = Closure::<dyn FnMut()>::new(move || {
-        let scale = root_font_size() / 16.0;
-        let new_size = (f64::from(element.client_width()) / scale, f64::from(element.client_height()) / scale);
-        if new_size.0 > 1.0 && new_size.1 > 1.0 {
-            size.renew(new_size);
+/// A signal with the stage's width and height, in layout units.
+fn observe_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
+    let size = RwSignal::new((936.0, 488.0));
+    render_effect(move || {
+        let Some(stage) = stage.get() else { return };
+        let element = stage.clone();
+        let measure = move || {
+            let scale = root_font_size() / 16.0;
+            let new_size = (f64::from(element.client_width()) / scale, f64::from(element.client_height()) / scale);
+            if new_size.0 > 1.0 && new_size.1 > 1.0 {
+                size.set_if_changed(new_size);
+            }
+        };
+        // Measure as soon as the stage is mounted, so that the first paint uses the right layout.
+        measure();
+        let on_resize = Closure::<dyn FnMut()>::new(measure);
+        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(&stage);
+            let handles = StoredValue::new_local((observer, on_resize));
+            on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
         }
     });
-    // Measure as soon as the stage is mounted, so that the first paint uses the right layout.
-    window().queue_microtask(on_resize.as_ref().unchecked_ref());
-    if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-        observer.observe(stage);
-        let handles = StoredValue::new_local((observer, on_resize));
-        on_cleanup(move || handles.with_value(|(observer, _)| observer.disconnect()));
-    }
-    keep(move || {
+    size
+}
+
+/// Recomputes the layout when the stage is resized or its configuration changes.
+fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>, presentation: RwSignal<bool>, with_store: Signal<bool>) {
+    let (signals, panels) = (ctx.signals, ctx.overlays.panels);
+    render_effect(move || {
         let (width, height) = size.get();
         let (nodes, servers) = signals.topology.get();
         let (ensemble_expanded, store, presentation) =
-            (signals.ensemble_expanded.get(), with_store(), presentation.get());
+            (signals.ensemble_expanded.get(), with_store.get(), presentation.get());
         // The Play page has its own layout for landscape phones. In presentation mode, the headline needs a margin or
         // goes above the stage.
         let has_column = width >= MARGINS_BREAKPOINT_PX || !(presentation || ctx.movable && is_landscape_phone());
@@ -212,6 +236,6 @@ fn track_layout(ctx: StageContext, stage: &Element, presentation: Fact<bool>, wi
             frame.painter.set_layout(layout.clone());
             frame.painter.paint(frame.painter.now);
         });
-        signals.layout.renew(layout);
+        signals.layout.set_if_changed(layout);
     });
 }

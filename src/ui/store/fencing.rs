@@ -10,6 +10,7 @@ use conclave_engine::sim::fencing::store::{FencingMode, Job, WriteOutcome};
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::setup::{SPEEDS, Setup};
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// How long before the relevant write a replay starts, in wall-clock time.
 const LEAD_IN: Micros = 4_000 * MILLISECOND;

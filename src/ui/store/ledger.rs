@@ -4,9 +4,8 @@ use super::fencing::{FencingReplay, set_issues_tokens, toggle_fencing};
 use super::hints::register_store_hints;
 use super::ledger_model::LedgerModel;
 use crate::ui::faults::suggestion::next_suggestion;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
-use crate::ui::piece::{Piece, held};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::{StageSignals, position_style};
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -42,24 +41,28 @@ pub fn ledger_rect(session: Session, signals: StageSignals) -> Option<Rect> {
     signals.layout.with(|layout| layout.store).filter(|_| has_workload(session))
 }
 
-part! { store:
-    fn positioned_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
-        register_store_hints(session);
-        let rect = Memo::new(move |_| ledger_rect(session, signals));
-        let model = use_ledger_model(session);
-        let ledger = move |rect| {
-            view! { <div class="ledger-room" style=position_style(rect)><Ledger session model locked name/></div> }
-        };
-        held((move || rect.get().map(ledger)).into_any())
+chunk! { store:
+    fn load_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> ViewFn {
+        ViewFn::from(move || {
+            register_store_hints(session);
+            let rect = Memo::new(move |_| ledger_rect(session, signals));
+            let model = use_ledger_model(session);
+            view! {
+                <Show when=move || rect.get().is_some()>
+                    <div class="ledger-room" style=move || position_style(rect.get())>
+                        <Ledger session model locked name/>
+                    </div>
+                </Show>
+            }
+        })
     }
 }
 
 /// The on-stage ledger. Its code loads when a run first has a workload.
-pub fn lazy_ledger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> Piece {
-    let is_needed = Box::new(move || ledger_rect(session, signals).is_some());
-    let make =
-        Box::new(move |session| -> ElementFuture { Box::pin(positioned_ledger(session, signals, locked, name)) });
-    lazy(session, is_needed, Box::new(|| ()), make)
+#[component]
+pub fn LazyLedger(session: Session, signals: StageSignals, locked: bool, name: &'static str) -> impl IntoView {
+    let when = Signal::derive(move || ledger_rect(session, signals).is_some());
+    view! { <div class="held"><Lazy session when load=move || load_ledger(session, signals, locked, name)/></div> }
 }
 
 #[component]

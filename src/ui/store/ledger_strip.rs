@@ -6,9 +6,8 @@ use super::ledger::{
 };
 use super::ledger_model::LedgerModel;
 use crate::ui::faults::suggestion::next_suggestion;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy};
-use crate::ui::piece::{Piece, held};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use conclave_learn::suggestion::Suggestion;
@@ -21,19 +20,21 @@ fn needs_strip(session: Session, signals: StageSignals) -> bool {
     has_workload(session) && ledger_rect(session, signals).is_none()
 }
 
-part! { store:
-    fn ledger_strip(session: Session, signals: StageSignals, locked: bool) -> Piece {
-        register_store_hints(session);
-        let is_visible = Memo::new(move |_| needs_strip(session, signals));
-        let model = use_ledger_model(session);
-        held((move || is_visible.get().then(|| view! { <LedgerStrip session model locked/> })).into_any())
+chunk! { store:
+    fn load_strip(session: Session, signals: StageSignals, locked: bool) -> ViewFn {
+        ViewFn::from(move || {
+            register_store_hints(session);
+            let model = use_ledger_model(session);
+            view! { <Show when=move || needs_strip(session, signals)><LedgerStrip session model locked/></Show> }
+        })
     }
 }
 
 /// The ledger strip. Its code loads when the strip is first needed.
-pub fn lazy_ledger_strip(session: Session, signals: StageSignals, locked: bool) -> Piece {
-    let make = Box::new(move |session| -> ElementFuture { Box::pin(ledger_strip(session, signals, locked)) });
-    lazy(session, Box::new(move || needs_strip(session, signals)), Box::new(|| ()), make)
+#[component]
+pub fn LazyLedgerStrip(session: Session, signals: StageSignals, locked: bool) -> impl IntoView {
+    let when = Signal::derive(move || needs_strip(session, signals));
+    view! { <div class="held"><Lazy session when load=move || load_strip(session, signals, locked)/></div> }
 }
 
 #[component]

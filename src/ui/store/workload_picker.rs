@@ -5,14 +5,12 @@ use super::ledger::has_workload;
 use crate::ui::autosave;
 use crate::ui::controls::setup_panel::start_run;
 use crate::ui::faults::suggestion::next_suggestion;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::lazy;
-use crate::ui::piece::{Piece, html};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use crate::ui::stage::StageSignals;
 use conclave_engine::sim::fencing::store::{FencingMode, Job};
 use conclave_learn::suggestion::Suggestion;
-use conclave_render::stage::geometry::Rect;
 use conclave_text::{messages, t};
 use leptos::prelude::*;
 
@@ -37,17 +35,13 @@ pub fn WorkloadSelect(session: Session) -> impl IntoView {
     }
 }
 
-/// A card that offers the workloads. Takes the ledger's place while the run has no workload and `rect` is `Some`.
-pub fn lazy_workload_card(session: Session, rect: impl Fn() -> Option<Rect> + 'static) -> Piece {
-    lazy(
-        session,
-        Box::new(move || rect().is_some()),
-        Box::new(|| ()),
-        Box::new(|session| Box::pin(load_workload_card(session))),
-    )
+/// A card that offers the workloads. Takes the ledger's place while the run has no workload.
+#[component]
+pub fn LazyWorkloadCard(session: Session, when: Signal<bool>) -> impl IntoView {
+    view! { <div class="held"><Lazy session when load=move || load_card(session)/></div> }
 }
 
-part! { store: fn load_workload_card(session: Session) -> Piece { workload_card(session) } }
+chunk! { store: fn load_card(session: Session) -> ViewFn { ViewFn::from(move || view! { <WorkloadCard session/> }) } }
 
 /// Starts a new run with `workload`, skipping the first election. Fencing starts disabled, so that the user sees why it
 /// is needed.
@@ -61,58 +55,68 @@ fn start_with_workload(session: Session, workload: Job) {
     });
 }
 
-fn workload_card(session: Session) -> Piece {
+#[component]
+fn WorkloadCard(session: Session) -> impl IntoView {
     register_store_hints(session);
-    let workload_button = |&workload: &Job| {
-        html("button", "btn")
-            .class_while("primary", move || {
-                workload == Job::Database && next_suggestion(session) == Suggestion::StartWorkload
-            })
-            .with("data-job", &(workload as u8).to_string())
-            .text(messages::store_writes::workload_name(workload))
-            .on_click(move || start_with_workload(session, workload))
+    let button = |&workload: &Job| {
+        view! { <WorkloadButton session workload label=messages::store_writes::workload_name(workload)/> }
     };
-    html("section", "work-card")
-        .with("aria-label", t!("store-workload-label"))
-        .put(html("h2", "").text(t!("store-add-workload")))
-        .put(html("p", "").text(t!("store-add-workload-about")))
-        .put(html("div", "work-offers").put_all(Job::ALL[1..].iter().map(workload_button)))
+    view! {
+        <section class="work-card" aria-label=t!("store-workload-label")>
+            <h2>{t!("store-add-workload")}</h2>
+            <p>{t!("store-add-workload-about")}</p>
+            <div class="work-offers">{Job::ALL[1..].iter().map(button).collect_view()}</div>
+        </section>
+    }
+}
+
+#[component]
+fn WorkloadButton(session: Session, workload: Job, label: &'static str) -> impl IntoView {
+    view! {
+        <button
+            class="btn"
+            class:primary=move || workload == Job::Database && next_suggestion(session) == Suggestion::StartWorkload
+            data-job=(workload as u8).to_string()
+            on:click=move |_| start_with_workload(session, workload)
+        >
+            {label}
+        </button>
+    }
 }
 
 /// A one-line prompt to add a workload. Shown when that is the suggested next step and the card does not fit.
-pub fn lazy_workload_prompt(session: Session, signals: StageSignals) -> Piece {
-    let is_needed = move || next_suggestion(session) == Suggestion::StartWorkload && !has_space_for_card(signals);
-    lazy(
-        session,
-        Box::new(is_needed),
-        Box::new(|| ()),
-        Box::new(move |session| Box::pin(workload_prompt(session, signals))),
-    )
+#[component]
+pub fn LazyWorkloadPrompt(session: Session, signals: StageSignals) -> impl IntoView {
+    let when =
+        Signal::derive(move || next_suggestion(session) == Suggestion::StartWorkload && !has_space_for_card(signals));
+    view! { <div class="held"><Lazy session when load=move || load_prompt(session, signals)/></div> }
 }
 
 fn has_space_for_card(signals: StageSignals) -> bool {
     signals.layout.with(|layout| layout.legend.is_some())
 }
 
-part! { store:
-    fn workload_prompt(session: Session, signals: StageSignals) -> Piece {
-        // Stay visible until the next run, so that the surrounding layout shifts only once.
-        let offered_in_run = StoredValue::new(None);
-        let is_offered = move || {
-            let run = Some(session.generation.get());
-            if next_suggestion(session) == Suggestion::StartWorkload {
-                offered_in_run.set_value(run);
-            }
-            offered_in_run.get_value() == run && !has_workload(session) && !has_space_for_card(signals)
-        };
-        let add_button = html("button", "btn")
-            .class_while("primary", move || next_suggestion(session) == Suggestion::StartWorkload)
-            .with("data-job", "1")
-            .text(t!("store-add-workload"))
-            .on_click(move || start_with_workload(session, Job::Database));
-        html("div", "store-line")
-            .only_while("hidden", move || !is_offered())
-            .put(html("span", "").text(t!("store-add-workload-teaser")))
-            .put(add_button)
+chunk! { store:
+    fn load_prompt(session: Session, signals: StageSignals) -> ViewFn {
+        ViewFn::from(move || view! { <WorkloadPrompt session signals/> })
+    }
+}
+
+#[component]
+fn WorkloadPrompt(session: Session, signals: StageSignals) -> impl IntoView {
+    // Stay visible until the next run, so that the surrounding layout shifts only once.
+    let offered_in_run = StoredValue::new(None);
+    let is_offered = move || {
+        let run = Some(session.generation.get());
+        if next_suggestion(session) == Suggestion::StartWorkload {
+            offered_in_run.set_value(run);
+        }
+        offered_in_run.get_value() == run && !has_workload(session) && !has_space_for_card(signals)
+    };
+    view! {
+        <div class="store-line" hidden=move || !is_offered()>
+            <span>{t!("store-add-workload-teaser")}</span>
+            <WorkloadButton session workload=Job::Database label=t!("store-add-workload")/>
+        </div>
     }
 }

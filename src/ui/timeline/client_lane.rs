@@ -1,36 +1,30 @@
 //! Lazy loading of the timeline's client lane.
 
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::{ElementFuture, lazy, rules};
-use crate::ui::piece::{Piece, html};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use crate::ui::session::Session;
 use conclave_render::timeline::client_lane::CLIENT_LANE;
 use conclave_render::timeline::client_lane_registry::register_client_lane;
 use leptos::prelude::*;
 
 /// Loads the client lane's renderer after the first client request. If loading fails, the lane is omitted.
-pub fn lazy_client_lane(session: Session, is_visible: impl Fn() -> bool + 'static) -> Piece {
+#[component]
+pub fn LazyClientLane(session: Session, is_visible: Signal<bool>) -> impl IntoView {
     let load_failed = StoredValue::new(false);
-    let is_needed = move || {
+    let when = Signal::derive(move || {
         session.panel_tick.track();
-        !load_failed.get_value() && session.has_client_requests() && is_visible()
-    };
-    let make = |session| -> ElementFuture {
-        Box::pin(async move {
-            // Only the full engine records the results of reads.
-            rules().await?;
-            load_client_lane(session).await
-        })
-    };
-    lazy(session, Box::new(is_needed), Box::new(move || load_failed.set_value(true)), Box::new(make))
+        !load_failed.get_value() && session.has_client_requests() && is_visible.get()
+    });
+    let on_error = Callback::new(move |()| load_failed.set_value(true));
+    view! { <Lazy session when on_error load=move || load_client_lane(session)/> }
 }
 
-part! { clients:
-    fn load_client_lane(session: Session) -> Piece {
-        session.switch_to_full_engine();
+chunk! { clients:
+    /// Registers the renderer. The view is empty, because the lane is painted on the timeline's canvas.
+    fn load_client_lane(session: Session) -> ViewFn {
         register_client_lane(CLIENT_LANE);
         // Force a repaint, in case playback is paused.
-        session.panel_tick.update(|_| ());
-        html("div", "held")
+        session.panel_tick.notify();
+        ViewFn::default()
     }
 }

@@ -2,24 +2,24 @@
 //! embeds.
 
 use super::canvas::{Palette, drawing_surface, paint};
-use super::client_lane::lazy_client_lane;
+use super::client_lane::LazyClientLane;
 use super::viewport::{ActivePointer, PaintKey, Press, Viewport};
 use crate::ui::app::frame_clock::wall_clock_ms;
 use crate::ui::app::preferences::Preferences;
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, html, keep};
+use crate::ui::reactive::{SetIfChanged, render_effect};
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::button::button;
 use conclave_engine::sim::fencing::store::Job;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::setup::Setup;
 use conclave_render::timeline::draw::draw_timeline;
 use conclave_render::timeline::hit_test::{Hit, describe_hit, hit_test};
 use conclave_text::t;
+use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use web_sys::MouseEvent;
 use web_sys::{HtmlCanvasElement, KeyboardEvent, PointerEvent, ResizeObserver, ResizeObserverEntry, WheelEvent};
 
 /// Minimum wall-clock time between repaints during playback.
@@ -35,31 +35,47 @@ pub fn lane_count(setup: &Setup) -> u8 {
     setup.scenario.nodes + servers + u8::from(setup.scenario.workload.job != Job::None)
 }
 
-/// The full timeline. `side_by_side` fixes the zoom, so that two compared runs share one scale.
-pub fn timeline(session: Session, name: &str, side_by_side: bool) -> Piece {
-    html("section", "time").with("aria-label", name).put_all(diagram(session, Viewport::new(false, side_by_side)))
+/// The full timeline.
+#[component]
+pub fn Timeline(
+    session: Session,
+    #[prop(default = t!("timeline-title"))] label: &'static str,
+    /// Fixes the zoom, so that two compared runs share one scale.
+    #[prop(optional)]
+    side_by_side: bool,
+) -> impl IntoView {
+    let viewport = Viewport::new(false, side_by_side);
+    view! { <section class="time" aria-label=label><Diagram session viewport/></section> }
 }
 
 /// A slim slider that spans the whole run.
-pub fn scrubber(session: Session) -> Piece {
-    let slim = Viewport::new(true, false);
-    html("section", "scrub").with("aria-label", t!("timeline-overview")).put_all(diagram(session, slim))
+#[component]
+pub fn Scrubber(
+    session: Session,
+    #[prop(default = t!("timeline-overview"))] label: &'static str,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    view! {
+        <section class="scrub" aria-label=label>
+            <Diagram session viewport=Viewport::new(true, false)/>
+            {children.map(|children| children())}
+        </section>
+    }
 }
 
-fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
+#[component]
+fn Diagram(session: Session, viewport: Viewport) -> impl IntoView {
     let preferences = Preferences::from_context();
     session.enable_timeline();
     let slim = viewport.slim;
-    let lanes = html("canvas", "lanes").with("aria-hidden", "true");
-    let canvas: HtmlCanvasElement = lanes.element().clone().unchecked_into();
-    let slider = html("div", if slim { "diagram slim" } else { "diagram" });
-    let element = slider.element().clone();
+    let canvas = NodeRef::<html::Canvas>::new();
+    let slider = NodeRef::<html::Div>::new();
     let viewport = StoredValue::new_local(viewport);
     let revision = RwSignal::new(0_u32);
     let tooltip = RwSignal::new(None::<(f64, String)>);
     let invalidate = move || revision.update(|count| *count = count.wrapping_add(1));
-    watch_size(&canvas, viewport, revision);
-    keep(move || {
+    canvas.on_load(move |canvas| watch_size(&canvas, viewport, revision));
+    render_effect(move || {
         preferences.track_colors();
         // Wait until the new theme has been applied to the document.
         request_animation_frame(move || {
@@ -67,7 +83,8 @@ fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
             invalidate();
         });
     });
-    keep(move || {
+    render_effect(move || {
+        let Some(canvas) = canvas.get() else { return };
         session.coarse_now.track();
         session.panel_tick.track();
         session.generation.track();
@@ -109,20 +126,19 @@ fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
             session.with_timeline_scene(&viewport.layout(session), |scene| hit_test(scene, (x, y)))
         })
     };
-    let pointer_position = {
-        let element = element.clone();
-        move |event: &PointerEvent| {
-            let rect = element.get_bounding_client_rect();
-            (f64::from(event.client_x()) - rect.left(), f64::from(event.client_y()) - rect.top())
-        }
+    let pointer_position = move |event: &MouseEvent| {
+        let Some(slider) = slider.get_untracked() else { return (0.0, 0.0) };
+        let rect = slider.get_bounding_client_rect();
+        (f64::from(event.client_x()) - rect.left(), f64::from(event.client_y()) - rect.top())
     };
-    let (press_position, capture_element) = (pointer_position.clone(), element.clone());
     let on_pointer_down = move |event: PointerEvent| {
         if event.button() > 0 {
             return;
         }
-        let _ = capture_element.set_pointer_capture(event.pointer_id());
-        let (x, y) = press_position(&event);
+        if let Some(slider) = slider.get_untracked() {
+            let _ = slider.set_pointer_capture(event.pointer_id());
+        }
+        let (x, y) = pointer_position(&event);
         tooltip.set(None);
         let was_playing = session.playing.get_untracked();
         let target = hit_at(x, y);
@@ -189,7 +205,7 @@ fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
         event.prevent_default();
         let delta_scale = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
         let (dx, dy) = (event.delta_x() * delta_scale, event.delta_y() * delta_scale);
-        let x = f64::from(event.client_x()) - element.get_bounding_client_rect().left();
+        let (x, _) = pointer_position(&event);
         viewport.update_value(|viewport| {
             if event.shift_key() || dx.abs() > dy.abs() {
                 viewport.pan(session, if dx == 0.0 { dy } else { dx });
@@ -240,69 +256,80 @@ fn diagram(session: Session, viewport: Viewport) -> Vec<Piece> {
         });
     };
     // Resuming playback makes the viewport follow the playhead again.
-    keep(move || {
+    render_effect(move || {
         if session.playing.get() {
             viewport.update_value(|viewport| viewport.follows_playhead = true);
         }
     });
     // Screen readers announce every change to a focused slider, so during playback update it only when the headline
     // changes.
-    let announced = Fact::new((0, String::new()));
-    keep(move || {
+    let announced = RwSignal::new((0, String::new()));
+    render_effect(move || {
         let title = session.headline.with(|headline| headline.title.clone());
         if !session.playing.get() {
             session.panel_tick.track();
         }
         if !session.playing.get_untracked() || announced.with_untracked(|announced| announced.1 != title) {
-            announced.renew((session.now.get_untracked() / MILLISECOND, title));
+            announced.set_if_changed((session.now.get_untracked() / MILLISECOND, title));
         }
     });
-    let tooltip_view = html("div", "held").holds(move || {
-        let element = tooltip.get().map(|(x, text)| {
-            let (left, is_right) =
-                viewport.with_value(|viewport| (x.min(viewport.size.0 - 40.0), x > viewport.size.0 / 2.0));
-            let class = if is_right { "time-tip left" } else { "time-tip" };
-            html("div", class).with("style", &format!("left:{}px", left as i32)).text(&text)
-        });
-        element.into_iter().collect()
-    });
-    let slider = slider
-        .with("role", "slider")
-        .with("tabindex", "0")
-        .with("aria-label", if slim { t!("timeline-position") } else { t!("timeline-position-long") })
-        .with("aria-valuemin", "0")
-        .keep("aria-valuemax", move || (session.latest_time.get() / MILLISECOND).to_string())
-        .keep("aria-valuenow", move || announced.with(|announced| announced.0.to_string()))
-        .keep("aria-valuetext", move || {
-            announced.with(|(now, title)| t!("timeline-position-value", milliseconds = *now, headline = title))
-        })
-        .with("aria-keyshortcuts", if slim { "" } else { "Plus Minus 0" })
-        .with("data-act", if slim { "Scrub" } else { "Timeline" })
-        .put(lanes)
-        .put(tooltip_view)
-        .on("pointerdown", on_pointer_down)
-        .on("pointermove", on_pointer_move)
-        .on("pointerup", on_pointer_up)
-        .on("pointercancel", on_pointer_up)
-        .on("pointerleave", move |_: PointerEvent| tooltip.set(None))
-        .on("wheel", on_wheel)
-        .on("keydown", on_key);
-    if slim {
-        return vec![slider];
-    }
-    let zoom_button = |action_id, name, title, symbol, factor| {
-        button("", action_id, move || zoom(factor)).with("title", title).with("aria-label", name).text(symbol)
+    let value_text =
+        move || announced.with(|(now, title)| t!("timeline-position-value", milliseconds = *now, headline = title));
+    let tooltip_view = move |(x, text): (f64, String)| {
+        let width = viewport.with_value(|viewport| viewport.size.0);
+        let class = if x > width / 2.0 { "time-tip left" } else { "time-tip" };
+        view! { <div class=class style=format!("left:{}px", x.min(width - 40.0) as i32)>{text}</div> }
     };
-    let buttons = html("div", "time-zoom")
-        .with("role", "group")
-        .with("aria-label", t!("timeline-zoom"))
-        .put(zoom_button("ZoomOut", t!("timeline-zoom-out"), t!("timeline-zoom-out-hint"), "\u{2212}", 1.6))
-        .put(zoom_button("ZoomIn", t!("timeline-zoom-in"), t!("timeline-zoom-in-hint"), "+", 0.625));
-    let is_visible = move || {
+    let is_visible = Signal::derive(move || {
         revision.track();
         viewport.with_value(|viewport| viewport.size.0 > 40.0)
-    };
-    vec![slider, buttons, lazy_client_lane(session, is_visible)]
+    });
+    view! {
+        <div
+            node_ref=slider
+            class=if slim { "diagram slim" } else { "diagram" }
+            role="slider"
+            tabindex="0"
+            aria-label=if slim { t!("timeline-position") } else { t!("timeline-position-long") }
+            aria-valuemin="0"
+            aria-valuemax=move || (session.latest_time.get() / MILLISECOND).to_string()
+            aria-valuenow=move || announced.with(|announced| announced.0.to_string())
+            aria-valuetext=value_text
+            aria-keyshortcuts=if slim { "" } else { "Plus Minus 0" }
+            data-act=if slim { "Scrub" } else { "Timeline" }
+            on:pointerdown=on_pointer_down
+            on:pointermove=on_pointer_move
+            on:pointerup=on_pointer_up
+            on:pointercancel=on_pointer_up
+            on:pointerleave=move |_| tooltip.set(None)
+            on:wheel=on_wheel
+            on:keydown=on_key
+        >
+            <canvas node_ref=canvas class="lanes" aria-hidden="true"></canvas>
+            <div class="held">{move || tooltip.get().map(tooltip_view)}</div>
+        </div>
+        {(!slim).then(|| view! {
+            <div class="time-zoom" role="group" aria-label=t!("timeline-zoom")>
+                <button
+                    data-act="ZoomOut"
+                    title=t!("timeline-zoom-out-hint")
+                    aria-label=t!("timeline-zoom-out")
+                    on:click=move |_| zoom(1.6)
+                >
+                    "\u{2212}"
+                </button>
+                <button
+                    data-act="ZoomIn"
+                    title=t!("timeline-zoom-in-hint")
+                    aria-label=t!("timeline-zoom-in")
+                    on:click=move |_| zoom(0.625)
+                >
+                    "+"
+                </button>
+            </div>
+            <LazyClientLane session is_visible/>
+        })}
+    }
 }
 
 fn consume_key(event: &KeyboardEvent, handler: impl FnOnce()) {

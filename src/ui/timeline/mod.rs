@@ -7,4 +7,4 @@ pub mod diagram;
 pub mod viewport;
 
 pub use canvas::{Palette, paint};
-pub use diagram::{lane_count, scrubber, timeline};
+pub use diagram::{Scrubber, Timeline, lane_count};

@@ -10,6 +10,7 @@ use conclave_render::timeline::client_lane_registry::client_lane_renderer;
 use conclave_render::timeline::draw::TimelineScene;
 use conclave_render::timeline::hit_test::Hit;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use leptos::prelude::*;
 use web_sys::HtmlCanvasElement;
 
 /// The window spans at least this much wall-clock time at the current speed, so that it scrolls slowly enough to read.

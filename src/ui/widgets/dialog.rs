@@ -1,7 +1,6 @@
 //! A native modal dialog with a title and a close button.
 
 use super::icon::{Glyph, Icon};
-use crate::ui::fact::Fact;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -10,7 +9,7 @@ use leptos::prelude::*;
 /// browser then restores focus.
 #[component]
 pub fn Dialog(
-    open: Fact<bool>,
+    open: RwSignal<bool>,
     #[prop(into)] title: Signal<String>,
     /// A CSS class that sets the dialog's width.
     #[prop(default = "")]
@@ -18,16 +17,9 @@ pub fn Dialog(
     children: ChildrenFn,
 ) -> impl IntoView {
     let dialog: NodeRef<html::Dialog> = NodeRef::new();
-    let retries = Fact::new(0_u8);
     Effect::new(move |_| {
         let should_open = open.get();
-        retries.track();
         let Some(dialog) = dialog.get() else { return };
-        if should_open && !dialog.is_connected() {
-            // The dialog is not mounted until its stylesheet loads, so retry on the next frame.
-            request_animation_frame(move || retries.update(|count| *count = count.wrapping_add(1)));
-            return;
-        }
         if should_open && !dialog.open() {
             let _ = dialog.show_modal();
         } else if !should_open && dialog.open() {

@@ -1,6 +1,5 @@
 //! 20x20 SVG icons, drawn in the current text color.
 
-use crate::ui::piece::{Piece, svg};
 use leptos::prelude::*;
 
 /// An icon's SVG markup. Constants rather than an enum, so that each chunk contains only the icons that it uses.
@@ -72,29 +71,16 @@ impl Glyph {
 }
 
 /// A decorative icon. The enclosing control must provide the accessible name. Styled by `.icon` in `style/stage.css`.
-pub fn icon(glyph: Glyph) -> Piece {
-    icon_svg().markup(glyph.0)
-}
-
-/// An icon whose glyph updates reactively.
-pub fn dynamic_icon(glyph: impl Fn() -> Glyph + 'static) -> Piece {
-    icon_svg().draws(move || glyph().0.into())
-}
-
-fn icon_svg() -> Piece {
-    svg("svg", "icon").with("viewBox", "0 0 20 20").with("aria-hidden", "true")
-}
-
-/// A decorative icon, as a component.
 #[component]
 pub fn Icon(#[prop(into)] glyph: Signal<Glyph>) -> impl IntoView {
-    dynamic_icon(move || glyph.get()).view()
+    view! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true" inner_html=move || glyph.get().0></svg> }
 }
 
 /// The Conclave logo: seven dots around a small seal.
-pub fn logo() -> Piece {
+#[component]
+pub fn Logo() -> impl IntoView {
     use conclave_render::stage::geometry::{Point, seal_path};
     const DOTS: &str = "<path d='M22.6 7.2h0M14.6 3.6h0M6.4 6.6h0M3.2 14.8h0M6.8 22.8h0M15 25h0M22.6 20.9h0' stroke='currentColor' stroke-width='4.6' stroke-linecap='round'/>";
     let markup = format!("{DOTS}<path class='brand-seal' d='{}'/>", seal_path(Point::new(14.0, 14.2), 5.6, 12));
-    svg("svg", "brand-mark").with("viewBox", "0 0 28 28").with("aria-hidden", "true").markup(&markup)
+    view! { <svg class="brand-mark" viewBox="0 0 28 28" aria-hidden="true" inner_html=markup></svg> }
 }

@@ -1,5 +1,4 @@
 //! Notes appended to a headline: disabled rules, membership, joint consensus, snapshot installation and read results.
-//! The web app loads this code lazily with the full engines and then calls `install`.
 
 use super::append_sentence;
 use crate::client_reads::{describe_stale_read, read_value};
@@ -15,9 +14,8 @@ use conclave_engine::sim::inspection::{Inspection, VoterStatus};
 use conclave_engine::sim::request::Response;
 use conclave_engine::sim::simulation::Simulation;
 use conclave_engine::sim::time::{Micros, SECOND};
-use std::sync::OnceLock;
 
-/// The note generators, as function pointers so that they can live in a lazily loaded chunk.
+/// The note generators.
 pub struct HeadlineNotes {
     /// Describes the rules that are or were disabled. Empty if none ever was.
     pub disabled_rules: fn(&Words, &dyn Simulation) -> String,
@@ -27,17 +25,8 @@ pub struct HeadlineNotes {
     pub cluster_notes: fn(&Words, &dyn Simulation, &[Inspection]) -> String,
 }
 
-pub static NOTES: HeadlineNotes = HeadlineNotes { disabled_rules, joint_tally, cluster_notes };
-
-static INSTALLED: OnceLock<&'static HeadlineNotes> = OnceLock::new();
-
-/// Makes the notes available. The code is linked into the chunk that calls this.
-pub fn install(notes: &'static HeadlineNotes) {
-    INSTALLED.get_or_init(|| notes);
-}
-
 pub fn installed() -> Option<&'static HeadlineNotes> {
-    if cfg!(feature = "split") { INSTALLED.get().copied() } else { Some(&NOTES) }
+    Some(&HeadlineNotes { disabled_rules, joint_tally, cluster_notes })
 }
 
 /// How long the result of a read stays in the headline.
@@ -47,7 +36,8 @@ const RECENT_READ_WINDOW: Micros = SECOND;
 /// timeline still runs the check, once.
 const MAX_CHECKED_REQUESTS: u32 = 200;
 
-fn joint_tally(inspection: &Inspection) -> Option<String> {
+/// A node's vote counts in the old and new configurations. `None` outside joint consensus.
+pub fn joint_tally(inspection: &Inspection) -> Option<String> {
     let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
     let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
         let needed = voters.len() / 2 + 1;
@@ -58,7 +48,8 @@ fn joint_tally(inspection: &Inspection) -> Option<String> {
     Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
 }
 
-fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
+/// Describes the rules that are or were disabled. Empty if none ever was.
+pub fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     let kernel = sim.kernel();
     if kernel.disabled_rules == 0 {
         return String::new();
@@ -78,7 +69,8 @@ fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
     }
 }
 
-fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspection]) -> String {
+/// Describes membership, snapshot installation, and a stale or recent read. Empty if there is nothing to report.
+pub fn cluster_notes(words: &Words, sim: &dyn Simulation, inspections: &[Inspection]) -> String {
     let kernel = sim.kernel();
     let members = kernel.members;
     let format_set = |nodes: NodeSet| format_nodes(&nodes.nodes().collect::<Vec<ProcessId>>());

@@ -1,6 +1,6 @@
 //! The list of built-in exercises by difficulty, and the form that starts a custom one.
 
-use crate::ui::learn::content_loader::{fetch, load_full_engine, render_loaded};
+use crate::ui::learn::content_loader::{fetch, render_loaded};
 use crate::ui::learn::trainer::storage;
 use conclave_formats::link::ShareLink;
 use conclave_learn::exercise::index::{ExerciseSummary, parse_index};
@@ -9,7 +9,6 @@ use conclave_text::lookup::Words;
 use conclave_text::messages::exercise_page;
 use conclave_text::t;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 
 #[component]
 pub fn ExerciseListPage() -> impl IntoView {
@@ -55,16 +54,13 @@ fn CreateFromLinkForm() -> impl IntoView {
     let text = RwSignal::new(String::new());
     let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
-        let text = text.get_untracked();
-        spawn_local(async move {
-            match load_full_engine().await.and_then(|()| submission::parse_submission(&text)) {
-                Ok(run) => {
-                    let payload = ShareLink::from_recording(run, 0).encode();
-                    let _ = window().location().set_hash(&format!("/learn/exercises/new?s={payload}"));
-                }
-                Err(reason) => drop(error.try_set(reason)),
+        match submission::parse_submission(&text.get_untracked()) {
+            Ok(run) => {
+                let payload = ShareLink::from_recording(run, 0).encode();
+                let _ = window().location().set_hash(&format!("/learn/exercises/new?s={payload}"));
             }
-        });
+            Err(reason) => error.set(reason),
+        }
     };
     view! {
         <form class="from-link" on:submit=on_submit>

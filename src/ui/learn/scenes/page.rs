@@ -5,15 +5,14 @@ use super::handout::HandoutPage;
 use super::presentation::PresentationPage;
 use crate::ui::learn::guide::Guide;
 use crate::ui::learn::route::LearnRoute;
-use crate::ui::loading::chunk_macro::part;
-use crate::ui::loading::lazy_chunks::lazy;
-use crate::ui::piece::{Piece, held};
+use crate::ui::loading::chunk_macro::chunk;
+use crate::ui::loading::lazy_view::Lazy;
 use conclave_formats::url::LearnPage;
 use leptos::prelude::*;
 
-part! { scenes:
-    fn render_page(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> Piece {
-        held(match page {
+chunk! { scenes:
+    fn load_page(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> ViewFn {
+        ViewFn::from(move || match page.clone() {
             LearnPage::Scenes(payload) => view! { <PresentationPage payload guide route/> }.into_any(),
             LearnPage::Handout(payload) => view! { <HandoutPage payload/> }.into_any(),
             _ => view! { <SceneEditorPage guide/> }.into_any(),
@@ -21,9 +20,7 @@ part! { scenes:
     }
 }
 
-pub fn lazy_scenes_page(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> AnyView {
-    let load = move |_| -> crate::ui::loading::lazy_chunks::ElementFuture {
-        Box::pin(render_page(guide, route, page.clone()))
-    };
-    lazy(guide.session, Box::new(|| true), Box::new(|| ()), Box::new(load)).view()
+#[component]
+pub fn LazyScenesPage(guide: Guide, route: RwSignal<LearnRoute>, page: LearnPage) -> impl IntoView {
+    view! { <div class="held"><Lazy session=guide.session load=move || load_page(guide, route, page.clone())/></div> }
 }

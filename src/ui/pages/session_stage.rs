@@ -1,17 +1,16 @@
-//! Mounts the stage on a page, along with the store or the prompt to add a workload.
+//! The stage of a session, along with the store or the prompt to add a workload.
 
 use crate::ui::app::overlays::Overlays;
 use crate::ui::app::preferences::Preferences;
-use crate::ui::fact::Fact;
-use crate::ui::piece::{Piece, html};
 use crate::ui::session::Session;
-use crate::ui::stage::{StageContext, StageSignals, position_at, stage};
-use crate::ui::store::ledger::{has_workload, lazy_ledger};
-use crate::ui::store::ledger_strip::lazy_ledger_strip;
-use crate::ui::store::workload_picker::lazy_workload_card;
+use crate::ui::stage::{Stage, StageContext, StageSignals, position_style};
+use crate::ui::store::ledger::{LazyLedger, has_workload};
+use crate::ui::store::ledger_strip::LazyLedgerStrip;
+use crate::ui::store::workload_picker::LazyWorkloadCard;
 use conclave_engine::sim::cluster::process_id::ProcessId;
 use conclave_render::stage::geometry::Rect;
 use conclave_text::t;
+use leptos::prelude::*;
 
 /// How the user may interact with the stage.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,23 +27,36 @@ impl StageMode {
     }
 }
 
-/// Returns the stage and the store's compact strip. `id` is `stage` for a page's first stage and must differ for a
-/// second.
-pub fn mount_stage(session: Session, signals: StageSignals, mode: StageMode, id: &'static str) -> [Piece; 2] {
+/// The stage, followed by the store's compact strip.
+#[component]
+pub fn SessionStage(
+    session: Session,
+    signals: StageSignals,
+    mode: StageMode,
+    /// Must differ from the default for a page's second stage.
+    #[prop(default = "stage")]
+    id: &'static str,
+    /// Extra elements that are positioned over the drawing.
+    #[prop(optional)]
+    overlay: Option<AnyView>,
+    /// Extra elements in the stage's container.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
     let preferences = Preferences::from_context();
     session.subscribe(move |sim, changes| signals.draw(sim, sim.now(), changes));
     let locked = mode == StageMode::ReadOnly;
-    let input = StageContext {
+    let ctx = StageContext {
         session,
         signals,
         overlays: Overlays::from_context(),
-        tab_stop_slot: Fact::new(0),
+        tab_stop_slot: RwSignal::new(0),
         locked,
         movable: mode == StageMode::Draggable,
     };
     let has_workload = move || has_workload(session);
     let store_label = if id == "stage" { t!("stage-store-label") } else { t!("stage-store-label-right") };
-    let panels = input.overlays.panels;
+    let panels = ctx.overlays.panels;
     // Offer a workload after the first failover, when it becomes interesting what two leaders would write.
     let has_failed_over = move || session.with_sim_tracked(|sim| sim.kernel().metrics.tenures.len() > 1);
     let offer_bounds = move || {
@@ -62,14 +74,23 @@ pub fn mount_stage(session: Session, signals: StageSignals, mode: StageMode, id:
             70.0
         };
         let show_offer = !has_workload()
-            && input.movable
+            && ctx.movable
             && has_failed_over()
             && !preferences.presentation.get()
             && !panels.any_side_panel();
         show_offer.then(|| Rect::new(view.width - 246.0, y, legend.w, 200.0))
     };
-    let content = stage(input, preferences.presentation, has_workload)
-        .put(lazy_ledger(session, signals, locked, store_label))
-        .put(position_at(html("div", "").put(lazy_workload_card(session, offer_bounds)), offer_bounds));
-    [html("div", "stage-room").with("id", id).put(content), lazy_ledger_strip(session, signals, locked)]
+    view! {
+        <div class="stage-room" id=id>
+            <Stage ctx presentation=preferences.presentation with_store=Signal::derive(has_workload)>
+                <LazyLedger session signals locked name=store_label/>
+                <div hidden=move || offer_bounds().is_none() style=move || position_style(offer_bounds())>
+                    <LazyWorkloadCard session when=Signal::derive(move || offer_bounds().is_some())/>
+                </div>
+                {overlay}
+            </Stage>
+            {children.map(|children| children())}
+        </div>
+        <LazyLedgerStrip session signals locked/>
+    }
 }

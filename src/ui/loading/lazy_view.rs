@@ -1,0 +1,77 @@
+//! Views whose code is in a lazily loaded chunk.
+//!
+//! The chunk returns a `ViewFn` instead of a view, so that a component is created and mounted in one step and its
+//! effects find its elements in the document.
+
+use super::chunk_macro::ChunkLoadError;
+use super::lazy_chunks::load_style;
+use crate::ui::reactive::render_effect;
+use crate::ui::session::Session;
+use conclave_text::t;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use std::pin::Pin;
+
+type ViewFuture = Pin<Box<dyn Future<Output = Result<ViewFn, ChunkLoadError>>>>;
+
+/// A closure that calls a `chunk!` function, boxed so that `Lazy` is compiled only once.
+pub struct ViewLoader(Box<dyn Fn() -> ViewFuture>);
+
+impl<F, Fut> From<F> for ViewLoader
+where
+    F: Fn() -> Fut + 'static,
+    Fut: Future<Output = Result<ViewFn, ChunkLoadError>> + 'static,
+{
+    fn from(load: F) -> ViewLoader {
+        ViewLoader(Box::new(move || Box::pin(load())))
+    }
+}
+
+/// Loads a view and leaves it mounted. If loading fails, shows a notice and tries again the next time `when` changes.
+#[component]
+pub fn Lazy(
+    session: Session,
+    #[prop(into)] load: ViewLoader,
+    /// Delays loading until this is first true.
+    #[prop(into, default = Signal::stored(true))]
+    when: Signal<bool>,
+    /// A deferred style sheet to load in parallel.
+    #[prop(optional_no_strip)]
+    sheet: Option<&'static str>,
+    #[prop(optional)] on_error: Option<Callback<()>>,
+) -> impl IntoView {
+    let loaded = RwSignal::new(None);
+    let is_requested = StoredValue::new(false);
+    render_effect(move || {
+        if !when.get() || is_requested.get_value() {
+            return;
+        }
+        is_requested.set_value(true);
+        let (style, view) = (sheet.map(load_style), load.0());
+        spawn_local(async move {
+            let Ok(view) = view.await else {
+                is_requested.try_set_value(false);
+                if let Some(on_error) = on_error {
+                    on_error.try_run(());
+                }
+                return session.show_notice(t!("notice-load-failed").into());
+            };
+            if let Some(style) = style {
+                style.await;
+            }
+            loaded.try_set(Some(view));
+        });
+    });
+    view! { <Loaded view=loaded/> }
+}
+
+/// Renders `view` once it is set.
+#[component]
+pub fn Loaded(view: RwSignal<Option<ViewFn>>) -> impl IntoView {
+    move || view.get().map(|view| untrack(|| view.run()))
+}
+
+/// The message that replaces a page whose chunk failed to load.
+pub fn load_error_page(_: ChunkLoadError) -> ViewFn {
+    ViewFn::from(|| view! { <p class="empty">{t!("notice-load-failed")}</p> })
+}
