@@ -26,7 +26,7 @@ test("a rule is taken out like any other act, and the run says so wherever it go
   const link = /s=[^&]+/.exec(page.url())[0];
   await page.keyboard.press("Control+z");
   await page.locator(".headline", { hasText: "One rule is disabled" }).waitFor({ state: "detached" });
-  // What was undone can be done again, also by a page that was loaded anew with an engine that keeps to its rules.
+  // Redo still works after a reload.
   await page.waitForFunction((before) => !location.hash.includes(before), link);
   await page.reload();
   await act(page, "Redo").click();

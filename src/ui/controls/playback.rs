@@ -46,10 +46,11 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
             session.set_speed(index);
         }
     };
+    let speed = move || session.speed.get().to_string();
     view! {
         <label class="field speed" title=t!("playback-speed-tooltip")>
             <span class="field-name">{t!("playback-speed")}</span>
-            <select class="pick" data-act="Speed" prop:value=move || session.speed.get().to_string() on:change=on_change>
+            <select class="pick" data-act="Speed" prop:value=speed on:change=on_change>
                 {SPEEDS.into_iter().enumerate().map(option).collect_view()}
             </select>
         </label>

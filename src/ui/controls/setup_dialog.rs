@@ -40,8 +40,16 @@ pub fn SetupDialog(session: Session) -> impl IntoView {
                 <SeedControls session/>
                 <SpeedSelect session/>
                 <button class="btn" on:click=switch_to(overlays.rules)>{t!("settings-advanced")}</button>
-                {RulesDialogState::from_context().map(|state| view! { <button class="btn" data-act="TakeOutNarrow" on:click=switch_to(state.0)>{t!("search-disable-rule")}</button> })}
-                {SearchDialogState::from_context().map(|state| view! { <button class="btn" data-act="FindNarrow" on:click=switch_to(state.open)>{t!("search-title")}</button> })}
+                {RulesDialogState::from_context().map(|state| view! {
+                    <button class="btn" data-act="TakeOutNarrow" on:click=switch_to(state.0)>
+                        {t!("search-disable-rule")}
+                    </button>
+                })}
+                {SearchDialogState::from_context().map(|state| view! {
+                    <button class="btn" data-act="FindNarrow" on:click=switch_to(state.open)>
+                        {t!("search-title")}
+                    </button>
+                })}
                 <button class="btn" on:click=switch_to(overlays.partition)>{t!("faults-partition")}</button>
                 <button class="btn" on:click=switch_to(overlays.network)>{t!("menu-links-and-messages")}</button>
                 <button class="btn" on:click=switch_to(overlays.event_log)>{t!("menu-event-log")}</button>

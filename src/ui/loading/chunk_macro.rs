@@ -1,5 +1,5 @@
-//! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call fetches the
-//! chunk's code and catalogs. Without the `split` feature all code is in one module, and only the catalogs are fetched.
+//! `chunk!` declares a function that lives in a lazily loaded chunk. The function becomes `async`, and its first call
+//! fetches the chunk's code and catalogs. Without the `split` feature, only the catalogs are fetched.
 
 /// A code chunk or one of its catalogs failed to load.
 #[derive(Debug)]

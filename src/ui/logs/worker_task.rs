@@ -9,7 +9,11 @@ use conclave_text::t;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 
-chunk! { logs: pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { handle_task(&task, &on_progress) } }
+chunk! { logs:
+    pub fn run_log_task(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> {
+        handle_task(&task, &on_progress)
+    }
+}
 
 /// Parses `task.logs`, which alternates file names and byte arrays. Returns a trace with its summary, or an empty
 /// string if there are no files.

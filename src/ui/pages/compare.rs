@@ -57,7 +57,9 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     let panels = Overlays::from_context().panels;
     let scrubber_row = move |side: usize| {
         let label = if side == 0 { t!("compare-overview-left") } else { t!("compare-overview-right") };
-        view! { <div class="band"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides[side] label/></div> }
+        view! {
+            <div class="band"><b>{move || pair.side_name(side)}</b><Scrubber session=pair.sides[side] label/></div>
+        }
     };
     view! {
         <AlertBar/>

@@ -44,7 +44,9 @@ chunk! { keeping:
 chunk! { diagram:
     /// The timeline, for embeds that have room for it.
     fn load_timeline(session: Session, is_shown: Memo<bool>) -> ViewFn {
-        ViewFn::from(move || view! { <div class="embed-lanes" hidden=move || !is_shown.get()><Timeline session/></div> })
+        ViewFn::from(move || view! {
+            <div class="embed-lanes" hidden=move || !is_shown.get()><Timeline session/></div>
+        })
     }
 }
 
@@ -152,7 +154,9 @@ fn EmbedPage(session: Session, view: ViewOptions) -> impl IntoView {
                     <FullScreenButton session/>
                 </section>
             })}
-            <div class="held"><Lazy session when=show_timeline load=move || load_timeline(session, show_timeline)/></div>
+            <div class="held">
+                <Lazy session when=show_timeline load=move || load_timeline(session, show_timeline)/>
+            </div>
         </div>
         <div class="held"><LazyContextMenu session/></div>
     }

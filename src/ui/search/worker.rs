@@ -18,7 +18,11 @@ const RUNS_PER_CALLBACK: f64 = 64.0;
 /// Reported instead of a run count when a counterexample has been found.
 pub const FOUND_SENTINEL: f64 = -1.0;
 
-chunk! { search: pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> { run_round(&task, &on_progress) } }
+chunk! { search:
+    pub fn run_search_round(task: JsValue, on_progress: Function) -> Result<JsValue, JsValue> {
+        run_round(&task, &on_progress)
+    }
+}
 
 /// Runs one round, and returns an empty string if it finds nothing. Otherwise it returns a line of numbers followed by
 /// a scenario file. The line holds the time at which the goal is reached, then pairs of a time and its rollout hits.

@@ -13,6 +13,7 @@ pub struct BaseUrl {
 }
 
 impl BaseUrl {
+    #[allow(clippy::new_without_default)]
     pub fn new() -> BaseUrl {
         BaseUrl { url: RwSignal::new(app_base_url()), is_invalid: RwSignal::new(false) }
     }

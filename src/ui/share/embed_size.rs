@@ -17,6 +17,7 @@ pub struct EmbedSize {
 }
 
 impl EmbedSize {
+    #[allow(clippy::new_without_default)]
     pub fn new() -> EmbedSize {
         let (width, height) = PRESETS[0];
         EmbedSize { preset: RwSignal::new(0), width: RwSignal::new(width), height: RwSignal::new(height) }

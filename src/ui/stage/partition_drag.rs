@@ -23,7 +23,9 @@ pub(super) fn LazyPartitionDrag(ctx: StageContext) -> impl IntoView {
 
 chunk! { dialogs:
     fn load_surface(ctx: StageContext) -> ViewFn {
-        ViewFn::from(move || view! { <Show when=move || ctx.overlays.drawing_partition.get()><DragSurface ctx/></Show> })
+        ViewFn::from(move || view! {
+            <Show when=move || ctx.overlays.drawing_partition.get()><DragSurface ctx/></Show>
+        })
     }
 }
 
