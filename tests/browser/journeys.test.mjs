@@ -23,13 +23,15 @@ test("Play: crashing the leader causes a failover", { calm: true }, async ({ pag
   assert.notEqual(await slotOf(leader(page)), first);
 });
 
-test("Play: every algorithm elects a leader", { at: "#/play/raft", seconds: 120 }, async ({ page, url }) => {
+test("Play: every algorithm loads its text and elects a leader", { at: "#/play/raft", seconds: 120 }, async ({ page, url }) => {
   const algorithms = await page.locator("[data-algorithm]").evaluateAll((all) => all.map((button) => button.dataset.algorithm));
   assert.ok(algorithms.length >= 5, `found only ${algorithms}`);
   for (const algorithm of algorithms) {
     await page.goto(`${url}#/play/${algorithm}?t=20s`);
     await page.locator(`[data-algorithm="${algorithm}"][aria-checked="true"]`).waitFor({ state: "attached" });
     await leader(page).first().waitFor();
+    const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    assert.ok(fetched.some((file) => file.endsWith(`/${algorithm}.txt`)), `the ${algorithm} catalog was not fetched`);
   }
 });
 

@@ -1,6 +1,7 @@
 //! Fetches the Fluent catalogs that a code chunk needs, in the page and in workers.
 
 use super::chunk_macro::ChunkLoadError;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::catalog;
 use js_sys::{Promise, Reflect};
 use leptos::prelude::document;
@@ -34,8 +35,14 @@ thread_local! {
 /// Loads the catalogs that are needed before anything is shown.
 pub async fn load_startup() -> Result<(), ChunkLoadError> {
     catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
-    request("startup");
-    load("startup").await
+    // Without code splitting every protocol is present from the start, so no chunk would ever fetch its catalog.
+    let protocols = Algorithm::all().filter(|_| cfg!(not(feature = "split"))).map(Algorithm::id);
+    let chunks = protocols.chain(["startup"]);
+    chunks.clone().for_each(request);
+    for chunk in chunks {
+        load(chunk).await?;
+    }
+    Ok(())
 }
 
 /// Starts fetching the catalogs of a chunk, so that they download in parallel with its code.
