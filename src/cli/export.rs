@@ -1,7 +1,7 @@
 //! `conclave-cli export`: exports a run in formats that need no JavaScript.
 
-use crate::input::{EXIT_BAD_INPUT, report_errors};
-use crate::output::{print_stderr, print_text};
+use crate::input::report_errors;
+use crate::output::print_text;
 use crate::source::load_source;
 use conclave_engine::sim::time::{MILLISECOND, Micros};
 use conclave_formats::document::parse_duration;
@@ -87,10 +87,7 @@ pub fn export(args: &ExportArgs) -> ExitCode {
     let Some(file) = &args.output else { return print_text(&text) };
     match std::fs::write(file, text) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            print_stderr(format_args!("cannot write {file}: {error}"));
-            ExitCode::from(EXIT_BAD_INPUT)
-        }
+        Err(error) => report_errors(&[format!("cannot write {file}: {error}")]),
     }
 }
 
@@ -99,10 +96,7 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     // For a comparison link, export the first run.
     let recording = &source.recordings[0];
     let base = args.base.as_deref().unwrap_or_default();
-    let link = match &args.link {
-        Some(link) => RunSource::resolve_url(link, base),
-        None => source.absolute_url(base),
-    };
+    let link = RunSource::resolve_url(args.link.as_ref().unwrap_or(&source.url), base);
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
     let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
     let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
@@ -132,7 +126,7 @@ fn render(args: &ExportArgs) -> Result<String, Box<dyn Error>> {
     }
 }
 
-/// Ranges with the same end and a later start, longest first. They are tried when the default range is too much to export.
+/// Ranges with the same end and a later start, longest first, to try when the default range is too much to export.
 fn shorter_spans(span: TimeSpan) -> impl Iterator<Item = TimeSpan> {
     let lengths = (1..20).rev().map(|step| step * 50).chain([20, 10, 5, 2, 1]);
     lengths

@@ -63,13 +63,8 @@ fn grade_to_csv(exercise: &Exercise, submissions: &[Submission]) -> io::Result<V
             Err(error) => (String::new(), Some(error.to_string()), String::new()),
         };
         let solved = if problem.is_none() { "yes" } else { "no" };
-        out.write_record([
-            &escape_formula(name),
-            solved,
-            &faults,
-            &escape_formula(&problem.unwrap_or_default()),
-            &escape_formula(&same_as),
-        ])?;
+        let problem = escape_formula(&problem.unwrap_or_default());
+        out.write_record([&escape_formula(name), solved, &faults, &problem, &escape_formula(&same_as)])?;
     }
     out.into_inner().map_err(csv::IntoInnerError::into_error)
 }

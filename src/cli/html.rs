@@ -1,5 +1,4 @@
-//! `conclave-cli html`: prints HTML that embeds a scenario, with an image and text as a fallback for readers without
-//! JavaScript.
+//! `conclave-cli html`: prints HTML that embeds a scenario, with a fallback for readers without JavaScript.
 
 use crate::input::{format_problem, format_warning, read_text, report_errors};
 use crate::output::{print_stderr, print_text};

@@ -3,7 +3,7 @@
 use crate::input::{FileError, read_text, read_utf8, report_errors};
 use crate::output::exit_code;
 use conclave_engine::lab::batch::run_seeds;
-use conclave_engine::lab::experiment::Experiment;
+use conclave_engine::lab::experiment::{Experiment, MAX_TRIALS};
 use conclave_engine::lab::samples::Samples;
 use conclave_engine::lab::trial::TrialRunner;
 use conclave_formats::document::parse_experiment;
@@ -23,7 +23,7 @@ pub struct LabArgs {
     /// An experiment file (JSON or YAML). Use - for standard input.
     file: String,
     /// Number of seeds to run, overriding the value in the file.
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=conclave_engine::lab::experiment::MAX_TRIALS))]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=MAX_TRIALS))]
     trials: Option<u64>,
     /// Inclusive range of seeds to run, such as 1..1000. Use it to split an experiment across machines.
     #[arg(long, value_parser = parse_seeds, conflicts_with = "trials")]
@@ -44,12 +44,7 @@ struct SeedRangeError;
 fn parse_seeds(text: &str) -> Result<(u64, u64), SeedRangeError> {
     let bounds = text.split_once("..").map(|(first, last)| (first, last.trim_start_matches('=')));
     let bounds = bounds.and_then(|(first, last)| Some((first.parse::<u64>().ok()?, last.parse::<u64>().ok()?)));
-    match bounds {
-        Some((first, last)) if first <= last && last - first < conclave_engine::lab::experiment::MAX_TRIALS => {
-            Ok((first, last))
-        }
-        _ => Err(SeedRangeError),
-    }
+    bounds.filter(|&(first, last)| first <= last && last - first < MAX_TRIALS).ok_or(SeedRangeError)
 }
 
 pub fn lab(args: &LabArgs) -> ExitCode {
@@ -61,10 +56,9 @@ pub fn lab(args: &LabArgs) -> ExitCode {
         Ok(experiment) => experiment,
         Err(problems) => return report_errors(&problems),
     };
-    let first = args.seeds.map_or(experiment.first_seed, |(first, _)| first);
-    let trials = match (args.seeds, args.trials) {
-        (Some((first, last)), _) => last - first + 1,
-        (None, trials) => trials.unwrap_or(experiment.trials),
+    let (first, trials) = match args.seeds {
+        Some((first, last)) => (first, last - first + 1),
+        None => (experiment.first_seed, args.trials.unwrap_or(experiment.trials)),
     };
     let samples = match args.rows.split_first() {
         None => run_trials(&experiment, first, trials),

@@ -78,14 +78,12 @@ fn print_analysis(log: &ClusterLog, args: &LogArgs) -> io::Result<()> {
     }
     if args.svg || args.animated_svg || args.sequence || args.mermaid {
         if let Some(run) = ObservedRun::parse(&format_trace(log, &tenures, &report)) {
-            let (at, window) = (run.initial_time(), run.initial_range());
+            let (at, window, styles) = (run.initial_time(), run.initial_range(), &BUNDLED_STYLESHEETS);
             let diagram = match args {
-                LogArgs { animated_svg: true, .. } => run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Auto),
-                LogArgs { sequence: true, .. } => {
-                    run.export_sequence_diagram(window, &BUNDLED_STYLESHEETS, Theme::Auto)
-                }
+                LogArgs { animated_svg: true, .. } => run.export_animation(window, styles, Theme::Auto),
+                LogArgs { sequence: true, .. } => run.export_sequence_diagram(window, styles, Theme::Auto),
                 LogArgs { mermaid: true, .. } => run.export_mermaid(window),
-                _ => run.export_snapshot((at, run.events_until(at)), window, &BUNDLED_STYLESHEETS, Theme::Auto),
+                _ => run.export_snapshot((at, run.events_until(at)), window, styles, Theme::Auto),
             };
             write!(out, "{diagram}")?;
         }
@@ -102,8 +100,7 @@ fn print_analysis(log: &ClusterLog, args: &LogArgs) -> io::Result<()> {
     out.flush()
 }
 
-/// Describes each invariant violation in the logs. Returns `None` if the logs have too little data to check any
-/// invariant.
+/// Describes each invariant violation in the logs. `None` if they have too little data to check any invariant.
 fn violations(log: &ClusterLog, tenures: &[Tenure], report: &Report) -> Option<Vec<String>> {
     let invariants = ObservedRun::parse(&format_trace(log, tenures, report))?.check_invariants();
     let describe_violation = |invariant: &ObservedInvariant| {

@@ -3,9 +3,8 @@
 
 use crate::code_fences::find_code_blocks;
 use crate::html::embed_html;
-use crate::input::{EXIT_BAD_INPUT, format_problem};
+use crate::input::{EXIT_BAD_INPUT, format_problem, report_errors};
 use crate::output::{print_stderr, print_text};
-use conclave_formats::document::DocumentError;
 use serde_json::Value;
 use std::io;
 use std::process::ExitCode;
@@ -29,10 +28,8 @@ pub fn mdbook(args: &MdBookArgs) -> ExitCode {
     let (context, mut book): (Value, Value) = match serde_json::from_reader(io::stdin().lock()) {
         Ok(input) => input,
         Err(error) => {
-            print_stderr(format_args!(
-                "expected a book from mdBook on standard input; add [preprocessor.conclave] to book.toml ({error})"
-            ));
-            return ExitCode::from(EXIT_BAD_INPUT);
+            let hint = "add [preprocessor.conclave] to book.toml";
+            return report_errors(&[format!("expected a book from mdBook on standard input; {hint} ({error})")]);
         }
     };
     let config = &context["config"];
@@ -46,10 +43,7 @@ pub fn mdbook(args: &MdBookArgs) -> ExitCode {
     for items in ["items", "sections"] {
         preprocessor.process_chapters(book.get_mut(items));
     }
-    if !preprocessor.is_ok {
-        return ExitCode::from(EXIT_BAD_INPUT);
-    }
-    print_text(book.to_string())
+    if preprocessor.is_ok { print_text(book.to_string()) } else { ExitCode::from(EXIT_BAD_INPUT) }
 }
 
 struct Preprocessor {
@@ -65,10 +59,8 @@ impl Preprocessor {
         let items = items.and_then(Value::as_array_mut);
         for chapter in items.into_iter().flatten().filter_map(|item| item.get_mut("Chapter")) {
             if let (Some(path), Some(markdown)) = (chapter["path"].as_str(), chapter["content"].as_str()) {
-                let file = chapter["source_path"].as_str().unwrap_or(path);
-                let content =
-                    self.process_markdown(markdown, &format!("{}/{file}", self.source_dir), path.matches('/').count());
-                chapter["content"] = content.into();
+                let file = format!("{}/{}", self.source_dir, chapter["source_path"].as_str().unwrap_or(path));
+                chapter["content"] = self.process_markdown(markdown, &file, path.matches('/').count()).into();
             }
             self.process_chapters(chapter.get_mut("sub_items"));
         }
@@ -76,6 +68,8 @@ impl Preprocessor {
 
     /// Replaces each `conclave` code block in a chapter with an embedded simulation.
     fn process_markdown(&mut self, markdown: &str, file: &str, depth: usize) -> String {
+        let levels_up = if self.site.contains("://") || self.site.starts_with('/') { 0 } else { depth };
+        let site = "../".repeat(levels_up) + &self.site;
         let lines: Vec<&str> = markdown.lines().collect();
         let mut out = String::new();
         let mut copied = 0;
@@ -85,7 +79,7 @@ impl Preprocessor {
         for block in find_code_blocks(markdown, "conclave") {
             copy(copied, block.first_line, &mut out);
             let line_offset = block.first_line as u32 + 1;
-            match self.embed(&block.text, file, line_offset, depth) {
+            match embed_html(&block.text, file, line_offset, &site) {
                 Ok(html) => {
                     let lines = format!("\n{html}\n");
                     lines.lines().for_each(|line| out += &format!("{}{line}\n", block.prefix));
@@ -100,10 +94,5 @@ impl Preprocessor {
         }
         copy(copied, lines.len(), &mut out);
         out
-    }
-
-    fn embed(&self, text: &str, file: &str, line_offset: u32, depth: usize) -> Result<String, Vec<DocumentError>> {
-        let levels_up = if self.site.contains("://") || self.site.starts_with('/') { 0 } else { depth };
-        embed_html(text, file, line_offset, &format!("{}{}", "../".repeat(levels_up), self.site))
     }
 }

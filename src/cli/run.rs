@@ -16,6 +16,7 @@ use conclave_formats::report::run_summary::RunSummary;
 use conclave_formats::report::shiviz::ShivizWriter;
 use conclave_formats::run_source::RunSource;
 use conclave_formats::syntax::json_compact::append_json_line;
+use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
 use serde::Serialize;
 use std::io;
@@ -53,22 +54,22 @@ pub fn run(args: &RunArgs) -> ExitCode {
     source.warnings.iter().for_each(|problem| print_stderr(format_args!("warning: {}", problem.message)));
     let mut printer = Printer { out: BufWriter::new(io::stdout().lock()), buffer: Vec::new() };
     for (index, recording) in source.recordings.iter().enumerate() {
-        let until = match args.until {
-            Some(at) => Moment { at, steps: u64::MAX },
-            None => source.end_moment(recording),
-        };
+        let until = args.until.map_or_else(|| source.end_moment(recording), |at| Moment { at, steps: u64::MAX });
         let mut recording = recording.clone();
-        if let Some(seed) = args.seed {
-            recording.scenario.seed = seed;
-        }
+        recording.scenario.seed = args.seed.unwrap_or(recording.scenario.seed);
         match print_run(&recording, until, args, source.link.is_some(), &mut printer) {
             Ok(Ok(simulation)) => {
                 warn_if_script_unfinished(&source, &recording, until.at, args);
-                warn_if_replay_differs(&source, index, &recording, simulation.as_deref(), args);
+                // A replay can only be compared with the shared run if it has the same seed and end.
+                let is_as_shared = source.view.stop.is_none() && args.until.is_none() && args.seed.is_none();
+                if is_as_shared
+                    && let (Some(link), Some(simulation)) = (&source.link, simulation)
+                    && let Some(message) = link.divergence_message(index, &recording, simulation.as_ref())
+                {
+                    print_stderr(message);
+                }
             }
-            Ok(Err(error)) => {
-                return report_errors(&[conclave_text::messages::validation_errors::describe_scenario_error(&error)]);
-            }
+            Ok(Err(error)) => return report_errors(&[describe_scenario_error(&error)]),
             Err(error) => return exit_code(Err(error)),
         }
     }
@@ -84,24 +85,6 @@ fn warn_if_script_unfinished(source: &RunSource, recording: &Recording, end: Mic
     });
     if let Some(last) = starts.max().filter(|&last| last > end && !is_intentional) {
         print_stderr(t!("notice-run-ends-early", end = duration_to_string(end), last = duration_to_string(last)));
-    }
-}
-
-/// Warns if replaying a link did not reproduce the run that was shared.
-fn warn_if_replay_differs(
-    source: &RunSource,
-    index: usize,
-    recording: &Recording,
-    simulation: Option<&dyn Simulation>,
-    args: &RunArgs,
-) {
-    if let (Some(link), Some(simulation)) = (&source.link, simulation)
-        && source.view.stop.is_none()
-        && args.until.is_none()
-        && args.seed.is_none()
-        && let Some(message) = link.divergence_message(index, recording, simulation)
-    {
-        print_stderr(message);
     }
 }
 

@@ -24,8 +24,6 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// Exit code for a search that found no counterexample.
-const EXIT_NOT_FOUND: u8 = 1;
 /// Only the last steps of a longer counterexample are printed.
 const MAX_STEPS_SHOWN: usize = 40;
 /// Wall-clock time between progress messages.
@@ -77,30 +75,21 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     }
     let mut disabled = scenario.disabled_rule_mask();
     for name in &args.without {
-        match find_rule_mask(name, scenario.algorithm) {
-            Some(rule_bits) => disabled |= rule_bits,
-            None => {
-                return report_errors(&[format!(
-                    "--without {name}: {}",
-                    unknown_rule_message(name, scenario.algorithm)
-                )]);
-            }
-        }
+        let Some(rule_bits) = find_rule_mask(name, scenario.algorithm) else {
+            return report_errors(&[format!("--without {name}: {}", unknown_rule_message(name, scenario.algorithm))]);
+        };
+        disabled |= rule_bits;
     }
     scenario.set_disabled_rules(disabled);
     if !args.found.is_empty() {
         return match shortest_of_files(&args.found, &scenario, args.target.goal) {
             Ok(Some((minimized, at))) => print_counterexample(minimized, at, &args.target),
-            Ok(None) => {
-                print_stderr(search::no_search_succeeded(args.found.len()));
-                ExitCode::from(EXIT_NOT_FOUND)
-            }
+            Ok(None) => report_not_found(search::no_search_succeeded(args.found.len())),
             Err(problems) => report_errors(&problems),
         };
     }
     if let Some(reason) = why_unreachable(args.target.goal, &Words::for_algorithm(scenario.algorithm.id())) {
-        print_stderr(reason);
-        return ExitCode::from(EXIT_NOT_FOUND);
+        return report_not_found(reason);
     }
     let base_entries = scenario.script.len();
     let search = Search::new(scenario, args.target.goal, faults, args.seed);
@@ -108,15 +97,18 @@ pub fn search(args: &SearchArgs) -> ExitCode {
     let elapsed = || u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX);
     let (round, found) = match search_in_parallel(&search, args.budget, &elapsed) {
         Ok(found) => found,
-        Err(rounds) => {
-            print_stderr(search::cli_not_found(rounds, elapsed()));
-            return ExitCode::from(EXIT_NOT_FOUND);
-        }
+        Err(rounds) => return report_not_found(search::cli_not_found(rounds, elapsed())),
     };
     let entries = found.script.len() - base_entries;
     let (minimized, at) = search.minimize(found);
     print_stderr(search::cli_found(round, elapsed(), entries, minimized.script.len() - base_entries, at));
     print_counterexample(minimized, at, &args.target)
+}
+
+/// Explains why there is no counterexample, and returns exit code 1.
+fn report_not_found(reason: String) -> ExitCode {
+    print_stderr(reason);
+    ExitCode::from(1)
 }
 
 /// Prints the scenario file to standard output and its explanation to standard error.
@@ -130,8 +122,7 @@ fn print_counterexample(minimized: Scenario, at: Micros, goal_arg: &GoalArg) -> 
     }
 }
 
-/// Returns the lowest-numbered successful round, regardless of thread timing. On timeout, returns the number of rounds
-/// tried.
+/// The lowest-numbered successful round, regardless of thread timing. On timeout, the number of rounds tried.
 fn search_in_parallel(
     search: &Search,
     budget: Micros,
@@ -160,8 +151,7 @@ fn search_in_parallel(
     Err(next)
 }
 
-/// Of the saved counterexamples in `files`, returns the one with the fewest script entries and the time it meets the
-/// goal.
+/// The saved counterexample with the fewest script entries, and the time at which it meets the goal.
 fn shortest_of_files(
     files: &[String],
     base: &Scenario,
@@ -204,9 +194,9 @@ fn print_steps(found: &CounterexampleReport, likelihoods: &[Likelihood]) {
     if omitted > 0 {
         print_stderr(search::lines_omitted(omitted));
     }
-    found.steps[omitted..]
-        .iter()
-        .for_each(|line| print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text)));
+    for line in &found.steps[omitted..] {
+        print_stderr(format_args!("{:>9} ms  {}", format_instant(line.at), line.text));
+    }
     print_stderr(format_args!("{}. {}", found.outcome.title, found.outcome.details));
     print_stderr(search::avoidable_until(turning_point(likelihoods)));
 }

@@ -2,6 +2,7 @@
 
 use crate::submissions::Submission;
 use conclave_learn::exercise::submission::looks_like_run;
+use std::collections::BTreeSet;
 
 /// Known headers of the name column, in order of preference.
 const NAME_HEADERS: &[&str] = &[
@@ -125,10 +126,8 @@ impl Columns {
         let is_link = |column: &usize| looks_like_run(cell(*column));
         // An unquoted comma in a name shifts the remaining cells to the right.
         let shifted = (self.link + 1..row.len()).find(is_link).filter(|_| !is_link(&self.link));
-        let (link, offset) = match shifted {
-            Some(column) => (column, column - self.link),
-            None => (self.link, 0),
-        };
+        let link = shifted.unwrap_or(self.link);
+        let offset = link - self.link;
         let name = match self.names.as_slice() {
             [name] if offset > 0 && *name < self.link => row[*name..=*name + offset].join(", "),
             names => names.iter().map(|&name| cell(name)).filter(|name| !name.is_empty()).collect::<Vec<_>>().join(" "),
@@ -147,11 +146,8 @@ fn normalize_header(cell: &str) -> String {
 }
 
 fn is_header(row: &[String]) -> bool {
-    row.iter().map(|cell| normalize_header(cell)).any(|header| {
-        [NAME_HEADERS, FIRST_NAME_HEADERS, LAST_NAME_HEADERS, LINK_HEADERS]
-            .iter()
-            .any(|known| known.contains(&header.as_str()))
-    })
+    let known = [NAME_HEADERS, FIRST_NAME_HEADERS, LAST_NAME_HEADERS, LINK_HEADERS].concat();
+    row.iter().any(|cell| known.contains(&normalize_header(cell).as_str()))
 }
 
 /// Recognizes a form's header row by a label above a timestamp or number: `Timestamp` above `2026/12/01 9:00:00`.
@@ -193,11 +189,7 @@ fn name_columns(rows: &[Vec<String>], headers: &[String], link: usize) -> Vec<us
     // Fall back to the column with the most distinct values that are not numbers, times, email addresses or links.
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let distinct = |column: usize| {
-        let mut names: Vec<&String> =
-            rows.iter().filter_map(|row| row.get(column)).filter(|cell| is_name(cell)).collect();
-        names.sort_unstable();
-        names.dedup();
-        names.len()
+        rows.iter().filter_map(|row| row.get(column)).filter(|cell| is_name(cell)).collect::<BTreeSet<_>>().len()
     };
     // Matches form questions such as `What is your name?`.
     let asks_for_name =
@@ -210,8 +202,6 @@ fn name_columns(rows: &[Vec<String>], headers: &[String], link: usize) -> Vec<us
 
 fn is_name(cell: &str) -> bool {
     let digits = cell.chars().filter(char::is_ascii_digit).count();
-    cell.chars().any(char::is_alphabetic)
-        && !cell.contains('@')
-        && !looks_like_run(cell)
-        && digits * 2 < cell.chars().count()
+    let is_mostly_text = cell.chars().any(char::is_alphabetic) && digits * 2 < cell.chars().count();
+    is_mostly_text && !cell.contains('@') && !looks_like_run(cell)
 }

@@ -49,15 +49,9 @@ pub fn parse_submissions(bytes: Vec<u8>) -> Result<SubmissionTable, TableError> 
     let fenced = text.trim_start().strip_prefix("```").and_then(|text| text.split_once('\n'));
     let text = fenced.map_or(text, |(_, text)| text.trim_end().trim_end_matches('`'));
     let (declared, text) = declared_delimiter(text);
-    let rows = match declared {
-        Some(delimiter) => parse_rows(text, delimiter),
-        None => DELIMITERS
-            .iter()
-            .map(|&delimiter| parse_rows(text, delimiter))
-            .rev()
-            .max_by_key(|rows| delimiter_score(rows))
-            .unwrap_or_default(),
-    };
+    let delimiters = declared.as_ref().map_or(DELIMITERS.as_slice(), std::slice::from_ref);
+    let tables = delimiters.iter().rev().map(|&delimiter| parse_rows(text, delimiter));
+    let rows = tables.max_by_key(|rows| delimiter_score(rows)).unwrap_or_default();
     if let Some(row) = rows.iter().find(|row| row.iter().any(|cell| has_unclosed_quote(cell))) {
         let name = row.first().and_then(|cell| cell.lines().next()).unwrap_or("");
         return Err(TableError::UnclosedQuote { name: name.into() });

@@ -1,5 +1,4 @@
-//! Generates the snippets that embed a run in a page: an iframe, a custom element, Markdown, and variants for
-//! documentation generators.
+//! Generates the snippets that embed a run in a page: an iframe, a custom element, Markdown or site generator markup.
 
 use crate::run_source::RunSource;
 use crate::setup::Setup;
@@ -24,14 +23,8 @@ pub enum SnippetFormat {
 }
 
 impl SnippetFormat {
-    pub const ALL: [SnippetFormat; 6] = [
-        SnippetFormat::Iframe,
-        SnippetFormat::Element,
-        SnippetFormat::Markdown,
-        SnippetFormat::MdBook,
-        SnippetFormat::Docusaurus,
-        SnippetFormat::MkDocs,
-    ];
+    pub const ALL: [Self; 6] =
+        [Self::Iframe, Self::Element, Self::Markdown, Self::MdBook, Self::Docusaurus, Self::MkDocs];
 
     pub fn id(self) -> &'static str {
         match self {
@@ -80,22 +73,17 @@ impl EmbedConfig {
     }
 
     pub fn snippet(&self, format: SnippetFormat) -> String {
+        let base_url = escape_html(&self.base_url);
         match format {
-            SnippetFormat::Iframe => self.iframe("style=\"border:0;max-width:100%\"", ""),
-            SnippetFormat::Docusaurus => self.iframe("style={{border: 0, maxWidth: '100%'}}", " /"),
-            SnippetFormat::Element => {
-                format!("<script src=\"{}embed.js\" defer></script>\n{}", escape_html(&self.base_url), self.element())
-            }
+            SnippetFormat::Iframe => self.iframe("style=\"border:0;max-width:100%\"", "></iframe>"),
+            SnippetFormat::Docusaurus => self.iframe("style={{border: 0, maxWidth: '100%'}}", " />"),
+            SnippetFormat::Element => format!("<script src=\"{base_url}embed.js\" defer></script>\n{}", self.element()),
             SnippetFormat::MdBook => format!(
                 "<!-- book.toml: [output.html] additional-js = [\"conclave.js\"], from examples/embed/mdbook -->\n{}",
                 self.element()
             ),
             SnippetFormat::MkDocs => {
-                format!(
-                    "<!-- mkdocs.yml: extra_javascript: [{}embed.js] -->\n{}",
-                    escape_html(&self.base_url),
-                    self.element()
-                )
+                format!("<!-- mkdocs.yml: extra_javascript: [{base_url}embed.js] -->\n{}", self.element())
             }
             SnippetFormat::Markdown => {
                 format!("[![{}]({})]({})", escape_markdown(&self.title), self.image_file, self.play_url())
@@ -103,9 +91,8 @@ impl EmbedConfig {
         }
     }
 
-    fn iframe(&self, style: &str, end: &str) -> String {
+    fn iframe(&self, style: &str, close: &str) -> String {
         let EmbedConfig { width, height, .. } = self;
-        let close = if end.is_empty() { "></iframe>" } else { " />" };
         format!(
             "<iframe src=\"{}\" title=\"{}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" allow=\"fullscreen\" {style}{close}",
             escape_html(&self.embed_url()),
@@ -114,13 +101,13 @@ impl EmbedConfig {
     }
 
     fn element(&self) -> String {
-        let mut attributes =
-            match self.run_query.strip_prefix("scene=").map(|scene| scene.split_once('&').unwrap_or((scene, ""))) {
-                Some((scene, "")) => {
-                    format!(" scenario=\"{}\" algorithm=\"{}\"", escape_html(scene), escape_html(&self.algorithm_id))
-                }
-                _ => format!(" link=\"{}\"", escape_html(&self.play_url())),
-            };
+        let scene = self.run_query.strip_prefix("scene=").map(|scene| scene.split_once('&').unwrap_or((scene, "")));
+        let mut attributes = match scene {
+            Some((scene, "")) => {
+                format!(" scenario=\"{}\" algorithm=\"{}\"", escape_html(scene), escape_html(&self.algorithm_id))
+            }
+            _ => format!(" link=\"{}\"", escape_html(&self.play_url())),
+        };
         for (key, value) in &self.options {
             let _ = match (*key, value.as_str()) {
                 // The link already includes the start position.
@@ -152,10 +139,7 @@ pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> 
     let start = Setup::from_scenario(scenario.clone()).preview_time();
     let player = source.player_at(recording, Some(start))?;
     let context = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto);
-    let title = match scenario.title.as_str() {
-        "" => context.signature(),
-        title => title.to_owned(),
-    };
+    let title = if scenario.title.is_empty() { context.signature() } else { scenario.title.clone() };
     Ok(format!(
         "<leader-election link=\"{}\" start=\"{}\" height=\"auto\">\n<a href=\"{}\"><img alt=\"{}\" src=\"data:image/svg+xml,{}\"></a>\n<pre><code>{}</code></pre>\n</leader-election>",
         escape_html(&source.url),
@@ -169,19 +153,9 @@ pub fn element_with_fallback(source: &RunSource, site: &str, document: &str) -> 
 
 /// Escapes text for an HTML attribute or element. Braces are escaped too, because they start an expression in JSX.
 fn escape_html(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '{' => out.push_str("&#123;"),
-            '}' => out.push_str("&#125;"),
-            other => out.push(other),
-        }
-    }
-    out
+    // The ampersand comes first, so that the other entities aren't escaped twice.
+    let entities = [('&', "&amp;"), ('<', "&lt;"), ('>', "&gt;"), ('"', "&quot;"), ('{', "&#123;"), ('}', "&#125;")];
+    entities.into_iter().fold(text.to_owned(), |text, (c, entity)| text.replace(c, entity))
 }
 
 /// Escapes the text of a Markdown link.

@@ -98,8 +98,7 @@ impl Setup {
         let is_fast_enough = |&(numerator, denominator): &(u32, u32)| {
             at * u64::from(denominator) / u64::from(numerator) <= TARGET_ELECTION_WALL_TIME
         };
-        let slowest = SPEEDS.iter().position(is_fast_enough).unwrap_or(10);
-        slowest.clamp(4, 10)
+        SPEEDS.iter().position(is_fast_enough).unwrap_or(10).clamp(4, 10)
     }
 
     /// The time to show in a paused preview: shortly after the first election, or just before the script starts if that
@@ -125,16 +124,11 @@ impl Setup {
 
     /// Switches to another algorithm, keeping the cluster size, seed, network and workload.
     pub fn with_algorithm(self, algorithm: Algorithm) -> Setup {
-        let (network, work, guard) = (self.scenario.network, self.scenario.workload, self.scenario.store);
+        let Scenario { preset, nodes, seed, network, workload, store, .. } = self.scenario;
         let next = Setup::default_for(algorithm);
-        let preset = self.scenario.preset;
-        let next = match algorithm.presets().contains(&preset) {
-            true => next.with_preset(preset),
-            false => next,
-        };
-        let mut next = next.with_nodes(self.scenario.nodes).with_seed(self.scenario.seed);
-        next.scenario.network = network;
-        (next.scenario.workload, next.scenario.store) = (work, guard);
+        let next = if algorithm.presets().contains(&preset) { next.with_preset(preset) } else { next };
+        let mut next = next.with_nodes(nodes).with_seed(seed);
+        (next.scenario.network, next.scenario.workload, next.scenario.store) = (network, workload, store);
         next
     }
 
@@ -173,7 +167,6 @@ impl Setup {
     pub fn fault_tolerance_note(&self) -> String {
         let nodes = usize::from(self.scenario.nodes);
         let majority = nodes / 2 + 1;
-        let tolerated = nodes - majority;
-        run_status::cluster_size(nodes, majority, tolerated)
+        run_status::cluster_size(nodes, majority, nodes - majority)
     }
 }

@@ -101,11 +101,7 @@ pub fn report_conflicts(input: &Located<'_>, members: &[Member], errors: &mut Er
     // No valid object has more. The limit keeps the comparison cheap on malformed input.
     for member in members.iter().filter(|member| member.name.split('.').any(is_aliased)).take(64) {
         if let Some(&first) = earlier.iter().find(|first| all_segments(first, &member.name, are_same)) {
-            errors.report_at_line::<()>(
-                member.line,
-                input.path_to(&member.name),
-                file_errors::conflicting_fields(&[first, &member.name]),
-            );
+            errors.report_key::<()>(input, member, file_errors::conflicting_fields(&[first, &member.name]));
         }
         earlier.push(&member.name);
     }

@@ -9,6 +9,10 @@ use serde::de::value::BorrowedStrDeserializer;
 use serde::de::{DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;
 
+type Result<T> = std::result::Result<T, DeserializeError>;
+/// The field names of a struct or the variant names of an enum.
+type Names = &'static [&'static str];
+
 /// A field with this name is deserialized from the enclosing object, like `#[serde(flatten)]`.
 const FLATTEN_FIELD: &str = "*";
 
@@ -25,14 +29,14 @@ pub fn deserialize_value<'de, S: DeserializeSeed<'de>>(
     input: &Located<'de>,
     key_line: u32,
     state: &mut DeserializeState<'de, '_>,
-) -> Result<S::Value, DeserializeError> {
+) -> Result<S::Value> {
     seed.deserialize(JsonDeserializer { input, key_line, state: &mut *state })
         .map_err(|error| state.report_and_skip(input, error))
 }
 
 /// These helpers aren't generic over the visitor, so the binary contains only one copy of them.
 impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
-    fn list_access(self) -> Result<ListAccess<'de, 'n, 'p>, DeserializeError> {
+    fn list_access(self) -> Result<ListAccess<'de, 'n, 'p>> {
         match &self.input.json.value {
             Value::List(items) => Ok(ListAccess { items: items.iter().enumerate(), parent: self }),
             _ => Err(t!("error-expected-list-found", found = self.input.json.type_name()).into()),
@@ -40,10 +44,7 @@ impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
     }
 
     /// `known` lists the fields of the target struct, or is `None` for a map.
-    fn object_access(
-        self,
-        known: Option<&'static [&'static str]>,
-    ) -> Result<ObjectAccess<'de, 'n, 'p>, DeserializeError> {
+    fn object_access(self, known: Option<Names>) -> Result<ObjectAccess<'de, 'n, 'p>> {
         let Value::Map(members) = &self.input.json.value else {
             return Err(t!("error-expected-object-found", found = self.input.json.type_name()).into());
         };
@@ -53,20 +54,15 @@ impl<'de, 'n, 'p> JsonDeserializer<'de, 'n, 'p> {
             report_unknown_fields(self.input, members, known, &hint, self.state.errors);
         }
         let flatten_pending = known.is_some_and(|known| known.contains(&FLATTEN_FIELD));
-        Ok(ObjectAccess {
-            members: members.iter(),
-            current: None,
-            flatten_pending,
-            is_struct: known.is_some(),
-            parent: self,
-        })
+        let is_struct = known.is_some();
+        Ok(ObjectAccess { members: members.iter(), current: None, flatten_pending, is_struct, parent: self })
     }
 }
 
 impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
     type Error = DeserializeError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         match &self.input.json.value {
             Value::Null => visitor.visit_unit(),
             Value::Bool(flag) => visitor.visit_bool(*flag),
@@ -78,39 +74,35 @@ impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
         }
     }
 
-    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_bool(self.input.json.as_bool()?)
     }
 
-    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_u64(self.input.json.as_integer(0, u64::MAX)?)
     }
 
-    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_borrowed_str(self.input.json.as_str()?)
     }
 
-    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         self.deserialize_str(visitor)
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_some(self)
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        visitor: V,
-    ) -> Result<V::Value, DeserializeError> {
+    fn deserialize_newtype_struct<V: Visitor<'de>>(self, _: &str, visitor: V) -> Result<V::Value> {
         visitor.visit_newtype_struct(self)
     }
 
-    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_seq(self.list_access()?)
     }
 
-    fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value> {
         match &self.input.json.value {
             Value::List(items) if items.len() != length => Err(t!("error-expected-pair").to_owned().into()),
             _ => self.deserialize_seq(visitor),
@@ -118,35 +110,20 @@ impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
     }
 
     /// Only `Json` requests a tuple struct. It receives its line numbers along with its value.
-    fn deserialize_tuple_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        _: usize,
-        visitor: V,
-    ) -> Result<V::Value, DeserializeError> {
+    fn deserialize_tuple_struct<V: Visitor<'de>>(self, _: &str, _: usize, visitor: V) -> Result<V::Value> {
         let lines = [self.key_line, self.input.json.line].into_iter();
         visitor.visit_seq(LinesAndValue { lines, value: Some(self) })
     }
 
-    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_map(self.object_access(None)?)
     }
 
-    fn deserialize_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        fields: &'static [&'static str],
-        visitor: V,
-    ) -> Result<V::Value, DeserializeError> {
+    fn deserialize_struct<V: Visitor<'de>>(self, _: &str, fields: Names, visitor: V) -> Result<V::Value> {
         visitor.visit_map(self.object_access(Some(fields))?)
     }
 
-    fn deserialize_enum<V: Visitor<'de>>(
-        self,
-        name: &'static str,
-        variants: &'static [&'static str],
-        visitor: V,
-    ) -> Result<V::Value, DeserializeError> {
+    fn deserialize_enum<V: Visitor<'de>>(self, name: &str, variants: Names, visitor: V) -> Result<V::Value> {
         let text = self.input.json.as_str()?;
         if !variants.contains(&text) {
             return Err(unknown_name_message(&name.to_lowercase(), text, variants.iter().copied()).into());
@@ -154,7 +131,7 @@ impl<'de> Deserializer<'de> for JsonDeserializer<'de, '_, '_> {
         visitor.visit_enum(BorrowedStrDeserializer::new(text))
     }
 
-    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
         visitor.visit_unit()
     }
 
@@ -181,11 +158,8 @@ impl<'de> ListAccess<'de, '_, '_> {
 impl<'de> SeqAccess<'de> for ListAccess<'de, '_, '_> {
     type Error = DeserializeError;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
-        match self.next_item() {
-            Some((input, line)) => deserialize_value(seed, &input, line, self.parent.state).map(Some),
-            None => Ok(None),
-        }
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>> {
+        self.next_item().map(|(input, line)| deserialize_value(seed, &input, line, self.parent.state)).transpose()
     }
 }
 
@@ -215,9 +189,7 @@ impl<'de> ObjectAccess<'de, '_, '_> {
     #[inline(never)]
     fn current_value(&self) -> (Located<'de>, u32) {
         match self.current {
-            Some(member) => {
-                (Located { json: &member.json, path: self.parent.input.path_to(&member.name) }, member.line)
-            }
+            Some(member) => (self.parent.input.member(member), member.line),
             None => (self.parent.input.clone(), self.parent.key_line),
         }
     }
@@ -226,14 +198,11 @@ impl<'de> ObjectAccess<'de, '_, '_> {
 impl<'de> MapAccess<'de> for ObjectAccess<'de, '_, '_> {
     type Error = DeserializeError;
 
-    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
-        match self.next_key() {
-            Some(name) => seed.deserialize(BorrowedStrDeserializer::new(name)).map(Some),
-            None => Ok(None),
-        }
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>> {
+        self.next_key().map(|name| seed.deserialize(BorrowedStrDeserializer::new(name))).transpose()
     }
 
-    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DeserializeError> {
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value> {
         let (input, line) = self.current_value();
         deserialize_value(seed, &input, line, self.parent.state)
     }
@@ -248,34 +217,25 @@ struct LinesAndValue<'de, 'n, 'p> {
 impl<'de> SeqAccess<'de> for LinesAndValue<'de, '_, '_> {
     type Error = DeserializeError;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DeserializeError> {
-        match (self.lines.next(), self.value.take()) {
-            (Some(line), value) => {
-                self.value = value;
-                seed.deserialize(line.into_deserializer()).map(Some)
-            }
-            (None, Some(value)) => seed.deserialize(value).map(Some),
-            (None, None) => Ok(None),
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>> {
+        match self.lines.next() {
+            Some(line) => seed.deserialize(line.into_deserializer()).map(Some),
+            None => self.value.take().map(|value| seed.deserialize(value)).transpose(),
         }
     }
 }
 
 /// A deserializer that captures the field names of a struct and then fails.
-pub struct FieldNameProbe<'n>(pub &'n mut &'static [&'static str]);
+pub struct FieldNameProbe<'n>(pub &'n mut Names);
 
 impl<'de> Deserializer<'de> for FieldNameProbe<'_> {
     type Error = DeserializeError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, DeserializeError> {
+    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value> {
         Err(DeserializeError::default())
     }
 
-    fn deserialize_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        fields: &'static [&'static str],
-        _: V,
-    ) -> Result<V::Value, DeserializeError> {
+    fn deserialize_struct<V: Visitor<'de>>(self, _: &str, fields: Names, _: V) -> Result<V::Value> {
         *self.0 = fields;
         Err(DeserializeError::default())
     }

@@ -1,10 +1,9 @@
 //! Parses a run inside another document, given as an inline scenario or a link.
 
 use super::error::{ErrorList, Located};
-use super::scenario::{line_at_path, parse_recording};
+use super::scenario::{parse_recording, report_scenario_error};
 use crate::run_source::RunSource;
 use crate::syntax::parser::Value;
-use conclave_text::messages::validation_errors::describe_validation_error;
 
 /// Parses and validates a single run. `pair_message` is the error to report for a link that holds two runs.
 pub fn parse_embedded_run(input: &Located<'_>, pair_message: &str, errors: &mut ErrorList) -> Option<RunSource> {
@@ -22,10 +21,6 @@ pub fn parse_embedded_run(input: &Located<'_>, pair_message: &str, errors: &mut 
     }
     match recording.scenario.open() {
         Ok(_) => Some(RunSource::from_recording(recording)),
-        Err(error) => errors.report_at_line(
-            line_at_path(input.json, &error.path),
-            input.path_to(&error.path),
-            describe_validation_error(&error.cause),
-        ),
+        Err(error) => report_scenario_error(input, &error, errors),
     }
 }

@@ -1,7 +1,7 @@
 //! Errors in a document, each with its line and field path.
 
 use super::aliases;
-use crate::syntax::parser::{Json, Value};
+use crate::syntax::parser::{Json, Member, Value};
 use std::fmt;
 
 /// Errors beyond this limit are dropped.
@@ -47,10 +47,24 @@ pub struct Located<'a> {
 }
 
 impl<'a> Located<'a> {
+    /// The top-level value of a document.
+    pub fn root(json: &'a Json) -> Self {
+        Located { json, path: String::new() }
+    }
+
+    /// The value of one of this object's members.
+    pub fn member(&self, member: &'a Member) -> Self {
+        Located { json: &member.json, path: self.path_to(&member.name) }
+    }
+
     /// The field with this name or its alias. The path uses the spelling found in the file.
     pub fn child(&self, name: &str) -> Option<Located<'a>> {
-        let member = aliases::member(self.json, name)?;
-        Some(Located { json: &member.json, path: self.path_to(&member.name) })
+        aliases::member(self.json, name).map(|member| self.member(member))
+    }
+
+    /// Parses the optional field `name`. `Some(None)` if it is absent, `None` if it is invalid.
+    pub fn parse_optional<T>(&self, name: &str, parse: impl FnOnce(&Self) -> Option<T>) -> Option<Option<T>> {
+        self.child(name).map_or(Some(None), |child| parse(&child).map(Some))
     }
 
     /// Like `child`, but treats a null field such as a bare `settings:` as absent.
@@ -100,12 +114,14 @@ impl ErrorList {
         result.map_or_else(|error| self.report(input, error), Some)
     }
 
+    /// Records an error at the key of one of `parent`'s members.
+    pub fn report_key<T>(&mut self, parent: &Located<'_>, member: &Member, message: impl fmt::Display) -> Option<T> {
+        self.report_at_line(member.line, parent.path_to(&member.name), message)
+    }
+
     pub fn report_at_line<T>(&mut self, line: u32, path: String, message: impl fmt::Display) -> Option<T> {
-        let error = DocumentError {
-            line,
-            path: replace_control_chars(&path),
-            message: replace_control_chars(&message.to_string()),
-        };
+        let message = replace_control_chars(&message.to_string());
+        let error = DocumentError { line, path: replace_control_chars(&path), message };
         if self.list.len() < MAX_ERRORS && !self.list.contains(&error) {
             self.list.push(error);
         }

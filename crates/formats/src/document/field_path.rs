@@ -40,13 +40,10 @@ pub fn set(json: &mut Json, path: &str, value: &Json) -> Result<(), PathError> {
                 let Value::Map(members) = &mut current.value else {
                     return Err(PathError::NotAnObject { path: path.into(), name: name.into(), found });
                 };
-                let index = match aliases::position(members, name) {
-                    Some(index) => index,
-                    None => {
-                        members.push(Member { name: name.into(), line, json: Json { line, value: Value::Null } });
-                        members.len() - 1
-                    }
-                };
+                let index = aliases::position(members, name).unwrap_or_else(|| {
+                    members.push(Member { name: name.into(), line, json: Json { line, value: Value::Null } });
+                    members.len() - 1
+                });
                 &mut members[index].json
             }
             Segment::Index(index) => match &mut current.value {

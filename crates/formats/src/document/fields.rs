@@ -48,8 +48,7 @@ pub fn report_unknown_fields(
             let suggestion =
                 closest_name(&member.name, spellings).or_else(|| synonyms::suggest_field(&member.name, known));
             let default_message = || format_unknown_name(t!("error-kind-field"), &member.name, suggestion, known_names);
-            let message = hint(&member.name).unwrap_or_else(default_message);
-            errors.report_at_line::<()>(member.line, input.path_to(&member.name), message);
+            errors.report_key::<()>(input, member, hint(&member.name).unwrap_or_else(default_message));
         }
     }
 }
@@ -119,19 +118,17 @@ impl Json {
     }
 
     pub fn as_bool(&self) -> Result<bool, ValueError> {
-        match &self.value {
-            Value::Bool(flag) => Ok(*flag),
-            Value::String(text) => match normalize_name(text).as_str() {
-                "true" => Ok(true),
-                "false" => Ok(false),
-                "on" | "yes" | "y" | "enabled" => {
-                    Err(ValueError::MisspelledBoolean { written: text.clone(), expected: true })
-                }
-                "off" | "no" | "n" | "disabled" => {
-                    Err(ValueError::MisspelledBoolean { written: text.clone(), expected: false })
-                }
-                _ => Err(ValueError::NotABoolean { found: self.type_name() }),
-            },
+        let text = match &self.value {
+            Value::Bool(flag) => return Ok(*flag),
+            Value::String(text) => text.as_str(),
+            _ => "",
+        };
+        let misspelled = |expected| Err(ValueError::MisspelledBoolean { written: text.into(), expected });
+        match normalize_name(text).as_str() {
+            "true" => Ok(true),
+            "false" => Ok(false),
+            "on" | "yes" | "y" | "enabled" => misspelled(true),
+            "off" | "no" | "n" | "disabled" => misspelled(false),
             _ => Err(ValueError::NotABoolean { found: self.type_name() }),
         }
     }

@@ -23,11 +23,6 @@ impl<'de> Located<'de> {
     pub fn deserialize_with_hint<T: Deserialize<'de>>(&self, hint: FieldHint<'_>, errors: &mut ErrorList) -> Option<T> {
         deserialize_with_recovery(self, Some(hint), errors)
     }
-
-    /// Like `deserialize`, but unknown fields aren't errors.
-    pub fn deserialize_ignoring_unknown<T: Deserialize<'de>>(&self, errors: &mut ErrorList) -> Option<T> {
-        deserialize_with_recovery(self, None, errors)
-    }
 }
 
 fn deserialize_with_recovery<'de, T: Deserialize<'de>>(
@@ -74,16 +69,9 @@ impl<'de> DeserializeState<'de, '_> {
 }
 
 /// A deserialization error. The message is `None` once the error has been reported.
-#[derive(Default, Debug)]
+#[derive(Default, Debug, thiserror::Error)]
+#[error("{}", .0.as_deref().unwrap_or_default())]
 pub struct DeserializeError(Option<String>);
-
-impl fmt::Display for DeserializeError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.0.as_deref().unwrap_or_default())
-    }
-}
-
-impl std::error::Error for DeserializeError {}
 
 impl From<String> for DeserializeError {
     fn from(message: String) -> DeserializeError {
@@ -138,7 +126,7 @@ pub fn field_names<'de, T: Deserialize<'de>>() -> &'static [&'static str] {
 /// Returns at least one error, in line order.
 pub fn deserialize_content<'de, T: Deserialize<'de>>(json: &'de Json) -> Result<T, Vec<DocumentError>> {
     let mut errors = ErrorList::default();
-    let value = Located { json, path: String::new() }.deserialize_ignoring_unknown(&mut errors);
+    let value = deserialize_with_recovery(&Located::root(json), None, &mut errors);
     value.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
@@ -166,7 +154,7 @@ mod tests {
     fn parse_cluster(text: &str) -> (Option<Cluster>, Vec<(u32, String)>) {
         let json = parse(text).expect(text);
         let mut errors = ErrorList::default();
-        let parsed = Located { json: &json, path: String::new() }.deserialize(&mut errors);
+        let parsed = Located::root(&json).deserialize(&mut errors);
         (parsed, errors.into_sorted().into_iter().map(|error| (error.line, error.path)).collect())
     }
 

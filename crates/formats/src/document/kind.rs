@@ -1,6 +1,6 @@
 //! Detects the kind of a document from its fields, so that a file opened in the wrong place gets a helpful error.
 
-use crate::syntax::parser::{Json, Value};
+use crate::syntax::parser::Json;
 use conclave_text::t;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,33 +33,23 @@ impl DocumentKind {
     pub fn detect(json: &Json) -> Option<DocumentKind> {
         let has = |name: &str| json.member(name).is_some();
         if has("scenes") {
-            return Some(DocumentKind::Scenes);
+            Some(Self::Scenes)
+        } else if has("base") {
+            Some(if EXERCISE_FIELDS.into_iter().any(has) { Self::Exercise } else { Self::Experiment })
+        } else {
+            has("algorithm").then_some(Self::Scenario)
         }
-        if has("algorithm") && !has("base") {
-            return Some(DocumentKind::Scenario);
-        }
-        if has("base") {
-            return Some(if EXERCISE_FIELDS.iter().any(|name| has(name)) {
-                DocumentKind::Exercise
-            } else {
-                DocumentKind::Experiment
-            });
-        }
-        None
     }
 
     /// An error message if `json` is clearly another kind of document than `self`.
     pub fn mismatch_message(self, json: &Json) -> Option<String> {
         let found = DocumentKind::detect(json).filter(|&found| found != self)?;
+        let has = |name: &&str| json.member(name).is_some();
         Some(match (found, self) {
             (DocumentKind::Scenario, DocumentKind::Experiment) => t!("files-scenario-not-experiment").into(),
             (DocumentKind::Scenario, DocumentKind::Exercise) => t!("files-scenario-not-exercise").into(),
             // With only `base`, the file could be an unfinished exercise.
-            (DocumentKind::Experiment, DocumentKind::Exercise)
-                if !EXPERIMENT_FIELDS.iter().any(|name| json.member(name).is_some()) =>
-            {
-                return None;
-            }
+            (DocumentKind::Experiment, DocumentKind::Exercise) if !EXPERIMENT_FIELDS.iter().any(has) => return None,
             (found, _) => found.explanation().into(),
         })
     }
@@ -78,9 +68,8 @@ impl DocumentKind {
 /// An error message for a Conclave file that isn't a document, such as a lesson or saved trainer progress.
 pub fn describe_other_file(json: &Json) -> Option<&'static str> {
     let has = |name: &&str| json.member(name).is_some();
-    match json.member("kind").map(|member| &member.json.value) {
-        Some(Value::String(kind)) if kind == "conclave-trainer" => return Some(t!("files-is-trainer-progress")),
-        _ => {}
+    if json.member("kind").is_some_and(|kind| kind.json.as_str() == Ok("conclave-trainer")) {
+        return Some(t!("files-is-trainer-progress"));
     }
     let is_content_file = CONTENT_FILE_FIELDS.iter().any(|fields| fields.iter().all(has));
     (is_content_file && DocumentKind::detect(json).is_none()).then_some(t!("files-is-lesson"))

@@ -68,12 +68,8 @@ fn is_document_field(name: &str) -> bool {
         closest_name(name, ["algorithm"].into_iter()).is_some()
             || synonyms::suggest_top_level_field(name) == Some("algorithm")
     };
-    let known = [
-        field_names::<ScenarioDocument>(),
-        field_names::<ExperimentDocument>(),
-        field_names::<ExerciseDocument>(),
-        &["scenes"],
-    ];
+    let known =
+        [field_names::<ScenarioDocument>(), field_names::<ExperimentDocument>(), field_names::<ExerciseDocument>()];
     // Many other file formats have a `version` field too.
-    name != "version" && known.iter().any(|known| known.contains(&name)) || is_algorithm()
+    name != "version" && known.iter().any(|known| known.contains(&name)) || name == "scenes" || is_algorithm()
 }

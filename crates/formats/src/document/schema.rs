@@ -23,8 +23,7 @@ pub struct ScenarioDocument {
     pub settings: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub without: Json,
-    #[serde(default, skip_serializing_if = "is_default")]
-    #[serde(rename = "wires")]
+    #[serde(rename = "wires", default, skip_serializing_if = "is_default")]
     pub network: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub pauses: Json,

@@ -1,5 +1,4 @@
-//! Parses the inputs of a counterexample search: its goal, such as `leaderless for 5s` or any script condition, and the
-//! faults that it may inject.
+//! Parses the goal of a counterexample search, such as `leaderless for 5s`, and the faults that it may inject.
 
 use super::aliases;
 use super::error::{DocumentError, ErrorList, Located};
@@ -80,29 +79,24 @@ pub fn why_unreachable(goal: Goal, words: &Words) -> Option<String> {
 pub fn parse_search_faults(text: &str) -> Result<Vec<&'static str>, Vec<DocumentError>> {
     parse_document_with(text, |json| {
         let mut errors = ErrorList::default();
-        let document = Located { json, path: String::new() };
-        let ids = document.child(FAULTS_KEY).and_then(|node| parse_fault_list(&node, &mut errors));
+        let ids = Located::root(json).child(FAULTS_KEY).and_then(|input| parse_fault_list(&input, &mut errors));
         if errors.is_empty() { Ok(ids.unwrap_or_default()) } else { Err(errors.into_sorted()) }
     })
 }
 
-pub fn parse_fault_list(node: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<&'static str>> {
-    let nodes = expect_list(node, errors)?;
-    if nodes.is_empty() {
-        return errors.report(node, t!("error-empty"));
+pub fn parse_fault_list(input: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<&'static str>> {
+    let names = expect_list(input, errors)?;
+    if names.is_empty() {
+        return errors.report(input, t!("error-empty"));
     }
-    nodes.iter().map(|name| parse_fault_id(name, errors)).collect()
+    names.iter().map(|name| parse_fault_id(name, errors)).collect()
 }
 
-fn parse_fault_id(node: &Located<'_>, errors: &mut ErrorList) -> Option<&'static str> {
-    let name = expect_str(node, errors)?;
+fn parse_fault_id(input: &Located<'_>, errors: &mut ErrorList) -> Option<&'static str> {
+    let name = expect_str(input, errors)?;
     let mut known: Vec<&'static str> = ACTIONS.iter().map(|action| action.fault.id()).collect();
     known.dedup();
     let found = known.iter().copied().find(|known| aliases::means_loosely(name, known));
-    found.or_else(|| {
-        errors.report(
-            node,
-            unknown_name_message(t!("error-kind-action"), name, known.iter().copied().map(aliases::standard)),
-        )
-    })
+    let names = known.iter().copied().map(aliases::standard);
+    found.or_else(|| errors.report(input, unknown_name_message(t!("error-kind-action"), name, names)))
 }

@@ -50,14 +50,12 @@ fn parse_range_leniently(text: &str) -> Option<(String, String)> {
         ["..", "-", "–", "—", "~", " to ", ", ", ";", "/"].iter().find_map(|separator| text.split_once(separator))?;
     let (low, high) = (halves.0.trim(), halves.1.trim_matches([' ', '.', '=']));
     let number_len = |duration: &str| duration.trim_end_matches(|c: char| !c.is_ascii_digit()).len();
-    let with_unit = |duration: &str, unit: &str| format!("{}{unit}", &duration[..number_len(duration)]);
-    let unit = match (low[number_len(low)..].trim(), high[number_len(high)..].trim()) {
-        (_, "") => "ms",
-        (_, unit) => unit,
+    let unit = Some(high[number_len(high)..].trim()).filter(|unit| !unit.is_empty()).unwrap_or("ms");
+    let normalize = |bound: &str| {
+        let unit = if number_len(bound) == bound.len() { unit } else { "" };
+        parse_duration(&format!("{bound}{unit}")).ok().map(duration_to_string)
     };
-    let first = if number_len(low) == low.len() { with_unit(low, unit) } else { low.to_owned() };
-    let second = if number_len(high) == high.len() { with_unit(high, unit) } else { high.to_owned() };
-    Some((duration_to_string(parse_duration(&first).ok()?), duration_to_string(parse_duration(&second).ok()?)))
+    Some((normalize(low)?, normalize(high)?))
 }
 
 pub fn expect_probability(input: &Located<'_>, errors: &mut ErrorList) -> Option<u32> {
@@ -82,13 +80,11 @@ pub fn expect_setting_value(kind: FieldKind, input: &Located<'_>, errors: &mut E
                 JsonValue::Bool(false) if choices.contains(&"off") => "off".to_owned(),
                 _ => normalize_name(expect_str(input, errors)?),
             };
-            match choices.iter().position(|choice| normalize_name(choice) == name) {
-                Some(index) => Value::Choice(index as u8),
-                None => {
-                    return errors
-                        .report(input, unknown_name_message(t!("error-kind-value"), &name, choices.iter().copied()));
-                }
-            }
+            let Some(index) = choices.iter().position(|choice| normalize_name(choice) == name) else {
+                let message = unknown_name_message(t!("error-kind-value"), &name, choices.iter().copied());
+                return errors.report(input, message);
+            };
+            Value::Choice(index as u8)
         }
     };
     if kind.accepts(value) {
@@ -131,9 +127,7 @@ pub fn setting_to_json(value: Value, kind: FieldKind) -> Json {
         (Value::Range(low, high), _) => range_to_json((low, high)),
         (Value::Count(count), _) => count.into(),
         (Value::Probability(probability), _) => probability_to_string(probability).into(),
-        (Value::Choice(choice), FieldKind::Choice(choices)) => {
-            choices.get(usize::from(choice)).copied().unwrap_or("").into()
-        }
+        (Value::Choice(index), FieldKind::Choice(ids)) => ids.get(usize::from(index)).copied().unwrap_or("").into(),
         (Value::Choice(_), _) => Json::default(),
     }
 }

@@ -1,5 +1,4 @@
-//! Parses and formats durations, probabilities and clock drift rates: `"1.075s"`, `"0.1%"`, `"-300ppm"`. Nothing is
-//! rounded.
+//! Parses and formats durations, probabilities and drift rates without rounding: `"1.075s"`, `"0.1%"`, `"-300ppm"`.
 
 use super::value_error::ValueError;
 use crate::syntax::parser::{Json, Value};
@@ -61,10 +60,7 @@ pub fn parse_duration(text: &str) -> Result<Micros, ValueError> {
         });
     };
     let duration = parse_scaled(number, scale).ok_or_else(|| suggest_or(ValueError::DurationTooPrecise))?;
-    if duration > END_OF_TIME {
-        return Err(ValueError::DurationTooLong);
-    }
-    Ok(duration)
+    if duration > END_OF_TIME { Err(ValueError::DurationTooLong) } else { Ok(duration) }
 }
 
 /// Lowercase unit names that are recognized only to suggest the correct spelling.
@@ -123,7 +119,9 @@ pub fn parse_probability(text: &str) -> Result<u32, ValueError> {
 
 /// Formats a probability as a percentage, such as `"0.1%"`.
 pub fn probability_to_string(parts_per_million: u32) -> String {
-    format!("{}%", format_decimal(parts_per_million, 10_000))
+    let (percent, fraction) = (parts_per_million / 10_000, format!("{:04}", parts_per_million % 10_000));
+    let fraction = fraction.trim_end_matches('0');
+    if fraction.is_empty() { format!("{percent}%") } else { format!("{percent}.{fraction}%") }
 }
 
 /// Parses a clock drift rate such as `"+20%"` or `"-300ppm"` into parts per million.
@@ -142,14 +140,6 @@ pub fn parse_drift_rate(text: &str) -> Result<i32, ValueError> {
 
 pub fn drift_rate_to_string(parts_per_million: i32) -> String {
     format!("{parts_per_million}ppm")
-}
-
-/// Formats `numerator / denominator` as a decimal. The denominator must be 10,000.
-fn format_decimal(numerator: u32, denominator: u32) -> String {
-    let fraction = format!("{:04}", numerator % denominator);
-    let fraction = fraction.trim_end_matches('0');
-    let number = numerator / denominator;
-    if fraction.is_empty() { number.to_string() } else { format!("{number}.{fraction}") }
 }
 
 /// Parses a decimal and multiplies it by `scale`. `None` unless the result is an integer.

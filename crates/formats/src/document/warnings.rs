@@ -40,10 +40,8 @@ pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError
         DocumentError::at_line(line, message)
     };
     let known = scenario.config_warning().map(|warning| Words::for_algorithm(scenario.algorithm.id()).warning(warning));
-    let warning = known.or_else(|| {
-        leaderless_duration(recording)
-            .map(|duration| t!("error-no-leader-elected", time = duration_to_string(duration)))
-    });
+    let no_leader = |duration| t!("error-no-leader-elected", time = duration_to_string(duration));
+    let warning = known.or_else(|| leaderless_duration(recording).map(no_leader));
     warning.map(settings_warning).into_iter().chain(ineffective_partitions(json)).collect()
 }
 
@@ -66,17 +64,14 @@ fn leaderless_duration(recording: &Recording) -> Option<Micros> {
 fn ineffective_partitions(json: &Json) -> Vec<DocumentError> {
     let Some(Value::List(entries)) = json.member("script").map(|script| &script.json.value) else { return Vec::new() };
     let is_empty = |group: &Json| matches!(&group.value, Value::List(members) if members.is_empty());
-    let ineffective_line =
-        |entry: &Json| match entry.member("partition").map(|member| (&member.json.value, member.line)) {
-            Some((Value::List(groups), line)) if groups.iter().skip(1).all(is_empty) => Some(line),
-            _ => None,
-        };
-    let found = entries.iter().enumerate().filter_map(|(index, entry)| Some((index, ineffective_line(entry)?)));
-    found
-        .map(|(index, line)| DocumentError {
-            line,
+    let warning = |(index, entry): (usize, &Json)| {
+        let partition = entry.member("partition")?;
+        let Value::List(groups) = &partition.json.value else { return None };
+        groups.iter().skip(1).all(is_empty).then(|| DocumentError {
+            line: partition.line,
             path: format!("script[{index}].partition"),
             message: t!("error-partition-no-effect").into(),
         })
-        .collect()
+    };
+    entries.iter().enumerate().filter_map(warning).collect()
 }

@@ -29,9 +29,8 @@ impl EventTracker {
         self.leaders = leaders;
         let rejected = run.last_rejected_write();
         let count = rejected.as_ref().map_or(0, |rejected| rejected.count);
-        if let Some(RejectedWrite { writer, token, highest_token, at, .. }) =
-            rejected.filter(|_| count > self.rejected_writes)
-        {
+        let is_new = count > self.rejected_writes;
+        if let Some(RejectedWrite { writer, token, highest_token, at, .. }) = rejected.filter(|_| is_new) {
             events.push(Event::WriteRejected { node: writer, token, highest_token, at });
         }
         self.rejected_writes = count;

@@ -2,7 +2,7 @@
 //! command have any effect. `docs/embedding.md` lists them for authors.
 
 use crate::syntax::json_compact::to_json_line;
-use crate::url::playback_parameters;
+use crate::url::playback_parameters::parse_speed;
 use conclave_engine::sim::time::{MILLISECOND, Micros, SECOND};
 use conclave_text::t;
 use serde::de::IgnoredAny;
@@ -98,9 +98,7 @@ impl Command {
     /// # Errors
     /// The command is unknown or its arguments are invalid.
     pub fn parse(message: &CommandMessage) -> Result<Command, CommandError> {
-        let Some(FieldValue::Text(name)) = &message.command else {
-            return Err(CommandError::NotAString);
-        };
+        let Some(FieldValue::Text(name)) = &message.command else { return Err(CommandError::NotAString) };
         fn as_str(value: &Option<FieldValue>) -> Option<&str> {
             match value {
                 Some(FieldValue::Text(text)) if text.len() <= MAX_STRING_BYTES => Some(text),
@@ -123,31 +121,22 @@ impl Command {
                     _ => Err(CommandError::InvalidSeek),
                 }
             }
-            "load" if matches!(message.document, Some(FieldValue::Text(_) | FieldValue::Number(_))) => {
-                match &message.document {
-                    Some(FieldValue::Text(text)) if text.len() <= MAX_DOCUMENT_BYTES => {
-                        Ok(Command::LoadDocument(text.clone()))
-                    }
-                    _ => Err(CommandError::InvalidDocument),
+            "load" => match (&message.document, as_str(&message.scenario), as_str(&message.link)) {
+                (Some(FieldValue::Text(text)), ..) if text.len() <= MAX_DOCUMENT_BYTES => {
+                    Ok(Command::LoadDocument(text.clone()))
                 }
-            }
-            "load" => match (as_str(&message.scenario), as_str(&message.link)) {
-                (Some(id), _) if is_slug(id) => Ok(Command::LoadScenario(id.to_owned())),
-                (None, Some(link)) => route_fragment(link)
-                    .map(|fragment| Command::LoadLink(fragment.to_owned()))
-                    .ok_or(CommandError::InvalidLink),
+                (Some(FieldValue::Text(_) | FieldValue::Number(_)), ..) => Err(CommandError::InvalidDocument),
+                (_, Some(id), _) if is_slug(id) => Ok(Command::LoadScenario(id.to_owned())),
+                (_, None, Some(link)) => route_fragment(link).map(Command::LoadLink).ok_or(CommandError::InvalidLink),
                 _ => Err(CommandError::MissingRun),
             },
-            "setSpeed" => match as_str(&message.speed).and_then(playback_parameters::parse_speed) {
-                Some(speed) => Ok(Command::SetSpeed(speed)),
-                None => Err(CommandError::InvalidSpeed),
-            },
-            "setTheme" => match as_str(&message.theme)
-                .and_then(|name| ["auto", "light", "dark"].into_iter().find(|&known| known == name))
-            {
-                Some(theme) => Ok(Command::SetTheme(theme)),
-                None => Err(CommandError::InvalidTheme),
-            },
+            "setSpeed" => {
+                as_str(&message.speed).and_then(parse_speed).map(Command::SetSpeed).ok_or(CommandError::InvalidSpeed)
+            }
+            "setTheme" => {
+                let theme = ["auto", "light", "dark"].into_iter().find(|&known| as_str(&message.theme) == Some(known));
+                theme.map(Command::SetTheme).ok_or(CommandError::InvalidTheme)
+            }
             _ => Err(CommandError::Unknown { name: name.chars().take(24).collect() }),
         }
     }
@@ -158,10 +147,10 @@ fn is_slug(id: &str) -> bool {
 }
 
 /// Extracts the fragment from a URL, if it looks like one of the app's routes.
-fn route_fragment(link: &str) -> Option<&str> {
+fn route_fragment(link: &str) -> Option<String> {
     let after = link.split_once('#').map_or(link, |(_, after)| after);
     let is_route = after.starts_with('/') && !after.starts_with("//") || after.starts_with("s=");
-    (is_route && after.chars().all(|c| c.is_ascii_graphic())).then_some(after)
+    (is_route && after.chars().all(|c| c.is_ascii_graphic())).then(|| after.to_owned())
 }
 
 /// A message from the embed to its host page.
@@ -187,8 +176,7 @@ pub enum Event {
     },
     Leader {
         node: String,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[serde(rename = "reign")]
+        #[serde(rename = "reign", skip_serializing_if = "Option::is_none")]
         term: Option<String>,
         #[serde(rename = "ms", serialize_with = "serialize_ms")]
         at: Micros,
@@ -204,8 +192,7 @@ pub enum Event {
         node: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         token: Option<String>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[serde(rename = "seen")]
+        #[serde(rename = "seen", skip_serializing_if = "Option::is_none")]
         highest_token: Option<String>,
         #[serde(rename = "ms", serialize_with = "serialize_ms")]
         at: Micros,

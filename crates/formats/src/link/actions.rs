@@ -34,18 +34,14 @@ pub fn write_fault(fault: &Fault, encoder: &mut Encoder) {
                 encoder.write_bool(*bidirectional);
             }
             FieldRef::LinkConfig(network) => write_link_config(*network, encoder),
-            FieldRef::Groups(groups) => {
-                encoder.write_len(groups.len());
-                for group in groups {
-                    encoder.write_len(group.len());
-                    group.iter().for_each(|&target| write_target(target, encoder));
-                }
-            }
+            FieldRef::Groups(groups) => encoder.write_list(groups, |group, encoder| {
+                encoder.write_list(group, |&target, encoder| write_target(target, encoder))
+            }),
             FieldRef::Messages(selector, _) => write_selector(*selector, encoder),
             FieldRef::Delay(delay) => write_duration(*delay, encoder),
             FieldRef::DriftRate(rate) => encoder.write_signed(*rate),
             FieldRef::Disk(disk) => write_disk(*disk, encoder),
-            FieldRef::Text(word) => encoder.write_str(&word.to_string()),
+            FieldRef::Text(text) => encoder.write_str(&text.to_string()),
             FieldRef::Count(times) => encoder.write_varint(u64::from(*times)),
             FieldRef::ResumeOrder(resume_order) => encoder.write_u8(*resume_order as u8),
             FieldRef::Nodes(nodes) => encoder.write_varint(nodes.bits().into()),
@@ -62,8 +58,7 @@ pub fn write_fault(fault: &Fault, encoder: &mut Encoder) {
 pub fn read_fault(decoder: &mut Decoder<'_>) -> Fault {
     let number = decoder.read_u8();
     let Some(mut fault) = find_template(|action| action.number == number) else {
-        decoder.fail();
-        return Fault::Heal;
+        return decoder.fail_with(Fault::Heal);
     };
     for field in fault.describe().fields {
         match field.value {
@@ -74,18 +69,15 @@ pub fn read_fault(decoder: &mut Decoder<'_>) -> Fault {
             }
             FieldRef::LinkConfig(network) => *network = read_link_config(decoder),
             FieldRef::Groups(groups) => {
-                let count = decoder.read_len(MAX_GROUP_LEN);
-                let group = |decoder: &mut Decoder<'_>| {
-                    let members = decoder.read_len(MAX_GROUP_LEN);
-                    (0..members).map(|_| read_target(decoder)).collect()
-                };
-                *groups = (0..count).map(|_| group(decoder)).collect();
+                *groups = decoder.read_list(MAX_GROUP_LEN, |decoder| decoder.read_list(MAX_GROUP_LEN, read_target));
             }
             FieldRef::Messages(selector, _) => *selector = read_selector(decoder),
             FieldRef::Delay(delay) => *delay = read_duration(decoder),
             FieldRef::DriftRate(rate) => *rate = decoder.read_signed(),
             FieldRef::Disk(disk) => *disk = read_disk(decoder),
-            FieldRef::Text(word) => *word = read_short_text(decoder),
+            FieldRef::Text(text) => {
+                *text = ShortText::new(decoder.read_str(8)).unwrap_or_else(|| decoder.fail_with(ShortText::default()))
+            }
             FieldRef::Count(times) => *times = decoder.read_varint_up_to(u64::from(MAX_CONCURRENT_WRITES)) as u16,
             FieldRef::ResumeOrder(resume_order) => *resume_order = RESUME_ORDERS[decoder.read_varint_up_to(2) as usize],
             FieldRef::Nodes(nodes) => *nodes = NodeSet::from_bits(decoder.read_varint_up_to(ALL_NODES_MASK) as u32),
@@ -167,30 +159,27 @@ pub fn read_disk(decoder: &mut Decoder<'_>) -> DiskConfig {
         }
         (low, high)
     };
-    let normal_time = read_optional(time, decoder);
-    DiskConfig {
-        latency: normal_time,
-        stall_probability: decoder.read_varint_up_to(1_000_000) as u32,
-        stall_latency: read_optional(time, decoder),
-    }
+    let latency = read_optional(time, decoder);
+    let stall_probability = decoder.read_varint_up_to(1_000_000) as u32;
+    DiskConfig { latency, stall_probability, stall_latency: read_optional(time, decoder) }
 }
 
-pub fn write_message_name(name: MessageId, encoder: &mut Encoder) {
-    write_process(name.from, encoder);
-    write_process(name.to, encoder);
-    encoder.write_varint(u64::from(name.nth));
+pub fn write_message_id(id: MessageId, encoder: &mut Encoder) {
+    write_process(id.from, encoder);
+    write_process(id.to, encoder);
+    encoder.write_varint(u64::from(id.nth));
 }
 
-pub fn read_message_name(decoder: &mut Decoder<'_>) -> MessageId {
+pub fn read_message_id(decoder: &mut Decoder<'_>) -> MessageId {
     let (from, to) = (read_process(decoder), read_process(decoder));
-    MessageId { from, to, nth: decoder.read_varint_up_to(u64::from(u32::MAX)) as u32 }
+    MessageId { from, to, nth: decoder.read_u32() }
 }
 
 fn write_selector(selector: MessageSelector, encoder: &mut Encoder) {
     let (tag, kind, from, to) = match selector {
-        MessageSelector::One(name) => {
+        MessageSelector::One(id) => {
             encoder.write_u8(0);
-            return write_message_name(name, encoder);
+            return write_message_id(id, encoder);
         }
         MessageSelector::Matching { kind, from, to } => (1, kind, from, to),
         MessageSelector::All { kind, from, to } => (2, kind, from, to),
@@ -204,16 +193,9 @@ fn write_selector(selector: MessageSelector, encoder: &mut Encoder) {
 fn read_selector(decoder: &mut Decoder<'_>) -> MessageSelector {
     let tag = decoder.read_varint_up_to(2);
     if tag == 0 {
-        return MessageSelector::One(read_message_name(decoder));
+        return MessageSelector::One(read_message_id(decoder));
     }
     let kind = read_optional(|decoder| decoder.read_u8(), decoder);
     let (from, to) = (read_optional(read_target, decoder), read_optional(read_target, decoder));
     if tag == 1 { MessageSelector::Matching { kind, from, to } } else { MessageSelector::All { kind, from, to } }
-}
-
-fn read_short_text(decoder: &mut Decoder<'_>) -> ShortText {
-    ShortText::new(decoder.read_str(8)).unwrap_or_else(|| {
-        decoder.fail();
-        ShortText::default()
-    })
 }

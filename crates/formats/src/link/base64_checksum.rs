@@ -69,10 +69,7 @@ fn decode_base64(body: &str) -> Option<Vec<u8>> {
     for group in body.as_bytes().chunks(4) {
         let mut bits = 0u32;
         for index in 0..4 {
-            let value = match group.get(index) {
-                Some(c) => ALPHABET.iter().position(|known| known == c)?,
-                None => 0,
-            };
+            let value = group.get(index).map_or(Some(0), |c| ALPHABET.iter().position(|known| known == c))?;
             bits = bits << 6 | value as u32;
         }
         let bytes = [(bits >> 16) as u8, (bits >> 8) as u8, bits as u8];

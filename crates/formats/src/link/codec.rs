@@ -1,5 +1,4 @@
-//! Binary primitives in postcard's wire format: LEB128 varints, zigzag for signed integers, and length prefixes for
-//! strings and lists.
+//! Binary primitives in postcard's wire format: LEB128 varints, zigzag for signed integers, and length prefixes.
 
 #[derive(Default)]
 pub struct Encoder {
@@ -32,8 +31,10 @@ impl Encoder {
         self.bytes.extend_from_slice(text.as_bytes());
     }
 
-    pub fn write_len(&mut self, length: usize) {
-        self.write_varint(length as u64);
+    /// Writes a length prefix and then each item.
+    pub fn write_list<T>(&mut self, items: &[T], mut write: impl FnMut(&T, &mut Encoder)) {
+        self.write_varint(items.len() as u64);
+        items.iter().for_each(|item| write(item, self));
     }
 }
 
@@ -63,27 +64,21 @@ impl<'a> Decoder<'a> {
         self.rest = &[];
     }
 
+    /// Like `fail`, but returns a placeholder for the value that couldn't be read.
+    pub fn fail_with<T>(&mut self, placeholder: T) -> T {
+        self.fail();
+        placeholder
+    }
+
     pub fn read_u8(&mut self) -> u8 {
-        match self.rest.split_first() {
-            Some((&byte, rest)) => {
-                self.rest = rest;
-                byte
-            }
-            None => {
-                self.fail();
-                0
-            }
-        }
+        self.rest.split_off_first().copied().unwrap_or_else(|| self.fail_with(0))
     }
 
     pub fn read_bool(&mut self) -> bool {
         match self.read_u8() {
             0 => false,
             1 => true,
-            _ => {
-                self.fail();
-                false
-            }
+            _ => self.fail_with(false),
         }
     }
 
@@ -100,43 +95,40 @@ impl<'a> Decoder<'a> {
                 return number;
             }
         }
-        self.fail();
-        0
+        self.fail_with(0)
     }
 
     /// Reads a varint, and fails if it exceeds `max`.
     pub fn read_varint_up_to(&mut self, max: u64) -> u64 {
         let number = self.read_varint();
-        if number > max {
-            self.fail();
-            return 0;
-        }
-        number
+        if number > max { self.fail_with(0) } else { number }
+    }
+
+    pub fn read_u32(&mut self) -> u32 {
+        self.read_varint_up_to(u64::from(u32::MAX)) as u32
     }
 
     pub fn read_signed(&mut self) -> i32 {
-        let number = self.read_varint_up_to(u64::from(u32::MAX)) as u32;
+        let number = self.read_u32();
         (number >> 1) as i32 ^ -((number & 1) as i32)
     }
 
     /// Reads a length prefix, and fails if it exceeds `max` or the number of remaining bytes.
     pub fn read_len(&mut self, max: usize) -> usize {
         let count = usize::try_from(self.read_varint()).unwrap_or(usize::MAX);
-        if count > max || count > self.rest.len() {
-            self.fail();
-            return 0;
-        }
-        count
+        if count > max || count > self.rest.len() { self.fail_with(0) } else { count }
+    }
+
+    /// Reads a length prefix of at most `max` and then that many items.
+    pub fn read_list<T>(&mut self, max: usize, mut read: impl FnMut(&mut Self) -> T) -> Vec<T> {
+        (0..self.read_len(max)).map(|_| read(self)).collect()
     }
 
     pub fn read_str(&mut self, max_len: usize) -> &'a str {
         let length = self.read_len(max_len);
         let (text, rest) = self.rest.split_at(length);
         self.rest = rest;
-        std::str::from_utf8(text).unwrap_or_else(|_| {
-            self.fail();
-            ""
-        })
+        std::str::from_utf8(text).unwrap_or_else(|_| self.fail_with(""))
     }
 }
 

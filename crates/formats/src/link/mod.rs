@@ -27,7 +27,6 @@ use conclave_engine::sim::time::{END_OF_TIME, Micros};
 use conclave_text::messages::links;
 use conclave_text::messages::validation_errors::describe_scenario_error;
 use conclave_text::t;
-use std::fmt;
 use values::{read_process, write_process};
 
 /// Leaves room for a link of the maximum length that was percent-encoded three times.
@@ -74,29 +73,20 @@ pub struct ShareLink {
     pub replay_checks: Vec<ReplayCheck>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum LinkError {
     /// The link was truncated or altered.
+    #[error("{}", t!("url-checksum-mismatch"))]
     Corrupted,
     /// The link has a newer format version than this build supports.
+    #[error("{}", t!("url-newer-format", format = *.0, supported = VERSION))]
     UnsupportedVersion(u32),
+    #[error("{}", t!("url-too-long"))]
     TooLong,
     /// The checksum matches, but the link doesn't describe a valid run.
+    #[error("{}", t!("url-invalid-run", reason = .0))]
     InvalidRun(String),
 }
-
-impl fmt::Display for LinkError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            LinkError::Corrupted => t!("url-checksum-mismatch").into(),
-            LinkError::UnsupportedVersion(version) => t!("url-newer-format", format = *version, supported = VERSION),
-            LinkError::TooLong => t!("url-too-long").into(),
-            LinkError::InvalidRun(reason) => t!("url-invalid-run", reason),
-        })
-    }
-}
-
-impl std::error::Error for LinkError {}
 
 impl ReplayCheck {
     /// Fingerprints a simulation in its current state. Later `marks` are ignored.
@@ -127,19 +117,11 @@ impl ShareLink {
     /// A link that opens `recording` at time `at`.
     pub fn from_recording(recording: Recording, at: Micros) -> ShareLink {
         let moment = Moment { at, steps: u64::MAX };
-        let shared = SharedRun::Single(recording);
-        ShareLink {
-            shared,
-            moment,
-            furthest: moment,
-            selection: None,
-            engine_revision: ENGINE_REVISION,
-            replay_checks: Vec::new(),
-        }
+        let (shared, engine_revision) = (SharedRun::Single(recording), ENGINE_REVISION);
+        ShareLink { shared, moment, furthest: moment, selection: None, engine_revision, replay_checks: Vec::new() }
     }
 
-    /// A warning if `replayed`, which is at the link's moment, differs from the shared run. `index` selects the side of
-    /// a pair.
+    /// A warning if `replayed`, at the link's moment, differs from the shared run. `index` selects the side of a pair.
     pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
         let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;
         Some(links::replay_diverges(self.engine_revision, ENGINE_REVISION, matches_until(recording, &check.marks)))
@@ -164,8 +146,7 @@ impl ShareLink {
         write_moment(self.moment, Moment::default(), &mut encoder);
         write_moment(self.furthest, self.moment, &mut encoder);
         write_selection(self.selection, &mut encoder);
-        encoder.write_len(self.replay_checks.len());
-        self.replay_checks.iter().for_each(|check| write_replay_check(check, &mut encoder));
+        encoder.write_list(&self.replay_checks, write_replay_check);
         base64_checksum::encode_envelope(&encoder.bytes)
     }
 
@@ -218,7 +199,7 @@ pub fn link_payload(url: &Url) -> Option<String> {
 }
 
 fn read_link(decoder: &mut Decoder<'_>) -> Option<ShareLink> {
-    let engine_revision = decoder.read_varint_up_to(u64::from(u32::MAX)) as u32;
+    let engine_revision = decoder.read_u32();
     let shared = if decoder.read_bool() {
         let scenarios = [scenario::read_scenario(decoder)?, scenario::read_scenario(decoder)?]
             .map(|side| side.with_presets_of_revision(engine_revision));
@@ -230,22 +211,21 @@ fn read_link(decoder: &mut Decoder<'_>) -> Option<ShareLink> {
     let moment = read_moment(Moment::default(), decoder);
     let furthest = read_moment(moment, decoder);
     let selection = read_selection(decoder);
-    let count = decoder.read_len(2);
-    let replay_checks = (0..count).map(|_| read_replay_check(decoder)).collect();
+    let replay_checks = decoder.read_list(2, read_replay_check);
     Some(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks })
 }
 
 /// Writes a moment as a delta from `base`. A step count of 0 means everything that is due by that time.
 fn write_moment(moment: Moment, base: Moment, encoder: &mut Encoder) {
     encoder.write_varint(moment.at.saturating_sub(base.at));
-    let done = moment.steps.saturating_sub(base.steps);
-    encoder.write_varint(if moment.steps == u64::MAX { 0 } else { done.saturating_add(1) });
+    let steps = moment.steps.saturating_sub(base.steps);
+    encoder.write_varint(if moment.steps == u64::MAX { 0 } else { steps.saturating_add(1) });
 }
 
 fn read_moment(base: Moment, decoder: &mut Decoder<'_>) -> Moment {
     let at = base.at + decoder.read_varint_up_to(END_OF_TIME);
-    let done = decoder.read_varint().checked_sub(1).map_or(u64::MAX, |done| base.steps.saturating_add(done));
-    Moment { at: at.min(END_OF_TIME), steps: done }
+    let steps = decoder.read_varint().checked_sub(1).map_or(u64::MAX, |steps| base.steps.saturating_add(steps));
+    Moment { at: at.min(END_OF_TIME), steps }
 }
 
 fn write_selection(selection: Option<SharedSelection>, encoder: &mut Encoder) {
@@ -260,9 +240,9 @@ fn write_selection(selection: Option<SharedSelection>, encoder: &mut Encoder) {
             write_process(one, encoder);
             write_process(other, encoder);
         }
-        Some(SharedSelection::Message(name)) => {
+        Some(SharedSelection::Message(id)) => {
             encoder.write_u8(3);
-            actions::write_message_name(name, encoder);
+            actions::write_message_id(id, encoder);
         }
     }
 }
@@ -272,30 +252,28 @@ fn read_selection(decoder: &mut Decoder<'_>) -> Option<SharedSelection> {
         0 => None,
         1 => Some(SharedSelection::Process(read_process(decoder))),
         2 => Some(SharedSelection::Link(read_process(decoder), read_process(decoder))),
-        _ => Some(SharedSelection::Message(actions::read_message_name(decoder))),
+        _ => Some(SharedSelection::Message(actions::read_message_id(decoder))),
     }
 }
 
 fn write_replay_check(check: &ReplayCheck, encoder: &mut Encoder) {
     encoder.write_varint(check.events);
     encoder.bytes.extend_from_slice(&check.digest.to_le_bytes());
-    encoder.write_len(check.marks.len());
     let mut previous = 0;
-    for mark in &check.marks {
+    encoder.write_list(&check.marks, |mark, encoder| {
         encoder.write_varint(mark.events.saturating_sub(previous));
         encoder.write_u8(mark.digest);
         previous = mark.events;
-    }
+    });
 }
 
 fn read_replay_check(decoder: &mut Decoder<'_>) -> ReplayCheck {
     let events = decoder.read_varint();
     let digest = u32::from_le_bytes([decoder.read_u8(), decoder.read_u8(), decoder.read_u8(), decoder.read_u8()]);
-    let count = decoder.read_len(MAX_SAMPLES);
     let mut previous = 0u64;
-    let mut read_mark = |decoder: &mut Decoder<'_>| {
+    let marks = decoder.read_list(MAX_SAMPLES, |decoder| {
         previous = previous.saturating_add(decoder.read_varint());
         DigestSample { events: previous, digest: decoder.read_u8() }
-    };
-    ReplayCheck { events, digest, marks: (0..count).map(|_| read_mark(decoder)).collect() }
+    });
+    ReplayCheck { events, digest, marks }
 }

@@ -46,20 +46,17 @@ pub fn write_scenario(scenario: &Scenario, encoder: &mut Encoder) {
     );
     groups.iter().filter(|group| !group.is_empty()).for_each(|group| write_settings(group, encoder));
     if !scenario.links.is_empty() {
-        encoder.write_len(scenario.links.len());
-        for &(from, to, network) in &scenario.links {
+        encoder.write_list(&scenario.links, |&(from, to, network), encoder| {
             write_process(from, encoder);
             write_process(to, encoder);
             write_link_config(network, encoder);
-        }
+        });
     }
     if !scenario.initial.is_empty() {
-        encoder.write_len(scenario.initial.len());
-        scenario.initial.iter().for_each(|initial| write_initial(initial, encoder));
+        encoder.write_list(&scenario.initial, write_initial);
     }
     if !scenario.script.is_empty() {
-        encoder.write_len(scenario.script.len());
-        scenario.script.iter().for_each(|entry| write_entry(entry, encoder));
+        encoder.write_list(&scenario.script, write_entry);
     }
     if !scenario.title.is_empty() || !scenario.description.is_empty() {
         write_texts(scenario, encoder);
@@ -84,17 +81,15 @@ pub fn read_scenario(decoder: &mut Decoder<'_>) -> Option<Scenario> {
         decoder.fail();
     }
     if has(4) {
-        let count = decoder.read_len(MAX_ENTRIES);
-        scenario.links =
-            (0..count).map(|_| (read_process(decoder), read_process(decoder), read_link_config(decoder))).collect();
+        let link =
+            |decoder: &mut Decoder<'_>| (read_process(decoder), read_process(decoder), read_link_config(decoder));
+        scenario.links = decoder.read_list(MAX_ENTRIES, link);
     }
     if has(5) {
-        let count = decoder.read_len(MAX_ENTRIES);
-        scenario.initial = (0..count).map(|_| read_initial(decoder)).collect();
+        scenario.initial = decoder.read_list(MAX_ENTRIES, read_initial);
     }
     if has(6) {
-        let count = decoder.read_len(MAX_ENTRIES);
-        scenario.script = (0..count).map(|_| read_entry(decoder)).collect();
+        scenario.script = decoder.read_list(MAX_ENTRIES, read_entry);
     }
     if has(7) {
         read_texts(&mut scenario, decoder);
@@ -183,11 +178,8 @@ fn read_condition(tag: u8, decoder: &mut Decoder<'_>) -> Condition {
         7 => Condition::QuorumFollows,
         8 => Condition::SplitVote,
         9 => Condition::Violation,
-        10 => Condition::Working(decoder.read_varint_up_to(u64::from(u32::MAX)) as u32),
-        _ => {
-            decoder.fail();
-            Condition::Elected
-        }
+        10 => Condition::Working(decoder.read_u32()),
+        _ => decoder.fail_with(Condition::Elected),
     }
 }
 
@@ -220,24 +212,19 @@ fn truncate_text(text: &str) -> &str {
 
 /// Writes user actions, each with its time as a delta from the previous one.
 pub fn write_user_actions(user_actions: &[UserAction], encoder: &mut Encoder) {
-    encoder.write_len(user_actions.len());
     let mut previous = 0;
-    for action in user_actions {
+    encoder.write_list(user_actions, |action, encoder| {
         write_duration(action.at.saturating_sub(previous), encoder);
         encoder.write_varint(u64::from(action.after_steps));
         write_fault(&action.fault, encoder);
         previous = action.at;
-    }
+    });
 }
 
 pub fn read_user_actions(decoder: &mut Decoder<'_>) -> Vec<UserAction> {
-    let count = decoder.read_len(MAX_USER_ACTIONS);
-    let mut previous = 0;
-    let mut read_action = |decoder: &mut Decoder<'_>| {
-        let at = (previous + read_duration(decoder)).min(END_OF_TIME);
-        previous = at;
-        let after = decoder.read_varint_up_to(u64::from(u32::MAX)) as u32;
-        UserAction { at, after_steps: after, fault: read_fault(decoder) }
-    };
-    (0..count).map(|_| read_action(decoder)).collect()
+    let mut at = 0;
+    decoder.read_list(MAX_USER_ACTIONS, |decoder| {
+        at = (at + read_duration(decoder)).min(END_OF_TIME);
+        UserAction { at, after_steps: decoder.read_u32(), fault: read_fault(decoder) }
+    })
 }

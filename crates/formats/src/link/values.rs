@@ -71,25 +71,20 @@ pub fn read_value(decoder: &mut Decoder<'_>) -> Value {
         3 => Value::Count(decoder.read_varint()),
         4 => Value::Probability(decoder.read_varint_up_to(1_000_000) as u32),
         5 => Value::Choice(decoder.read_u8()),
-        _ => {
-            decoder.fail();
-            Value::Bool(false)
-        }
+        _ => decoder.fail_with(Value::Bool(false)),
     }
 }
 
 /// Writes a list of setting keys and values.
 pub fn write_settings(settings: &[(u8, Value)], encoder: &mut Encoder) {
-    encoder.write_len(settings.len());
-    for &(key, value) in settings {
+    encoder.write_list(settings, |&(key, value), encoder| {
         encoder.write_u8(key);
         write_value(value, encoder);
-    }
+    });
 }
 
 pub fn read_settings(decoder: &mut Decoder<'_>) -> Vec<(u8, Value)> {
-    let count = decoder.read_len(MAX_SETTINGS);
-    (0..count).map(|_| (decoder.read_u8(), read_value(decoder))).collect()
+    decoder.read_list(MAX_SETTINGS, |decoder| (decoder.read_u8(), read_value(decoder)))
 }
 
 /// The settings that differ from their defaults.
@@ -147,10 +142,7 @@ pub fn read_target(decoder: &mut Decoder<'_>) -> Target {
 pub fn read_process(decoder: &mut Decoder<'_>) -> ProcessId {
     match read_target(decoder) {
         Target::Process(process) => process,
-        _ => {
-            decoder.fail();
-            ProcessId::Store
-        }
+        _ => decoder.fail_with(ProcessId::Store),
     }
 }
 
@@ -171,8 +163,7 @@ pub fn write_data_value(data: &DataValue, encoder: &mut Encoder) {
         }
         DataValue::List(items) => {
             encoder.write_u8(4);
-            encoder.write_len(items.len());
-            items.iter().for_each(|item| write_data_value(item, encoder));
+            encoder.write_list(items, write_data_value);
         }
         DataValue::Map(pairs) => {
             encoder.write_u8(5);
@@ -182,11 +173,10 @@ pub fn write_data_value(data: &DataValue, encoder: &mut Encoder) {
 }
 
 pub fn write_pairs(pairs: &[(String, DataValue)], encoder: &mut Encoder) {
-    encoder.write_len(pairs.len());
-    for (name, data) in pairs {
+    encoder.write_list(pairs, |(name, data), encoder| {
         encoder.write_str(name);
         write_data_value(data, encoder);
-    }
+    });
 }
 
 fn read_data_value(decoder: &mut Decoder<'_>, depth: usize) -> DataValue {
@@ -196,18 +186,13 @@ fn read_data_value(decoder: &mut Decoder<'_>, depth: usize) -> DataValue {
         2 => DataValue::Number(decoder.read_varint()),
         3 => DataValue::Text(decoder.read_str(MAX_DATA_ITEMS).into()),
         4 if depth < MAX_DATA_DEPTH => {
-            let count = decoder.read_len(MAX_DATA_ITEMS);
-            DataValue::List((0..count).map(|_| read_data_value(decoder, depth + 1)).collect())
+            DataValue::List(decoder.read_list(MAX_DATA_ITEMS, |decoder| read_data_value(decoder, depth + 1)))
         }
         5 if depth < MAX_DATA_DEPTH => DataValue::Map(read_pairs(decoder, depth + 1)),
-        _ => {
-            decoder.fail();
-            DataValue::Null
-        }
+        _ => decoder.fail_with(DataValue::Null),
     }
 }
 
 pub fn read_pairs(decoder: &mut Decoder<'_>, depth: usize) -> Vec<(String, DataValue)> {
-    let count = decoder.read_len(MAX_DATA_ITEMS);
-    (0..count).map(|_| (decoder.read_str(64).to_owned(), read_data_value(decoder, depth))).collect()
+    decoder.read_list(MAX_DATA_ITEMS, |decoder| (decoder.read_str(64).to_owned(), read_data_value(decoder, depth)))
 }

@@ -95,7 +95,7 @@ fn event_kind_id(kind: &EventKind) -> &'static str {
 #[derive(Serialize)]
 #[serde(untagged)]
 enum EventDetails {
-    Booted {
+    Started {
         #[serde(rename = "life")]
         incarnation: u32,
     },
@@ -122,28 +122,28 @@ enum EventDetails {
     Timer {
         timer: &'static str,
     },
-    Saved {
+    Persisted {
         ticket: u32,
     },
     Link {
         peer: ProcessJson,
         up: bool,
     },
-    Became(RoleStateJson),
+    RoleChanged(RoleStateJson),
     ProtocolEvent {
         #[serde(rename = "tale")]
         id: &'static str,
         numbers: [NumberOrText; 3],
     },
-    Works {
+    WorkloadStep {
         number: u64,
     },
-    Asked {
+    Request {
         request: RequestId,
         read: bool,
         value: AsString<ShortText>,
     },
-    Answered {
+    Response {
         request: RequestId,
         #[serde(flatten)]
         response: ResponseJson,
@@ -154,7 +154,7 @@ enum EventDetails {
         request: RequestId,
         value: AsString<ShortText>,
     },
-    Acted {
+    Action {
         by: &'static str,
         #[serde(rename = "act")]
         action: Json,
@@ -164,46 +164,44 @@ enum EventDetails {
 }
 
 fn event_details(kind: EventKind, simulation: &dyn Simulation, algorithm: Algorithm) -> EventDetails {
-    let message = |inner: MessageRef| MessageJson { inner, algorithm };
+    let to_json = |inner: MessageRef| MessageJson { inner, algorithm };
     let to_text = |value| AsString(ShortText::from_u64(value));
     match kind {
-        EventKind::Started { incarnation } => EventDetails::Booted { incarnation },
+        EventKind::Started { incarnation } => EventDetails::Started { incarnation },
         EventKind::Paused { random: is_random } => EventDetails::Paused { is_random },
         EventKind::Resumed { timers_first } => {
             EventDetails::Resumed { order: if timers_first { "timers first" } else { "inbox first" } }
         }
-        EventKind::Sent { message: inner, arrives_at: arrives, loss: lost } => {
-            EventDetails::Sent { message: message(inner), arrives_us: arrives, lost: lost.map(loss_id) }
+        EventKind::Sent { message, arrives_at, loss } => {
+            EventDetails::Sent { message: to_json(message), arrives_us: arrives_at, lost: loss.map(loss_id) }
         }
-        EventKind::Delivered { message: inner } | EventKind::Queued { message: inner } => {
-            EventDetails::Arrived { message: message(inner) }
+        EventKind::Delivered { message } | EventKind::Queued { message } => {
+            EventDetails::Arrived { message: to_json(message) }
         }
-        EventKind::Lost { message: inner, reason } => {
-            EventDetails::Lost { message: message(inner), lost: loss_id(reason) }
-        }
+        EventKind::Lost { message, reason } => EventDetails::Lost { message: to_json(message), lost: loss_id(reason) },
         EventKind::TimerFired { timer } => {
             EventDetails::Timer { timer: simulation.timer_names().get(usize::from(timer)).copied().unwrap_or("") }
         }
-        EventKind::Persisted { write_id: ticket } => EventDetails::Saved { ticket },
+        EventKind::Persisted { write_id: ticket } => EventDetails::Persisted { ticket },
         EventKind::LinkChanged { peer, up } => EventDetails::Link { peer: ProcessJson(peer), up },
-        EventKind::RoleChanged(role_state) => EventDetails::Became(role_state.into()),
+        EventKind::RoleChanged(role_state) => EventDetails::RoleChanged(role_state.into()),
         EventKind::Note(note) => EventDetails::ProtocolEvent { id: note.id, numbers: note.numbers.map(NumberOrText) },
-        EventKind::WorkloadStep { number, .. } => EventDetails::Works { number },
-        EventKind::ClientRequest { id, is_read: read, value } => {
-            EventDetails::Asked { request: id, read, value: to_text(value) }
+        EventKind::WorkloadStep { number, .. } => EventDetails::WorkloadStep { number },
+        EventKind::ClientRequest { id, is_read, value } => {
+            EventDetails::Request { request: id, read: is_read, value: to_text(value) }
         }
         EventKind::ClientResponse { id, response } => {
-            let found = match simulation.kernel().clients.request(id).map(|inner| inner.outcome) {
+            let found = match simulation.kernel().clients.request(id).map(|request| request.outcome) {
                 Some(RequestOutcome::Read { found }) => found.map(read_result),
                 _ => None,
             };
-            EventDetails::Answered { request: id, response: response.into(), found }
+            EventDetails::Response { request: id, response: response.into(), found }
         }
         EventKind::WriteLost { id, value, .. } | EventKind::WriteRecovered { id, value } => {
             EventDetails::Write { request: id, value: to_text(value) }
         }
-        EventKind::Action { index: action } => match simulation.history().actions.get(action as usize) {
-            Some(action) => EventDetails::Acted {
+        EventKind::Action { index } => match simulation.history().actions.get(index as usize) {
+            Some(action) => EventDetails::Action {
                 by: if action.initiator == Initiator::Script { "script" } else { "visitor" },
                 action: action_to_json(&action.fault, algorithm).into(),
                 target: action.target.map(ProcessJson),

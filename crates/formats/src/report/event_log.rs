@@ -48,22 +48,17 @@ pub fn replay_events(
     Ok(simulation)
 }
 
-/// Replays a recording up to `until`, faster than `replay_events`. The history keeps `history_len` events, and has no
+/// Replays a recording up to `until`, faster than `replay_events`. The history keeps `capacity` events, and has no
 /// digest if that is 0.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
-pub fn replay_to(
-    recording: &Recording,
-    until: Moment,
-    history_len: usize,
-) -> Result<Box<dyn Simulation>, ScenarioError> {
-    let mut simulation = recording.scenario.open_with_history(history_len)?;
+pub fn replay_to(recording: &Recording, until: Moment, capacity: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
+    let mut simulation = recording.scenario.open_with_history(capacity)?;
     let mut scheduler = Scheduler::new(recording);
-    let user_actions = &recording.actions;
     match until.steps {
-        u64::MAX => run_fast(simulation.as_mut(), &mut scheduler, user_actions, until.at),
-        _ => run_to(simulation.as_mut(), &mut scheduler, user_actions, until, |_| true),
+        u64::MAX => run_fast(simulation.as_mut(), &mut scheduler, &recording.actions, until.at),
+        _ => run_to(simulation.as_mut(), &mut scheduler, &recording.actions, until, |_| true),
     };
     Ok(simulation)
 }

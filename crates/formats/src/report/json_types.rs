@@ -64,7 +64,7 @@ impl From<Term> for TermJson {
     fn from(term: Term) -> TermJson {
         match term {
             Term { number, node: 0 } => TermJson::Number(number),
-            Term { number, node: by } => TermJson::Pair(number, by),
+            Term { number, node } => TermJson::Pair(number, node),
         }
     }
 }

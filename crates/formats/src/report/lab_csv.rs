@@ -10,7 +10,7 @@ use std::fmt::Write;
 
 /// The placeholder for a measurement that didn't finish within the time limit.
 const CENSORED_CELL: &str = "none";
-const NEVER_BEGAN_CELL: &str = "never_began";
+const NOT_STARTED_CELL: &str = "never_began";
 
 /// The header row without a newline, such as `seed,series,point,new_leader_us`.
 pub fn csv_header(experiment: &Experiment) -> String {
@@ -29,18 +29,12 @@ pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out
         let (series, point) = (&experiment.series[case.series].name, &experiment.points[case.point].name);
         let _ = write!(out, "{seed},{},{}", quote_csv_field(series), quote_csv_field(point));
         for metric in 0..experiment.metrics.len() {
-            match samples.values(case_index, metric).get(index as usize) {
-                Some(&CENSORED) => {
-                    let _ = write!(out, ",{CENSORED_CELL}");
-                }
-                Some(&NOT_STARTED) => {
-                    let _ = write!(out, ",{NEVER_BEGAN_CELL}");
-                }
-                Some(reading) => {
-                    let _ = write!(out, ",{reading}");
-                }
-                None => out.push(','),
-            }
+            let _ = match samples.values(case_index, metric).get(index as usize) {
+                Some(&CENSORED) => write!(out, ",{CENSORED_CELL}"),
+                Some(&NOT_STARTED) => write!(out, ",{NOT_STARTED_CELL}"),
+                Some(reading) => write!(out, ",{reading}"),
+                None => write!(out, ","),
+            };
         }
         out.push('\n');
     }
@@ -62,7 +56,7 @@ pub fn parse_csv(experiment: &Experiment, text: &str) -> Result<Samples, Documen
     let mut samples: Option<Samples> = None;
     let mut rows = 0;
     for (index, line) in text.lines().enumerate() {
-        let error_here = |message: String| DocumentError { line: index as u32 + 1, path: String::new(), message };
+        let error_here = |message: String| DocumentError::at_line(index as u32 + 1, message);
         let line = line.trim_end_matches('\r');
         if line.is_empty() || line == header {
             continue;
@@ -85,7 +79,7 @@ pub fn parse_csv(experiment: &Experiment, text: &str) -> Result<Samples, Documen
         for field in &fields[3..] {
             readings.push(match field.as_str() {
                 CENSORED_CELL => CENSORED,
-                NEVER_BEGAN_CELL => NOT_STARTED,
+                NOT_STARTED_CELL => NOT_STARTED,
                 digits => digits.parse().map_err(|_| error_here(t!("error-results-value", value = digits)))?,
             });
         }
@@ -95,10 +89,8 @@ pub fn parse_csv(experiment: &Experiment, text: &str) -> Result<Samples, Documen
     let last = text.lines().count() as u32;
     match samples {
         Some(samples) if rows.is_multiple_of(cases) => Ok(samples),
-        Some(_) => {
-            Err(DocumentError { line: last, path: String::new(), message: t!("error-results-incomplete").into() })
-        }
-        None => Err(DocumentError { line: 1, path: String::new(), message: t!("error-results-empty").into() }),
+        Some(_) => Err(DocumentError::at_line(last, t!("error-results-incomplete"))),
+        None => Err(DocumentError::at_line(1, t!("error-results-empty"))),
     }
 }
 
@@ -110,10 +102,7 @@ fn split_row(line: &str) -> Vec<String> {
     while let Some(c) = chars.next() {
         let last = fields.len() - 1;
         match c {
-            '"' if in_quotes && chars.peek() == Some(&'"') => {
-                chars.next();
-                fields[last].push('"');
-            }
+            '"' if in_quotes && chars.next_if_eq(&'"').is_some() => fields[last].push('"'),
             '"' => in_quotes = !in_quotes,
             ',' if !in_quotes => fields.push(String::new()),
             c => fields[last].push(c),

@@ -7,8 +7,7 @@ use conclave_engine::lab::samples::Samples;
 use conclave_engine::lab::summary::{QUANTILES, Summary};
 use serde::Serialize;
 
-/// One line of output: `{"kind":"lab","series":"","point":"150–300","metric":"new_leader", ...}`. Times are in
-/// microseconds.
+/// One line of output, with times in microseconds: `{"kind":"lab","point":"150–300","metric":"new_leader", ...}`.
 #[derive(Serialize)]
 pub struct LabSummaryLine<'a> {
     kind: &'static str,
@@ -35,12 +34,7 @@ enum Statistic {
 }
 
 impl<'a> LabSummaryLine<'a> {
-    pub fn new(
-        experiment: &'a Experiment,
-        samples: &Samples,
-        case: usize,
-        metric: usize,
-    ) -> Option<LabSummaryLine<'a>> {
+    pub fn new(experiment: &'a Experiment, samples: &Samples, case: usize, metric: usize) -> Option<Self> {
         let case_info = experiment.cases.get(case)?;
         let measured = experiment.metrics[metric];
         let summary = Summary::new(measured, samples.values(case, metric));

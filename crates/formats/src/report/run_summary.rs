@@ -1,5 +1,4 @@
-//! Summarizes a run as one JSON object: leaders, availability, message counts, violations and the final state of each
-//! process.
+//! Summarizes a run as one JSON object: leaders, availability, message counts, violations and each process's state.
 
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
 use crate::syntax::json_compact::OrderedMap;
@@ -60,14 +59,31 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Summarizes a finished run, on which `wait_until` has been called. `wall_ms` is the real time that it took, if
-    /// measured.
+    /// Summarizes a finished run, on which `wait_until` has been called. `wall_ms` is the real time that it took.
     pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
         let kernel = simulation.kernel();
-        let (measures, clients) = (&kernel.metrics, &kernel.clients);
-        let tally = clients.write_counts();
-        let LinearizabilityReport { stale_reads: stale, incomplete: gave_up } = check_linearizability(clients);
-        let verdicts = || simulation.invariants().iter().map(|status| (status.invariant.id, status.verdict));
+        let (metrics, clients) = (&kernel.metrics, &kernel.clients);
+        let writes = clients.write_counts();
+        let LinearizabilityReport { stale_reads: stale, incomplete } = check_linearizability(clients);
+        let (mut violations, mut withdrawn, mut suspended) = (Vec::new(), Vec::new(), Vec::new());
+        for status in simulation.invariants() {
+            let invariant = status.invariant.id;
+            match status.verdict {
+                Verdict::Violated(violation) => {
+                    violations.push(ViolatedInvariant { invariant, violation: violation.into() })
+                }
+                Verdict::Voided { at, process, violation } => {
+                    let then = violation.map(ViolationDetails::from);
+                    withdrawn.push(WithdrawnInvariant { invariant, at_us: at, process: process.into(), then });
+                }
+                Verdict::Suspended { at, reason, violation } => {
+                    let then = violation.map(ViolationDetails::from);
+                    suspended.push(SuspendedInvariant { invariant, at_us: at, reason, then });
+                }
+                _ => {}
+            }
+        }
+        let summarize = |process| ProcessSummary::new(simulation, process);
         RunSummary {
             kind: "summary",
             algorithm: algorithm.id(),
@@ -75,37 +91,29 @@ impl RunSummary {
             without: (kernel.disabled_rules != 0)
                 .then(|| disabled_rule_ids(simulation.switches(), kernel.disabled_rules).collect()),
             at_us: kernel.now,
-            leaders: (0..measures.tenures.len()).map(|index| LeaderTenure::new(kernel, index)).collect(),
-            leaderless_us: measures.leaderless,
-            majority_leaderless_us: measures.majority_leaderless,
-            multi_leader_us: measures.multi_leader,
+            leaders: (0..metrics.tenures.len()).map(|index| LeaderTenure::new(kernel, index)).collect(),
+            leaderless_us: metrics.leaderless,
+            majority_leaderless_us: metrics.majority_leaderless,
+            multi_leader_us: metrics.multi_leader,
             requests: OrderedMap(vec![
-                ("written", tally.written),
-                ("refused", tally.rejected),
-                ("unknown", tally.unknown),
-                ("unanswered", tally.unanswered),
+                ("written", writes.written),
+                ("refused", writes.rejected),
+                ("unknown", writes.unknown),
+                ("unanswered", writes.unanswered),
             ]),
             uncommitted_us: clients.stall_time(kernel.now),
-            lost_writes: tally.lost,
+            lost_writes: writes.lost,
             reads: read_counts(clients),
-            linearizable: if gave_up && stale.is_empty() { None } else { Some(stale.is_empty()) },
+            linearizable: if incomplete && stale.is_empty() { None } else { Some(stale.is_empty()) },
             stale_reads: stale.iter().filter_map(|read| StaleReadJson::new(clients, read)).collect(),
             tokens: issued_tokens(kernel),
             store: store_counts(kernel.store.stats),
             messages: message_counts(kernel, algorithm),
-            violations: verdicts()
-                .filter_map(|(invariant, verdict)| ViolatedInvariant::from_verdict(invariant, verdict))
-                .collect(),
-            withdrawn: verdicts()
-                .filter_map(|(invariant, verdict)| WithdrawnInvariant::from_verdict(invariant, verdict))
-                .collect(),
-            suspended: verdicts()
-                .filter_map(|(invariant, verdict)| SuspendedInvariant::from_verdict(invariant, verdict))
-                .collect(),
-            nodes: kernel.topology.nodes().map(|process| ProcessSummary::new(simulation, process)).collect(),
-            servers: (1..=kernel.topology.servers)
-                .map(|n| ProcessSummary::new(simulation, ProcessId::Server(n)))
-                .collect(),
+            violations,
+            withdrawn,
+            suspended,
+            nodes: kernel.topology.nodes().map(summarize).collect(),
+            servers: (1..=kernel.topology.servers).map(ProcessId::Server).map(summarize).collect(),
             events: simulation.event_count(),
             wall_ms,
         }
@@ -189,8 +197,7 @@ struct IssuedToken {
 }
 
 fn issued_tokens(kernel: &Kernel) -> Vec<IssuedToken> {
-    let first_seen =
-        |issued_token| kernel.store.tokens.iter().find(|(_, token)| *token == issued_token).map(|&(at, _)| at);
+    let first_seen = |issued| kernel.store.tokens.iter().find(|(_, token)| *token == issued).map(|&(at, _)| at);
     let issued = kernel.metrics.tokens.iter().map(|issue| IssuedToken {
         process: issue.process.into(),
         token: issue.token.into(),
@@ -200,16 +207,16 @@ fn issued_tokens(kernel: &Kernel) -> Vec<IssuedToken> {
     issued.collect()
 }
 
-fn store_counts(damage: WriteStats) -> Counts {
+fn store_counts(stats: WriteStats) -> Counts {
     OrderedMap(vec![
-        ("accepted", damage.accepted),
-        ("refused", damage.rejected),
-        ("corrupted", damage.corrupted),
-        ("lost_updates", damage.lost_updates),
-        ("double_runs", damage.duplicate_runs),
-        ("missed_runs", damage.missed_runs),
-        ("half_runs", damage.unfinished_runs),
-        ("diverged", damage.diverged),
+        ("accepted", stats.accepted),
+        ("refused", stats.rejected),
+        ("corrupted", stats.corrupted),
+        ("lost_updates", stats.lost_updates),
+        ("double_runs", stats.duplicate_runs),
+        ("missed_runs", stats.missed_runs),
+        ("half_runs", stats.unfinished_runs),
+        ("diverged", stats.diverged),
     ])
 }
 
@@ -227,10 +234,8 @@ fn message_counts(kernel: &Kernel, algorithm: Algorithm) -> OrderedMap<&'static 
     let store = (0..STORE_KINDS.len()).map(|index| FIRST_STORE_KIND + index as u8).filter(|_| has_workload);
     let counts_of = |number| {
         let counts = kernel.message_counts(number);
-        Some((
-            algorithm.message_kind(number)?.id,
-            MessageCounts { sent: counts.sent, delivered: counts.delivered, lost: counts.lost },
-        ))
+        let counts = MessageCounts { sent: counts.sent, delivered: counts.delivered, lost: counts.lost };
+        Some((algorithm.message_kind(number)?.id, counts))
     };
     OrderedMap(protocol.chain(store).filter_map(counts_of).collect())
 }
@@ -259,16 +264,6 @@ struct ViolatedInvariant {
     violation: ViolationDetails,
 }
 
-impl ViolatedInvariant {
-    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<ViolatedInvariant> {
-        if let Verdict::Violated(violation) = verdict {
-            Some(ViolatedInvariant { invariant, violation: violation.into() })
-        } else {
-            None
-        }
-    }
-}
-
 /// An invariant that is no longer guaranteed because a disk was lost. `then` is the violation that followed, if any.
 #[derive(Serialize)]
 struct WithdrawnInvariant {
@@ -280,18 +275,6 @@ struct WithdrawnInvariant {
     then: Option<ViolationDetails>,
 }
 
-impl WithdrawnInvariant {
-    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<WithdrawnInvariant> {
-        let Verdict::Voided { at, process, violation: then } = verdict else { return None };
-        Some(WithdrawnInvariant {
-            invariant,
-            at_us: at,
-            process: process.into(),
-            then: then.map(ViolationDetails::from),
-        })
-    }
-}
-
 /// An invariant that isn't guaranteed while one of the algorithm's assumptions doesn't hold.
 #[derive(Serialize)]
 struct SuspendedInvariant {
@@ -301,13 +284,6 @@ struct SuspendedInvariant {
     #[serde(rename = "why")]
     reason: &'static str,
     then: Option<ViolationDetails>,
-}
-
-impl SuspendedInvariant {
-    fn from_verdict(invariant: &'static str, verdict: Verdict) -> Option<SuspendedInvariant> {
-        let Verdict::Suspended { at, reason, violation: then } = verdict else { return None };
-        Some(SuspendedInvariant { invariant, at_us: at, reason, then: then.map(ViolationDetails::from) })
-    }
 }
 
 /// The final status, role and protocol state of a process.
@@ -351,10 +327,9 @@ impl ProcessSummary {
                 Status::Paused => "paused",
                 Status::Down => "down",
             },
-            role_state: if status == Status::Down {
-                RoleIfUp::Down { role: () }
-            } else {
-                RoleIfUp::Up(kernel.role_states[slot].into())
+            role_state: match status {
+                Status::Down => RoleIfUp::Down { role: () },
+                _ => RoleIfUp::Up(kernel.role_states[slot].into()),
             },
             state: OrderedMap(state),
         }
@@ -369,9 +344,7 @@ impl Serialize for StateValue {
             DisplayValue::Number(number) => number.serialize(serializer),
             DisplayValue::Numbers(numbers) => numbers.serialize(serializer),
             DisplayValue::Process(process) => ProcessJson(*process).serialize(serializer),
-            DisplayValue::Processes(processes) => {
-                serializer.collect_seq(processes.iter().map(|&process| ProcessJson(process)))
-            }
+            DisplayValue::Processes(processes) => serializer.collect_seq(processes.iter().copied().map(ProcessJson)),
             DisplayValue::Term(term) => TermJson::from(*term).serialize(serializer),
             DisplayValue::Bool(flag) => flag.serialize(serializer),
             DisplayValue::CatalogId(text) => text.serialize(serializer),

@@ -31,9 +31,8 @@ impl ShivizWriter {
     pub fn new(recording: &Recording) -> ShivizWriter {
         let topology = recording.scenario.topology();
         let slot_count = topology.slot_count();
-        let words = Words::for_algorithm(recording.scenario.algorithm.id());
         ShivizWriter {
-            words,
+            words: Words::for_algorithm(recording.scenario.algorithm.id()),
             topology,
             disabled_rule_ids: recording.disabled_rules(),
             event_clocks: Vec::new(),
@@ -54,9 +53,8 @@ impl ShivizWriter {
         let slot = self.topology.slot(event.process);
         let clock = &mut self.process_clocks[slot];
         let cause = event.cause.and_then(|cause| usize::try_from(cause).ok());
-        if let Some(cause_clock) =
-            cause.and_then(|cause| self.event_clocks.get(cause * slot_count..(cause + 1) * slot_count))
-        {
+        let row = cause.map(|cause| cause * slot_count..(cause + 1) * slot_count);
+        if let Some(cause_clock) = row.and_then(|row| self.event_clocks.get(row)) {
             clock.iter_mut().zip(cause_clock).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
         }
         clock[slot] += 1;

@@ -4,40 +4,24 @@ use crate::document::DocumentError;
 use conclave_text::t;
 
 /// The magic numbers of common binary formats.
-fn binary_signatures() -> [(&'static [u8], &'static str); 23] {
+fn binary_signatures() -> [(&'static str, &'static [&'static [u8]]); 8] {
     [
-        (b"\x89PNG", t!("files-format-image")),
-        (b"\xff\xd8\xff", t!("files-format-image")),
-        (b"GIF8", t!("files-format-image")),
-        (b"BM", t!("files-format-image")),
-        (b"II*\0", t!("files-format-image")),
-        (b"MM\0*", t!("files-format-image")),
-        (b"\0\0\x01\0", t!("files-format-image")),
-        (b"RIFF", t!("files-format-media")),
-        (b"OggS", t!("files-format-media")),
-        (b"ID3", t!("files-format-media")),
-        (b"%PDF", t!("files-format-pdf")),
-        (b"\x1f\x8b", t!("files-format-compressed")),
-        (b"BZh", t!("files-format-compressed")),
-        (b"\xfd7zXZ", t!("files-format-compressed")),
-        (b"\x28\xb5\x2f\xfd", t!("files-format-compressed")),
-        (b"7z\xbc\xaf", t!("files-format-compressed")),
-        (b"PK\x03\x04", t!("files-format-zip")),
-        (b"\xd0\xcf\x11\xe0", t!("files-format-office")),
-        (b"\x7fELF", t!("files-format-executable")),
-        (b"MZ", t!("files-format-executable")),
-        (b"\0asm", t!("files-format-executable")),
-        (b"\xcf\xfa\xed\xfe", t!("files-format-executable")),
-        (b"SQLite format 3", t!("files-format-database")),
+        (t!("files-format-image"), &[b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"BM", b"II*\0", b"MM\0*", b"\0\0\x01\0"]),
+        (t!("files-format-media"), &[b"RIFF", b"OggS", b"ID3"]),
+        (t!("files-format-pdf"), &[b"%PDF"]),
+        (t!("files-format-compressed"), &[b"\x1f\x8b", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"7z\xbc\xaf"]),
+        (t!("files-format-zip"), &[b"PK\x03\x04"]),
+        (t!("files-format-office"), &[b"\xd0\xcf\x11\xe0"]),
+        (t!("files-format-executable"), &[b"\x7fELF", b"MZ", b"\0asm", b"\xcf\xfa\xed\xfe"]),
+        (t!("files-format-database"), &[b"SQLite format 3"]),
     ]
 }
 
 /// Describes a binary file's format, if its magic number is known.
 pub fn detect_binary_format(bytes: &[u8]) -> Option<&'static str> {
     // Text can start with a two-byte signature such as `BM`, so those also require binary content.
-    let has_prefix =
-        |(signature, _): &(&[u8], &str)| bytes.starts_with(signature) && (signature.len() > 2 || is_binary(bytes));
-    binary_signatures().into_iter().find(has_prefix).map(|(_, description)| description)
+    let has_prefix = |signature: &&[u8]| bytes.starts_with(signature) && (signature.len() > 2 || is_binary(bytes));
+    binary_signatures().into_iter().find(|(_, signatures)| signatures.iter().any(has_prefix)).map(|(format, _)| format)
 }
 
 fn is_binary(bytes: &[u8]) -> bool {
@@ -68,8 +52,8 @@ impl From<DecodeError> for DocumentError {
 /// # Errors
 /// Fails if the file is binary or its encoding is invalid.
 pub fn decode_text(bytes: Vec<u8>) -> Result<String, DecodeError> {
-    if let Some(description) = detect_binary_format(&bytes) {
-        return Err(DecodeError::Binary { format: description });
+    if let Some(format) = detect_binary_format(&bytes) {
+        return Err(DecodeError::Binary { format });
     }
     let big_endian = match bytes.as_slice() {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(DecodeError::NotUtf8 { line: 1 }),
@@ -99,6 +83,8 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, DecodeError> {
 
 /// The prefixes that identify other text formats.
 fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
+    const SOURCE_KEYWORDS: &[&str] =
+        &["const ", "export ", "import ", "package ", "module.exports", "function ", "func ", "fn ", "def ", "class "];
     [
         (t!("files-format-html"), &["<!doctype html", "<html"]),
         (t!("files-format-xml"), &["<"]),
@@ -106,21 +92,7 @@ fn text_prefixes() -> [(&'static str, &'static [&'static str]); 11] {
         (t!("files-format-rtf"), &["{\\rtf"]),
         (t!("files-format-cli-output"), &["{\"kind\":", "{\"at_us\":"]),
         (t!("files-format-escaped"), &["{\\\"", "\"{\\\""]),
-        (
-            t!("files-format-source"),
-            &[
-                "const ",
-                "export ",
-                "import ",
-                "package ",
-                "module.exports",
-                "function ",
-                "func ",
-                "fn ",
-                "def ",
-                "class ",
-            ],
-        ),
+        (t!("files-format-source"), SOURCE_KEYWORDS),
         (t!("files-format-diff"), &["diff --git ", "--- a/", "@@ "]),
         (t!("files-format-diagram"), &["sequencediagram", "flowchart ", "graph ", "digraph ", "statediagram"]),
         (t!("files-format-email"), &["from: ", "subject: ", "to: ", "received: "]),

@@ -1,5 +1,4 @@
-//! Repairs obvious syntax errors so that the parser can continue and report later ones too. Repairs preserve line
-//! numbers.
+//! Repairs obvious syntax errors, preserving line numbers, so that the parser can go on to report later ones.
 
 use super::parser::SyntaxError;
 use conclave_text::t;

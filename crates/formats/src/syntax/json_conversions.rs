@@ -60,6 +60,12 @@ impl From<Vec<Member>> for Json {
     }
 }
 
+impl FromIterator<Member> for Json {
+    fn from_iter<I: IntoIterator<Item = Member>>(members: I) -> Json {
+        Value::Map(members.into_iter().collect()).into()
+    }
+}
+
 impl Serialize for Json {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.value {

@@ -107,6 +107,7 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
         return JsonFailure { error, may_be_yaml: false, repaired: None };
     }
     let (before, found) = (text[..at].trim_end(), describe_next_char(text[at..].trim_start()));
+    let (is_word, expects_value) = (text[at..].starts_with(char::is_alphabetic), before.ends_with([',', ':', '[']));
     let message = match error.kind() {
         ParseErrorKind::ExpectedComma => t!("error-missing-comma", found),
         ParseErrorKind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
@@ -117,14 +118,10 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
         ParseErrorKind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
         ParseErrorKind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
         ParseErrorKind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
-        ParseErrorKind::UnexpectedWord | ParseErrorKind::UnexpectedToken
-            if text[at..].starts_with(char::is_alphabetic) =>
-        {
+        ParseErrorKind::UnexpectedWord | ParseErrorKind::UnexpectedToken if is_word => {
             t!("error-expected-quoted-value").into()
         }
-        ParseErrorKind::UnexpectedCloseBrace | ParseErrorKind::UnexpectedColon
-            if !before.ends_with([',', ':', '[']) =>
-        {
+        ParseErrorKind::UnexpectedCloseBrace | ParseErrorKind::UnexpectedColon if !expects_value => {
             t!("error-expected-list-separator", found)
         }
         ParseErrorKind::String(kind) => match kind {
@@ -165,17 +162,15 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
 
 /// The start of a string that spans lines. That usually means a missing quote, which the parser notices only later.
 fn find_multiline_string(text: &str, until: usize) -> Option<usize> {
-    let mut scanner = Scanner::new(
-        text,
-        &ScannerOptions {
-            allow_single_quoted_strings: true,
-            allow_hexadecimal_numbers: true,
-            allow_unary_plus_numbers: true,
-            allow_bare_decimal_point_numbers: true,
-            allow_non_finite_numbers: true,
-            allow_extended_string_escapes: false,
-        },
-    );
+    let options = ScannerOptions {
+        allow_single_quoted_strings: true,
+        allow_hexadecimal_numbers: true,
+        allow_unary_plus_numbers: true,
+        allow_bare_decimal_point_numbers: true,
+        allow_non_finite_numbers: true,
+        allow_extended_string_escapes: false,
+    };
+    let mut scanner = Scanner::new(text, &options);
     while let Ok(Some(token)) = scanner.scan() {
         let (start, end) = (scanner.token_start(), scanner.token_end());
         if start > until {

@@ -1,5 +1,4 @@
-//! Text decoding, and JSON and YAML parsing and writing. Both formats parse into the same tree, in which every value
-//! has a line number.
+//! Text decoding, and JSON and YAML parsing and writing. Both formats parse into the same tree, with line numbers.
 
 pub mod encoding_and_file_type;
 pub mod error_recovery;

@@ -1,5 +1,4 @@
-//! The `Json` tree, and the entry point that parses JSON or YAML into it. Every value has a line number for error
-//! messages.
+//! The `Json` tree, which keeps line numbers for error messages, and the entry point that parses JSON or YAML into it.
 
 use super::error_recovery::{self, MAX_REPAIRS, YamlTypo};
 use super::{json_parser, pasted_text, yaml_parser};

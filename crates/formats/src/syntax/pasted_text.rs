@@ -2,23 +2,17 @@
 
 use std::borrow::Cow;
 
-/// Removes a byte order mark, `>` quoting and a surrounding Markdown fence, and normalizes line endings. Line numbers
-/// are preserved.
+/// Removes a byte order mark, `>` quoting and a Markdown fence, and normalizes line endings. Preserves line numbers.
 pub fn unwrap_pasted_text(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = match text.contains('\r') {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
         false => Cow::Borrowed(text),
     };
-    let text = match strip_email_quoting(&text) {
-        Some(unquoted) => Cow::Owned(unquoted),
-        None => text,
-    };
+    let text = strip_email_quoting(&text).map_or(text, Cow::Owned);
     let trimmed = text.trim_start();
-    match (trimmed.starts_with("```") || trimmed.starts_with("~~~")).then(|| extract_fenced_block(&text)).flatten() {
-        Some(inside) => Cow::Owned(inside),
-        None => text,
-    }
+    let is_fenced = trimmed.starts_with("```") || trimmed.starts_with("~~~");
+    is_fenced.then(|| extract_fenced_block(&text)).flatten().map_or(text, Cow::Owned)
 }
 
 fn strip_email_quoting(text: &str) -> Option<String> {
@@ -78,12 +72,8 @@ pub fn normalize_typography(text: &str, strip_json_comments: bool) -> Cow<'_, st
             _ => None,
         };
         // A `//` after a colon is part of a URL, not a comment.
-        if strip_json_comments
-            && c == '/'
-            && token_len.is_none()
-            && after.starts_with(['/', '*'])
-            && !out.ends_with(':')
-        {
+        let is_comment = c == '/' && after.starts_with(['/', '*']) && !out.ends_with(':');
+        if strip_json_comments && is_comment {
             let length = if after.starts_with('*') { after.find("*/").map(|end| end + 2) } else { after.find('\n') };
             let (comment, following) = after.split_at(length.unwrap_or(after.len()));
             out.push(' ');
@@ -91,23 +81,18 @@ pub fn normalize_typography(text: &str, strip_json_comments: bool) -> Cow<'_, st
             rest = following;
             continue;
         }
-        match token_len {
-            Some(length) if c.is_ascii() => {
+        if let Some(length) = token_len {
+            let (contents, following) = after.split_at(length);
+            if c.is_ascii() {
                 out.push(c);
-                out.push_str(&after[..length]);
-                rest = &after[length..];
-                at_token_start = false;
-                continue;
+                out.push_str(contents);
+                rest = following;
+            } else {
+                out += &format!("\"{}\"", contents.replace('\\', "\\\\").replace('"', "\\\""));
+                rest = &following[following.chars().next().map_or(0, char::len_utf8)..];
             }
-            Some(length) => {
-                out.push('"');
-                out.push_str(&after[..length].replace('\\', "\\\\").replace('"', "\\\""));
-                out.push('"');
-                rest = after[length..].get(after[length..].chars().next().map_or(0, char::len_utf8)..).unwrap_or("");
-                at_token_start = false;
-                continue;
-            }
-            None => {}
+            at_token_start = false;
+            continue;
         }
         match c {
             '\u{200b}' | '\u{2060}' | '\u{feff}' if at_token_start => {}

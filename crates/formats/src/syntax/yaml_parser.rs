@@ -71,10 +71,8 @@ impl<'a> TreeBuilder<'a> {
                 (Event::Scalar(text, ScalarStyle::Plain, ..), _) if text.is_empty() => {}
                 (Event::StreamEnd, _) => return Ok(json),
                 (_, span) => {
-                    self.errors.push(SyntaxError::new(
-                        document_line.unwrap_or(start_line(span)),
-                        t!("error-trailing-content"),
-                    ));
+                    let line = document_line.unwrap_or(start_line(span));
+                    self.errors.push(SyntaxError::new(line, t!("error-trailing-content")));
                     return Ok(json);
                 }
             }

@@ -27,11 +27,8 @@ fn normalize_number(scalar: &str) -> Option<String> {
     let (decimal, exponent) = rest.split_once(['e', 'E']).map_or((rest, None), |(number, e)| (number, Some(e)));
     let (integer, fraction) = decimal.split_once('.').unwrap_or((decimal, ""));
     let exponent_digits = exponent.map(|exponent| exponent.strip_prefix(['-', '+']).unwrap_or(exponent));
-    if !are_digits(integer)
-        || !are_digits(fraction)
-        || integer.len() + fraction.len() == 0
-        || exponent_digits.is_some_and(|exponent_digits| exponent_digits.is_empty() || !are_digits(exponent_digits))
-    {
+    let has_bad_exponent = exponent_digits.is_some_and(|digits| digits.is_empty() || !are_digits(digits));
+    if !are_digits(integer) || !are_digits(fraction) || integer.len() + fraction.len() == 0 || has_bad_exponent {
         return None;
     }
     let integer = match integer.trim_start_matches('0') {

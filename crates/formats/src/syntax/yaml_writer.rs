@@ -16,7 +16,7 @@ pub fn to_yaml(json: &Json) -> String {
 }
 
 fn format_top_level_field(member: &Member) -> String {
-    let key = name(&member.name);
+    let key = format_key(&member.name);
     let inline = format_inline(&member.json);
     match &member.json.value {
         Value::List(items) if items.iter().any(|item| matches!(item.value, Value::Map(_))) => {
@@ -24,7 +24,7 @@ fn format_top_level_field(member: &Member) -> String {
             format!("{key}:\n{}", items.iter().map(item).collect::<String>())
         }
         Value::Map(fields) if inline.len() + key.len() > MAX_INLINE_WIDTH => {
-            let field = |field: &Member| format!("  {}: {}\n", name(&field.name), format_inline(&field.json));
+            let field = |field: &Member| format!("  {}: {}\n", format_key(&field.name), format_inline(&field.json));
             format!("{key}:\n{}", fields.iter().map(field).collect::<String>())
         }
         _ => format!("{key}: {inline}\n"),
@@ -41,13 +41,13 @@ fn format_inline(json: &Json) -> String {
         Value::List(items) => format!("[{}]", items.iter().map(format_inline).collect::<Vec<_>>().join(", ")),
         Value::Map(members) if members.is_empty() => "{}".into(),
         Value::Map(members) => {
-            let field = |member: &Member| format!("{}: {}", name(&member.name), format_inline(&member.json));
+            let field = |member: &Member| format!("{}: {}", format_key(&member.name), format_inline(&member.json));
             format!("{{ {} }}", members.iter().map(field).collect::<Vec<_>>().join(", "))
         }
     }
 }
 
-fn name(name: &str) -> String {
+fn format_key(name: &str) -> String {
     if is_plain_scalar(name) { name.into() } else { to_json_line(&name) }
 }
 

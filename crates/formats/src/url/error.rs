@@ -2,27 +2,30 @@
 
 use crate::link::LinkError;
 use conclave_text::t;
-use std::fmt;
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum RouteError {
     /// The value is invalid, so `fallback` is used.
-    InvalidParameter {
-        key: String,
-        value: String,
-        fallback: String,
-    },
+    #[error("{}", t!("url-invalid-parameter", key, value))]
+    InvalidParameter { key: String, value: String, fallback: String },
     /// The share link can't be decoded.
+    #[error(transparent)]
     Link(LinkError),
+    #[error("{}", t!("url-unknown-page", name = .0))]
     UnknownPage(String),
     /// The link holds two runs, but the embedded player shows only the first.
+    #[error("{}", t!("url-first-of-two"))]
     PairInEmbed,
     /// The Compare page got a link with a single run.
+    #[error("{}", t!("url-not-a-comparison"))]
     NotAPair,
     /// `loop=1` without a `stop`.
+    #[error("{}", t!("url-loop-needs-stop"))]
     LoopWithoutStop,
+    #[error("{}", t!("url-invalid-seed-range", value = .0))]
     InvalidSeedRange(String),
     /// A reference to a lab trial lacks its case or seed.
+    #[error("{}", t!("url-no-trial"))]
     IncompleteTrial,
 }
 
@@ -35,48 +38,28 @@ pub(super) fn truncate_value(value: &str) -> String {
 
 impl RouteError {
     pub fn invalid_parameter(key: &str, value: &str, fallback: &str) -> RouteError {
-        RouteError::InvalidParameter { key: key.into(), value: truncate_value(value), fallback: fallback.into() }
+        Self::InvalidParameter { key: key.into(), value: truncate_value(value), fallback: fallback.into() }
     }
 
     /// Whether the error changes which run opens, not just how it is displayed.
     pub fn affects_run(&self) -> bool {
         match self {
-            RouteError::InvalidParameter { key, .. } => {
+            Self::InvalidParameter { key, .. } => {
                 !matches!(key.as_str(), "theme" | "lang" | "speed" | "controls" | "show")
             }
-            RouteError::Link(_)
-            | RouteError::IncompleteTrial
-            | RouteError::NotAPair
-            | RouteError::InvalidSeedRange(_) => true,
-            RouteError::UnknownPage(_) | RouteError::PairInEmbed | RouteError::LoopWithoutStop => false,
+            Self::Link(_) | Self::IncompleteTrial | Self::NotAPair | Self::InvalidSeedRange(_) => true,
+            Self::UnknownPage(_) | Self::PairInEmbed | Self::LoopWithoutStop => false,
         }
     }
 
     /// The error message, followed by what the web app shows instead.
     pub fn message_with_fallback(&self) -> String {
         match self {
-            RouteError::InvalidParameter { key, value, fallback } => {
+            Self::InvalidParameter { key, value, fallback } => {
                 t!("url-invalid-parameter-fallback", key, value, fallback)
             }
-            RouteError::Link(error) => format!("{error} {}", t!("url-showing-default")),
+            Self::Link(error) => format!("{error} {}", t!("url-showing-default")),
             _ => self.to_string(),
         }
     }
 }
-
-impl fmt::Display for RouteError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            RouteError::InvalidParameter { key, value, .. } => f.write_str(&t!("url-invalid-parameter", key, value)),
-            RouteError::Link(error) => error.fmt(f),
-            RouteError::UnknownPage(name) => f.write_str(&t!("url-unknown-page", name)),
-            RouteError::PairInEmbed => f.write_str(t!("url-first-of-two")),
-            RouteError::NotAPair => f.write_str(t!("url-not-a-comparison")),
-            RouteError::LoopWithoutStop => f.write_str(t!("url-loop-needs-stop")),
-            RouteError::InvalidSeedRange(seeds) => f.write_str(&t!("url-invalid-seed-range", value = seeds)),
-            RouteError::IncompleteTrial => f.write_str(t!("url-no-trial")),
-        }
-    }
-}
-
-impl std::error::Error for RouteError {}

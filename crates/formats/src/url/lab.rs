@@ -89,27 +89,22 @@ impl LabRoute {
     /// The parameters that define the experiment: custom choices and overrides.
     fn experiment_parameters(&self) -> Vec<String> {
         let mut pairs = if self.experiment == CUSTOM_EXPERIMENT_ID { self.custom.parameters() } else { Vec::new() };
-        pairs.extend(
-            self.overrides
-                .iter()
-                .map(|(path, value)| format!("set.{}={}", percent_encode(path), percent_encode(value))),
-        );
+        for (path, value) in &self.overrides {
+            pairs.push(format!("set.{}={}", percent_encode(path), percent_encode(value)));
+        }
         pairs
     }
 
     /// The query string that identifies one trial of this experiment.
     pub fn trial_query(&self, trial: TrialId) -> String {
-        let mut pairs =
-            vec![format!("lab={}", self.experiment), format!("case={}", trial.case), format!("run={}", trial.seed)];
+        let mut pairs = vec![format!("lab={}&case={}&run={}", self.experiment, trial.case, trial.seed)];
         pairs.extend(self.experiment_parameters());
         pairs.join("&")
     }
 
     pub fn set_override(&mut self, path: &str, value: Option<String>) {
         self.overrides.retain(|(known, _)| known != path);
-        if let Some(value) = value {
-            self.overrides.push((path.into(), value));
-        }
+        self.overrides.extend(value.map(|value| (path.into(), value)));
     }
 }
 

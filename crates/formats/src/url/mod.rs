@@ -124,21 +124,16 @@ fn find_algorithm(name: &str) -> Option<Algorithm> {
 }
 
 fn parse_run_page(kind: PageKind, url: &Url, errors: &mut Vec<RouteError>) -> Page {
-    let link = link_payload(url).and_then(|payload| match ShareLink::parse(&payload) {
-        Ok(link) => Some(link),
-        Err(error) => {
-            errors.push(RouteError::Link(error));
-            None
-        }
-    });
+    let link = link_payload(url).map(|payload| ShareLink::parse(&payload));
+    let link = link.and_then(|link| link.map_err(|error| errors.push(RouteError::Link(error))).ok());
     let is_pair = link.as_ref().map(|link| matches!(link.shared, SharedRun::Pair(..)));
     match (kind, is_pair) {
         (PageKind::Compare, Some(false)) => {
             errors.push(RouteError::NotAPair);
             Page::Compare(Comparison::parse(url, errors), None)
         }
-        // Only the Compare page can show two runs.
         (PageKind::Compare, None) => Page::Compare(Comparison::parse(url, errors), None),
+        // Only the Compare page can show two runs.
         (PageKind::Compare | PageKind::Play, Some(true)) => {
             let comparison = link.as_ref().and_then(Comparison::from_link);
             Page::Compare(comparison.unwrap_or_else(|| Comparison::parse(url, errors)), link)

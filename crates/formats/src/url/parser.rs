@@ -28,6 +28,10 @@ const RUN_PARAMETERS: [&str; 9] = ["s", "n", "seed", "scene", "scenario", "alg",
 const MAX_DECODE_PASSES: usize = 3;
 
 impl Parameter {
+    fn new(key: &str, raw: &str) -> Parameter {
+        Parameter { key: percent_decode(key), raw: raw.to_owned() }
+    }
+
     /// The decoded value without invisible characters or trailing punctuation. Use this for ids and numbers.
     pub fn trimmed_value(&self) -> String {
         trim_value(&percent_decode(&self.raw))
@@ -104,12 +108,6 @@ impl Url {
     /// The last parameter with this key.
     pub fn parameter(&self, key: &str) -> Option<&Parameter> {
         self.parameters.iter().rev().find(|parameter| parameter.key == key)
-    }
-}
-
-impl Parameter {
-    fn new(key: &str, raw: &str) -> Parameter {
-        Parameter { key: percent_decode(key), raw: raw.to_owned() }
     }
 }
 

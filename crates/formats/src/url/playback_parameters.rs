@@ -61,8 +61,7 @@ pub fn nearest_speed((numerator, denominator): (u64, u64), known: &[(u32, u32)])
         let (left, right) = (u128::from(numerator) * u128::from(b), u128::from(denominator) * u128::from(a));
         left.max(right) * 1_000 / left.min(right).max(1)
     };
-    let all = known.iter().enumerate();
-    all.min_by_key(|(_, speed)| distance(speed)).map_or(0, |(index, _)| index)
+    known.iter().enumerate().min_by_key(|(_, speed)| distance(speed)).map_or(0, |(index, _)| index)
 }
 
 #[cfg(test)]

@@ -4,7 +4,6 @@ use super::parser::Url;
 use super::{LabRoute, RouteError, TrialId, find_algorithm};
 use crate::link::ShareLink;
 use crate::setup::Setup;
-use conclave_engine::playback::recording::Recording;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::scenario::{MAX_NODES, Scenario};
@@ -54,9 +53,7 @@ impl RunSpec {
     pub(super) fn to_query(&self) -> String {
         match self {
             RunSpec::New(setup) if fits_short_url(setup) => short_query(setup),
-            RunSpec::New(setup) => {
-                format!("s={}", ShareLink::from_recording(Recording::new(setup.scenario.clone()), 0).encode())
-            }
+            RunSpec::New(setup) => format!("s={}", ShareLink::from_recording(setup.recording(), 0).encode()),
             RunSpec::Shared(link) => format!("s={}", link.encode()),
             RunSpec::Trial(_, lab, trial) => lab.trial_query(*trial),
         }
@@ -81,15 +78,14 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
         url.parameter("alg").map_or(algorithm, |parameter| resolve("alg", &parameter.trimmed_value(), algorithm));
     let requested = url.parameters.iter().find(|parameter| matches!(parameter.key.as_str(), "scene" | "scenario"));
     let requested = requested.map(|parameter| (parameter.key.as_str(), parameter.trimmed_value()));
-    let builtin =
-        requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned()))).and_then(|(key, id)| {
-            let found =
-                BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| BuiltinScenario::by_id(&id));
-            if found.is_none() {
-                errors.push(RouteError::invalid_parameter(key, &id, t!("url-fallback-none")));
-            }
-            found
-        });
+    let requested = requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned())));
+    let builtin = requested.and_then(|(key, id)| {
+        let found = BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| BuiltinScenario::by_id(&id));
+        if found.is_none() {
+            errors.push(RouteError::invalid_parameter(key, &id, t!("url-fallback-none")));
+        }
+        found
+    });
     let mut setup = builtin.map_or_else(|| Setup::default_for(algorithm), Setup::from_builtin);
     for key in ["n", "timing", "seed", "job", "fencing"] {
         let Some(parameter) = url.parameter(key) else { continue };
@@ -154,8 +150,8 @@ pub fn short_url(setup: &Setup) -> String {
 fn short_query(setup: &Setup) -> String {
     let scenario = &setup.scenario;
     if let Some(builtin) = setup.builtin {
-        let guard = BuiltinScenario::by_id(builtin).map(|builtin| builtin.scenario().store);
-        let fencing = fencing_parameter(setup, guard.unwrap_or_default());
+        let store = BuiltinScenario::by_id(builtin).map(|builtin| builtin.scenario().store);
+        let fencing = fencing_parameter(setup, store.unwrap_or_default());
         return format!("scene={builtin}&seed={}{fencing}", scenario.seed);
     }
     let query = format!("n={}&seed={}&timing={}", scenario.nodes, scenario.seed, scenario.preset);
@@ -167,9 +163,6 @@ fn short_query(setup: &Setup) -> String {
 
 /// The `&fencing=` parameter, or an empty string if the store has its default settings.
 fn fencing_parameter(setup: &Setup, default: StoreConfig) -> String {
-    let guard = setup.scenario.store;
-    match guard == default {
-        true => String::new(),
-        false => format!("&fencing={}", FENCING_MODE_IDS[guard.fencing as usize]),
-    }
+    let store = setup.scenario.store;
+    if store == default { String::new() } else { format!("&fencing={}", FENCING_MODE_IDS[store.fencing as usize]) }
 }

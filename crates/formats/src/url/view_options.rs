@@ -1,7 +1,8 @@
 //! URL parameters that control how a run is displayed: start position, speed, theme, controls and panels.
 
 use super::parser::Url;
-use super::{PageKind, RouteError, playback_parameters};
+use super::playback_parameters::{format_position, format_url_time, parse_position, parse_speed, parse_time};
+use super::{PageKind, RouteError};
 use conclave_engine::playback::bounded_seek::SeekTarget;
 use conclave_engine::sim::time::Micros;
 use conclave_render::theme::Theme;
@@ -19,12 +20,8 @@ pub enum Controls {
 }
 
 impl Controls {
-    const NAMES: [(&str, Controls); 4] = [
-        ("full", Controls::Full),
-        ("minimal", Controls::Minimal),
-        ("play", Controls::Minimal),
-        ("none", Controls::None),
-    ];
+    const NAMES: [(&str, Self); 4] =
+        [("full", Self::Full), ("minimal", Self::Minimal), ("play", Self::Minimal), ("none", Self::None)];
 
     pub fn name(self) -> &'static str {
         Controls::NAMES.iter().find(|(_, controls)| *controls == self).map_or("", |(name, _)| name)
@@ -67,38 +64,18 @@ impl ViewOptions {
         let mut view = ViewOptions::default();
         for parameter in &url.parameters {
             let (key, value) = (parameter.key.as_str(), parameter.trimmed_value());
-            let mut report_invalid = |fallback: &str| errors.push(RouteError::invalid_parameter(key, &value, fallback));
+            let mut reject = |fallback: &str| errors.push(RouteError::invalid_parameter(key, &value, fallback));
             match key {
-                "t" => {
-                    view.start = playback_parameters::parse_position(&value).or_else(|| {
-                        report_invalid(t!("url-fallback-start"));
-                        None
-                    })
-                }
-                "stop" => {
-                    view.stop = playback_parameters::parse_time(&value).or_else(|| {
-                        report_invalid(t!("url-fallback-none"));
-                        None
-                    })
-                }
-                "speed" => {
-                    view.speed = playback_parameters::parse_speed(&value).or_else(|| {
-                        report_invalid(t!("notice-default-speed"));
-                        None
-                    })
-                }
-                "theme" => {
-                    view.theme = Theme::from_name(&value).or_else(|| {
-                        report_invalid(Theme::Auto.name());
-                        None
-                    })
-                }
+                "t" => view.start = parse_position(&value).ok_or_else(|| reject(t!("url-fallback-start"))).ok(),
+                "stop" => view.stop = parse_time(&value).ok_or_else(|| reject(t!("url-fallback-none"))).ok(),
+                "speed" => view.speed = parse_speed(&value).ok_or_else(|| reject(t!("notice-default-speed"))).ok(),
+                "theme" => view.theme = Theme::from_name(&value).ok_or_else(|| reject(Theme::Auto.name())).ok(),
                 "controls" => match Controls::NAMES.iter().find(|(name, _)| *name == value) {
                     Some((_, controls)) => view.controls = *controls,
-                    None => report_invalid(Controls::Full.name()),
+                    None => reject(Controls::Full.name()),
                 },
                 "lang" if is_language_tag(&value) => view.language = Some(value.clone()),
-                "lang" => report_invalid("en"),
+                "lang" => reject("en"),
                 "loop" => view.looping = value == "1",
                 "autoplay" => view.autoplay = value == "1",
                 "present" => view.presentation = value == "1",
@@ -118,10 +95,7 @@ impl ViewOptions {
 
     pub fn shows(&self, panel: &str, default: bool) -> bool {
         let position = EMBED_PANELS.iter().position(|&known| known == panel);
-        match (self.panels, position) {
-            (Some(panels), Some(index)) => panels[index],
-            _ => default,
-        }
+        self.panels.zip(position).map_or(default, |(panels, index)| panels[index])
     }
 
     /// The options that differ from their defaults, as names and values.
@@ -129,8 +103,8 @@ impl ViewOptions {
         let mut pairs = Vec::new();
         let mut add = |key: &'static str, value: Option<String>| pairs.extend(value.map(|value| (key, value)));
         let flag = |is_set: bool| is_set.then(|| "1".to_owned());
-        add("t", self.start.map(playback_parameters::format_position));
-        add("stop", self.stop.map(playback_parameters::format_url_time));
+        add("t", self.start.map(format_position));
+        add("stop", self.stop.map(format_url_time));
         add("loop", flag(self.looping));
         add("speed", self.speed.map(|(numerator, denominator)| format!("{numerator}/{denominator}")));
         add("controls", (self.controls != Controls::Full).then(|| self.controls.name().to_owned()));
@@ -139,16 +113,12 @@ impl ViewOptions {
         add("autoplay", flag(self.autoplay));
         add("lock", flag(self.locked));
         add("caption", self.caption.clone());
-        // An empty list hides every panel.
-        let shown_names = |panels: [bool; 5]| {
-            EMBED_PANELS.iter().zip(panels).filter(|(_, is_shown)| *is_shown).map(|(name, _)| *name)
+        let list_panels = |panels: [bool; 5]| {
+            let shown = EMBED_PANELS.into_iter().zip(panels).filter_map(|(name, is_shown)| is_shown.then_some(name));
+            // A lone comma is the empty list, which hides every panel.
+            if panels.contains(&true) { shown.collect::<Vec<_>>().join(",") } else { ",".into() }
         };
-        add(
-            "show",
-            self.panels
-                .map(|panels| shown_names(panels).collect::<Vec<_>>().join(","))
-                .map(|list| if list.is_empty() { ",".into() } else { list }),
-        );
+        add("show", self.panels.map(list_panels));
         add("ask", self.skip_questions.then(|| "0".to_owned()));
         add("lang", self.language.clone());
         pairs

@@ -1,5 +1,4 @@
-//! Hints for names that are valid somewhere else: in a real system's config, at another nesting level or in another
-//! algorithm.
+//! Hints for names that are valid elsewhere: in a real system's config, at another level or in another algorithm.
 
 use super::synonyms;
 use crate::document::aliases;
@@ -63,20 +62,16 @@ fn find_hint(name: &str, algorithm: Algorithm, settings_prefix: &str) -> Option<
     if let Some(setting) = find_setting(&spellings, algorithm) {
         return Some(t!("error-field-renamed", name, field = format!("{settings_prefix}{setting}")));
     }
-    if let Some(field) =
-        synonyms::suggest_top_level_field(name).filter(|field| settings_prefix.is_empty() && *field == "nodes")
-    {
+    let top_level = synonyms::suggest_top_level_field(name);
+    if let Some(field) = top_level.filter(|field| settings_prefix.is_empty() && *field == "nodes") {
         return Some(t!("error-field-outside-settings", name, field));
     }
     for (scope, prefix, fields) in setting_scopes(algorithm) {
         if scope != SettingScope::Protocol
             && let Some(field) = fields.iter().find(|field| spellings.contains(&to_lookup_key(field.id)))
         {
-            return Some(t!(
-                "error-field-renamed",
-                name,
-                field = aliases::standard_path(&format!("{prefix}{}", field.id))
-            ));
+            let field = aliases::standard_path(&format!("{prefix}{}", field.id));
+            return Some(t!("error-field-renamed", name, field));
         }
     }
     let others = Algorithm::all().filter(|&other| other != algorithm);
@@ -104,32 +99,20 @@ pub fn system_hint(name: &str) -> Option<String> {
     if UNSUPPORTED_SYSTEMS.contains(&normalized.as_str()) {
         return Some(t!("error-system-not-simulated", system = name));
     }
-    let listed = SYSTEMS
-        .iter()
-        .find(|(system, ..)| *system == normalized)
-        .map(|&(_, algorithm_id, preset)| (algorithm_id, preset));
+    let listed = SYSTEMS.iter().find(|(system, ..)| *system == normalized).map(|&(_, id, preset)| (id, preset));
     let matching_preset = |algorithm: Algorithm| {
-        algorithm
-            .presets()
-            .into_iter()
-            .find(|preset| to_lookup_key(preset) == normalized)
-            .map(|preset| (algorithm.id(), preset))
+        let preset = algorithm.presets().into_iter().find(|preset| to_lookup_key(preset) == normalized)?;
+        Some((algorithm.id(), preset))
     };
     let mut presets = Algorithm::all().filter_map(matching_preset);
     let (algorithm_id, preset) = match (listed, presets.next(), presets.next()) {
         (Some(listed), ..) => listed,
         (None, Some(only), None) => only,
-        // A preset that several algorithms share isn't a system. Look for an algorithm name instead, as in `ring
-        // election`.
+        // A preset that several algorithms share isn't a system. Look for an algorithm name, as in `ring election`.
         _ => {
             let mut words = name.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() < name.len());
-            let algorithm = words.find_map(|word| Algorithm::by_id(&word.to_ascii_lowercase()))?;
-            return Some(t!(
-                "error-unknown-name-suggestion",
-                kind = t!("error-kind-algorithm"),
-                name,
-                suggestion = algorithm.id()
-            ));
+            let suggestion = words.find_map(|word| Algorithm::by_id(&word.to_ascii_lowercase()))?.id();
+            return Some(t!("error-unknown-name-suggestion", kind = t!("error-kind-algorithm"), name, suggestion));
         }
     };
     Some(t!("error-system-is-preset", name, algorithm = algorithm_id, preset))

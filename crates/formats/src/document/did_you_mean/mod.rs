@@ -1,4 +1,4 @@
-//! Suggestions for unknown names: synonyms, settings of real systems, and fields in the wrong place. Typos are matched by `closest_name`.
+//! Suggestions for unknown names: synonyms, real systems' settings and misplaced fields. `closest_name` handles typos.
 
 pub mod misplaced_names;
 pub mod synonyms;

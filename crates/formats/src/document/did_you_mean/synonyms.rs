@@ -138,10 +138,8 @@ pub fn names_message_type(name: &str, id: &str) -> bool {
 pub fn suggest_role(name: &str) -> Option<&str> {
     let normalized = normalize_name(name);
     let digits = name.trim_start_matches(|c: char| !c.is_ascii_digit());
-    match ["node", "server"].iter().any(|word| normalized.starts_with(word)) && !digits.is_empty() {
-        true => Some(digits),
-        false => lookup(name, ROLES),
-    }
+    let is_numbered = ["node", "server"].iter().any(|word| normalized.starts_with(word)) && !digits.is_empty();
+    if is_numbered { Some(digits) } else { lookup(name, ROLES) }
 }
 
 /// Whether `name` refers to several processes, as `all` or `1, 2` does.

@@ -90,38 +90,27 @@ impl CustomExperiment {
             parameters.push(format!("b={algorithm}.{preset}"));
         }
         parameters.push(format!("n={}&fault={}&vary={}", self.nodes, self.fault, percent_encode(&self.vary)));
-        parameters.push(format!(
-            "from={}&to={}&steps={}",
-            percent_encode(&self.from),
-            percent_encode(&self.to),
-            self.steps
-        ));
+        let (from, to) = (percent_encode(&self.from), percent_encode(&self.to));
+        parameters.push(format!("from={from}&to={to}&steps={}", self.steps));
         parameters.push(format!("metric={}", self.metric.id()));
         parameters
     }
 
     /// The parameters that can be varied, each with its path, label and type.
     pub fn variable_parameters(&self) -> Vec<(String, String, FieldKind)> {
+        let fault_time = FieldKind::Duration { low: 0, high: 60_000 * MILLISECOND };
         let mut parameters = vec![
             ("nodes".into(), t!("lab-custom-nodes").into(), FieldKind::Count { low: 1, high: 25 }),
-            (
-                "fault".into(),
-                t!("lab-custom-fault-time").into(),
-                FieldKind::Duration { low: 0, high: 60_000 * MILLISECOND },
-            ),
+            ("fault".into(), t!("lab-custom-fault-time").into(), fault_time),
         ];
         let words = Words::for_algorithm(&self.a.0);
         let mut add = |prefix: &str, fields: &'static [Field]| {
             for field in fields {
                 let name = match prefix {
-                    "settings" => sentence_case(&words.name("setting", field.id)),
-                    _ => sentence_case(&format!(
-                        "{}: {}",
-                        fallback_name(standard(prefix)),
-                        fallback_name(standard(field.id))
-                    )),
+                    "settings" => words.name("setting", field.id).to_string(),
+                    _ => format!("{}: {}", fallback_name(standard(prefix)), fallback_name(standard(field.id))),
                 };
-                parameters.push((setting_path(prefix, field.id), name, field.kind));
+                parameters.push((setting_path(prefix, field.id), sentence_case(&name), field.kind));
             }
         };
         let protocol_fields = Algorithm::by_id(&self.a.0).map_or(&[][..], |algorithm| algorithm.fields());
@@ -131,11 +120,8 @@ impl CustomExperiment {
         add("work", WorkloadConfig::FIELDS);
         if let Some(other) = self.b.as_ref().and_then(|(algorithm, _)| Algorithm::by_id(algorithm)) {
             // Keep only the settings that both algorithms have.
-            let has = |path: &str| match path.strip_prefix("settings.") {
-                Some(id) => other.fields().iter().any(|field| field.id == id),
-                None => true,
-            };
-            parameters.retain(|(path, ..)| has(path));
+            let has_setting = |id: &str| other.fields().iter().any(|field| field.id == id);
+            parameters.retain(|(path, ..)| path.strip_prefix("settings.").is_none_or(has_setting));
         }
         parameters
     }
@@ -147,7 +133,7 @@ impl CustomExperiment {
     /// Sets `from` and `to` to a sensible range for the varied parameter.
     pub fn reset_range(&mut self) {
         let owned = |text: &str| text.to_owned();
-        let (from, to) = match self.varied_kind() {
+        (self.from, self.to) = match self.varied_kind() {
             Some(FieldKind::Count { .. }) if self.vary == "nodes" => (owned("3"), owned("9")),
             Some(FieldKind::Count { low, .. }) => (low.to_string(), (low + 6).to_string()),
             Some(FieldKind::Probability) => (owned("0%"), owned("10%")),
@@ -160,7 +146,6 @@ impl CustomExperiment {
             },
             _ => (String::new(), String::new()),
         };
-        (self.from, self.to) = (from, to);
     }
 
     /// The value that the varied setting has in the preset or by default.
@@ -218,8 +203,8 @@ impl CustomExperiment {
             false if is_distribution => "share",
             false => "table",
         };
-        let x_label =
-            self.variable_parameters().into_iter().find(|(x_label, ..)| *x_label == self.vary).map(|(_, name, _)| name);
+        let varied = self.variable_parameters().into_iter().find(|(path, ..)| *path == self.vary);
+        let x_label = varied.map(|(_, label, _)| label);
         vec![
             Member::new("plot", plot),
             Member::new("ours", series_name(&self.a.0, &self.a.1)),
@@ -263,7 +248,7 @@ impl CustomExperiment {
     }
 
     fn values(&self, kind: FieldKind) -> Result<Vec<Value>, BoundError> {
-        let durations = || self.parse_bounds(parse_duration);
+        let durations = || self.parse_bounds(parse_duration).map(|bounds| self.spaced_values(bounds, MILLISECOND));
         let integer =
             |text: &str| text.trim().parse::<u64>().map_err(|_| BoundError::NotAnInteger { text: text.into() });
         Ok(match kind {
@@ -272,16 +257,14 @@ impl CustomExperiment {
             FieldKind::Count { .. } => {
                 self.spaced_values((integer(&self.from)?, integer(&self.to)?), 1).map(Value::Count).collect()
             }
-            FieldKind::Duration { .. } => self.spaced_values(durations()?, MILLISECOND).map(Value::Duration).collect(),
+            FieldKind::Duration { .. } => durations()?.map(Value::Duration).collect(),
             FieldKind::Range { .. } => {
                 // Scale the upper bound in proportion to the lower one.
                 let (low, high) = match self.base_value() {
                     Some(Value::Range(low, high)) if low > 0 => (low, high),
                     _ => (1, 1),
                 };
-                self.spaced_values(durations()?, MILLISECOND)
-                    .map(|from| Value::Range(from, from * high / low))
-                    .collect()
+                durations()?.map(|from| Value::Range(from, from * high / low)).collect()
             }
             FieldKind::Probability => {
                 let bounds = self.parse_bounds(|text| parse_probability(text).map(u64::from))?;

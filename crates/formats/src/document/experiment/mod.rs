@@ -9,7 +9,7 @@ use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_z
 use super::from_json::field_names;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;
-use super::scenario::{line_at_path, parse_recording};
+use super::scenario::{parse_recording, report_scenario_error};
 use super::schema::{ExperimentDocument, ScenarioDocument, VariantDocument};
 use super::setting_values::expect_duration;
 use super::value_error::ValueError;
@@ -21,8 +21,6 @@ use conclave_engine::lab::experiment::{
 use conclave_engine::lab::metric::Metric;
 use conclave_engine::scenarios::scenario::Scenario;
 use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::time::Micros;
-use conclave_text::messages::validation_errors::describe_validation_error;
 use conclave_text::t;
 use plot_options::parse_plot_options;
 use serde::{Deserialize, Serialize};
@@ -85,14 +83,11 @@ pub fn parse_experiment(source: &str) -> Result<Experiment, Vec<DocumentError>> 
 /// Returns at least one error, in line order.
 pub fn experiment_from_json(json: &Json) -> Result<Experiment, Vec<DocumentError>> {
     let mut errors = ErrorList::default();
-    match build_experiment(json, &mut errors) {
-        Some(experiment) if errors.is_empty() => Ok(experiment),
-        _ => Err(errors.into_sorted()),
-    }
+    build_experiment(json, &mut errors).filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
 fn build_experiment(json: &Json, errors: &mut ErrorList) -> Option<Experiment> {
-    let document = Located { json, path: String::new() };
+    let document = Located::root(json);
     if let Some(message) = DocumentKind::Experiment.mismatch_message(json) {
         return errors.report(&document, message);
     }
@@ -106,14 +101,13 @@ fn build_experiment(json: &Json, errors: &mut ErrorList) -> Option<Experiment> {
         Some(input) => parse_metrics(&input, errors),
         None => vec![Metric::NewLeader],
     };
-    let show =
-        document.with_child("show", &raw.show).map(|input| parse_plot_options(&input, errors)).unwrap_or_default();
+    let display = document.with_child("show", &raw.show).map(|input| parse_plot_options(&input, errors));
     if document.with_child("base", &raw.base).is_none() {
         return errors.report(&document.child_or_self("base"), t!("error-missing-base"));
     }
     let series = resolve_variants(raw.series, "series", &document, errors);
     let points = match document.with_child("vary", &raw.vary) {
-        Some(vary) => expand_vary(&vary, &document, errors),
+        Some(vary) => expand_vary(&vary, &document, errors).unwrap_or_default(),
         None => resolve_variants(raw.points, "points", &document, errors),
     };
     if series.len() * points.len() > MAX_CASES {
@@ -132,6 +126,7 @@ fn build_experiment(json: &Json, errors: &mut ErrorList) -> Option<Experiment> {
             cases.push(Case { series: series_index, point: point_index, scenario, plan });
         }
     }
+    let to_point = |raw: VariantDocument| Point { name: raw.name, alias: raw.formerly, x: raw.x.map(|AxisValue(x)| x) };
     Some(Experiment {
         title: raw.title,
         description: raw.about,
@@ -139,12 +134,9 @@ fn build_experiment(json: &Json, errors: &mut ErrorList) -> Option<Experiment> {
         trials: raw.trials.map_or(1_000, |BoundedInt(trials)| trials),
         first_seed: raw.first_seed.map_or(1, |BoundedInt(seed)| seed),
         series: series.into_iter().map(|variant| Series { name: variant.name, alias: variant.formerly }).collect(),
-        points: points
-            .into_iter()
-            .map(|point| Point { name: point.name, alias: point.formerly, x: point.x.map(|AxisValue(x)| x) })
-            .collect(),
+        points: points.into_iter().map(to_point).collect(),
         cases,
-        display: show,
+        display: display.unwrap_or_default(),
     })
 }
 
@@ -189,20 +181,13 @@ fn resolve_variants(
 }
 
 /// Turns `"vary": { "nodes": [3, 5, 7] }` into one point per value.
-fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorList) -> Vec<VariantDocument> {
+fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<VariantDocument>> {
     if let Some(points) = document.child("points") {
-        errors.report::<()>(&points, t!("error-points-and-vary"));
-        return Vec::new();
+        return errors.report(&points, t!("error-points-and-vary"));
     }
-    let Value::Map(members) = &vary.json.value else {
-        errors.report::<()>(vary, t!("error-expected-vary"));
-        return Vec::new();
-    };
-    let [member] = members.as_slice() else {
-        errors.report::<()>(vary, t!("error-vary-single-parameter"));
-        return Vec::new();
-    };
-    let values = Located { json: &member.json, path: vary.path_to(&member.name) };
+    let Value::Map(members) = &vary.json.value else { return errors.report(vary, t!("error-expected-vary")) };
+    let [member] = members.as_slice() else { return errors.report(vary, t!("error-vary-single-parameter")) };
+    let values = vary.member(member);
     let entries = expect_list(&values, errors).unwrap_or_default();
     if entries.is_empty() {
         errors.report::<()>(&values, t!("error-empty"));
@@ -211,7 +196,7 @@ fn expand_vary(vary: &Located<'_>, document: &Located<'_>, errors: &mut ErrorLis
         let set = Overrides(vec![Member { json: input.json.clone(), ..member.clone() }]);
         VariantDocument { name: value_label(input.json), formerly: None, x: axis_value(input.json).map(AxisValue), set }
     };
-    entries.iter().map(point).collect()
+    Some(entries.iter().map(point).collect())
 }
 
 /// The x-axis position of a value: microseconds, parts per million or a plain number. A range uses its lower bound.
@@ -259,7 +244,7 @@ fn apply_overrides<'a>(
 }
 
 fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, MeasurementPlan)> {
-    let document = Located { json, path: String::new() };
+    let document = Located::root(json);
     let base = document.child("base")?;
     let recording = parse_recording(&base, errors)?;
     if !recording.actions.is_empty() {
@@ -269,75 +254,50 @@ fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, Measurem
     if errors.is_empty()
         && let Err(error) = scenario.open()
     {
-        return errors.report_at_line(
-            line_at_path(base.json, &error.path),
-            base.path_to(&error.path),
-            describe_validation_error(&error.cause),
-        );
+        return report_scenario_error(&base, &error, errors);
     }
     let plan = parse_plan(&document, &scenario, errors)?;
     Some((scenario, plan))
 }
 
 fn parse_plan(document: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<MeasurementPlan> {
-    let mut plan = MeasurementPlan { since: default_since(scenario), ..MeasurementPlan::default() };
+    // By default, measurement starts at the last script entry, or at time zero if there is no script.
+    let since = scenario.script.len().checked_sub(1).map_or(MeasureFrom::Start, MeasureFrom::Entry);
+    let mut plan = MeasurementPlan { since, ..MeasurementPlan::default() };
     if let Some(input) = document.child("since") {
         plan.since = match &input.json.value {
             Value::String(text) if normalize_name(text) == "start" => MeasureFrom::Start,
-            _ if scenario.script.is_empty() => {
-                return errors.report(&input, t!("error-since-without-script"));
-            }
+            _ if scenario.script.is_empty() => return errors.report(&input, t!("error-since-without-script")),
             _ => MeasureFrom::Entry(expect_integer(&input, 0, scenario.script.len() as u64 - 1, errors)? as usize),
         };
     }
     if let Some(input) = document.child("until") {
         let name = normalize_name(expect_str(&input, errors)?);
-        plan.until = match STOP_CONDITIONS.iter().find(|&&(known, _)| known == name) {
-            Some(&(_, until)) => until,
-            None => {
-                return errors.report(
-                    &input,
-                    unknown_name_message(
-                        t!("error-kind-stop-condition"),
-                        &name,
-                        STOP_CONDITIONS.iter().map(|&(known, _)| known),
-                    ),
-                );
-            }
+        let Some(&(_, until)) = STOP_CONDITIONS.iter().find(|&&(known, _)| known == name) else {
+            let known = STOP_CONDITIONS.iter().map(|&(known, _)| known);
+            return errors.report(&input, unknown_name_message(t!("error-kind-stop-condition"), &name, known));
         };
+        plan.until = until;
     }
-    let duration_or = |name: &str, default: Micros, errors: &mut ErrorList| match document.child(name) {
-        Some(input) => expect_duration(&input, errors),
-        None => Some(default),
-    };
-    plan.settle = duration_or("settle", plan.settle, errors)?;
-    plan.limit = duration_or("limit", plan.limit, errors)?;
+    for (name, duration) in [("settle", &mut plan.settle), ("limit", &mut plan.limit)] {
+        *duration = document.parse_optional(name, |input| expect_duration(input, errors))?.unwrap_or(*duration);
+    }
     if let Some(input) = document.child("messages") {
         plan.kind_mask = parse_message_mask(&input, scenario, errors)?;
     }
     Some(plan)
 }
 
-/// By default, measurement starts at the last script entry, or at time zero if there is no script.
-fn default_since(scenario: &Scenario) -> MeasureFrom {
-    scenario.script.len().checked_sub(1).map_or(MeasureFrom::Start, MeasureFrom::Entry)
-}
-
 /// Parses the message types to count into a bit mask.
 fn parse_message_mask(input: &Located<'_>, scenario: &Scenario, errors: &mut ErrorList) -> Option<u64> {
-    let known = scenario.algorithm.message_kinds();
+    let known = scenario.algorithm.message_kinds().iter().map(|kind| kind.id);
     let mut mask = 0;
     for input in expect_list(input, errors)? {
         let name = expect_str(&input, errors)?;
-        let exact = known.iter().position(|kind| kind.id == name);
-        match exact.or_else(|| known.iter().position(|kind| synonyms::names_message_type(name, kind.id))) {
+        let exact = known.clone().position(|id| id == name);
+        match exact.or_else(|| known.clone().position(|id| synonyms::names_message_type(name, id))) {
             Some(kind) => mask |= 1 << kind.min(63),
-            None => {
-                return errors.report(
-                    &input,
-                    unknown_name_message(t!("error-kind-message-type"), name, known.iter().map(|kind| kind.id)),
-                );
-            }
+            None => return errors.report(&input, unknown_name_message(t!("error-kind-message-type"), name, known)),
         }
     }
     Some(mask)

@@ -56,11 +56,7 @@ struct MeasuredDocument {
 
 pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> DisplayConfig {
     let raw: ShowDocument = input.deserialize(errors).unwrap_or_default();
-    let knob = |knob: KnobDocument| AdjustableSetting {
-        path: knob.path,
-        name: knob.name,
-        max: knob.max.map(|Amount(max)| max),
-    };
+    let knob = |KnobDocument { path, name, max }| AdjustableSetting { path, name, max: max.map(|Amount(max)| max) };
     DisplayConfig {
         plot: raw.plot,
         x_label: raw.x,
@@ -150,10 +146,7 @@ impl TryFrom<String> for FileName {
     type Error = ReferenceError;
 
     fn try_from(file: String) -> Result<FileName, ReferenceError> {
-        if file.is_empty() || file.contains(['/', '\\']) {
-            Err(ReferenceError::InvalidFileName)
-        } else {
-            Ok(FileName(file))
-        }
+        let is_valid = !file.is_empty() && !file.contains(['/', '\\']);
+        if is_valid { Ok(FileName(file)) } else { Err(ReferenceError::InvalidFileName) }
     }
 }

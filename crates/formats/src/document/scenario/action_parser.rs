@@ -54,7 +54,7 @@ pub fn parse_action(
     };
     if let Some((second, _)) = candidates.next() {
         let message = t!("error-entry-multiple-actions", first = member.name, second = second.name);
-        return errors.report_at_line(second.line, input.path_to(&second.name), message);
+        return errors.report_key(input, second, message);
     }
     let action = fault.describe();
     let siblings: Vec<&str> = sibling_fields(&action);
@@ -73,18 +73,17 @@ pub fn parse_action(
                 None if names.clone().any(|known| known == other.name) => {
                     t!("error-option-not-for-action", action = member.name.as_str())
                 }
-                None => format_unknown_name(
-                    t!("error-kind-field"),
-                    &other.name,
-                    synonyms::suggest_field(&other.name, triggers).or_else(|| closest_name(&other.name, names.clone())),
-                    names,
-                ),
+                None => {
+                    let synonym = synonyms::suggest_field(&other.name, triggers);
+                    let suggestion = synonym.or_else(|| closest_name(&other.name, names.clone()));
+                    format_unknown_name(t!("error-kind-field"), &other.name, suggestion, names)
+                }
             };
-            errors.report_at_line::<()>(other.line, input.path_to(&other.name), message);
+            errors.report_key::<()>(input, other, message);
             is_valid = false;
         }
     }
-    let argument = Located { json: &member.json, path: input.path_to(&member.name) };
+    let argument = input.member(member);
     if action.fields.iter().any(|field| matches!(field.value, FieldRef::Setting(..))) {
         return parse_tune(input, &argument, context, errors).filter(|_| is_valid);
     }
@@ -145,43 +144,29 @@ fn report_missing_action(
     triggers: &[&str],
     errors: &mut ErrorList,
 ) -> Option<Vec<Fault>> {
-    match members.iter().find(|member| !triggers.contains(&member.name.as_str())) {
-        Some(member) => {
-            let action_as_value = match &member.json.value {
-                Value::String(action) if synonyms::ACTION_KEYS.contains(&member.name.as_str()) => {
-                    let exact = action_names(context).find(|id| aliases::means_loosely(action, aliases::original(id)));
-                    exact.or_else(|| synonyms::suggest_action(action, &Value::Null, action_names(context)))
-                }
-                _ => None,
-            };
-            let value = &member.json.value;
-            let suggestion = synonyms::suggest_action(&member.name, value, action_names(context))
-                .or_else(|| closest_name(&member.name, action_names(context)));
-            let message = match action_as_value {
-                Some(action) => t!("error-action-as-value", action),
-                None if synonyms::is_repeat_field(&member.name) => t!("error-no-repetition").into(),
-                None if suggestion.is_none() && find_template(|action| action.id == member.name).is_some() => {
-                    t!(
-                        "error-membership-unsupported",
-                        algorithm = context.algorithm.id(),
-                        supported = reconfigurable_algorithms()
-                    )
-                }
-                None => format_unknown_name(t!("error-kind-action"), &member.name, suggestion, action_names(context)),
-            };
-            errors.report_at_line(member.line, input.path_to(&member.name), message)
+    let Some(member) = members.iter().find(|member| !triggers.contains(&member.name.as_str())) else {
+        return errors.report(input, t!("error-entry-missing-action"));
+    };
+    let (name, value, known) = (member.name.as_str(), &member.json.value, action_names(context));
+    let action_as_value = match value {
+        Value::String(action) if synonyms::ACTION_KEYS.contains(&name) => {
+            let exact = known.clone().find(|id| aliases::means_loosely(action, aliases::original(id)));
+            exact.or_else(|| synonyms::suggest_action(action, &Value::Null, known.clone()))
         }
-        None => errors.report(input, t!("error-entry-missing-action")),
-    }
-}
-
-/// A comma-separated list of the algorithms that support membership changes.
-fn reconfigurable_algorithms() -> String {
-    Algorithm::all()
-        .filter(|algorithm| algorithm.supports_membership_changes())
-        .map(Algorithm::id)
-        .collect::<Vec<_>>()
-        .join(", ")
+        _ => None,
+    };
+    let suggestion = synonyms::suggest_action(name, value, known.clone()).or_else(|| closest_name(name, known.clone()));
+    let message = match action_as_value {
+        Some(action) => t!("error-action-as-value", action),
+        None if synonyms::is_repeat_field(name) => t!("error-no-repetition").into(),
+        None if suggestion.is_none() && find_template(|action| action.id == name).is_some() => {
+            let supported = Algorithm::all().filter(|algorithm| algorithm.supports_membership_changes());
+            let supported = supported.map(Algorithm::id).collect::<Vec<_>>().join(", ");
+            t!("error-membership-unsupported", algorithm = context.algorithm.id(), supported)
+        }
+        None => format_unknown_name(t!("error-kind-action"), name, suggestion, known),
+    };
+    errors.report_key(input, member, message)
 }
 
 /// Parses each field of an action from its location in the entry. `None` if any field is invalid.
@@ -202,12 +187,9 @@ fn fill_fields(
     let nested: Vec<&str> = action.fields.iter().flat_map(|field| nested_fields(&field.value)).copied().collect();
     if action.fields.iter().any(|field| field.location == FieldLocation::Nested) {
         let Value::Map(_) = argument.json.value else {
-            let example: Vec<String> =
-                action.fields.iter().filter_map(|field| example_fields(&field.value, context)).collect();
-            return errors.report(
-                argument,
-                t!("error-expected-object-example", example = example.join(", "), found = argument.json.type_name()),
-            );
+            let examples = action.fields.iter().filter_map(|field| example_fields(&field.value, context));
+            let (example, found) = (examples.collect::<Vec<_>>().join(", "), argument.json.type_name());
+            return errors.report(argument, t!("error-expected-object-example", example, found));
         };
         expect_fields(argument, &nested, errors);
     }
@@ -220,11 +202,8 @@ fn fill_fields(
             FieldLocation::Optional(name) => entry.child(name),
         };
         is_valid &= match (input, field.value) {
-            (Some(input), slot) => parse_slot(slot, &input, context, errors).is_some(),
-            (None, FieldRef::DriftRate(_)) => {
-                let message = t!("error-drift-rate-missing");
-                errors.report::<()>(entry, message).is_some()
-            }
+            (Some(input), value) => parse_field(value, &input, context, errors).is_some(),
+            (None, FieldRef::DriftRate(_)) => errors.report::<()>(entry, t!("error-drift-rate-missing")).is_some(),
             (None, _) => true,
         };
     }
@@ -240,9 +219,9 @@ fn find_one_of<'a>(names: &[&str], entry: &Located<'a>, errors: &mut ErrorList) 
     }
 }
 
-/// The fields of the nested object that holds a slot's value.
-fn nested_fields(slot: &FieldRef<'_>) -> &'static [&'static str] {
-    match slot {
+/// The keys of the nested object that holds an action field's value.
+fn nested_fields(field: &FieldRef<'_>) -> &'static [&'static str] {
+    match field {
         FieldRef::Endpoints(..) => network_links::ENDPOINT_FIELDS,
         FieldRef::LinkConfig(_) => network_links::LINK_CONFIG_FIELDS,
         FieldRef::Messages(_, can_persist) => message_selector::selector_fields(*can_persist),
@@ -251,9 +230,9 @@ fn nested_fields(slot: &FieldRef<'_>) -> &'static [&'static str] {
     }
 }
 
-/// Example fields for a nested slot, for use in error messages.
-fn example_fields(slot: &FieldRef<'_>, context: ActionContext) -> Option<String> {
-    Some(match slot {
+/// Example keys and values for a nested action field, for use in error messages.
+fn example_fields(field: &FieldRef<'_>, context: ActionContext) -> Option<String> {
+    Some(match field {
         FieldRef::Endpoints(..) => r#""from": 1, "to": 2"#.into(),
         FieldRef::LinkConfig(_) => r#""latency": "50ms""#.into(),
         FieldRef::Messages(..) => format!(r#""kind": "{}""#, context.algorithm.message_kinds().first()?.id),
@@ -262,9 +241,9 @@ fn example_fields(slot: &FieldRef<'_>, context: ActionContext) -> Option<String>
     })
 }
 
-fn parse_slot(slot: FieldRef<'_>, input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<()> {
+fn parse_field(field: FieldRef<'_>, input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<()> {
     let topology = context.topology;
-    match slot {
+    match field {
         FieldRef::Target(target) => *target = expect_target(input, topology, errors)?,
         FieldRef::Successor(to) => {
             *to = match &input.json.value {
@@ -309,12 +288,8 @@ fn parse_slot(slot: FieldRef<'_>, input: &Located<'_>, context: ActionContext, e
         FieldRef::Nodes(nodes) => {
             let entries = expect_list(input, errors)?;
             let parsed: Vec<_> = entries.iter().map(|node| expect_process(node, topology, errors)).collect();
-            *nodes = parsed
-                .into_iter()
-                .collect::<Option<Vec<_>>>()?
-                .into_iter()
-                .filter(|process| process.is_node())
-                .collect();
+            let processes: Vec<_> = parsed.into_iter().collect::<Option<_>>()?;
+            *nodes = processes.into_iter().filter(|process| process.is_node()).collect();
             if nodes.len() < entries.len() || nodes.is_empty() {
                 return errors.report(input, t!("error-expected-distinct-nodes"));
             }
@@ -346,10 +321,7 @@ fn parse_groups(argument: &Located<'_>, topology: Topology, errors: &mut ErrorLi
         let mut group = Vec::new();
         for input in expect_list(list, errors)? {
             match expect_target(&input, topology, errors) {
-                Some(target)
-                    if matches!(target, Target::Process(_))
-                        && groups.iter().flatten().chain(&group).any(|&w| w == target) =>
-                {
+                Some(target @ Target::Process(_)) if groups.iter().flatten().chain(&group).any(|&t| t == target) => {
                     errors.report::<()>(&input, t!("error-partition-duplicate"));
                     is_valid = false;
                 }

@@ -1,12 +1,12 @@
 //! Converts actions to the JSON of a scenario file.
 
 use super::action_parser::RESUME_ORDERS;
-use super::disabled_rules;
+use super::disabled_rules::{DISABLED_RULES_FIELD, disabled_rules_to_json};
 use super::disk_timing::{SLOW_DISK_FIELDS, disk_timing_to_json};
 use super::message_selector::selector_to_json;
 use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::tune_action::setting_scopes;
-use crate::document::setting_values;
+use crate::document::setting_values::setting_to_json;
 use crate::document::units::{drift_rate_to_string, duration_to_string};
 use crate::syntax::parser::{Json, Member, Value as JsonValue};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -18,20 +18,20 @@ use conclave_engine::sim::faults::{Fault, SettingScope};
 pub fn action_to_json(fault: &Fault, algorithm: Algorithm) -> Vec<Member> {
     let mut fault = fault.clone();
     let action = fault.describe();
-    let values_at = |home| {
-        let fields = action.fields.iter().filter(move |field| field.location == home);
-        fields.map(|field| slot_to_json(&field.value, algorithm))
+    let values_at = |location| {
+        let fields = action.fields.iter().filter(move |field| field.location == location);
+        fields.map(|field| field_to_json(&field.value, algorithm))
     };
     let is_nested = action.fields.iter().any(|field| field.location == FieldLocation::Nested);
     let argument = match values_at(FieldLocation::Primary).next() {
         Some(argument) => argument,
-        None if is_nested => values_at(FieldLocation::Nested).flat_map(into_members).collect::<Vec<Member>>().into(),
+        None if is_nested => values_at(FieldLocation::Nested).flat_map(into_members).collect(),
         None => true.into(),
     };
     let mut output = vec![Member::new(action.id, argument)];
     let mut default = find_template(|blank| blank.number == action.number).unwrap_or(Fault::Heal);
     for (field, default) in action.fields.iter().zip(&default.describe().fields) {
-        let value = || slot_to_json(&field.value, algorithm);
+        let value = || field_to_json(&field.value, algorithm);
         match field.location {
             FieldLocation::Flattened => output.extend(into_members(value())),
             FieldLocation::Sibling(names) => output.push(Member::new(names[0], value())),
@@ -52,9 +52,9 @@ fn into_members(json: Json) -> Vec<Member> {
     }
 }
 
-/// The JSON value of a slot. The caller may merge an object's fields into the enclosing object.
-fn slot_to_json(slot: &FieldRef<'_>, algorithm: Algorithm) -> Json {
-    match slot {
+/// The JSON value of an action field. The caller may merge an object's fields into the enclosing object.
+fn field_to_json(field: &FieldRef<'_>, algorithm: Algorithm) -> Json {
+    match field {
         FieldRef::Target(target) => (**target).into(),
         FieldRef::Successor(to) => to.map_or_else(|| "best".into(), Json::from),
         FieldRef::Endpoints(from, to, bidirectional) => endpoints_to_json((**from, **to, **bidirectional)).into(),
@@ -77,17 +77,11 @@ fn slot_to_json(slot: &FieldRef<'_>, algorithm: Algorithm) -> Json {
 
 fn tuned_setting_to_json(scope: SettingScope, key: u8, value: Value, algorithm: Algorithm) -> Vec<Member> {
     if let (DISABLED_RULES_KEY, Value::Count(bits)) = (key, value) {
-        return vec![Member::new(
-            disabled_rules::DISABLED_RULES_FIELD,
-            disabled_rules::disabled_rules_to_json(bits, algorithm),
-        )];
+        return vec![Member::new(DISABLED_RULES_FIELD, disabled_rules_to_json(bits, algorithm))];
     }
     let general = if let SettingScope::Node(_) = scope { SettingScope::Protocol } else { scope };
     let scope_info = setting_scopes(algorithm).into_iter().find(|&(known, ..)| known == general);
-    let field =
-        scope_info.and_then(|(_, prefix, fields)| Some((prefix, fields.iter().find(|field| field.key == key)?)));
-    let setting = |(prefix, field): (&str, &Field)| {
-        Member::new(format!("{prefix}{}", field.id), setting_values::setting_to_json(value, field.kind))
-    };
-    field.map(setting).into_iter().collect()
+    let Some((_, prefix, fields)) = scope_info else { return Vec::new() };
+    let setting = |field: &Field| Member::new(format!("{prefix}{}", field.id), setting_to_json(value, field.kind));
+    fields.iter().find(|field| field.key == key).map(setting).into_iter().collect()
 }

@@ -6,7 +6,7 @@ use crate::document::fields::{expect_list, expect_str, unknown_name_message};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::target_names::normalize_name;
-use conclave_engine::sim::config::settings::disabled_rule_ids;
+use conclave_engine::sim::config::settings::{DisableableRule, disabled_rule_ids};
 use conclave_text::t;
 
 pub const DISABLED_RULES_FIELD: &str = "without";
@@ -32,7 +32,7 @@ fn expect_rule_mask(input: &Located<'_>, algorithm: Algorithm, errors: &mut Erro
 /// The bit for the switch with this id, or the bits of all switches that belong to a rule id such as `R-5`.
 pub fn find_rule_mask(name: &str, algorithm: Algorithm) -> Option<u64> {
     let normalized = normalize_name(name);
-    let is_match = |switch: &conclave_engine::sim::config::settings::DisableableRule| {
+    let is_match = |switch: &DisableableRule| {
         aliases::means_loosely(name, switch.id) || normalize_name(&switch.rule.to_string()) == normalized
     };
     let switches = algorithm.switches().iter().enumerate();
@@ -41,14 +41,10 @@ pub fn find_rule_mask(name: &str, algorithm: Algorithm) -> Option<u64> {
 }
 
 pub fn unknown_rule_message(name: &str, algorithm: Algorithm) -> String {
-    let owner = Algorithm::all().find(|&other| other != algorithm && find_rule_mask(name, other).is_some());
-    match owner {
+    let known = algorithm.switches().iter().map(|switch| aliases::standard(switch.id));
+    match Algorithm::all().find(|&other| other != algorithm && find_rule_mask(name, other).is_some()) {
         Some(other) => t!("error-rule-of-other-algorithm", name, algorithm = other.id()),
-        None => unknown_name_message(
-            t!("error-kind-rule"),
-            name,
-            algorithm.switches().iter().map(|switch| aliases::standard(switch.id)),
-        ),
+        None => unknown_name_message(t!("error-kind-rule"), name, known),
     }
 }
 

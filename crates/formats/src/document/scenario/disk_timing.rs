@@ -17,10 +17,7 @@ pub const INITIAL_DISK_FIELDS: &[&str] = &["disk_time", "disk_stall_chance", "di
 
 /// `names` is `SLOW_DISK_FIELDS` or `INITIAL_DISK_FIELDS`.
 pub fn parse_disk_timing(input: &Located<'_>, names: &[&str], errors: &mut ErrorList) -> Option<DiskConfig> {
-    let mut optional_time = |name| match input.child(name) {
-        Some(time) => expect_write_time(&time, errors).map(Some),
-        None => Some(None),
-    };
+    let mut optional_time = |name| input.parse_optional(name, |time| expect_write_time(time, errors));
     let (normal_time, stall_time) = (optional_time(names[0]), optional_time(names[2]));
     let stall_probability = input.child(names[1]).map_or(Some(0), |input| expect_probability(&input, errors));
     let disk = DiskConfig { latency: normal_time?, stall_probability: stall_probability?, stall_latency: stall_time? };

@@ -1,10 +1,9 @@
-//! Parses and writes the selector for the messages that an action affects: `{ "kind": "vote", "from": 2, "every": true
-//! }`.
+//! Parses and writes the selector for the messages that an action affects: `{ "kind": "vote", "from": 2 }`.
 
 use super::targets::{expect_process, expect_target};
 use crate::document::did_you_mean::synonyms;
 use crate::document::error::{ErrorList, Located};
-use crate::document::fields::{closest_name, expect_integer, expect_optional_bool, expect_str, format_unknown_name};
+use crate::document::fields::{expect_integer, expect_optional_bool, expect_str, unknown_name_message};
 use crate::syntax::parser::Member;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::target_names::normalize_name;
@@ -28,14 +27,8 @@ pub fn parse_selector(
     if let Some(nth) = input.child("nth") {
         return parse_nth_message(input, &nth, topology, errors);
     }
-    let kind = match input.child("kind") {
-        Some(kind) => Some(parse_message_kind(&kind, kinds, errors)?),
-        None => None,
-    };
-    let mut endpoint = |name| match input.child(name) {
-        Some(endpoint) => expect_target(&endpoint, topology, errors).map(Some),
-        None => Some(None),
-    };
+    let kind = input.parse_optional("kind", |kind| parse_message_kind(kind, kinds, errors))?;
+    let mut endpoint = |name| input.parse_optional(name, |endpoint| expect_target(endpoint, topology, errors));
     let (from, to) = (endpoint("from"), endpoint("to"));
     let (from, to) = (from?, to?);
     Some(match expect_optional_bool(input, "every", errors)? {
@@ -57,10 +50,8 @@ fn parse_nth_message(
         None => errors.report(input, t!("error-nth-missing-field", field = name)),
     };
     let (from, to) = (endpoint("from"), endpoint("to"));
-    for other in ["kind", "every"] {
-        if let Some(other) = input.child(other) {
-            return errors.report(&other, t!("error-nth-extra-field"));
-        }
+    if let Some(other) = input.child("kind").or_else(|| input.child("every")) {
+        return errors.report(&other, t!("error-nth-extra-field"));
     }
     Some(MessageSelector::One(MessageId { from: from?, to: to?, nth: nth? as u32 }))
 }
@@ -75,24 +66,20 @@ fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors
         return Some(number);
     }
     let mut prefix_matches = all.iter().filter(|&&(id, _)| !name.is_empty() && normalize_name(id).starts_with(&name));
-    match (prefix_matches.next(), prefix_matches.next()) {
-        (Some(&(_, number)), None) => Some(number),
-        _ => {
-            if let Some(&(_, number)) = all.iter().find(|&&(id, _)| synonyms::names_message_type(&name, id)) {
-                return Some(number);
-            }
+    let only_match = prefix_matches.next().filter(|_| prefix_matches.next().is_none());
+    match only_match.or_else(|| all.iter().find(|&&(id, _)| synonyms::names_message_type(&name, id))) {
+        Some(&(_, number)) => Some(number),
+        None => {
             let known = all.iter().map(|&(id, _)| id);
-            let suggestion = closest_name(&name, known.clone());
-            errors.report(input, format_unknown_name(t!("error-kind-message-type"), &name, suggestion, known))
+            errors.report(input, unknown_name_message(t!("error-kind-message-type"), &name, known))
         }
     }
 }
 
 pub fn selector_to_json(selector: MessageSelector, algorithm: Algorithm) -> Vec<Member> {
     let (kind, from, to, every) = match selector {
-        MessageSelector::One(name) => {
-            let endpoints = [Member::new("from", name.from), Member::new("to", name.to)];
-            return endpoints.into_iter().chain([Member::new("nth", u64::from(name.nth))]).collect();
+        MessageSelector::One(MessageId { from, to, nth }) => {
+            return vec![Member::new("from", from), Member::new("to", to), Member::new("nth", u64::from(nth))];
         }
         MessageSelector::Matching { kind, from, to } => (kind, from, to, false),
         MessageSelector::All { kind, from, to } => (kind, from, to, true),

@@ -1,5 +1,4 @@
-//! Scenario files: the algorithm, settings, network, initial state and script of a run. This module holds the top-level
-//! parser.
+//! Scenario files: the algorithm, settings, network, initial state and script of a run.
 
 pub mod action_parser;
 pub mod action_writer;
@@ -14,7 +13,7 @@ pub mod writer;
 
 use super::aliases;
 use super::did_you_mean::misplaced_names;
-use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
+use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS, first_message};
 use super::fields::{
     BoundedInt, expect_bool, expect_fields, expect_fields_with_hint, expect_integer, expect_list, expect_str,
     unknown_name_message,
@@ -23,8 +22,8 @@ use super::kind::DocumentKind;
 use super::parse::parse_document_with;
 use super::schema::ScenarioDocument;
 use super::search_goal::{FAULTS_KEY, parse_fault_list};
-use super::setting_values::{self, expect_setting_value};
-use crate::syntax::parser::{Json, Value};
+use super::setting_values::{expect_setting_value, parse_setting_group};
+use crate::syntax::parser::{Json, Member, Value};
 use action_parser::ActionContext;
 use conclave_engine::playback::recording::Recording;
 use conclave_engine::protocols::aliases::ALGORITHM_ALIASES;
@@ -38,6 +37,8 @@ use conclave_engine::sim::network::delay_and_loss::NetworkConfig;
 use conclave_text::messages::validation_errors::describe_validation_error;
 use conclave_text::t;
 use disabled_rules::{DISABLED_RULES_FIELD, parse_disabled_rules};
+use disk_timing::{INITIAL_DISK_FIELDS, parse_disk_timing};
+use network_links::{ENDPOINT_FIELDS, LINK_CONFIG_FIELDS, parse_endpoints, parse_link_config};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
@@ -57,28 +58,30 @@ pub fn parse_scenario(text: &str) -> Result<Recording, Vec<DocumentError>> {
 /// Returns at least one error, in line order.
 pub fn scenario_from_json(json: &Json) -> Result<Recording, Vec<DocumentError>> {
     let mut errors = ErrorList::default();
-    let document = Located { json, path: String::new() };
+    let document = Located::root(json);
     let recording = parse_recording(&document, &mut errors);
     if let Some(recording) = &recording
         && let Err(error) = recording.scenario.open()
     {
-        report_scenario_errors(recording.scenario.clone(), error, json, &mut errors);
+        report_scenario_errors(recording.scenario.clone(), error, &document, &mut errors);
     }
     recording.filter(|_| errors.is_empty()).ok_or_else(|| errors.into_sorted())
 }
 
 /// Reports why the scenario can't start. Each attempt finds one error, so this removes the bad field and retries.
-fn report_scenario_errors(mut scenario: Scenario, first: ScenarioError, json: &Json, errors: &mut ErrorList) {
+fn report_scenario_errors(mut scenario: Scenario, first: ScenarioError, input: &Located<'_>, errors: &mut ErrorList) {
     let mut next = Some(first);
     for _ in 0..MAX_ERRORS {
         let Some(error) = next else { break };
         next = if remove_disk_field(&mut scenario, &error.path) { scenario.open().err() } else { None };
-        errors.report_at_line::<()>(
-            line_at_path(json, &error.path),
-            error.path,
-            describe_validation_error(&error.cause),
-        );
+        report_scenario_error::<()>(input, &error, errors);
     }
+}
+
+/// Reports a validation error at the field of the scenario `input` that caused it.
+pub fn report_scenario_error<T>(input: &Located<'_>, error: &ScenarioError, errors: &mut ErrorList) -> Option<T> {
+    let message = describe_validation_error(&error.cause);
+    errors.report_at_line(line_at_path(input.json, &error.path), input.path_to(&error.path), message)
 }
 
 /// Removes the disk field at a path such as `initial.1.vote`. Returns false if there is no such field.
@@ -146,16 +149,13 @@ pub fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option
 }
 
 fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -> Option<Algorithm> {
+    let known = Algorithm::all().map(standard_name);
     let Some(named) = document.with_child("algorithm", raw) else {
-        let known: Vec<&str> = Algorithm::all().map(standard_name).collect();
-        return errors.report(
-            &document.child_or_self("algorithm"),
-            t!("error-missing-algorithm", algorithms = known.join(", ")),
-        );
+        let algorithms = known.collect::<Vec<_>>().join(", ");
+        return errors.report(&document.child_or_self("algorithm"), t!("error-missing-algorithm", algorithms));
     };
     let name = expect_str(&named, errors)?;
-    let default_message =
-        || unknown_name_message(t!("error-kind-algorithm"), name, Algorithm::all().map(standard_name));
+    let default_message = || unknown_name_message(t!("error-kind-algorithm"), name, known);
     algorithm_by_name(name)
         .or_else(|| errors.report(&named, misplaced_names::system_hint(name).unwrap_or_else(default_message)))
 }
@@ -204,19 +204,19 @@ fn parse_settings(input: &Located<'_>, scenario: &mut Scenario, errors: &mut Err
 /// Parses the fields that don't depend on the algorithm: network, pauses, workload and store.
 fn parse_environment(document: &Located<'_>, raw: &ScenarioDocument, scenario: &mut Scenario, errors: &mut ErrorList) {
     if let Some(network) = document.non_null_child("wires") {
-        setting_values::parse_setting_group(&mut scenario.network, &network, &["tail"], errors);
+        parse_setting_group(&mut scenario.network, &network, &["tail"], errors);
         if let Some(tail) = network.child("tail") {
             parse_tail_latency(&tail, &mut scenario.network, errors);
         }
     }
     if let Some(pauses) = document.with_child("pauses", &raw.pauses) {
-        setting_values::parse_setting_group(&mut scenario.pauses, &pauses, &[], errors);
+        parse_setting_group(&mut scenario.pauses, &pauses, &[], errors);
     }
     if let Some(work) = document.with_child("work", &raw.work) {
-        setting_values::parse_setting_group(&mut scenario.workload, &work, &[], errors);
+        parse_setting_group(&mut scenario.workload, &work, &[], errors);
     }
     if let Some(store) = document.with_child("store", &raw.store) {
-        setting_values::parse_setting_group(&mut scenario.store, &store, &[], errors);
+        parse_setting_group(&mut scenario.store, &store, &[], errors);
     }
 }
 
@@ -238,12 +238,11 @@ fn parse_tail_latency(input: &Located<'_>, network: &mut NetworkConfig, errors: 
 /// Parses the links that start with their own latency or packet loss.
 fn parse_links(input: &Located<'_>, context: ActionContext, scenario: &mut Scenario, errors: &mut ErrorList) {
     for input in expect_list(input, errors).unwrap_or_default() {
-        if !expect_fields(&input, &[network_links::ENDPOINT_FIELDS, network_links::LINK_CONFIG_FIELDS].concat(), errors)
-        {
+        if !expect_fields(&input, &[ENDPOINT_FIELDS, LINK_CONFIG_FIELDS].concat(), errors) {
             continue;
         }
-        let endpoints = network_links::parse_endpoints(&input, context.topology, errors);
-        let network = network_links::parse_link_config(&input, errors);
+        let endpoints = parse_endpoints(&input, context.topology, errors);
+        let network = parse_link_config(&input, errors);
         let (Some((from, to, bidirectional)), Some(network)) = (endpoints, network) else { continue };
         let (Target::Process(from), Target::Process(to)) = (from, to) else {
             errors.report::<()>(&input, t!("error-role-before-start"));
@@ -262,16 +261,16 @@ fn parse_initial_state(input: &Located<'_>, context: ActionContext, scenario: &m
         return;
     };
     for member in members {
-        let state = Located { json: &member.json, path: input.path_to(&member.name) };
+        let state = input.member(member);
         let process = match targets::parse_process_key(&member.name, context.topology) {
             Ok(process) => process,
             Err(error) => {
-                errors.report_at_line::<()>(member.line, state.path, error);
+                errors.report_key::<()>(input, member, error);
                 continue;
             }
         };
         if scenario.initial.iter().any(|known| known.process == process) {
-            errors.report_at_line::<()>(member.line, state.path, t!("error-specified-twice"));
+            errors.report_key::<()>(input, member, t!("error-specified-twice"));
             continue;
         }
         let Value::Map(fields) = &state.json.value else {
@@ -280,10 +279,9 @@ fn parse_initial_state(input: &Located<'_>, context: ActionContext, scenario: &m
         };
         aliases::report_conflicts(&state, fields, errors);
         let mut initial = InitialState::new(process);
-        initial.disk_override =
-            disk_timing::parse_disk_timing(&state, disk_timing::INITIAL_DISK_FIELDS, errors).unwrap_or_default();
-        for field in fields.iter().filter(|field| !aliases::is_among(&field.name, disk_timing::INITIAL_DISK_FIELDS)) {
-            let input = Located { json: &field.json, path: state.path_to(&field.name) };
+        initial.disk_override = parse_disk_timing(&state, INITIAL_DISK_FIELDS, errors).unwrap_or_default();
+        for field in fields.iter().filter(|field| !aliases::is_among(&field.name, INITIAL_DISK_FIELDS)) {
+            let input = state.member(field);
             let setting = context.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
             match setting {
                 _ if field.name == "down" => initial.down = expect_bool(&input, errors).unwrap_or(false),
@@ -308,12 +306,8 @@ fn parse_data_value(input: &Located<'_>, errors: &mut ErrorList) -> Option<DataV
             expect_list(input, errors)?.iter().map(|item| parse_data_value(item, errors)).collect::<Option<_>>()?,
         ),
         Value::Map(members) => {
-            let mut pairs = Vec::new();
-            for member in members {
-                let input = Located { json: &member.json, path: input.path_to(&member.name) };
-                pairs.push((member.name.clone(), parse_data_value(&input, errors)?));
-            }
-            DataValue::Map(pairs)
+            let pair = |member: &Member| Some((member.name.clone(), parse_data_value(&input.member(member), errors)?));
+            DataValue::Map(members.iter().map(pair).collect::<Option<_>>()?)
         }
     })
 }
@@ -321,18 +315,15 @@ fn parse_data_value(input: &Located<'_>, errors: &mut ErrorList) -> Option<DataV
 /// Deserializes a scenario embedded in a content file, and reports only its first error.
 pub fn deserialize_recording<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Recording, D::Error> {
     let json = Json::deserialize(deserializer)?;
-    let first = |errors: Vec<DocumentError>| errors.first().map(ToString::to_string).unwrap_or_default();
-    scenario_from_json(&json).map_err(|errors| D::Error::custom(first(errors)))
+    scenario_from_json(&json).map_err(|errors| D::Error::custom(first_message(&errors)))
 }
 
 /// The line of the value at a path such as `initial.1.vote`, or of its nearest existing ancestor.
 pub fn line_at_path(json: &Json, path: &str) -> u32 {
     let mut current = json;
     for name in path.split('.') {
-        match aliases::member(current, name) {
-            Some(member) => current = &member.json,
-            None => break,
-        }
+        let Some(member) = aliases::member(current, name) else { break };
+        current = &member.json;
     }
     current.line
 }

@@ -41,9 +41,7 @@ pub fn parse_link_config(input: &Located<'_>, errors: &mut ErrorList) -> Option<
         let Some(value) = input.child(field.id) else { continue };
         match setting_values::expect_setting_value(field.kind, &value, errors) {
             Some(Value::Range(low, high)) if field.id == "latency" => config.latency = Some((low, high)),
-            Some(Value::Probability(probability)) if field.kind == FieldKind::Probability => {
-                config.loss = Some(probability)
-            }
+            Some(Value::Probability(loss)) if field.kind == FieldKind::Probability => config.loss = Some(loss),
             _ => is_valid = false,
         }
     }
@@ -52,9 +50,7 @@ pub fn parse_link_config(input: &Located<'_>, errors: &mut ErrorList) -> Option<
 
 pub fn endpoints_to_json((from, to, bidirectional): Endpoints) -> Vec<Member> {
     let mut members = vec![Member::new("from", from), Member::new("to", to)];
-    if !bidirectional {
-        members.push(Member::new("one_way", true));
-    }
+    members.extend((!bidirectional).then(|| Member::new("one_way", true)));
     members
 }
 

@@ -30,10 +30,9 @@ pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut Er
         if errors.is_full() {
             break;
         }
-        let parsed = parse_action(&input, context, &TRIGGERS, errors);
-        // An entry that isn't an object has already been reported.
-        let trigger = parsed.is_some().then(|| parse_trigger(&input, errors)).flatten();
-        if let (Some(actions), Some(trigger)) = (parsed, trigger) {
+        if let Some(actions) = parse_action(&input, context, &TRIGGERS, errors)
+            && let Some(trigger) = parse_trigger(&input, errors)
+        {
             script.extend(to_entries(trigger, actions));
         }
     }
@@ -63,13 +62,11 @@ fn parse_trigger(input: &Located<'_>, errors: &mut ErrorList) -> Option<Trigger>
     match name {
         "at" => expect_range(&value, errors).map(|(low, high)| Trigger::At(low, high)),
         "after" => expect_range(&value, errors).map(|(low, high)| Trigger::After(low, high)),
-        _ => expect_condition(&value, errors).map(Trigger::When),
+        _ => {
+            let text = expect_str(&value, errors)?;
+            errors.capture(&value, parse_condition(text)).map(Trigger::When)
+        }
     }
-}
-
-fn expect_condition(input: &Located<'_>, errors: &mut ErrorList) -> Option<Condition> {
-    let text = expect_str(input, errors)?;
-    errors.capture(input, parse_condition(text))
 }
 
 /// The standard names of the conditions that take no argument.
@@ -124,9 +121,7 @@ pub fn condition_to_string(condition: Condition) -> String {
     match condition {
         Condition::Working(writes) => format!("at work after {writes} writes"),
         Condition::Quiet(duration) => format!("quiet for {}", duration_to_string(duration)),
-        condition => {
-            NAMED_CONDITIONS.iter().find(|&&(_, known)| known == condition).map_or("", |&(name, _)| name).into()
-        }
+        _ => NAMED_CONDITIONS.iter().find(|&&(_, known)| known == condition).map_or("", |&(name, _)| name).into(),
     }
 }
 
@@ -134,8 +129,7 @@ pub fn condition_to_string(condition: Condition) -> String {
 pub fn parse_user_actions(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Vec<UserAction> {
     let mut user_actions: Vec<UserAction> = Vec::new();
     for input in expect_list(input, errors).unwrap_or_default() {
-        let actions = parse_action(&input, context, &["at", "after_steps"], errors);
-        let Some(actions) = actions else { continue };
+        let Some(actions) = parse_action(&input, context, &["at", "after_steps"], errors) else { continue };
         let at = match input.child("at") {
             Some(at) => expect_duration(&at, errors),
             None => errors.report(&input, t!("error-entry-missing-at")),

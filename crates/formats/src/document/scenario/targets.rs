@@ -21,27 +21,32 @@ pub enum ProcessError {
 
 /// Parses a process or a role.
 pub fn expect_target(input: &Located<'_>, topology: Topology, errors: &mut ErrorList) -> Option<Target> {
-    let parsed = match &input.json.value {
-        Value::Number(number) => node_target(number),
+    let target = match &input.json.value {
+        Value::Number(number) => match strip_zero_fraction(number).parse() {
+            Ok(node @ 1..) => Target::Process(ProcessId::Node(node)),
+            _ => {
+                let number: String = number.chars().take(20).collect();
+                return errors.report(input, t!("error-no-such-node", number));
+            }
+        },
         Value::String(text) => match parse_target(text) {
-            Some(target) => Some(target),
+            Some(target) => target,
             None if names_multiple_targets(text) => return errors.report(input, t!("error-single-target")),
             None => {
                 let known = ROLES.iter().map(|&(role, _)| role).chain(["store"]);
                 let suggestion = suggest_role(text).or_else(|| closest_name(text, known.clone()));
-                return errors
-                    .report(input, format_unknown_name(t!("error-kind-node-or-role"), text, suggestion, known));
+                let message = format_unknown_name(t!("error-kind-node-or-role"), text, suggestion, known);
+                return errors.report(input, message);
             }
         },
         Value::List(_) => return errors.report(input, t!("error-single-target")),
-        _ => None,
+        _ => return errors.report(input, t!("error-expected-node-or-role", found = input.json.type_name())),
     };
-    match parsed {
-        Some(Target::Process(process)) if !topology.contains(process) => {
+    match target {
+        Target::Process(process) if !topology.contains(process) => {
             errors.report(input, ProcessError::Unavailable { process })
         }
-        Some(target) => Some(target),
-        None => errors.report(input, invalid_target_message(input)),
+        _ => Some(target),
     }
 }
 
@@ -56,26 +61,8 @@ pub fn expect_process(input: &Located<'_>, topology: Topology, errors: &mut Erro
 /// Parses a field name that identifies a node or server.
 pub fn parse_process_key(name: &str, topology: Topology) -> Result<ProcessId, ProcessError> {
     let process = parse_process(name).ok_or_else(|| ProcessError::InvalidName { name: name.into() })?;
-    if topology.contains(process) && process != ProcessId::Store {
-        Ok(process)
-    } else {
-        Err(ProcessError::Unavailable { process })
-    }
-}
-
-fn node_target(number: &str) -> Option<Target> {
-    strip_zero_fraction(number)
-        .parse::<u8>()
-        .ok()
-        .filter(|&number| number > 0)
-        .map(|number| Target::Process(ProcessId::Node(number)))
-}
-
-fn invalid_target_message(input: &Located<'_>) -> String {
-    match &input.json.value {
-        Value::Number(number) => t!("error-no-such-node", number = number.chars().take(20).collect::<String>()),
-        _ => t!("error-expected-node-or-role", found = input.json.type_name()),
-    }
+    let is_available = topology.contains(process) && process != ProcessId::Store;
+    if is_available { Ok(process) } else { Err(ProcessError::Unavailable { process }) }
 }
 
 impl From<Target> for Json {

@@ -38,17 +38,14 @@ pub fn parse_tune(
     let JsonValue::Map(members) = &argument.json.value else {
         return errors.report(argument, t!("error-expected-settings"));
     };
-    let target = match entry.child("of") {
-        Some(target) => Some(expect_process(&target, context.topology, errors)?),
-        None => None,
-    };
+    let target = entry.parse_optional("of", |target| expect_process(target, context.topology, errors))?;
     if members.is_empty() {
         return errors.report(argument, t!("error-no-settings"));
     }
     aliases::report_conflicts(argument, members, errors);
     let mut faults = Vec::new();
     for member in members {
-        let input = Located { json: &member.json, path: argument.path_to(&member.name) };
+        let input = argument.member(member);
         if member.name == disabled_rules::DISABLED_RULES_FIELD {
             let scope = target.map_or(SettingScope::Protocol, SettingScope::Node);
             let bits = disabled_rules::parse_disabled_rules(&input, context.algorithm, errors);
@@ -61,11 +58,10 @@ pub fn parse_tune(
                 .flat_map(|(_, prefix, fields)| fields.iter().map(move |field| format!("{prefix}{}", field.id)))
                 .map(|path| aliases::standard_path(&path))
                 .collect();
-            let default_message =
+            let fallback =
                 || unknown_name_message(t!("error-kind-setting"), &member.name, known.iter().map(String::as_str));
-            let message =
-                misplaced_names::setting_hint(&member.name, context.algorithm).unwrap_or_else(default_message);
-            errors.report_at_line::<()>(member.line, input.path, message);
+            let message = misplaced_names::setting_hint(&member.name, context.algorithm).unwrap_or_else(fallback);
+            errors.report_key::<()>(argument, member, message);
             continue;
         };
         let scope = match (target, scope) {

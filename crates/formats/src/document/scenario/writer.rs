@@ -1,13 +1,13 @@
 //! Writes a recording as a JSON or YAML scenario file, omitting default values.
 
 use super::action_writer::action_to_json;
-use super::disabled_rules;
+use super::disabled_rules::disabled_rules_to_json;
 use super::disk_timing::{INITIAL_DISK_FIELDS, disk_timing_to_json};
 use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::script::condition_to_string;
 use crate::document::fields::BoundedInt;
 use crate::document::schema::ScenarioDocument;
-use crate::document::setting_values::{self, range_to_json};
+use crate::document::setting_values::{range_to_json, setting_to_json};
 use crate::document::units::duration_to_string;
 use crate::syntax::json_pretty;
 use crate::syntax::parser::{self, Json, Member};
@@ -49,11 +49,7 @@ impl ScenarioDocument {
             nodes: Some(BoundedInt(scenario.nodes.into())),
             seed: Some(scenario.seed),
             settings: settings_to_json(scenario).into(),
-            without: if disabled == 0 {
-                Json::default()
-            } else {
-                disabled_rules::disabled_rules_to_json(disabled, algorithm)
-            },
+            without: if disabled == 0 { Json::default() } else { disabled_rules_to_json(disabled, algorithm) },
             network: changed_settings(&scenario.network),
             pauses: changed_settings(&scenario.pauses),
             work: changed_settings(&scenario.workload),
@@ -64,11 +60,7 @@ impl ScenarioDocument {
             })),
             initial: match scenario.initial.as_slice() {
                 [] => Json::default(),
-                initial => initial
-                    .iter()
-                    .map(|initial| initial_state_to_json(initial, algorithm.fields()))
-                    .collect::<Vec<_>>()
-                    .into(),
+                states => states.iter().map(|state| initial_state_to_json(state, algorithm.fields())).collect(),
             },
             faults: Json::default(),
             script: list_or_null(scenario.script.iter().map(|entry| entry_to_json(entry, algorithm))),
@@ -92,7 +84,7 @@ fn values_to_json(values: &[(u8, Value)], fields: &'static [Field]) -> Vec<Membe
     for (index, &(key, value)) in values.iter().enumerate() {
         let is_overridden = values[index + 1..].iter().any(|&(later, _)| later == key);
         if let Some(field) = fields.iter().find(|field| field.key == key && !is_overridden) {
-            members.push(Member::new(field.id, setting_values::setting_to_json(value, field.kind)));
+            members.push(Member::new(field.id, setting_to_json(value, field.kind)));
         }
     }
     members
@@ -105,9 +97,8 @@ fn changed_settings<S: Settings>(settings: &S) -> Json {
         return Json::default();
     }
     let changed = S::FIELDS.iter().filter(|field| settings.value(field.key) != defaults.value(field.key));
-    let member =
-        |field: &Field| Member::new(field.id, setting_values::setting_to_json(settings.value(field.key), field.kind));
-    changed.map(member).collect::<Vec<Member>>().into()
+    let member = |field: &Field| Member::new(field.id, setting_to_json(settings.value(field.key), field.kind));
+    changed.map(member).collect()
 }
 
 fn initial_state_to_json(initial: &InitialState, fields: &'static [Field]) -> Member {
@@ -126,9 +117,7 @@ impl From<&DataValue> for Json {
             DataValue::Number(number) => (*number).into(),
             DataValue::Text(text) => text.as_str().into(),
             DataValue::List(items) => Json::list(items),
-            DataValue::Map(pairs) => {
-                pairs.iter().map(|(name, value)| Member::new(name, value)).collect::<Vec<_>>().into()
-            }
+            DataValue::Map(pairs) => pairs.iter().map(|(name, value)| Member::new(name, value)).collect(),
         }
     }
 }
